@@ -80,24 +80,25 @@ export class Point {
     return (valid & 1) === 1 ? new Point(read(pointSlot(0), POINT_BYTES)) : undefined;
   }
 
-  /** As `tryDecode` for many, two at a time: half the price each. */
+  /** As `tryDecode` for many, two at a time: half the price each. The points share a buffer, which lives as long as any of them. */
   static tryDecodeBatch(encodings: readonly Uint8Array[]): (Point | undefined)[] {
-    const points: (Point | undefined)[] = [];
-    for (let i = 0; i < encodings.length; i += 2) {
-      const first = encodings[i]!;
-      const second = encodings[i + 1];
-      const firstSized = first.length === ENCODED_BYTES;
-      const secondSized = second?.length === ENCODED_BYTES;
-      if (firstSized) memory().set(first, bytesSlot(0));
-      if (secondSized) memory().set(second, bytesSlot(1));
-      const valid = kernel.decodePair(pointSlot(0), pointSlot(1), bytesSlot(0), bytesSlot(1));
-      points.push(firstSized && (valid & 1) !== 0 ? new Point(read(pointSlot(0), POINT_BYTES)) : undefined);
-      if (second !== undefined)
-        points.push(
-          secondSized && (valid & 2) !== 0 ? new Point(read(pointSlot(1), POINT_BYTES)) : undefined,
-        );
-    }
-    return points;
+    const bytes = memory();
+    // A buffer for each would cost a tenth of decoding it.
+    const decoded = new Uint8Array((encodings.length + 1) * POINT_BYTES);
+    const pair = bytes.subarray(pointSlot(0), pointSlot(2));
+    let valid = 0;
+    return encodings.map((encoding, i) => {
+      const at = i * POINT_BYTES;
+      if (i % 2 === 0) {
+        const second = encodings[i + 1];
+        if (encoding.length === ENCODED_BYTES) bytes.set(encoding, bytesSlot(0));
+        if (second?.length === ENCODED_BYTES) bytes.set(second, bytesSlot(1));
+        valid = kernel.decodePair(pointSlot(0), pointSlot(1), bytesSlot(0), bytesSlot(1));
+        decoded.set(pair, at);
+      }
+      const isPoint = encoding.length === ENCODED_BYTES && ((valid >> (i % 2)) & 1) === 1;
+      return isPoint ? new Point(decoded.subarray(at, at + POINT_BYTES)) : undefined;
+    });
   }
 
   /**

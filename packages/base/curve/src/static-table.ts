@@ -4,7 +4,7 @@ import { PointVector } from "./point-vector.ts";
 import { checkRange, Storage } from "./storage.ts";
 
 /**
- * Generators that never change, with 46 multiples each (5.4 KiB a point): a public sum of products costs 23 additions a
+ * Generators that never change, with 23 multiples each (2.7 KiB a point): a public sum of products costs 23 additions a
  * point with it, and no doublings. `slice` is a view.
  */
 export class StaticTable implements Disposable {

@@ -56,11 +56,14 @@ function columnOffset(k: i32, lows: u64, highs: u64, lowsAbove: u64, highsAbove:
 }
 
 // Constants are kept in memory, both lanes: engines make them anew at each use otherwise.
-const CONSTANTS: usize = memory.data(16 * 10, 16);
+const CONSTANTS: usize = memory.data(16 * 11, 16);
 const PRODUCT_OFFSETS: usize = memory.data(16 * 5, 16);
 const SQUARE_OFFSETS: usize = memory.data(16 * 5, 16);
 /** Those of products that are added to others and taken off, which are positive enough. */
 const BARE_OFFSETS: usize = memory.data(16 * 5, 16);
+const BARE_SQUARE_OFFSETS: usize = memory.data(16 * 5, 16);
+/** What makes columns of the limbs of an element, each plus C2. */
+const LIMB_OFFSETS: usize = memory.data(16 * 5, 16);
 
 // @ts-ignore: decorator
 @inline
@@ -91,15 +94,19 @@ export function prepare(): void {
   setBoth(CONSTANTS + 112, reinterpret<u64>(<f64>4.440892098500626e-16)); // 2^-51
   setBoth(CONSTANTS + 128, reinterpret<u64>(<f64>8.43769498715119e-15)); // 19 times that
   setBoth(CONSTANTS + 144, 19);
+  setBoth(CONSTANTS + 160, C2);
   // Terms of the low halves in columns 0 to 8; the high halves of column k go to k + 1.
   for (let k: i32 = 0; k < 5; k++) {
-    setBoth(PRODUCT_OFFSETS + 16 * <usize>k, columnOffset(k, k + 1, k, 4 - k, 5 - k));
-    setBoth(BARE_OFFSETS + 16 * <usize>k, columnOffset(k, k + 1, k, 4 - k, 5 - k) - columnOffset(k, 0, 0, 0, 0));
+    const at = 16 * <usize>k;
+    const ofNothing = columnOffset(k, 0, 0, 0, 0);
+    const ofProduct = columnOffset(k, k + 1, k, 4 - k, 5 - k);
     // Of a square, each product of two different limbs is one term.
-    setBoth(
-      SQUARE_OFFSETS + 16 * <usize>k,
-      columnOffset(k, (k + 2) >> 1, (k + 1) >> 1, (5 - k) >> 1, (6 - k) >> 1),
-    );
+    const ofSquare = columnOffset(k, (k + 2) >> 1, (k + 1) >> 1, (5 - k) >> 1, (6 - k) >> 1);
+    setBoth(PRODUCT_OFFSETS + at, ofProduct);
+    setBoth(BARE_OFFSETS + at, ofProduct - ofNothing);
+    setBoth(SQUARE_OFFSETS + at, ofSquare);
+    setBoth(BARE_SQUARE_OFFSETS + at, ofSquare - ofNothing);
+    setBoth(LIMB_OFFSETS + at, ofNothing - C2);
   }
 }
 
@@ -140,7 +147,7 @@ function carryColumns(out: usize, z0: v128, z1: v128, z2: v128, z3: v128, z4: v1
 }
 
 /** What becomes of the five columns of a product. */
-enum Columns {
+export enum Columns {
   /** They are carried. */
   Carried,
   /** They are kept as they are, for a later sum. */
@@ -149,10 +156,48 @@ enum Columns {
   Spread,
 }
 
+/** Stores five columns as `columns` says. */
+// @ts-ignore: decorator
+@inline
+function finish(
+  columns: Columns,
+  out: usize,
+  second: usize,
+  others: usize,
+  z0: v128,
+  z1: v128,
+  z2: v128,
+  z3: v128,
+  z4: v128,
+): void {
+  if (columns == Columns.Kept) {
+    v128.store(out, z0, 0);
+    v128.store(out, z1, 16);
+    v128.store(out, z2, 32);
+    v128.store(out, z3, 48);
+    v128.store(out, z4, 64);
+  } else if (columns == Columns.Spread) {
+    const o0 = v128.load(others, 0);
+    const o1 = v128.load(others, 16);
+    const o2 = v128.load(others, 32);
+    const o3 = v128.load(others, 48);
+    const o4 = v128.load(others, 64);
+    carryColumns(
+      out,
+      i64x2.sub(o0, z0),
+      i64x2.sub(o1, z1),
+      i64x2.sub(o2, z2),
+      i64x2.sub(o3, z3),
+      i64x2.sub(o4, z4),
+    );
+    carryColumns(second, plus64(o0, z0), plus64(o1, z1), plus64(o2, z2), plus64(o3, z3), plus64(o4, z4));
+  } else carryColumns(out, z0, z1, z2, z3, z4);
+}
+
 /** out = a b; or with `Spread`: out = others - a b, second = others + a b. */
 // @ts-ignore: decorator
 @inline
-function product(columns: Columns, out: usize, a: usize, b: usize, second: usize, others: usize): void {
+export function product(columns: Columns, out: usize, a: usize, b: usize, second: usize, others: usize): void {
   const offsets = columns == Columns.Spread ? BARE_OFFSETS : PRODUCT_OFFSETS;
   const a0 = v128.load(a, 0);
   const a1 = v128.load(a, 16);
@@ -257,28 +302,7 @@ function product(columns: Columns, out: usize, a: usize, b: usize, second: usize
   z2 = sum(z2, plus64(offset(offsets, 2), times19(z7)));
   z3 = sum(z3, plus64(offset(offsets, 3), times19(z8)));
   z4 = sum(z4, plus64(offset(offsets, 4), times19(z9)));
-  if (columns == Columns.Kept) {
-    v128.store(out, z0, 0);
-    v128.store(out, z1, 16);
-    v128.store(out, z2, 32);
-    v128.store(out, z3, 48);
-    v128.store(out, z4, 64);
-  } else if (columns == Columns.Spread) {
-    const o0 = v128.load(others, 0);
-    const o1 = v128.load(others, 16);
-    const o2 = v128.load(others, 32);
-    const o3 = v128.load(others, 48);
-    const o4 = v128.load(others, 64);
-    carryColumns(
-      out,
-      i64x2.sub(o0, z0),
-      i64x2.sub(o1, z1),
-      i64x2.sub(o2, z2),
-      i64x2.sub(o3, z3),
-      i64x2.sub(o4, z4),
-    );
-    carryColumns(second, plus64(o0, z0), plus64(o1, z1), plus64(o2, z2), plus64(o3, z3), plus64(o4, z4));
-  } else carryColumns(out, z0, z1, z2, z3, z4);
+  finish(columns, out, second, others, z0, z1, z2, z3, z4);
 }
 
 /** out = a b. */
@@ -296,13 +320,37 @@ export function spread(difference: usize, sum: usize, c: usize, a: usize, b: usi
   product(Columns.Spread, difference, a, b, sum, c);
 }
 
+// @ts-ignore: decorator
+@inline
+function columnOfLimb(out: usize, a: usize, k: i32): void {
+  const at = (<usize>k) << 4;
+  v128.store(out + at, plus64(f64x2.add(v128.load(a + at), constant(10)), offset(LIMB_OFFSETS, k)));
+}
+
+/** out = a, of one unit, in columns. */
+// @ts-ignore: decorator
+@inline
+export function toColumns(out: usize, a: usize): void {
+  columnOfLimb(out, a, 0);
+  columnOfLimb(out, a, 1);
+  columnOfLimb(out, a, 2);
+  columnOfLimb(out, a, 3);
+  columnOfLimb(out, a, 4);
+}
+
 /** out = a, from columns. */
 export function fromColumns(out: usize, a: usize): void {
   carryColumns(out, v128.load(a, 0), v128.load(a, 16), v128.load(a, 32), v128.load(a, 48), v128.load(a, 64));
 }
 
-/** out = a^(2^n), a of one unit, n at least 1; in registers from one square to the next. */
-export function squareTimes(out: usize, a: usize, n: i32): void {
+/**
+ * out = a^(2^n), a of one unit, n at least 1; in registers from one square to the next. Unless `Carried`, one square, which ends
+ * as a `product` does.
+ */
+// @ts-ignore: decorator
+@inline
+export function squares(columns: Columns, out: usize, a: usize, n: i32, second: usize, others: usize): void {
+  const offsets = columns == Columns.Spread ? BARE_SQUARE_OFFSETS : SQUARE_OFFSETS;
   let a0 = v128.load(a, 0);
   let a1 = v128.load(a, 16);
   let a2 = v128.load(a, 32);
@@ -372,11 +420,15 @@ export function squareTimes(out: usize, a: usize, n: i32): void {
     z8 = sum(z8, low(a4, a4, p, c12));
     let z9 = p;
     // 2^255 is 19.
-    z0 = sum(z0, plus64(offset(SQUARE_OFFSETS, 0), times19(z5)));
-    z1 = sum(z1, plus64(offset(SQUARE_OFFSETS, 1), times19(z6)));
-    z2 = sum(z2, plus64(offset(SQUARE_OFFSETS, 2), times19(z7)));
-    z3 = sum(z3, plus64(offset(SQUARE_OFFSETS, 3), times19(z8)));
-    z4 = sum(z4, plus64(offset(SQUARE_OFFSETS, 4), times19(z9)));
+    z0 = sum(z0, plus64(offset(offsets, 0), times19(z5)));
+    z1 = sum(z1, plus64(offset(offsets, 1), times19(z6)));
+    z2 = sum(z2, plus64(offset(offsets, 2), times19(z7)));
+    z3 = sum(z3, plus64(offset(offsets, 3), times19(z8)));
+    z4 = sum(z4, plus64(offset(offsets, 4), times19(z9)));
+    if (columns != Columns.Carried) {
+      finish(columns, out, second, others, z0, z1, z2, z3, z4);
+      return;
+    }
     const mask = constant(2);
     const exponent = constant(3);
     const bias = constant(4);
@@ -395,11 +447,9 @@ export function squareTimes(out: usize, a: usize, n: i32): void {
   v128.store(out, a4, 64);
 }
 
-/** out = a^2, a of one unit. */
-// @ts-ignore: decorator
-@inline
-export function square(out: usize, a: usize): void {
-  squareTimes(out, a, 1);
+/** out = a^(2^n), a of one unit, n at least 1. */
+export function squareTimes(out: usize, a: usize, n: i32): void {
+  squares(Columns.Carried, out, a, n, 0, 0);
 }
 
 /** What a limb passes on: the nearest multiple of 2^51. */

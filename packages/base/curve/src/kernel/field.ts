@@ -43,7 +43,7 @@ export let largest: f64 = 0;
 
 // @ts-ignore: decorator
 @inline
-function count(a: usize, b: usize, pairs: i32): void {
+export function count(a: usize, b: usize, pairs: i32): void {
   if (isDefined(COUNTING)) {
     counted += <f64>(2 * pairs);
     if (PLAIN) largest = max(largest, plain.largestLimb(a) * plain.largestLimb(b));
@@ -62,8 +62,7 @@ export function multiply(out: usize, a: usize, b: usize): void {
 }
 
 /**
- * out = a b in both lanes, not carried where that saves something: for `spread` and `fromColumns` only. Both factors of one
- * unit.
+ * out = a b in both lanes, not carried where that saves something: for `spread` and `fromColumns` only.
  */
 // @ts-ignore: decorator
 @inline
@@ -75,16 +74,34 @@ export function multiplyToColumns(out: usize, a: usize, b: usize): void {
   }
 }
 
-/** difference = c - a b and sum = c + a b, both of one unit, with c from `multiplyToColumns`. */
+/**
+ * difference = c - a b and sum = c + a b, with c from `multiplyToColumns`. Both are of one unit; in the integer form of three
+ * and two, which is good for any product there.
+ */
 export function spread(difference: usize, sum: usize, c: usize, a: usize, b: usize): void {
-  if (PLAIN || !ASC_FEATURE_RELAXED_SIMD) {
-    multiply(sum, a, b);
+  if (FUSED) {
+    count(a, b, 1);
+    fused.spread(difference, sum, c, a, b);
+    return;
+  }
+  multiply(sum, a, b);
+  if (PLAIN) {
     subtract(difference, c, sum);
     add(sum, c, sum);
   } else {
-    count(a, b, 1);
-    fused.spread(difference, sum, c, a, b);
+    for (let k: i32 = 0; k < 5; k++) {
+      setLimbs(difference, k, minus(limbs(c, k), limbs(sum, k), k));
+      setLimbs(sum, k, plus(limbs(c, k), limbs(sum, k)));
+    }
   }
+}
+
+/** out = a, of one unit, as `multiplyToColumns` has its results. */
+// @ts-ignore: decorator
+@inline
+export function toColumns(out: usize, a: usize): void {
+  if (FUSED) fused.toColumns(out, a);
+  else copy(out, a);
 }
 
 /** out = a, from `multiplyToColumns`. */
@@ -101,7 +118,7 @@ export function fromColumns(out: usize, a: usize): void {
 export function square(out: usize, a: usize): void {
   count(a, a, 1);
   if (PLAIN) plain.squareTimes(out, a, 1);
-  else if (ASC_FEATURE_RELAXED_SIMD) fused.square(out, a);
+  else if (ASC_FEATURE_RELAXED_SIMD) fused.squareTimes(out, a, 1);
   else integer.square(out, a);
 }
 

@@ -103,11 +103,11 @@ export function multiplyPublic(out: usize, scalar: usize, p: usize): void {
   copyPoint(out, SUM);
 }
 
-/** Bits of the windows, and width of the non-adjacent form, for the base point in public sums. */
-export const BASE_WIDTH: i32 = 8;
+/** Width of the non-adjacent form for the base point in public sums. */
+const BASE_WIDTH: i32 = 8;
 
-/** Cached multiples 1 to 128 of the base point, for variable-time use. */
-const BASE_MULTIPLES: usize = memory.data(128 * POINT, 16);
+/** Cached odd multiples 1 to 127 of the base point, for variable-time use. */
+const BASE_MULTIPLES: usize = memory.data(64 * POINT, 16);
 
 /** Table of the base point for `multiplyFixedSecret`. */
 const BASE_FIXED: usize = memory.data(FIXED_TABLE, 16);
@@ -115,9 +115,9 @@ const BASE_FIXED: usize = memory.data(FIXED_TABLE, 16);
 let baseMultiplesMade: bool = false;
 let baseFixedMade: bool = false;
 
-export function baseMultiples(): usize {
+function baseMultiples(): usize {
   if (!baseMultiplesMade) {
-    cachedMultiples(BASE_MULTIPLES, BASE, 1 << (BASE_WIDTH - 1), SPARE);
+    cachedOddMultiples(BASE_MULTIPLES, BASE, 1 << (BASE_WIDTH - 2), SPARE);
     baseMultiplesMade = true;
   }
   return BASE_MULTIPLES;
@@ -132,19 +132,8 @@ export function baseFixed(): usize {
   return BASE_FIXED;
 }
 
-/**
- * out = a p + b q. Variable time. Of q there are the cached odd multiples that a non-adjacent form of a width needs, `step`
- * bytes apart.
- */
-export function multiplyWithTable(
-  out: usize,
-  a: usize,
-  p: usize,
-  b: usize,
-  odd: usize,
-  width: i32,
-  step: usize,
-): void {
+/** out = a p + b q. Variable time. Of q there are the cached odd multiples that a non-adjacent form of a width needs. */
+export function multiplyWithTable(out: usize, a: usize, p: usize, b: usize, odd: usize, width: i32): void {
   memory.fill(DIGITS, 0, 512);
   nonAdjacent(DIGITS, a, 5, 1);
   nonAdjacent(DIGITS + 256, b, width, 1);
@@ -155,14 +144,12 @@ export function multiplyWithTable(
   for (; i >= 0; i--) {
     double(SUM, SUM);
     addOddMultiple(SUM, TABLE, digit(DIGITS, i));
-    const d = digit(DIGITS + 256, i);
-    if (d > 0) addCached(SUM, SUM, odd + <usize>(d >> 1) * step);
-    else if (d < 0) subtractCached(SUM, SUM, odd + <usize>(-d >> 1) * step);
+    addOddMultiple(SUM, odd, digit(DIGITS + 256, i));
   }
   copyPoint(out, SUM);
 }
 
 /** out = a p + b B, B the base point. Variable time. */
 export function doubleMultiplyBasePublic(out: usize, a: usize, p: usize, b: usize): void {
-  multiplyWithTable(out, a, p, b, baseMultiples(), BASE_WIDTH, 2 * POINT);
+  multiplyWithTable(out, a, p, b, baseMultiples(), BASE_WIDTH);
 }

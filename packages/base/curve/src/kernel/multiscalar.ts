@@ -1,7 +1,8 @@
 // Sums of many products. Products come as a list of pairs of addresses (four bytes each): scalar, then point or table.
 
-import { bucketBytes, emptyBuckets, ENTRY, entriesWork, fillBuckets, makeEntries, sumOfBuckets } from "./buckets";
+import { bucketBytes, emptyBuckets, fillBuckets, sumOfBuckets } from "./buckets";
 import { nonAdjacent, radix16, windowCount, windows } from "./digits";
+import { ENTRY, entriesWork, makeEntries } from "./entries";
 import { addOddMultiple } from "./multiply";
 import {
   POINT,
@@ -135,10 +136,10 @@ export function pippenger(out: usize, n: i32, list: usize, bits: i32, work: usiz
     if (w != count - 1) for (let i: i32 = 0; i < bits; i++) double(SUM, SUM);
     emptyBuckets(buckets, largest);
     const digitsA = digits + <usize>w * line;
-    fillBuckets(buckets, entries, digitsA, entries + half * ENTRY, digitsA + 2 * half, <i32>half, 0);
+    fillBuckets(buckets, entries, digitsA, entries + half * ENTRY, digitsA + 2 * half, <i32>half);
     // Of an odd number the last, with digits of 0 for the other lane.
-    if (n & 1) fillBuckets(buckets, last, digitsA + line - 2, last, ZERO, 1, 0);
-    sumOfBuckets(TOTAL, buckets, bits - 1, 0);
+    if (n & 1) fillBuckets(buckets, last, digitsA + line - 2, last, ZERO, 1);
+    sumOfBuckets(TOTAL, buckets, bits - 1);
     add(SUM, SUM, TOTAL);
   }
   copyPoint(out, SUM);

@@ -5,19 +5,8 @@
 
 import { CACHING, IDENTITY, IDENTITY_CACHED } from "./constants";
 import { radix16 } from "./digits";
-import {
-  blendLanes,
-  carryAndStore,
-  limbs,
-  minus,
-  multiply,
-  PAIR,
-  PLAIN,
-  plus,
-  setLimbs,
-  square,
-  swapLanes,
-} from "./field";
+import { blendLanes, carryAndStore, limbs, minus, multiply, PAIR, PLAIN, plus, setLimbs, swapLanes, toColumns } from "./field";
+import * as inlined from "./field-inline";
 import { fromLanes, toLanes } from "./lanes";
 import { multiplySecret } from "./multiply";
 import { DIGITS, POINT_PAIRS, POINTS } from "./scratch";
@@ -66,43 +55,42 @@ function carryDifference(out: usize, a: usize, b: usize): void {
   );
 }
 
-/** F = 2C - G, H = A + B. */
-// @ts-ignore: decorator
-@inline
-function doubleFH(k: i32): void {
-  const c = limbs(C, k);
-  setLimbs(F, k, minus(plus(c, c), limbs(G, k), k));
-  setLimbs(H, k, plus(limbs(A, k), limbs(B, k)));
-}
-
 // @ts-ignore: decorator
 @inline
 function twice(out: usize, a: usize, k: i32): void {
   setLimbs(out, k, plus(limbs(a, k), limbs(a, k)));
 }
 
+/** F = 2C - G. */
+// @ts-ignore: decorator
+@inline
+function doubleF(k: i32): void {
+  const c = limbs(C, k);
+  setLimbs(F, k, minus(plus(c, c), limbs(G, k), k));
+}
+
+// In both formulas no product is of what the one before it made, so that none waits.
+
 /** p = 2 p; T only if it will be needed. */
 export function doubleTwo(p: usize, withT: bool): void {
-  square(A, p);
-  square(B, p + Y);
-  square(C, p + Z);
+  inlined.spreadSquares(G, H, p + Y, p, A);
   twice(S, p, 0);
   twice(S, p, 1);
   twice(S, p, 2);
   twice(S, p, 3);
   twice(S, p, 4);
+  inlined.square(C, p + Z);
   // 2XY by a product: with a square of X + Y there would be two more sums to carry.
-  multiply(E, S, p + Y);
-  carryDifference(G, B, A);
-  doubleFH(0);
-  doubleFH(1);
-  doubleFH(2);
-  doubleFH(3);
-  doubleFH(4);
-  multiply(p, F, E);
-  multiply(p + Y, H, G);
-  multiply(p + Z, F, G);
-  if (withT) multiply(p + T, H, E);
+  inlined.multiply(E, S, p + Y);
+  doubleF(0);
+  doubleF(1);
+  doubleF(2);
+  doubleF(3);
+  doubleF(4);
+  inlined.multiply(p + Y, H, G);
+  inlined.multiply(p, F, E);
+  if (withT) inlined.multiply(p + T, H, E);
+  inlined.multiply(p + Z, F, G);
 }
 
 /** E = Y - X, F = Y + X. */
@@ -115,36 +103,45 @@ function differenceAndSum(p: usize, k: i32): void {
   setLimbs(F, k, plus(y, x));
 }
 
-/** F = D - C, H = B + A; D is in S. */
-// @ts-ignore: decorator
-@inline
-function addFH(k: i32): void {
-  setLimbs(F, k, minus(limbs(S, k), limbs(C, k), k));
-  setLimbs(H, k, plus(limbs(B, k), limbs(A, k)));
-}
-
-/** p = p + q, q cached, without T: to be doubled next; or with, to be added to. */
-export function addCachedTwo(p: usize, q: usize, withT: bool): void {
+/** p = p + q, or with a `sign` of 1, p - q. q is cached, or two entries. */
+function addTwo(p: usize, q: usize, areEntries: bool, sign: usize, withT: bool): void {
   differenceAndSum(p, 0);
   differenceAndSum(p, 1);
   differenceAndSum(p, 2);
   differenceAndSum(p, 3);
   differenceAndSum(p, 4);
-  multiply(A, E, q);
-  multiply(B, F, q + PAIR);
-  multiply(C, p + T, q + 2 * PAIR);
-  multiply(S, p + Z, q + 3 * PAIR); // D
-  carryDifference(E, B, A);
-  carrySum(G, S, C);
-  addFH(0);
-  addFH(1);
-  addFH(2);
-  addFH(3);
-  addFH(4);
-  multiply(p, F, E);
-  multiply(p + Y, H, G);
-  multiply(p + Z, F, G);
-  if (withT) multiply(p + T, H, E);
+  if (areEntries) toColumns(S, p + Z);
+  else inlined.multiplyToColumns(S, p + Z, q + 3 * PAIR);
+  // Of the negative of a point, Y - X and Y + X change places; and as T changes its sign, F and G do.
+  const cross = sign * PAIR;
+  inlined.multiplyToColumns(B, F, q + PAIR - cross);
+  inlined.spread(E, H, B, E, q + cross);
+  inlined.spread(F + cross, G - cross, S, p + T, q + 2 * PAIR);
+  if (withT) inlined.multiply(p + T, H, E);
+  inlined.multiply(p + Y, H, G);
+  inlined.multiply(p, F, E);
+  inlined.multiply(p + Z, F, G);
+}
+
+/** p = p + q, q cached, without T: to be doubled next; or with, to be added to. */
+// @ts-ignore: decorator
+@inline
+export function addCachedTwo(p: usize, q: usize, withT: bool): void {
+  addTwo(p, q, false, 0, withT);
+}
+
+/** The same with two entries in lanes. */
+// @ts-ignore: decorator
+@inline
+export function addEntriesTwo(p: usize, entries: usize, withT: bool): void {
+  addTwo(p, entries, true, 0, withT);
+}
+
+/** The same with an odd digit's multiple out of a table of cached odd multiples. Variable time. */
+// @ts-ignore: decorator
+@inline
+export function addOddMultipleTwo(p: usize, table: usize, digit: i32, withT: bool): void {
+  addTwo(p, table + <usize>(abs(digit) >> 1) * TWO_POINTS, false, <u32>digit >> 31, withT);
 }
 
 /** out = p, cached. */
@@ -168,7 +165,7 @@ export function cachedToLanes(out: usize, a: usize, b: usize): void {
 /** Negates a cached point in the lanes of a mask: Y - X and Y + X change places, 2dT its sign. */
 // @ts-ignore: decorator
 @inline
-export function negateCachedTwo(q: usize, negative: v128): void {
+function negateCachedTwo(q: usize, negative: v128): void {
   const zero = i32x4.splat(0);
   for (let k: i32 = 0; k < 5; k++) {
     const difference = limbs(q, k);

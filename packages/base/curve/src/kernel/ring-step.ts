@@ -1,21 +1,16 @@
 // The three commitments of a member of a ring signature, or of one member each of two rings. Variable time: everything in it is
 // published.
 
-import { IDENTITY, IDENTITY_CACHED } from "./constants";
-import { nonAdjacent, windows } from "./digits";
+import { BASE_WINDOW, baseEntries } from "./base-entries";
+import { IDENTITY } from "./constants";
+import { nonAdjacent, windowCount, windows } from "./digits";
 import { DOUBLED_WORK, encodeDoubled } from "./encode-doubled";
-import { laneMask, PAIR, PLAIN } from "./field";
+import { ENTRY, joinEntries } from "./entries";
+import { PAIR, PLAIN } from "./field";
 import { fromLanes, toLanes } from "./lanes";
-import { BASE_WIDTH, baseMultiples, doubleMultiplyBasePublic, multiplyWithTable } from "./multiply";
+import { doubleMultiplyBasePublic, multiplyWithTable } from "./multiply";
 import { cachedOddMultiples, copyPoint, POINT } from "./point";
-import {
-  addCachedTwo,
-  cachedToLanes,
-  cacheTwo,
-  doubleTwo,
-  negateCachedTwo,
-  TWO_POINTS,
-} from "./point-pair";
+import { addCachedTwo, addEntriesTwo, addOddMultipleTwo, cacheTwo, doubleTwo, TWO_POINTS } from "./point-pair";
 import { multiplyImageTwo } from "./ring-pair";
 import { multiply as scalarMultiply } from "./scalar";
 import { DIGITS, POINTS } from "./scratch";
@@ -37,7 +32,7 @@ const WORK: usize = memory.data(3 * DOUBLED_WORK, 16);
 /** out = a p + b q. Variable time. */
 export function doubleMultiplyPublic(out: usize, a: usize, p: usize, b: usize, q: usize): void {
   cachedOddMultiples(TABLE_Q, q, 8, SPARE);
-  multiplyWithTable(out, a, p, b, TABLE_Q, 5, POINT);
+  multiplyWithTable(out, a, p, b, TABLE_Q, 5);
 }
 
 /** Width of the non-adjacent form for the key image, which all members of a ring share. */
@@ -63,11 +58,13 @@ const Y: usize = X + PAIR;
 const Z: usize = X + 2 * PAIR;
 const T: usize = X + 3 * PAIR;
 
-/** The cached multiple of the base point for the size of a digit. */
+/** ADDEND = the multiples of the base point for two digits, one in each lane. */
 // @ts-ignore: decorator
 @inline
-function baseMultiple(base: usize, digit: i32): usize {
-  return digit == 0 ? IDENTITY_CACHED : base + <usize>(abs(digit) - 1) * POINT;
+function joinBaseMultiples(base: usize, digits: usize): void {
+  const a = <i32>load<i16>(digits);
+  const b = <i32>load<i16>(digits, 2);
+  joinEntries(ADDEND, base + <usize>abs(a) * ENTRY, <u32>a >> 31, base + <usize>abs(b) * ENTRY, <u32>b >> 31);
 }
 
 /** outP = c p + r B, outD = c d + s B, one in each lane. */
@@ -77,13 +74,13 @@ function multiplyTwo(outP: usize, outD: usize, c: usize, p: usize, d: usize, r: 
     doubleMultiplyBasePublic(outD, c, d, s);
     return;
   }
-  const base = baseMultiples();
+  const base = baseEntries();
   // The digits of c are the same for both lanes; those of r and s lie side by side, two bytes each.
   const baseDigits = DIGITS + 256;
   memory.fill(DIGITS, 0, 256);
   nonAdjacent(DIGITS, c, 5, 1);
-  windows(baseDigits, r, BASE_WIDTH, 4);
-  windows(baseDigits + 2, s, BASE_WIDTH, 4);
+  windows(baseDigits, r, BASE_WINDOW, 4);
+  windows(baseDigits + 2, s, BASE_WINDOW, 4);
   // Odd multiples of p and d.
   toLanes(X, Y, Z, T, p, d);
   cacheTwo(TABLE_TWO, X);
@@ -95,31 +92,17 @@ function multiplyTwo(outP: usize, outD: usize, c: usize, p: usize, d: usize, r: 
     cacheTwo(TABLE_TWO + j * TWO_POINTS, X);
   }
   toLanes(X, Y, Z, T, IDENTITY, IDENTITY);
+  let window = windowCount(BASE_WINDOW) - 1;
   let i: i32 = 255;
-  while (i > 256 - BASE_WIDTH && load<i8>(DIGITS + <usize>i) == 0) i--;
+  while (i > window * BASE_WINDOW && load<i8>(DIGITS + <usize>i) == 0) i--;
   for (; i >= 0; i--) {
     const digit = <i32>load<i8>(DIGITS + <usize>i);
-    const window = baseDigits + <usize>(i / BASE_WIDTH) * 4;
-    const withBase = i % BASE_WIDTH == 0 && load<u32>(window) != 0;
-    // T is needed by an addition only, and in the end.
-    const last = i == 0;
-    doubleTwo(X, digit != 0 || withBase || last);
-    if (digit != 0) {
-      let addend = TABLE_TWO + <usize>(abs(digit) >> 1) * TWO_POINTS;
-      if (digit < 0) {
-        memory.copy(ADDEND, addend, TWO_POINTS);
-        addend = ADDEND;
-        negateCachedTwo(addend, laneMask(3));
-      }
-      addCachedTwo(X, addend, withBase || last);
-    }
-    if (withBase) {
-      const digitR = <i32>load<i16>(window);
-      const digitS = <i32>load<i16>(window, 2);
-      cachedToLanes(ADDEND, baseMultiple(base, digitR), baseMultiple(base, digitS));
-      negateCachedTwo(ADDEND, laneMask(i32(digitR < 0) | (i32(digitS < 0) << 1)));
-      addCachedTwo(X, ADDEND, last);
-    }
+    const withBase = i == window * BASE_WINDOW;
+    if (withBase) joinBaseMultiples(base, baseDigits + 4 * <usize>(window--));
+    // T is needed by an addition only, and in the end, which is one.
+    doubleTwo(X, digit != 0 || withBase);
+    if (digit != 0) addOddMultipleTwo(X, TABLE_TWO, digit, withBase);
+    if (withBase) addEntriesTwo(X, ADDEND, i == 0);
   }
   fromLanes(outP, outD, X, Y, Z, T);
 }
@@ -138,7 +121,7 @@ export function ringSteps(bytes: usize, scalars: usize, points: usize, members: 
     multiplyTwo(out, out + 2 * POINT, c, p, p + 3 * POINT, c + 32, c + 64);
     if (together) continue;
     const image = imageMultiples(IMAGES + <usize>k * IMAGE_KEPT, p + 2 * POINT);
-    multiplyWithTable(out + POINT, c + 32, p + POINT, c, image, IMAGE_WIDTH, POINT);
+    multiplyWithTable(out + POINT, c + 32, p + POINT, c, image, IMAGE_WIDTH);
   }
   if (together) multiplyImageTwo(RESULTS + POINT, RESULTS + 4 * POINT, HALVES, HALVES + 96, points, points + 4 * POINT);
   encodeDoubled(bytes, RESULTS, 3 * members, WORK);

@@ -1,9 +1,10 @@
 // Sums of products with points that never change. A table holds 2^(SHIFT i) p for all i: all windows of all scalars then go
 // into one set of buckets, no doubling is done, and each table entry is read once, in order (tables of many points are too
-// large for the nearer caches). It has the double of each too, so that a third of the buckets is not needed.
+// large for the nearer caches).
 
-import { bucketBytes, emptyBuckets, ENTRY, entriesWork, fillBuckets, makeEntries, sumOfBuckets } from "./buckets";
+import { bucketBytes, emptyBuckets, fillBuckets, sumOfBuckets } from "./buckets";
 import { windowCount, windows } from "./digits";
+import { ENTRY, entriesWork, makeEntries } from "./entries";
 import { copyPoint, double, POINT } from "./point";
 import { ZERO } from "./scalar";
 import { DIGITS } from "./scratch";
@@ -15,7 +16,7 @@ const SHIFT: i32 = 11;
 // @ts-ignore: decorator
 @inline
 function entryCount(): i32 {
-  return 2 * windowCount(SHIFT);
+  return windowCount(SHIFT);
 }
 
 /** Bytes of the table of one point. */
@@ -33,11 +34,9 @@ export function makeShiftedTables(tables: usize, points: usize, n: i32, work: us
   const end = work + <usize>entryCount() * POINT;
   for (let i: i32 = 0; i < n; i++) {
     copyPoint(work, points);
-    double(work + POINT, work);
-    for (let p = work + 2 * POINT; p < end; p += 2 * POINT) {
+    for (let p = work + POINT; p < end; p += POINT) {
       double(p, p - POINT);
-      for (let j: i32 = 2; j < SHIFT; j++) double(p, p);
-      double(p + POINT, p);
+      for (let j: i32 = 1; j < SHIFT; j++) double(p, p);
     }
     makeEntries(tables, work, entryCount(), end);
     tables += shiftedTableBytes();
@@ -52,7 +51,7 @@ export function shiftedSumWork(): usize {
 
 /** out = the sum of n products with tables; `list`: addresses of scalar and table for each. Variable time. */
 export function shiftedSum(out: usize, n: i32, list: usize, work: usize): void {
-  const count = windowCount(SHIFT);
+  const count = entryCount();
   const others = DIGITS + 2 * <usize>count;
   emptyBuckets(work, 1 << (SHIFT - 1));
   for (let i: i32 = 0; i < n; i += 2) {
@@ -61,8 +60,8 @@ export function shiftedSum(out: usize, n: i32, list: usize, work: usize): void {
     windows(DIGITS, <usize>load<u32>(list), SHIFT, 2);
     windows(others, isPair ? <usize>load<u32>(list, 8) : ZERO, SHIFT, 2);
     const table = <usize>load<u32>(list, 4);
-    fillBuckets(work, table, DIGITS, isPair ? <usize>load<u32>(list, 12) : table, others, count, 1);
+    fillBuckets(work, table, DIGITS, isPair ? <usize>load<u32>(list, 12) : table, others, count);
     list += 16;
   }
-  sumOfBuckets(out, work, SHIFT - 1, 1);
+  sumOfBuckets(out, work, SHIFT - 1);
 }

@@ -17,7 +17,7 @@ export const MAX_PARTIES = 64;
 
 /**
  * Parties whose generators get tables: a transaction of 16 inputs and outputs. The tables grow as they are needed, by
- * doubling: about 0.7 MB of kernel memory a party.
+ * doubling: about 0.35 MB of kernel memory a party.
  */
 const MAX_TABLE_PARTIES = 16;
 

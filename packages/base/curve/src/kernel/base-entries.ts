@@ -1,0 +1,35 @@
+// Multiples of the base point for the wide windows of ring signatures. Not in the form without vectors.
+
+import { BASE, IDENTITY } from "./constants";
+import { ENTRY, makeEntries } from "./entries";
+import { PAIR, PLAIN } from "./field";
+import { add, copyPoint, POINT } from "./point";
+
+/** Bits of a window: the table takes 120 KiB, and each bit more would spare a twelfth of the additions for twice as much. */
+export const BASE_WINDOW: i32 = 11;
+
+/** Entries that share an inversion. */
+const TOGETHER: i32 = 32;
+
+/** 0 to 2^(BASE_WINDOW - 1) times the base point. */
+const COUNT: i32 = (1 << (BASE_WINDOW - 1)) + 1;
+
+const ENTRIES: usize = memory.data(PLAIN ? 1 : COUNT * ENTRY, 16);
+const MULTIPLES: usize = memory.data(PLAIN ? 1 : (TOGETHER + 1) * POINT, 16);
+const WORK: usize = memory.data(PLAIN ? 1 : TOGETHER * PAIR, 16);
+
+let areMade: bool = false;
+
+/** The entries of 0, 1, 2, ... times the base point, made at first use, which overwrites working memory. */
+export function baseEntries(): usize {
+  if (areMade) return ENTRIES;
+  const next = MULTIPLES + <usize>TOGETHER * POINT;
+  copyPoint(next, IDENTITY);
+  for (let i: i32 = 0; i < COUNT; i += TOGETHER) {
+    copyPoint(MULTIPLES, next);
+    for (let p = MULTIPLES; p < next; p += POINT) add(p + POINT, p, BASE);
+    makeEntries(ENTRIES + <usize>i * ENTRY, MULTIPLES, min(TOGETHER, COUNT - i), WORK);
+  }
+  areMade = true;
+  return ENTRIES;
+}
