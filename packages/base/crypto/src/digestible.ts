@@ -12,6 +12,7 @@ import {
   variants,
 } from "./prepared-schema.ts";
 import { bool, bytes, long, omissible, signed, unsigned } from "./primitive-schema.ts";
+import { within } from "./schema-parts.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
 
 /**
@@ -79,7 +80,10 @@ const asItIs = (value: Uint8Array): Uint8Array => value;
 export const d = {
   u16: unsigned(2, 0xffff),
   u32: unsigned(4, 0xffff_ffff),
-  u64: long("uint", requireU64),
+  u64: long("uint", (value) => {
+    requireU64(value);
+    return value;
+  }),
   i8: signed(1),
   i16: signed(2),
   i32: signed(4),
@@ -87,6 +91,7 @@ export const d = {
     if (BigInt.asIntN(64, value) !== value) {
       throw new CryptoError("IntegerOutOfRange", "integer must be of -2^63..2^63-1");
     }
+    return value;
   }),
   bool: bool(),
   /** Byte string; left out of a struct when empty. */
@@ -114,8 +119,8 @@ export const d = {
 
   pair<A, B>(first: Digestible<A>, second: Digestible<B>): Digestible<readonly [A, B]> {
     return aggregate<readonly [A, B]>("Tuple", [
-      child("0", first, "full", (value) => value[0]),
-      child("1", second, "full", (value) => value[1]),
+      () => within("0", child("0", first, "full")()),
+      () => within("1", child("1", second, "full")()),
     ]);
   },
 
@@ -145,7 +150,7 @@ export const d = {
 
   /** A one-field wrapper that is not transparent: an aggregate with the child "0", written from the bare value. */
   newtype<T>(name: string, inner: Digestible<T>, rule: FieldRule = {}): Digestible<T> {
-    return aggregate<T>(name, [child("0", inner, rule.neverOmit ? "full" : "mayOmit", (value) => value)]);
+    return aggregate<T>(name, [child("0", inner, rule.neverOmit ? "full" : "mayOmit")]);
   },
 
   /**

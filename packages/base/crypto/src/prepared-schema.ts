@@ -79,13 +79,9 @@ export function list<T>(element: Digestible<T>): Digestible<readonly T[]> {
 /** A part of an aggregate. */
 export type Child<T> = () => readonly Part<T>[];
 
-export function child<T, Field>(
-  context: string,
-  schema: Digestible<Field>,
-  mode: Mode,
-  pick: (value: T) => Field,
-): Child<T> {
-  return () => within(pick, partsOf(schema, utf8(context), mode));
+/** The value itself as the only part. */
+export function child<T>(context: string, schema: Digestible<T>, mode: Mode): Child<T> {
+  return () => partsOf(schema, utf8(context), mode);
 }
 
 /** A struct itself is never left out, even when all its fields are. */
@@ -107,20 +103,16 @@ export function property<T>(
   if (neverOmit && omitWhen !== undefined) {
     throw new TypeError(`${context}: neverOmit and omitWhen exclude each other`);
   }
-  const property = key as keyof T;
-  const parts = child<T, T[keyof T]>(
-    context,
-    schema,
-    neverOmit ? "full" : "mayOmit",
-    (value) => value[property],
-  );
+  const property = key as keyof T & string;
+  const field = child(context, schema, neverOmit ? "full" : "mayOmit");
+  const parts: Child<T> = () => within<T, typeof property>(property, field());
   if (omitWhen === undefined) return parts;
   return () => {
     const write = joined(parts());
     return [
       (strobe, value) => {
-        const field: unknown = value[property];
-        if (field !== omitWhen) write(strobe, value);
+        const found: unknown = value[property];
+        if (found !== omitWhen) write(strobe, value);
       },
     ];
   };

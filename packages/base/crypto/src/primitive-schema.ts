@@ -8,12 +8,12 @@ import { prepareMessage } from "./strobe.ts";
 const PRIM = utf8("prim");
 
 /**
- * @param read gives the content; a number has 64 bits
+ * @param encode gives the content; a number has 64 bits
  * @param usualLength of the content, at which it is written in one piece with what stands around it
  */
 function primitive<T>(
   type: string,
-  read: (value: T) => Content,
+  encode: (value: T) => Content,
   usualLength: number | undefined,
   mayBeOmitted: boolean,
 ): Prepare<T> {
@@ -28,7 +28,8 @@ function primitive<T>(
             ? undefined
             : concat(before, prepareMessage(label, new Uint8Array(usualLength))),
         isOmissible: mayBeOmitted && mode === "mayOmit",
-        read,
+        path: [],
+        encode,
       },
     ];
   };
@@ -44,13 +45,9 @@ export function omissible<T>(type: string, encode: (value: T) => Uint8Array, usu
   return schema(primitive(type, encode, usual, true));
 }
 
-/** A primitive of 64 bits. */
-export function long(type: string, check: (value: bigint) => void): Digestible<bigint> {
-  const read = (value: bigint) => {
-    check(value);
-    return value;
-  };
-  return schema(primitive(type, read, 8, false));
+/** A primitive of 64 bits; `checked` gives back what is in its range. */
+export function long(type: string, checked: (value: bigint) => bigint): Digestible<bigint> {
+  return schema(primitive(type, checked, 8, false));
 }
 
 export function bool(): Digestible<boolean> {

@@ -7,21 +7,31 @@ import { MAX_PIECE, prepareMessage, type Strobe128 } from "./strobe.ts";
  */
 
 /** Messages that are the same for all values, a value that has room among them, or what is written when it is met. */
-export type Part<T> = Uint8Array | Room<T> | Write<T>;
+export type Part<T> = Uint8Array | Room | Write<T>;
 
 export type Write<T> = (strobe: Strobe128, value: T) => void;
 
 export type Content = Uint8Array | bigint;
 
 /** The content of a primitive's last message. */
-interface Room<T> {
+interface Room {
   /** Its messages, the last without content. */
   readonly head: Uint8Array;
   /** The same with zeros for a content of the usual length; undefined where there is none. */
   readonly filled: Uint8Array | undefined;
   /** Whether nothing is written of an empty one. */
   readonly isOmissible: boolean;
-  readonly read: (value: T) => Content;
+  /** The properties that lead to the primitive, one within the other. */
+  readonly path: readonly string[];
+  /** The content of the primitive that is found there. */
+  readonly encode: (primitive: never) => Content;
+}
+
+function read({ path, encode }: Room, value: unknown): Content {
+  let found = value;
+  for (let i = 0; i < path.length; i++) found = (found as Readonly<Record<string, unknown>>)[path[i]!];
+  // The types of schemas tie each primitive to the property that it is read from.
+  return encode(found as never);
 }
 
 /** A message without content. */
@@ -32,7 +42,7 @@ export function none(context: Uint8Array): Uint8Array {
 /** Writes parts, as many of them in one piece as can be. */
 export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   const writers: Write<T>[] = [];
-  let piece: (Uint8Array | Room<T>)[] = [];
+  let piece: (Uint8Array | Room)[] = [];
   let length = 0;
   const endPiece = () => {
     if (piece.length > 0) writers.push(inOnePiece(piece));
@@ -50,7 +60,7 @@ export function joined<T>(parts: readonly Part<T>[]): Write<T> {
       length += added;
     } else {
       endPiece();
-      writers.push((strobe, value) => writeAlone(strobe, part, part.read(value)));
+      writers.push((strobe, value) => writeAlone(strobe, part, read(part, value)));
     }
   }
   endPiece();
@@ -60,9 +70,9 @@ export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   };
 }
 
-function inOnePiece<T>(piece: readonly (Uint8Array | Room<T>)[]): Write<T> {
+function inOnePiece<T>(piece: readonly (Uint8Array | Room)[]): Write<T> {
   const messages = concat(...piece.map((part) => (part instanceof Uint8Array ? part : part.filled!)));
-  const rooms: Room<T>[] = [];
+  const rooms: Room[] = [];
   const places: number[] = [];
   const lengths: number[] = [];
   let length = 0;
@@ -78,12 +88,12 @@ function inOnePiece<T>(piece: readonly (Uint8Array | Room<T>)[]): Write<T> {
   }
   return (strobe, value) => {
     // All is read before anything is written: reading may hash something else.
-    const contents: Content[] = [];
+    const contents = new Array<Content>(rooms.length);
     let fits = true;
     for (let i = 0; i < rooms.length; i++) {
-      const content = rooms[i]!.read(value);
+      const content = read(rooms[i]!, value);
       if (typeof content !== "bigint" && content.length !== lengths[i]) fits = false;
-      contents.push(content);
+      contents[i] = content;
     }
     if (fits) {
       strobe.appendPrepared(messages, places, contents);
@@ -99,21 +109,23 @@ function inOnePiece<T>(piece: readonly (Uint8Array | Room<T>)[]): Write<T> {
 
 function writeAlone(
   strobe: Strobe128,
-  { head, isOmissible }: Pick<Room<never>, "head" | "isOmissible">,
+  { head, isOmissible }: Pick<Room, "head" | "isOmissible">,
   content: Content,
 ): void {
   const bytes = typeof content === "bigint" ? u64le(BigInt.asUintN(64, content)) : content;
   if (bytes.length > 0 || !isOmissible) strobe.appendBytes(head, bytes);
 }
 
-/** The parts of a value that stands in another; `pick` is called for each that is not the same for all. */
-export function within<Outer, Inner>(
-  pick: (value: Outer) => Inner,
-  parts: readonly Part<Inner>[],
+/** The parts of a value that is a property of another. */
+export function within<Outer, Key extends keyof Outer & string>(
+  key: Key,
+  parts: readonly Part<Outer[Key]>[],
 ): readonly Part<Outer>[] {
   return parts.map((part): Part<Outer> => {
     if (part instanceof Uint8Array) return part;
-    if (typeof part === "function") return (strobe, value) => part(strobe, pick(value));
-    return { ...part, read: (value) => part.read(pick(value)) };
+    if (typeof part === "function") return (strobe, value) => part(strobe, value[key]);
+    const { head, filled, isOmissible, path, encode } = part;
+    // Written out, so that the engine finds all rooms to be of one shape.
+    return { head, filled, isOmissible, path: [key, ...path], encode };
   });
 }

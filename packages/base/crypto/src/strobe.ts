@@ -20,6 +20,9 @@ const INITIAL = Uint8Array.of(1, 168, 1, 0, 1, 96, 83, 84, 82, 79, 66, 69, 118, 
 
 const view = new DataView(memory.buffer, memory.byteOffset, memory.byteLength);
 
+/** The state and the block under way. */
+const kept = memory.subarray(0, BLOCKS_ADDRESS + BLOCK_LENGTH);
+
 /*
  * Of all transcripts the one in use has its state in the kernel's memory, and behind it what was appended and is not
  * absorbed yet: hashing a transaction is thousands of short messages, which are written one behind the other and absorbed
@@ -137,8 +140,10 @@ export function prepareMessage(label: Uint8Array, content: Uint8Array): Uint8Arr
  * `more` continues the operation before it, which must have been of the same kind.
  */
 export class Strobe128 {
-  /** The state and the block under way while another transcript is in use. Never written to, so clones share it. */
+  /** The state and the block under way while another transcript is in use. */
   #memory: Uint8Array | undefined;
+  /** Whether a clone has the same memory, which is then never written to. */
+  #isShared = true;
   /** Where that block ends so far. */
   #end = BLOCKS_ADDRESS;
   #operation = 0;
@@ -163,6 +168,7 @@ export class Strobe128 {
   /** An independent copy. */
   clone(): Strobe128 {
     if (inUse === this) this.#leave();
+    this.#isShared = true;
     const copy = new Strobe128(this.#memory);
     copy.#end = this.#end;
     copy.#operation = this.#operation;
@@ -297,7 +303,9 @@ export class Strobe128 {
   /** Leaves the kernel's memory to others, and nothing in it: what was hashed may be secret. */
   #leave(): void {
     absorbAll();
-    this.#memory = memory.slice(0, BLOCKS_ADDRESS + BLOCK_LENGTH);
+    if (this.#isShared) this.#memory = kept.slice();
+    else this.#memory?.set(kept);
+    this.#isShared = false;
     this.#end = end;
     this.#operation = operation;
     memory.fill(0, 0, end);

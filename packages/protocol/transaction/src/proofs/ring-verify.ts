@@ -48,12 +48,10 @@ function begin(at: number, options: VerifyRingOptions): Chain {
       },
     );
   }
-  const keyImage = signature.keyImage.length === 32 ? Point.tryDecode(signature.keyImage) : undefined;
+  const [keyImage, outputCommitment] = Point.tryDecodeBatch([signature.keyImage, options.outputCommitment]);
   if (keyImage === undefined) {
     throw new TransactionError("ring-signature", "InvalidKeyImage", "the key image is no point");
   }
-  const outputCommitment =
-    options.outputCommitment.length === 32 ? Point.tryDecode(options.outputCommitment) : undefined;
   if (outputCommitment === undefined) {
     throw new TransactionError(
       "ring-signature",

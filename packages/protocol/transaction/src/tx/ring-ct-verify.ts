@@ -62,8 +62,8 @@ function prepare(statement: RingCtStatement): Prepared {
   requireTokenIdLists(statement);
   requireDistinctKeyImages(signature);
   const outputs = prefix.outputs.map(reduceTxOut);
-  const outputPoints = outputs.map(({ commitment }) => decodeCommitment(commitment));
-  const pseudoOutputPoints = signature.pseudoOutputCommitments.map(decodeCommitment);
+  const outputPoints = decodeCommitments(outputs.map(({ commitment }) => commitment));
+  const pseudoOutputPoints = decodeCommitments(signature.pseudoOutputCommitments);
   return {
     statement,
     rings: prefix.inputs.map(({ ring }) => ring.map(reduceTxOut)),
@@ -108,13 +108,12 @@ function requireDistinctKeyImages({ ringSignatures }: SignatureRctBulletproofs):
     throw refuse("DuplicateKeyImage", "two rings have one key image");
 }
 
-function decodeCommitment(encoded: Uint8Array): Point {
-  const point = Point.tryDecode(encoded);
-  if (point === undefined) {
+function decodeCommitments(encodings: readonly Uint8Array[]): Point[] {
+  return Point.tryDecodeBatch(encodings).map((point) => {
+    if (point !== undefined) return point;
     const cause = new TransactionError("ring-signature", "InvalidCurvePoint", "a commitment is no point");
     throw refuse("RingSignature", "a commitment is no point", { cause });
-  }
-  return point;
+  });
 }
 
 function rangeSteps(
