@@ -10,6 +10,7 @@ import {
   u32le,
   u64be,
   u64le,
+  utf8,
 } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 
@@ -90,4 +91,15 @@ describe("hex", () => {
       expect(() => hexToBytes(bad)).toThrow(expect.objectContaining({ code: "InvalidHex" }));
     }
   });
+});
+
+test("texts and hex are the platform's, short or long", () => {
+  const ascii = fc.string({ maxLength: 80, size: "max" });
+  fc.assert(
+    fc.property(ascii, fc.string({ unit: "binary", maxLength: 2 }), (start, end) => {
+      const bytes = utf8(start + end);
+      expect(bytes).toEqual(new TextEncoder().encode(start + end));
+      expect(bytesToHex(bytes)).toBe(Buffer.from(bytes).toString("hex"));
+    }),
+  );
 });

@@ -5,20 +5,36 @@ export { concatBytes as concat } from "@noble/hashes/utils.js";
 
 const encoder = new TextEncoder();
 
+/** Bytes up to which engines keep an array among their objects; longer ones, and views, have a buffer that costs several times more. */
+const SHORT = 64;
+
 /** UTF-8 bytes of a string. */
 export function utf8(text: string): Uint8Array {
-  return encoder.encode(text);
+  if (text.length > SHORT) return encoder.encode(text);
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code > 0x7f) return encoder.encode(text);
+    bytes[i] = code;
+  }
+  return bytes;
 }
 
 const NodeBuffer = globalThis.process?.getBuiltinModule?.("node:buffer").Buffer;
+const hexSource = NodeBuffer?.alloc(SHORT);
 
 /**
  * Lowercase hex. In Node.js it is a string of one piece: one that was put together byte by byte takes 30 bytes of memory
  * for each, and nodes keep thousands as keys.
  */
 export function bytesToHex(bytes: Uint8Array): string {
-  if (NodeBuffer === undefined) return nobleBytesToHex(bytes);
-  return NodeBuffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("hex");
+  if (NodeBuffer === undefined || hexSource === undefined) return nobleBytesToHex(bytes);
+  if (bytes.length > SHORT)
+    return NodeBuffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("hex");
+  hexSource.set(bytes);
+  const hex = hexSource.toString("hex", 0, bytes.length);
+  for (let i = 0; i < bytes.length; i++) hexSource[i] = 0;
+  return hex;
 }
 
 /** Bytes of a hex string of even length, either case. Throws `InvalidHex`. */

@@ -269,3 +269,21 @@ describe("types", () => {
     expect(hex("t", schema, "3")).toBe(hex("t", d.str, "3"));
   });
 });
+
+test("a struct in halves is hashed as the whole", () => {
+  type Both = { a: number; b: string };
+  const value = { a: 7, b: "Moose" };
+  const halves = new Transcript("digestible");
+  for (const half of d.structInHalves<Both>("Both", [["a", d.u16]], [["b", d.str]]))
+    half.full(halves, "test", value);
+  expect(bytesToHex(halves.challenge("digest32", 32))).toBe(
+    hex(
+      "test",
+      d.struct<Both>("Both", [
+        ["a", d.u16],
+        ["b", d.str],
+      ]),
+      value,
+    ),
+  );
+});

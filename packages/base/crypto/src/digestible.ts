@@ -2,6 +2,7 @@ import { concat, requireU64, u32le, utf8 } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 import {
   aggregate,
+  type Child,
   child,
   from,
   list,
@@ -126,13 +127,22 @@ export const d = {
 
   /** A struct with named fields, in declaration order. The name is empty inside an enum variant. */
   struct<T>(name: string, fields: readonly StructField<T>[]): Digestible<T> {
-    return aggregate(
-      name,
-      fields.map(([context, schema, rule = {}]) =>
-        // The types above tie each schema to the property it reads; the walk itself is uniform.
-        property<T>(context, schema as Digestible<T[keyof T]>, rule, rule.key ?? camelCase(context)),
-      ),
-    );
+    return aggregate(name, fields.map(fieldOf<T>));
+  },
+
+  /**
+   * The same in two halves, which are written one after the other under one context: a transcript behind the first can be cloned
+   * for all values that begin alike.
+   */
+  structInHalves<T>(
+    name: string,
+    first: readonly StructField<T>[],
+    second: readonly StructField<T>[],
+  ): readonly [Digestible<T>, Digestible<T>] {
+    return [
+      aggregate(name, first.map(fieldOf<T>), "opening"),
+      aggregate(name, second.map(fieldOf<T>), "closing"),
+    ];
   },
 
   /** A struct with numbered fields. */
@@ -166,6 +176,11 @@ export const d = {
   /** A transparent enum: the payload stands for the value. */
   transparent,
 };
+
+function fieldOf<T>([context, schema, rule = {}]: StructField<T>): Child<T> {
+  // The types above tie each schema to the property it reads; the walk itself is uniform.
+  return property<T>(context, schema as Digestible<T[keyof T]>, rule, rule.key ?? camelCase(context));
+}
 
 function camelCase(name: string): string {
   return name.replace(/_([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());

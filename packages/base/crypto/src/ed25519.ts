@@ -1,29 +1,66 @@
-import { bytesToHex } from "./bytes.ts";
-import { decompressEd25519, ed25519Arithmetic, isSmallOrderEd25519 } from "./ed25519-arithmetic.ts";
+import { edwardsBaseMultiple, Scalar } from "@mobilecoin-ts/curve";
+import { concat, equalBytes } from "./bytes.ts";
+import { isEd25519Point, isSmallOrderEd25519, verifyingKey } from "./ed25519-keys.ts";
 import { CryptoError, requireLength } from "./error.ts";
+import { sha512 } from "./sha512-kernel.ts";
 
 /** Length of an Ed25519 public key and of a private seed. */
 export const ED25519_KEY_LENGTH = 32;
 export const ED25519_SIGNATURE_LENGTH = 64;
 
-/** Public key (32 bytes) of a 32-byte seed (RFC 8032). Throws `LengthMismatch`. */
-export function ed25519PublicKey(seed: Uint8Array): Uint8Array {
-  requireLength(seed, ED25519_KEY_LENGTH, "Ed25519 private key");
-  return ed25519Arithmetic.publicKey(seed);
+/** What signing needs of a seed (RFC 8032 section 5.1.5). */
+interface SigningKey {
+  readonly seed: Uint8Array;
+  readonly scalar: Scalar;
+  /** What makes the nonces of its signatures, 32 bytes. */
+  readonly prefix: Uint8Array;
+  readonly publicKey: Uint8Array;
 }
 
-/** Plain Ed25519 signature (64 bytes): no prehash, no context. Throws `LengthMismatch`. */
-export function ed25519Sign(seed: Uint8Array, message: Uint8Array): Uint8Array {
+/** To derive one takes as long as to sign with it. It is kept as long as the caller keeps the bytes of the seed. */
+const signingKeys = new WeakMap<Uint8Array, SigningKey>();
+
+function signingKey(seed: Uint8Array): SigningKey {
   requireLength(seed, ED25519_KEY_LENGTH, "Ed25519 private key");
-  return ed25519Arithmetic.sign(seed, message);
+  const kept = signingKeys.get(seed);
+  // The caller may have put another seed in its place.
+  if (kept !== undefined && equalBytes(kept.seed, seed)) return kept;
+  const digest = sha512(seed);
+  digest[0]! &= 0xf8;
+  digest[31] = (digest[31]! & 0x7f) | 0x40;
+  const scalar = Scalar.fromBytesModOrder(digest.slice(0, 32));
+  const key = {
+    seed: Uint8Array.from(seed),
+    scalar,
+    prefix: digest.slice(32),
+    publicKey: edwardsBaseMultiple(scalar),
+  };
+  signingKeys.set(seed, key);
+  return key;
+}
+
+function hashToScalar(...parts: readonly Uint8Array[]): Scalar {
+  return Scalar.fromBytesWide(sha512(concat(...parts)));
+}
+
+/** Public key (32 bytes) of a 32-byte seed (RFC 8032). Throws `LengthMismatch`. */
+export function ed25519PublicKey(seed: Uint8Array): Uint8Array {
+  return signingKey(seed).publicKey.slice();
+}
+
+/** Plain Ed25519 signature (64 bytes): no prehash, no context. Constant time. Throws `LengthMismatch`. */
+export function ed25519Sign(seed: Uint8Array, message: Uint8Array): Uint8Array {
+  const { scalar, prefix, publicKey } = signingKey(seed);
+  const nonce = hashToScalar(prefix, message);
+  const commitment = edwardsBaseMultiple(nonce);
+  const response = hashToScalar(commitment, publicKey, message).multiplyAdd(scalar, nonce);
+  return concat(commitment, response.toBytes());
 }
 
 /**
  * Strict, cofactorless verification (01 section 2.6). Nodes must agree on crafted signatures too, so the checks are
  * exactly these: s below the group order; R and A decompress and neither is of small order; s·B − k·A encodes to R
  * byte for byte. False for malformed keys and signatures.
- *
- * `ed25519.verify` of the library is not used: in both of its modes it multiplies by the cofactor.
  */
 export function ed25519VerifyStrict(
   publicKey: Uint8Array,
@@ -31,13 +68,17 @@ export function ed25519VerifyStrict(
   signature: Uint8Array,
 ): boolean {
   if (publicKey.length !== ED25519_KEY_LENGTH || signature.length !== ED25519_SIGNATURE_LENGTH) return false;
-  if (isSmallOrderEd25519(publicKey) || isSmallOrderEd25519(signature.subarray(0, 32))) return false;
-  return ed25519Arithmetic.verifyEquation(publicKey, message, signature);
+  const commitment = signature.slice(0, 32);
+  if (isSmallOrderEd25519(publicKey) || isSmallOrderEd25519(commitment)) return false;
+  const responseBytes = signature.slice(32);
+  const response = Scalar.fromBytesModOrder(responseBytes);
+  if (!equalBytes(response.toBytes(), responseBytes)) return false;
+  const expected = verifyingKey(publicKey)?.commitment(
+    response,
+    hashToScalar(commitment, publicKey, message),
+  );
+  return expected !== undefined && equalBytes(expected, commitment);
 }
-
-/** Keys that were found to be points, lately: the same few nodes and governors stand in block after block. */
-const MAX_KNOWN_KEYS = 1024;
-const knownKeys = new Set<string>();
 
 /**
  * Checks that 32 bytes are an Ed25519 public key, as decoders must: they decompress. A small order or an unreduced
@@ -45,11 +86,6 @@ const knownKeys = new Set<string>();
  */
 export function checkEd25519PublicKey(publicKey: Uint8Array): void {
   requireLength(publicKey, ED25519_KEY_LENGTH, "Ed25519 public key");
-  const name = bytesToHex(publicKey);
-  if (knownKeys.has(name)) return;
-  if (decompressEd25519(publicKey) === undefined) {
+  if (!isEd25519Point(publicKey))
     throw new CryptoError("InvalidPublicKey", "bytes are not an Ed25519 public key");
-  }
-  if (knownKeys.size >= MAX_KNOWN_KEYS) knownKeys.clear();
-  knownKeys.add(name);
 }

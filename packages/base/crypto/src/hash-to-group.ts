@@ -18,5 +18,10 @@ export function onetimeHashToScalar(encodedPoint: Uint8Array): Scalar {
 
 /** Hash of a point (its 32-byte encoding) to the point that key images and value generators are made with. */
 export function onetimeHashToPoint(encodedPoint: Uint8Array): Point {
-  return hashToPoint("mc_onetime_key_hash_to_point", encodedPoint);
+  return Point.fromUniformBytes(onetimeHashToUniform(encodedPoint));
+}
+
+/** The 64 bytes that `onetimeHashToPoint` maps to the group. */
+export function onetimeHashToUniform(encodedPoint: Uint8Array): Uint8Array {
+  return blake2b512("mc_onetime_key_hash_to_point", encodedPoint);
 }

@@ -44,7 +44,13 @@ export {
   ed25519VerifyStrict,
 } from "./ed25519.ts";
 export { CryptoError, type CryptoErrorCode, type CryptoErrorOptions } from "./error.ts";
-export { hashToPoint, hashToScalar, onetimeHashToPoint, onetimeHashToScalar } from "./hash-to-group.ts";
+export {
+  hashToPoint,
+  hashToScalar,
+  onetimeHashToPoint,
+  onetimeHashToScalar,
+  onetimeHashToUniform,
+} from "./hash-to-group.ts";
 export { Hc128Rng } from "./hc128.ts";
 export { type HkdfInput, hkdfBlake2b256, hkdfBlake2b512, hkdfSha512, hmacSha512 } from "./hkdf.ts";
 export { KEX_RNG_OUTPUT_LENGTH, KEX_RNG_VERSION, KexRng, kexRngOutput } from "./kex-rng.ts";

@@ -84,13 +84,20 @@ export function child<T>(context: string, schema: Digestible<T>, mode: Mode): Ch
   return () => partsOf(schema, utf8(context), mode);
 }
 
+/** Which of the messages around the parts of an aggregate are written. */
+type Brackets = "both" | "opening" | "closing";
+
 /** A struct itself is never left out, even when all its fields are. */
-export function aggregate<T>(name: string, children: readonly Child<T>[]): Digestible<T> {
+export function aggregate<T>(
+  name: string,
+  children: readonly Child<T>[],
+  brackets: Brackets = "both",
+): Digestible<T> {
   const label = prepareMessage(NAME, utf8(name));
   return schema<T>((context) => [
-    concat(prepareMessage(context, AGG), label),
+    ...(brackets === "closing" ? [] : [concat(prepareMessage(context, AGG), label)]),
     ...children.flatMap((parts) => parts()),
-    concat(prepareMessage(context, AGG_END), label),
+    ...(brackets === "opening" ? [] : [concat(prepareMessage(context, AGG_END), label)]),
   ]);
 }
 

@@ -1,6 +1,8 @@
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha512 } from "@noble/hashes/sha2.js";
 
+export { sha512 };
+
 /** As in sha512-kernel.ts, without WebAssembly. */
 export class HmacSha512 {
   readonly #keyed: ReturnType<typeof hmac.create>;

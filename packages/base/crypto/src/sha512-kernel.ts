@@ -29,6 +29,11 @@ const block = memory.subarray(BLOCK_ADDRESS, BLOCK_ADDRESS + BLOCK_LENGTH);
 const blockWords = new DataView(memory.buffer, BLOCK_ADDRESS);
 const initial = new Uint8Array(INITIAL_VECTOR.buffer);
 
+/** SHA-512 (FIPS 180-4) of a message, 64 bytes. */
+export function sha512(message: Uint8Array): Uint8Array {
+  return hash(initial, 0, message);
+}
+
 /**
  * HMAC-SHA-512 (RFC 2104) by one key, whose two blocks are hashed once for all messages. Every output of a ledger that is scanned
  * takes three of these: in WebAssembly one costs a sixth of what it does in JavaScript's 32-bit arithmetic.
@@ -39,7 +44,7 @@ export class HmacSha512 {
   readonly #outer: Uint8Array;
 
   constructor(key: Uint8Array) {
-    const short = key.length > BLOCK_LENGTH ? hash(initial, 0, key) : key;
+    const short = key.length > BLOCK_LENGTH ? sha512(key) : key;
     this.#inner = afterKey(short, 0x36);
     this.#outer = afterKey(short, 0x5c);
   }

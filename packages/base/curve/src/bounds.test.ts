@@ -56,6 +56,8 @@ it.each([
     call("equals", p, q);
     call("encodePair", bytes, bytes + 32, r, q);
     call("decodePair", p, q, bytes, bytes + 32);
+    call("encodeEdwards", bytes, r);
+    call("decodeEdwards", r, bytes);
   }
   for (let round = 0; round < 5; round++) {
     memory.set(Scalar.random().toBytes(), scalar);

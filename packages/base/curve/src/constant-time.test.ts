@@ -57,6 +57,10 @@ const operations: Record<string, (kernel: TracedKernel, at: number, size: number
     k.call("multiplySecret", at + OUT + 2 * size, at + SCALARS + 64, at + POINTS);
     k.call("encodeDoubled", at + OUT + 3 * size, at + OUT, 3, at + WORK);
   },
+  "the Ed25519 encoding of a secret point": (k, at, size) => {
+    k.call("multiplySecret", at + OUT, at + SCALARS, at + POINTS);
+    k.call("encodeEdwards", at + OUT + size, at + OUT);
+  },
   "a point from secret bytes": (k, at) => k.call("fromUniform", at + OUT, at + SCALARS),
   "whether secret points are equal": (k, at) => {
     k.call("multiplySecret", at + OUT, at + SCALARS, at + POINTS);

@@ -1,3 +1,4 @@
+export { EdwardsKey, edwardsBaseMultiple } from "./edwards.ts";
 export { CurveError, type CurveErrorCode } from "./error.ts";
 export { fieldMultiplications } from "./field-multiplications.ts";
 export { FixedBase } from "./fixed-base.ts";
@@ -5,9 +6,10 @@ export { Point } from "./point.ts";
 export { PointVector } from "./point-vector.ts";
 export { type RandomBytes, systemRandom } from "./random.ts";
 export {
+  type EncodedRingStep,
+  encodedRingStepsPublic,
   type RingStepOperands,
   ringStepPublic,
-  twoRingStepsPublic,
 } from "./ring-step.ts";
 export { ORDER, Scalar } from "./scalar.ts";
 export { ScalarSteps } from "./scalar-steps.ts";

@@ -12,6 +12,8 @@ export interface KernelExports {
   wipe(): void;
   decodePair(outA: number, outB: number, bytesA: number, bytesB: number): number;
   encodePair(bytesA: number, bytesB: number, a: number, b: number): void;
+  decodeEdwards(out: number, bytes: number): number;
+  encodeEdwards(bytes: number, p: number): void;
   fromUniform(out: number, bytes: number): void;
   isIdentity(p: number): number;
   add(out: number, p: number, q: number): void;

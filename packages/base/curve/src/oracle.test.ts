@@ -192,8 +192,8 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       const x = Scalar.fromBigInt(a);
       const r0 = kind === "cancelling" ? x : Scalar.fromBigInt(b);
       const r1 = Scalar.fromBigInt(c);
-      const key = Point.fromUniformBytes(bytes);
-      const hashed = key.double().add(Point.BASE);
+      const hashed = Point.fromUniformBytes(bytes);
+      const key = hashed.double().add(Point.BASE);
       const images = {
         random: key.negate(),
         identity: Point.IDENTITY,
@@ -207,19 +207,29 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
         hashed.multiply(r0).add(image.multiply(x)).encode(),
         Point.multiplyBase(r1).add(difference.multiply(x)).encode(),
       ];
-      return { operands: [x, r0, r1, key, hashed, image, difference] as const, sums };
+      const encoded = {
+        ...{ c: x, r0, r1, key: key.encode(), keyHash: bytes, keyImage: image },
+        ...{ outputCommitment: key, commitment: key.subtract(difference).encode() },
+      };
+      return { operands: [x, r0, r1, key, hashed, image, difference] as const, encoded, sums };
     };
     const compare = (first: Member, second: Member): void => {
-      const { ringStepPublic, twoRingStepsPublic } = curve;
+      const { ringStepPublic, encodedRingStepsPublic: steps } = curve;
       const a = made(first);
       const b = made(second);
       // What is kept of key images is right for the next members of their rings, and not taken for that of others.
       for (let again = 0; again < 2; again++) {
         expect(ringStepPublic(...a.operands)).toEqual(a.sums);
-        expect(twoRingStepsPublic(a.operands, b.operands)).toEqual([a.sums, b.sums]);
+        expect(steps(a.encoded, b.encoded)).toEqual([a.sums, b.sums]);
       }
-      expect(twoRingStepsPublic(a.operands, a.operands)).toEqual([a.sums, a.sums]);
-      expect(twoRingStepsPublic(b.operands, a.operands)).toEqual([b.sums, a.sums]);
+      expect(steps(a.encoded, a.encoded)).toEqual([a.sums, a.sums]);
+      expect(steps(b.encoded, a.encoded)).toEqual([b.sums, a.sums]);
+      expect(steps(b.encoded)).toEqual([b.sums]);
+      // What is no point does the other ring no harm.
+      const odd = new Uint8Array(32).fill(1);
+      expect(steps({ ...a.encoded, key: odd }, b.encoded)).toEqual([undefined, b.sums]);
+      expect(steps(a.encoded, { ...b.encoded, commitment: odd })).toEqual([a.sums, undefined]);
+      expect(steps({ ...a.encoded, key: new Uint8Array(33) })).toEqual([undefined]);
     };
     check(20, [member, member], compare);
     const bytes = new Uint8Array(64).fill(7);

@@ -1,4 +1,5 @@
-import { bytesSlot, ENCODED_BYTES, kernel, memory, pointSlot, read, scalarSlot } from "./kernel.ts";
+import { CurveError } from "./error.ts";
+import { bytesSlot, ENCODED_BYTES, kernel, memory, pointSlot, read, scalarSlot, wideSlot } from "./kernel.ts";
 import { type Point, pointCoordinates } from "./point.ts";
 import { type Scalar, scalarBytes } from "./scalar.ts";
 
@@ -16,31 +17,86 @@ export type RingStepOperands = readonly [
 /** Three encodings, 32 bytes each. */
 export type RingStepEncodings = [Uint8Array, Uint8Array, Uint8Array];
 
-/** One step, or two together. */
-function steps(members: readonly RingStepOperands[]): RingStepEncodings[] {
+/** The same of a member as a transaction has it: its points are decoded, and its key is mapped, in the step. */
+export interface EncodedRingStep {
+  readonly c: Scalar;
+  readonly r0: Scalar;
+  readonly r1: Scalar;
+  /** Encodings of points, of any length. */
+  readonly key: Uint8Array;
+  readonly commitment: Uint8Array;
+  /** What `Point.fromUniformBytes` makes the hashed key of, 64 bytes. */
+  readonly keyHash: Uint8Array;
+  readonly keyImage: Point;
+  /** The difference is this less the commitment. */
+  readonly outputCommitment: Point;
+}
+
+// Where the kernel takes the points of a member: four slots for each.
+const KEY = 0;
+const HASHED_KEY = 1;
+const KEY_IMAGE = 2;
+const DIFFERENCE = 3;
+const slotOf = (member: number, point: number): number => pointSlot(4 * member + point);
+
+function putScalars(member: number, c: Scalar, r0: Scalar, r1: Scalar): void {
   const bytes = memory();
-  for (const [m, [c, r0, r1, ...points]] of members.entries()) {
-    for (const [i, scalar] of [c, r0, r1].entries()) bytes.set(scalarBytes(scalar), scalarSlot(3 * m + i));
-    for (const [i, point] of points.entries()) bytes.set(pointCoordinates(point), pointSlot(4 * m + i));
-  }
-  kernel.ringSteps(bytesSlot(0), scalarSlot(0), pointSlot(0), members.length);
-  const encoding = (i: number) => read(bytesSlot(i), ENCODED_BYTES);
-  return members.map((_, m) => [encoding(3 * m), encoding(3 * m + 1), encoding(3 * m + 2)]);
+  bytes.set(scalarBytes(c), scalarSlot(3 * member));
+  bytes.set(scalarBytes(r0), scalarSlot(3 * member + 1));
+  bytes.set(scalarBytes(r1), scalarSlot(3 * member + 2));
+}
+
+/** False where the key or the commitment is no point. */
+function putEncoded(member: number, step: EncodedRingStep): boolean {
+  const { key, commitment, keyHash } = step;
+  if (keyHash.length !== 64)
+    throw new CurveError("UNIFORM_LENGTH", `need 64 uniform bytes, got ${keyHash.length}`);
+  if (key.length !== ENCODED_BYTES || commitment.length !== ENCODED_BYTES) return false;
+  const bytes = memory();
+  bytes.set(key, bytesSlot(0));
+  bytes.set(commitment, bytesSlot(1));
+  const difference = slotOf(member, DIFFERENCE);
+  if (kernel.decodePair(slotOf(member, KEY), difference, bytesSlot(0), bytesSlot(1)) !== 3) return false;
+  const image = slotOf(member, KEY_IMAGE);
+  bytes.set(pointCoordinates(step.outputCommitment), image);
+  kernel.subtract(difference, image, difference);
+  bytes.set(pointCoordinates(step.keyImage), image);
+  bytes.set(keyHash, wideSlot);
+  kernel.fromUniform(slotOf(member, HASHED_KEY), wideSlot);
+  putScalars(member, step.c, step.r0, step.r1);
+  return true;
+}
+
+function encodingsOf(member: number): RingStepEncodings {
+  const encoding = (i: number) => read(bytesSlot(3 * member + i), ENCODED_BYTES);
+  return [encoding(0), encoding(1), encoding(2)];
 }
 
 /**
  * What the verifier of a linkable ring signature over commitments calculates for a member: the encodings of
  * `r0·B + c·key`, `r0·hashedKey + c·keyImage` and `r1·B + c·difference`, for less than three separate sums. Variable time.
  */
-export function ringStepPublic(...operands: RingStepOperands): RingStepEncodings {
-  return steps([operands])[0]!;
+export function ringStepPublic(...[c, r0, r1, ...points]: RingStepOperands): RingStepEncodings {
+  putScalars(0, c, r0, r1);
+  for (const [i, point] of points.entries()) memory().set(pointCoordinates(point), slotOf(0, i));
+  kernel.ringSteps(bytesSlot(0), scalarSlot(0), pointSlot(0), 1);
+  return encodingsOf(0);
 }
 
-/** As `ringStepPublic` for a member each of two rings, for an eighth less. Variable time. */
-export function twoRingStepsPublic(
-  first: RingStepOperands,
-  second: RingStepOperands,
-): [RingStepEncodings, RingStepEncodings] {
-  const [a, b] = steps([first, second]);
-  return [a!, b!];
+/**
+ * As `ringStepPublic` for one member, or for a member each of two rings, which costs each a sixth less. Variable time.
+ *
+ * @returns for each its encodings; undefined where its key or commitment is no point
+ * @throws CurveError UNIFORM_LENGTH
+ */
+export function encodedRingStepsPublic(
+  first: EncodedRingStep,
+  second?: EncodedRingStep,
+): (RingStepEncodings | undefined)[] {
+  let count = 0;
+  const places = (second === undefined ? [first] : [first, second]).map((step) =>
+    putEncoded(count, step) ? count++ : undefined,
+  );
+  if (count > 0) kernel.ringSteps(bytesSlot(0), scalarSlot(0), pointSlot(0), count);
+  return places.map((member) => (member === undefined ? undefined : encodingsOf(member)));
 }

@@ -5,7 +5,7 @@
 // Y - X, Y + X, T and Z. So an addition takes seven products for two points, and all that is added or subtracted in between is,
 // in columns, carried with a product (see `spread`).
 
-import { D, ONE } from "./constants";
+import { ONE, TWO_D } from "./constants";
 import { ELEMENT, ENTRY, joinEntries, joinWords } from "./entries";
 import {
   add as addElements,
@@ -18,7 +18,6 @@ import {
   PAIR,
   PLAIN,
   setLimbs,
-  spread,
   subtract as subtractElements,
 } from "./field";
 import * as inlined from "./field-inline";
@@ -43,43 +42,39 @@ const H: usize = POINT_PAIRS + 4 * PAIR;
 
 const P: usize = POINTS;
 const Q: usize = POINTS + TWO;
-const RUNNING: usize = POINTS + 2 * TWO;
+const RUNNING: usize = POINTS + 2 * TWO; // cached
 const TOTAL: usize = POINTS + 3 * TWO;
 const NEXT: usize = POINTS + 4 * TWO;
 
-/** p from E, F, G, H of an addition. */
-function finish(p: usize): void {
+/** p = p + two entries in lanes. */
+function addEntries(p: usize, entries: usize): void {
   // No product is of what the one before it made, so that none waits.
+  inlined.multiplyToColumns(C, p + PLUS, entries + PAIR);
+  inlined.spread(E, H, C, p, entries);
+  inlined.spread(F, G, p + Z, p + T, entries + 2 * PAIR);
   inlined.multiply(p + T, E, H);
   inlined.multiplyToColumns(C, G, H); // Y
   inlined.spread(p, p + PLUS, C, E, F); // E F = X
   inlined.multiplyToColumns(p + Z, F, G);
 }
 
-/** p = p + two entries in lanes. */
-function addEntries(p: usize, entries: usize): void {
-  inlined.multiplyToColumns(C, p + PLUS, entries + PAIR);
-  inlined.spread(E, H, C, p, entries);
-  inlined.spread(F, G, p + Z, p + T, entries + 2 * PAIR);
-  finish(p);
+/** out = p, cached: Y - X, Y + X, 2dT and 2Z, which are entries but for their common factor 2Z. */
+function cache(out: usize, p: usize): void {
+  multiply(out + T, p + T, TWO_D);
+  copy(out, p);
+  copy(out + PLUS, p + PLUS);
+  fromColumns(out + Z, p + Z);
+  addElements(out + Z, out + Z, out + Z);
 }
 
-/** p = p + q. */
-function addTwo(p: usize, q: usize): void {
-  multiplyToColumns(C, p + PLUS, q + PLUS);
-  spread(E, H, C, p, q);
-  // Entries have the halves of the first two factors: here the others are doubled.
+/** p = p + q, q cached. */
+function addCached(p: usize, q: usize): void {
   fromColumns(F, p + Z);
-  fromColumns(G, q + Z);
-  addElements(G, G, G);
-  multiplyToColumns(C, F, G);
-  multiply(G, q + T, D);
-  addElements(G, G, G);
-  spread(F, G, C, p + T, G);
-  finish(p);
+  multiplyToColumns(p + Z, F, q + Z);
+  addEntries(p, q);
 }
 
-/** The opposite. */
+/** The opposite of `joinWords`. */
 // @ts-ignore: decorator
 @inline
 function splitWords(a: usize, b: usize, pairs: usize, i: i32): void {
@@ -95,6 +90,8 @@ function splitWords(a: usize, b: usize, pairs: usize, i: i32): void {
 }
 
 /** Four pairs, from four elements each of two lanes. */
+// @ts-ignore: decorator
+@inline
 function joinBuckets(out: usize, a: usize, b: usize): void {
   if (PLAIN) {
     for (let i: i32 = 0; i < 4; i++) {
@@ -119,6 +116,8 @@ function joinBuckets(out: usize, a: usize, b: usize): void {
 }
 
 /** The opposite. */
+// @ts-ignore: decorator
+@inline
 function splitBuckets(a: usize, b: usize, p: usize): void {
   if (PLAIN) {
     for (let i: i32 = 0; i < 4; i++) {
@@ -161,6 +160,13 @@ export function emptyBuckets(buckets: usize, largest: i32): void {
   for (let bucket = buckets; bucket < end; bucket += BUCKET) splitBuckets(bucket, bucket, P);
 }
 
+/** Adds two entries in lanes to two buckets. */
+function addToBuckets(a: usize, b: usize, entries: usize): void {
+  joinBuckets(P, a, b);
+  addEntries(P, entries);
+  splitBuckets(a, b, P);
+}
+
 /** Two entries as pairs, each negated where its digit is negative. */
 // @ts-ignore: decorator
 @inline
@@ -184,20 +190,16 @@ export function fillBuckets(buckets: usize, a: usize, digitsA: usize, b: usize, 
     const toB = bucketOf(buckets, digitsB);
     if (toA == toB) {
       // One after the other; what is in the bucket of digit 0 never counts.
-      joinBuckets(P, toA, buckets);
-      addEntries(P, entries);
-      splitBuckets(toA, buckets, P);
+      addToBuckets(toA, buckets, entries);
       toA = buckets;
     }
-    joinBuckets(P, toA, toB);
     a += ENTRY;
     b += ENTRY;
     digitsA += 2;
     digitsB += 2;
     // Fetched before the last ones are added: tables are far away.
     if (n > 0) fetchEntries(next, a, digitsA, b, digitsB);
-    addEntries(P, entries);
-    splitBuckets(toA, toB, P);
+    addToBuckets(toA, toB, entries);
     const free = entries;
     entries = next;
     next = free;
@@ -219,14 +221,15 @@ function toPoints(a: usize, b: usize, p: usize): void {
 export function sumOfBuckets(out: usize, buckets: usize, bits: i32): void {
   // One lane has the upper half: their digits are 2^(bits - 1) more than those in the other.
   const distance = BUCKET << <usize>(bits - 1);
-  setIdentity(RUNNING);
   setIdentity(TOTAL);
+  cache(RUNNING, TOTAL);
   for (let bucket = buckets + distance; bucket > buckets; bucket -= BUCKET) {
     joinBuckets(P, bucket, bucket + distance);
-    addTwo(RUNNING, P);
-    addTwo(TOTAL, RUNNING);
+    addCached(P, RUNNING);
+    cache(RUNNING, P);
+    addCached(TOTAL, RUNNING);
   }
-  toPoints(P, P + POINT, RUNNING);
+  toPoints(P, P + POINT, P);
   const upper = P + POINT;
   for (let i: i32 = 1; i < bits; i++) double(upper, upper);
   toPoints(Q, Q + POINT, TOTAL);

@@ -61,6 +61,9 @@ export const ONE: usize = pair(memory.data(PAIR, 16), ONE_BYTES, ONE_BYTES);
 /** d, of the curve equation -x^2 + y^2 = 1 + d x^2 y^2. */
 export const D: usize = pair(memory.data(PAIR, 16), D_BYTES, D_BYTES);
 
+/** 2 d in both lanes. */
+export const TWO_D: usize = pair(memory.data(PAIR, 16), TWO_D_BYTES, TWO_D_BYTES);
+
 /** 2 d in lane A, 2 in lane B: what (T | Z) is multiplied by to be cached. */
 export const CACHING: usize = pair(memory.data(PAIR, 16), TWO_D_BYTES, TWO_BYTES);
 

@@ -199,11 +199,6 @@ function finish(
 @inline
 export function product(columns: Columns, out: usize, a: usize, b: usize, second: usize, others: usize): void {
   const offsets = columns == Columns.Spread ? BARE_OFFSETS : PRODUCT_OFFSETS;
-  const a0 = v128.load(a, 0);
-  const a1 = v128.load(a, 16);
-  const a2 = v128.load(a, 32);
-  const a3 = v128.load(a, 48);
-  const a4 = v128.load(a, 64);
   const b0 = v128.load(b, 0);
   const b1 = v128.load(b, 16);
   const b2 = v128.load(b, 32);
@@ -212,87 +207,84 @@ export function product(columns: Columns, out: usize, a: usize, b: usize, second
   const c1 = constant(0);
   const c12 = constant(1);
   let p: v128;
-  // Column 0.
+  // Row by row, so that one limb of a is in a register at a time.
+  const a0 = v128.load(a, 0);
   p = high(a0, b0, c1);
-  let z0 = low(a0, b0, p, c12);
+  let z0 = inOrder(low(a0, b0, p, c12));
   let z1 = p;
-  // Column 1.
   p = high(a0, b1, c1);
   z1 = sum(z1, low(a0, b1, p, c12));
   let z2 = p;
-  p = high(a1, b0, c1);
-  z1 = sum(z1, low(a1, b0, p, c12));
-  z2 = sum(z2, p);
-  // Column 2.
   p = high(a0, b2, c1);
   z2 = sum(z2, low(a0, b2, p, c12));
   let z3 = p;
-  p = high(a1, b1, c1);
-  z2 = sum(z2, low(a1, b1, p, c12));
-  z3 = sum(z3, p);
-  p = high(a2, b0, c1);
-  z2 = sum(z2, low(a2, b0, p, c12));
-  z3 = sum(z3, p);
-  // Column 3.
   p = high(a0, b3, c1);
   z3 = sum(z3, low(a0, b3, p, c12));
   let z4 = p;
-  p = high(a1, b2, c1);
-  z3 = sum(z3, low(a1, b2, p, c12));
-  z4 = sum(z4, p);
-  p = high(a2, b1, c1);
-  z3 = sum(z3, low(a2, b1, p, c12));
-  z4 = sum(z4, p);
-  p = high(a3, b0, c1);
-  z3 = sum(z3, low(a3, b0, p, c12));
-  z4 = sum(z4, p);
-  // Column 4.
   p = high(a0, b4, c1);
   z4 = sum(z4, low(a0, b4, p, c12));
   let z5 = p;
+  const a1 = v128.load(a, 16);
+  p = high(a1, b0, c1);
+  z1 = sum(z1, low(a1, b0, p, c12));
+  z2 = sum(z2, p);
+  p = high(a1, b1, c1);
+  z2 = sum(z2, low(a1, b1, p, c12));
+  z3 = sum(z3, p);
+  p = high(a1, b2, c1);
+  z3 = sum(z3, low(a1, b2, p, c12));
+  z4 = sum(z4, p);
   p = high(a1, b3, c1);
   z4 = sum(z4, low(a1, b3, p, c12));
   z5 = sum(z5, p);
-  p = high(a2, b2, c1);
-  z4 = sum(z4, low(a2, b2, p, c12));
-  z5 = sum(z5, p);
-  p = high(a3, b1, c1);
-  z4 = sum(z4, low(a3, b1, p, c12));
-  z5 = sum(z5, p);
-  p = high(a4, b0, c1);
-  z4 = sum(z4, low(a4, b0, p, c12));
-  z5 = sum(z5, p);
-  // Column 5.
   p = high(a1, b4, c1);
   z5 = sum(z5, low(a1, b4, p, c12));
   let z6 = p;
+  const a2 = v128.load(a, 32);
+  p = high(a2, b0, c1);
+  z2 = sum(z2, low(a2, b0, p, c12));
+  z3 = sum(z3, p);
+  p = high(a2, b1, c1);
+  z3 = sum(z3, low(a2, b1, p, c12));
+  z4 = sum(z4, p);
+  p = high(a2, b2, c1);
+  z4 = sum(z4, low(a2, b2, p, c12));
+  z5 = sum(z5, p);
   p = high(a2, b3, c1);
   z5 = sum(z5, low(a2, b3, p, c12));
   z6 = sum(z6, p);
-  p = high(a3, b2, c1);
-  z5 = sum(z5, low(a3, b2, p, c12));
-  z6 = sum(z6, p);
-  p = high(a4, b1, c1);
-  z5 = sum(z5, low(a4, b1, p, c12));
-  z6 = sum(z6, p);
-  // Column 6.
   p = high(a2, b4, c1);
   z6 = sum(z6, low(a2, b4, p, c12));
   let z7 = p;
+  const a3 = v128.load(a, 48);
+  p = high(a3, b0, c1);
+  z3 = sum(z3, low(a3, b0, p, c12));
+  z4 = sum(z4, p);
+  p = high(a3, b1, c1);
+  z4 = sum(z4, low(a3, b1, p, c12));
+  z5 = sum(z5, p);
+  p = high(a3, b2, c1);
+  z5 = sum(z5, low(a3, b2, p, c12));
+  z6 = sum(z6, p);
   p = high(a3, b3, c1);
   z6 = sum(z6, low(a3, b3, p, c12));
   z7 = sum(z7, p);
-  p = high(a4, b2, c1);
-  z6 = sum(z6, low(a4, b2, p, c12));
-  z7 = sum(z7, p);
-  // Column 7.
   p = high(a3, b4, c1);
   z7 = sum(z7, low(a3, b4, p, c12));
   let z8 = p;
+  const a4 = v128.load(a, 64);
+  p = high(a4, b0, c1);
+  z4 = sum(z4, low(a4, b0, p, c12));
+  z5 = sum(z5, p);
+  p = high(a4, b1, c1);
+  z5 = sum(z5, low(a4, b1, p, c12));
+  z6 = sum(z6, p);
+  p = high(a4, b2, c1);
+  z6 = sum(z6, low(a4, b2, p, c12));
+  z7 = sum(z7, p);
   p = high(a4, b3, c1);
   z7 = sum(z7, low(a4, b3, p, c12));
   z8 = sum(z8, p);
-  // Column 8.
   p = high(a4, b4, c1);
   z8 = sum(z8, low(a4, b4, p, c12));
   let z9 = p;
@@ -367,7 +359,7 @@ export function squares(columns: Columns, out: usize, a: usize, n: i32, second: 
     let p: v128;
     // Column 0.
     p = high(a0, a0, c1);
-    let z0 = low(a0, a0, p, c12);
+    let z0 = inOrder(low(a0, a0, p, c12));
     let z1 = p;
     // Column 1.
     p = high(d0, a1, c1);

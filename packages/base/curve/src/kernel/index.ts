@@ -17,6 +17,7 @@ export {
 export { multiSecret, pippenger, pippengerWork, selectedSum, straus } from "./multiscalar";
 export { add, double, equals, getCoordinates, negate, setCoordinates, setIdentity, subtract } from "./point";
 export { doubleMultiplyPublic, ringSteps } from "./ring-step";
+export { decodeEdwards, encodeEdwards } from "./edwards";
 export { encodeDoubled } from "./encode-doubled";
 export { multiplyTwoSecret } from "./point-pair";
 export { decodePair, encodePair, fromUniform, isIdentity } from "./ristretto";

@@ -3,9 +3,9 @@
 //
 // For one scalar and many points. The formulas are those of point.ts.
 
-import { CACHING, IDENTITY, IDENTITY_CACHED } from "./constants";
+import { IDENTITY, IDENTITY_CACHED, TWO_D } from "./constants";
 import { radix16 } from "./digits";
-import { blendLanes, carryAndStore, limbs, minus, multiply, PAIR, PLAIN, plus, setLimbs, swapLanes, toColumns } from "./field";
+import { carryAndStore, limbs, minus, multiply, PAIR, PLAIN, plus, setLimbs, toColumns } from "./field";
 import * as inlined from "./field-inline";
 import { fromLanes, toLanes } from "./lanes";
 import { multiplySecret } from "./multiply";
@@ -149,12 +149,7 @@ export function cacheTwo(out: usize, p: usize): void {
   carryDifference(out, p + Y, p);
   carrySum(out + PAIR, p + Y, p);
   carrySum(out + 3 * PAIR, p + Z, p + Z);
-  // The factor 2d is in lane A of CACHING, and here in both.
-  for (let k: i32 = 0; k < 5; k++) {
-    const c = limbs(CACHING, k);
-    setLimbs(A, k, blendLanes(c, swapLanes(c)));
-  }
-  multiply(out + 2 * PAIR, p + T, A);
+  multiply(out + 2 * PAIR, p + T, TWO_D);
 }
 
 /** out = cached points a and b of point.ts, one in each lane. */

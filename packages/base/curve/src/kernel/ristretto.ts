@@ -78,7 +78,7 @@ export function absolute(out: usize, a: usize): void {
 }
 
 /** SQRT_RATIO_M1 of RFC 9496 section 4.2 in both lanes; returns the lanes where u/v is a square. */
-function squareRootOfRatio(out: usize, u: usize, v: usize): i32 {
+export function squareRootOfRatio(out: usize, u: usize, v: usize): i32 {
   square(V3, v);
   multiply(V3, V3, v);
   square(R, V3);

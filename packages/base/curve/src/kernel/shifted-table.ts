@@ -49,6 +49,18 @@ export function shiftedSumWork(): usize {
   return bucketBytes(1 << (SHIFT - 1));
 }
 
+const CACHE_LINE: usize = 64;
+
+/** Where something of what is fetched is put, or the compiler would leave the fetching out. */
+const FETCHED: usize = memory.data(4, 4);
+
+/** Has two tables brought into the nearest cache: the processor waits once for all that is read in a row. */
+function fetchTables(a: usize, b: usize): void {
+  let any: u32 = 0;
+  for (let at: usize = 0; at < shiftedTableBytes(); at += CACHE_LINE) any ^= load<u32>(a + at) ^ load<u32>(b + at);
+  store<u32>(FETCHED, any);
+}
+
 /** out = the sum of n products with tables; `list`: addresses of scalar and table for each. Variable time. */
 export function shiftedSum(out: usize, n: i32, list: usize, work: usize): void {
   const count = entryCount();
@@ -60,7 +72,9 @@ export function shiftedSum(out: usize, n: i32, list: usize, work: usize): void {
     windows(DIGITS, <usize>load<u32>(list), SHIFT, 2);
     windows(others, isPair ? <usize>load<u32>(list, 8) : ZERO, SHIFT, 2);
     const table = <usize>load<u32>(list, 4);
-    fillBuckets(work, table, DIGITS, isPair ? <usize>load<u32>(list, 12) : table, others, count);
+    const other = isPair ? <usize>load<u32>(list, 12) : table;
+    fetchTables(table, other);
+    fillBuckets(work, table, DIGITS, other, others, count);
     list += 16;
   }
   sumOfBuckets(out, work, SHIFT - 1);

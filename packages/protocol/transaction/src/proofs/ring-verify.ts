@@ -1,15 +1,10 @@
-import {
-  Point,
-  type RingStepOperands,
-  ringStepPublic,
-  Scalar,
-  twoRingStepsPublic,
-} from "@mobilecoin-ts/curve";
+import { onetimeHashToUniform } from "@mobilecoin-ts/crypto";
+import { type EncodedRingStep, encodedRingStepsPublic, Point, Scalar } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 import { rejectionOf } from "../rejection.ts";
 import { ringChallenge } from "./ring-challenge.ts";
 import type { RingMember, RingMLSAG } from "./ring-mlsag.ts";
-import { decodeRing, ringStepOperands } from "./ring-steps.ts";
+import { decodeRing } from "./ring-steps.ts";
 
 export interface VerifyRingOptions {
   readonly message: Uint8Array;
@@ -26,7 +21,7 @@ interface Chain {
   readonly size: number;
   readonly cZero: Scalar;
   readonly challengeOf: (commitments: readonly Uint8Array[]) => Scalar;
-  readonly operandsOf: (member: number, challenge: Scalar) => RingStepOperands;
+  readonly stepOf: (member: number, challenge: Scalar) => EncodedRingStep;
   member: number;
   challenge: Scalar;
 }
@@ -34,7 +29,6 @@ interface Chain {
 /** Everything before the first step. */
 function begin(at: number, options: VerifyRingOptions): Chain {
   const { message, ring, signature } = options;
-  const decoded = decodeRing(ring);
   const expected = 2 * ring.length;
   const found = signature.responses.length;
   // Without responses, an empty ring would have nothing to verify; the reference aborts.
@@ -67,23 +61,37 @@ function begin(at: number, options: VerifyRingOptions): Chain {
     size: ring.length,
     cZero,
     challengeOf: ringChallenge(message, signature.keyImage),
-    operandsOf: (i, challenge) => {
-      const pair = [responses[2 * i]!, responses[2 * i + 1]!] as const;
-      return ringStepOperands(decoded, i, challenge, pair, keyImage, outputCommitment);
+    stepOf: (i, c) => {
+      const { targetKey: key, commitment } = ring[i]!;
+      const keyHash = onetimeHashToUniform(key);
+      return {
+        c,
+        r0: responses[2 * i]!,
+        r1: responses[2 * i + 1]!,
+        key,
+        commitment,
+        keyHash,
+        keyImage,
+        outputCommitment,
+      };
     },
     member: 0,
     challenge: cZero,
   };
 }
 
-/** Takes one chain a step on, or two together. */
-function advance(chains: readonly Chain[]): void {
-  const [first, second] = chains.map((chain) => chain.operandsOf(chain.member, chain.challenge));
-  const commitments = second === undefined ? [ringStepPublic(...first!)] : twoRingStepsPublic(first!, second);
+/** Takes one chain a step on, or two together. Returns those that came upon a member that is no point. */
+function advance(chains: readonly Chain[]): Chain[] {
+  const steps = chains.map((chain) => chain.stepOf(chain.member, chain.challenge));
+  const commitments = encodedRingStepsPublic(steps[0]!, steps[1]);
+  const broken: Chain[] = [];
   for (const [i, chain] of chains.entries()) {
-    chain.challenge = chain.challengeOf(commitments[i]!);
+    const own = commitments[i];
+    if (own === undefined) broken.push(chain);
+    else chain.challenge = chain.challengeOf(own);
     chain.member++;
   }
+  return broken;
 }
 
 /**
@@ -103,16 +111,20 @@ export function verifyRings(rings: readonly VerifyRingOptions[]): (TransactionEr
         running.push(begin(at, rings[at]!));
       });
     }
-    if (running.length === 0) return results;
-    advance(running);
-    for (const { at, member, size, challenge, cZero } of running) {
-      if (member === size && !challenge.equals(cZero)) {
-        const text = "the challenges do not close the ring";
-        results[at] = new TransactionError("ring-signature", "InvalidSignature", text);
-      }
+    if (running.length === 0) break;
+    const broken = advance(running);
+    const ended = running.filter((chain) => chain.member === chain.size || broken.includes(chain));
+    for (const chain of ended) {
+      if (!broken.includes(chain) && chain.challenge.equals(chain.cZero)) continue;
+      const text = "the challenges do not close the ring";
+      results[chain.at] = new TransactionError("ring-signature", "InvalidSignature", text);
     }
-    running = running.filter(({ member, size }) => member < size);
+    running = running.filter((chain) => !ended.includes(chain));
   }
+  // Members are decoded as they come; but one that is no point is told before all else.
+  return results.map(
+    (rejection, at) => rejection && (rejectionOf(() => decodeRing(rings[at]!.ring)) ?? rejection),
+  );
 }
 
 /**

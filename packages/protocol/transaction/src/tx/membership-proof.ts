@@ -102,23 +102,26 @@ function next(index: bigint): bigint {
  */
 export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipElement {
   requireOrderedRanges(proof);
-  const [leaf, ...siblings] = proof.elements;
+  const { elements } = proof;
+  const leaf = elements[0];
   if (leaf === undefined || !isLeafAt(leaf.range, proof.index)) throw missingLeaf(proof.index);
   let { from, to } = leaf.range;
-  const areLeft = siblings.map(({ range }, i) => {
+  const hashes: Uint8Array[] = [];
+  const areLeft: boolean[] = [];
+  for (let position = 1; position < elements.length; position++) {
+    const { range, hash } = elements[position]!;
     const isRight = next(to) === range.from;
     const isLeft = next(range.to) === from;
     if (isLeft === isRight) {
-      const position = i + 1;
       throw refuse("UnexpectedMembershipElement", `element ${position} does not adjoin those before it`, {
         position,
       });
     }
     if (isLeft) from = range.from;
     else to = range.to;
-    return isLeft;
-  });
-  const hashes = siblings.map(({ hash }) => hash);
+    hashes.push(hash);
+    areLeft.push(isLeft);
+  }
   return { range: { from, to }, hash: blake2b256Root(NODE_TAG, leaf.hash, hashes, areLeft) };
 }
 

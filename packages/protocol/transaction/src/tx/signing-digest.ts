@@ -10,6 +10,9 @@ export type SignedParts = Pick<
   "pseudoOutputCommitments" | "rangeProofBytes" | "rangeProofs"
 >;
 
+const commitmentsDigestible = d.list(d.ristretto);
+const rangeProofsDigestible = d.list(d.bytes);
+
 /** The 32-byte digest of prefix hash, pseudo-outputs and range proofs, from block version 2 on (02 section 2.10). */
 export function extendedMessageDigest(prefixHash: Uint8Array, parts: SignedParts): Uint8Array {
   const transcript = new Transcript("mc_extended_message");
@@ -17,11 +20,11 @@ export function extendedMessageDigest(prefixHash: Uint8Array, parts: SignedParts
   appendDigestible(
     transcript,
     "pseudo_output_commitments",
-    d.list(d.ristretto),
+    commitmentsDigestible,
     parts.pseudoOutputCommitments,
   );
   d.bytes.mayOmit(transcript, "range_proof_bytes", parts.rangeProofBytes);
-  d.list(d.bytes).mayOmit(transcript, "range_proofs", parts.rangeProofs);
+  rangeProofsDigestible.mayOmit(transcript, "range_proofs", parts.rangeProofs);
   return transcript.challenge("digest32", 32);
 }
 
