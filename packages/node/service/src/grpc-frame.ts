@@ -7,12 +7,12 @@ const PREFIX_LENGTH = 5;
 /** A message as gRPC has it in the body of a request or an answer, not compressed. */
 export function grpcFrame(message: Uint8Array): Uint8Array {
   const frame = new Uint8Array(PREFIX_LENGTH + message.length);
-  new DataView(frame.buffer).setUint32(1, message.length);
+  for (let i = 1; i < PREFIX_LENGTH; i++) frame[i] = message.length >>> (8 * (4 - i));
   frame.set(message, PREFIX_LENGTH);
   return frame;
 }
 
-/** Reads a body that holds one message, as it arrives. Refusals are the library's, word for word. */
+/** Reads a body that holds one message, or one after another, as it arrives. Refusals are the library's, word for word. */
 export class GrpcFrameReader {
   readonly #kind: "input" | "output";
   readonly #maxBytes: number;
@@ -34,26 +34,46 @@ export class GrpcFrameReader {
     return this.#length === 0;
   }
 
-  /** Takes the next bytes. @throws ConnectError RESOURCE_EXHAUSTED where the message is to be longer than it may */
+  /** Takes the next bytes of a body of one message. @throws ConnectError RESOURCE_EXHAUSTED where that is to be longer than it may */
   add(chunk: Uint8Array): void {
-    let rest = chunk;
-    if (this.#message === undefined) {
-      const part = rest.subarray(0, PREFIX_LENGTH - this.#length);
-      this.#prefix.set(part, this.#length);
-      this.#length += part.length;
-      if (this.#length < PREFIX_LENGTH) return;
-      rest = rest.subarray(part.length);
-      this.#message = new Uint8Array(this.#promised());
+    if (this.#take(chunk, 0) < chunk.length) this.#hasMore = true;
+  }
+
+  /** Takes the next bytes of a body of many messages, and hands on each that is whole. @throws ConnectError as `add` and `end` */
+  addToMany(chunk: Uint8Array, onMessage: (message: Uint8Array) => void): void {
+    for (let at = 0; at < chunk.length; ) {
+      at = this.#take(chunk, at);
+      if (!this.#isWhole) return;
+      const message = this.end();
+      this.#message = undefined;
+      this.#length = 0;
+      onMessage(message);
     }
-    const wanted = PREFIX_LENGTH + this.#message.length - this.#length;
-    if (rest.length > wanted) this.#hasMore = true;
-    const part = rest.subarray(0, wanted);
-    this.#message.set(part, this.#length - PREFIX_LENGTH);
-    this.#length += part.length;
+  }
+
+  /** Bytes that are held of a message that is not whole. */
+  get heldBytes(): number {
+    return this.#length;
+  }
+
+  get #isWhole(): boolean {
+    return this.#message !== undefined && this.#length === PREFIX_LENGTH + this.#message.length;
+  }
+
+  /** Takes of a chunk, from a place on, what belongs to the message under way. Returns where that ends. */
+  #take(chunk: Uint8Array, from: number): number {
+    let at = from;
+    while (this.#length < PREFIX_LENGTH && at < chunk.length) this.#prefix[this.#length++] = chunk[at++]!;
+    if (this.#length < PREFIX_LENGTH) return at;
+    this.#message ??= new Uint8Array(this.#promised());
+    const end = Math.min(chunk.length, at + PREFIX_LENGTH + this.#message.length - this.#length);
+    this.#message.set(chunk.subarray(at, end), this.#length - PREFIX_LENGTH);
+    this.#length += end - at;
+    return end;
   }
 
   #promised(): number {
-    const length = new DataView(this.#prefix.buffer).getUint32(1);
+    const length = this.#prefix.reduce((sum, byte, i) => (i === 0 ? 0 : 256 * sum + byte), 0);
     if (length <= this.#maxBytes) return length;
     throw new ConnectError(
       `message size ${length} is larger than configured readMaxBytes ${this.#maxBytes}`,
@@ -67,7 +87,7 @@ export class GrpcFrameReader {
       const reason = `protocol error: missing ${this.#kind} message for unary method`;
       throw new ConnectError(reason, Code.Unimplemented);
     }
-    if (this.#message === undefined || this.#length < PREFIX_LENGTH + this.#message.length)
+    if (this.#message === undefined || !this.#isWhole)
       throw new ConnectError("protocol error: incomplete envelope", Code.InvalidArgument);
     if (((this.#prefix[0] as number) & compressedFlag) !== 0) {
       const reason = "received compressed envelope, but do not know how to decompress";

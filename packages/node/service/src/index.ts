@@ -70,6 +70,7 @@ export {
   startHttpPages,
   textAnswer,
 } from "./server/http-pages.ts";
+export type { MessageStreamHandler } from "./server/message-streams.ts";
 export { serviceMetrics } from "./server/service-metrics.ts";
 export {
   DEFAULT_MAX_CALLS,

@@ -30,6 +30,7 @@ export function memoryTransport(uri: ServiceUri, options: MemoryTransportOptions
     maxRequestMemory: 2 * DEFAULT_MAX_REQUEST_BYTES,
     readMaxBytes: DEFAULT_MAX_REQUEST_BYTES,
     pages: new Map(),
+    messageStreams: new Map(),
     closing: never,
     shutdownSignal: never,
   });

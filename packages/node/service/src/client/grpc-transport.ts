@@ -8,6 +8,7 @@ import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/w
 import { ServiceError } from "../error.ts";
 import type { ClientCredentials } from "./credentials.ts";
 import { CLIENT_WINDOW, KeptAliveSessions } from "./kept-alive-sessions.ts";
+import { MessageStream, type MessageStreamOptions } from "./message-stream.ts";
 import { type HeaderTarget, UnaryCalls } from "./unary-calls.ts";
 
 export interface GrpcTransportOptions {
@@ -40,6 +41,8 @@ export interface GrpcTransportOptions {
 
 export interface GrpcTransport extends Transport, Disposable {
   readonly cookies: CookieJar;
+  /** A way for messages to the handler that a server has under this path in its `messageStreams`. It ends with the connection. */
+  messageStream(path: string, options?: MessageStreamOptions): MessageStream;
   /** Forgets cookies: to be called when an attested session is dropped. */
   clearCookies(): void;
   /** Ends the connection and every call on it; later calls fail with UNAVAILABLE. */
@@ -104,6 +107,11 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
       }
     },
     stream: (...call) => transport.stream(...call),
+    messageStream: (path, streamOptions = {}) =>
+      new MessageStream(
+        () => (connection.isOpen ? unaryCalls.request(path, streamOptions.header) : undefined),
+        streamOptions,
+      ),
     cookies,
     clearCookies: () => cookies.clear(),
     close: () => connection.close(),

@@ -8,3 +8,4 @@ export {
   tokenCredentials,
 } from "./credentials.ts";
 export { type GrpcTransport, type GrpcTransportOptions, grpcTransport } from "./grpc-transport.ts";
+export type { MessageStream } from "./message-stream.ts";

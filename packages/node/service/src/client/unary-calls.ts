@@ -83,15 +83,9 @@ export class UnaryCalls {
     header: HeadersInit | undefined,
     message: MessageInitShape<I>,
   ): Promise<UnaryResponse<I, O>> {
-    const { sessions, readMaxBytes, addHeaders, onCookies } = this.#options;
-    const headers = new Map(COMMON_HEADERS);
-    if (header !== undefined) for (const [name, value] of new Headers(header)) headers.set(name, value);
-    if (timeoutMs !== undefined) headers.set("grpc-timeout", `${timeoutMs}m`);
-    addHeaders(headers);
-    const outgoing: OutgoingHttpHeaders = Object.fromEntries(headers);
+    const { readMaxBytes, onCookies } = this.#options;
     const frame = grpcFrame(toBinary(method.input, create(method.input, message)));
-    const path = `/${method.parent.typeName}/${method.name}`;
-    const stream = await sessions.request("POST", path, outgoing, {});
+    const stream = await this.request(`/${method.parent.typeName}/${method.name}`, header, timeoutMs);
     const answer = await exchange(
       stream,
       frame,
@@ -102,6 +96,17 @@ export class UnaryCalls {
     for (const part of [answer.headers, answer.trailers])
       if (part["set-cookie"] !== undefined) onCookies(webHeaders(part));
     return responseOf(method, answer);
+  }
+
+  /** Begins a call with the headers of the connection, and leaves its stream to the caller. */
+  request(path: string, header?: HeadersInit, timeoutMs?: number): Promise<ClientHttp2Stream> {
+    const { sessions, addHeaders } = this.#options;
+    const headers = new Map(COMMON_HEADERS);
+    if (header !== undefined) for (const [name, value] of new Headers(header)) headers.set(name, value);
+    if (timeoutMs !== undefined) headers.set("grpc-timeout", `${timeoutMs}m`);
+    addHeaders(headers);
+    const outgoing: OutgoingHttpHeaders = Object.fromEntries(headers);
+    return sessions.request("POST", path, outgoing, {});
   }
 }
 

@@ -24,6 +24,7 @@ import {
   withoutGatewayPrefix,
 } from "./http-gateway.ts";
 import { type HttpAnswer, sendAnswer } from "./http-pages.ts";
+import { type MessageStreamHandler, MessageStreams } from "./message-streams.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
 import { countingGrowth, isCompressed, requestCompressions, tellEncodings } from "./request-encodings.ts";
 import { countedBody, RequestMemory } from "./request-memory.ts";
@@ -47,6 +48,7 @@ export interface RpcHandlerOptions extends ConnectRouterOptions {
   /** Bytes of all requests together that are not answered yet. */
   readonly maxRequestMemory: number;
   readonly pages: ReadonlyMap<string, () => Promise<HttpAnswer>>;
+  readonly messageStreams: ReadonlyMap<string, MessageStreamHandler>;
   /** Aborted when the server begins to close. */
   readonly closing: AbortSignal;
 }
@@ -71,6 +73,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     maxHeaderBytes,
     maxRequestMemory,
     pages,
+    messageStreams,
     closing,
     ...routerOptions
   } = options;
@@ -85,6 +88,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     logger.warn({ bytes }, "the requests of a connection took too much memory: it is ended"),
   );
   const unaryCalls = new UnaryCalls({ ...options, memory });
+  const streams = new MessageStreams({ ...options, memory });
   routes(unaryCalls.noting(leavingRequestsUnread(router)));
   const handlers = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
 
@@ -183,7 +187,11 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       refuse(response, 400);
     }
   };
-  return { onRequest, onStream: (...stream) => unaryCalls.answer(...stream) };
+  return {
+    onRequest,
+    onStream: (stream, headers, rawHeaders) =>
+      unaryCalls.answer(stream, headers, rawHeaders) || streams.answer(stream, headers),
+  };
 }
 
 function refuse(response: Response, status: number): void {

@@ -13,6 +13,7 @@ import { callLimit } from "./call-limit.ts";
 import { callObserver } from "./call-observer.ts";
 import type { CorsPolicy } from "./cors.ts";
 import type { HttpAnswer } from "./http-pages.ts";
+import type { MessageStreamHandler } from "./message-streams.ts";
 import { createRpcHandler } from "./rpc-handler.ts";
 import { type TlsFiles, TlsFileWatcher } from "./tls-files.ts";
 
@@ -47,6 +48,8 @@ export interface ServerOptions {
   readonly interceptors?: readonly Interceptor[];
   /** What is answered to GET besides, by path. */
   readonly pages?: ReadonlyMap<string, () => Promise<HttpAnswer>>;
+  /** What takes the messages of `GrpcTransport.messageStream`, by path. */
+  readonly messageStreams?: ReadonlyMap<string, MessageStreamHandler>;
   /** Longest request message; a longer one is RESOURCE_EXHAUSTED. 4 MiB by default. */
   readonly maxRequestBytes?: number;
   /** What all requests that are not answered yet may take, bytes; beyond it the connection that holds most is ended. */
@@ -131,6 +134,7 @@ class RpcServer implements RunningServer {
       maxRequestMemory: options.maxRequestMemory ?? DEFAULT_MAX_REQUEST_MEMORY,
       readMaxBytes: options.maxRequestBytes ?? DEFAULT_MAX_REQUEST_BYTES,
       pages: options.pages ?? new Map(),
+      messageStreams: options.messageStreams ?? new Map(),
       closing: this.#begunClosing.signal,
       shutdownSignal: this.#shutdown.signal,
       interceptors: [

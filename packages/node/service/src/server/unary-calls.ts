@@ -26,8 +26,9 @@ import { nodeHeaders } from "../web-headers.ts";
 import { readMessage } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
+import { isPlainCall } from "./plain-call.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
-import { ACCEPTED_ENCODINGS, isCompressed } from "./request-encodings.ts";
+import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
 import type { RequestMemory } from "./request-memory.ts";
 import { dropEndlessTimeout, endAfterAnswer, limitArrival } from "./request-times.ts";
 import { UnaryCall } from "./unary-call.ts";
@@ -191,17 +192,6 @@ export class UnaryCalls {
     call.answeredBy(response);
     return toBinary(method.output, response.message);
   }
-}
-
-/** Whether it is one of gRPC with a message in the binary form, not compressed, and from no web page. */
-function isPlainCall(headers: IncomingHttpHeaders): boolean {
-  return (
-    headers[":method"] === "POST" &&
-    (headers["content-type"] === "application/grpc" || headers["content-type"] === contentTypeProto) &&
-    headers.origin === undefined &&
-    URL.canParse(`http://${headers[":authority"]}`) &&
-    !isCompressed({ headers })
-  );
 }
 
 /** @param message undefined where the trailers tell of a failure */
