@@ -17,6 +17,9 @@ import {
 import { ConsensusError } from "./error.ts";
 import type { FeeAmount } from "./fee-amounts.ts";
 
+const txListDigestible = d.list(txDigestible);
+const mintTxListDigestible = d.list(mintTxDigestible);
+
 /** The two keys of an output's recipient, 32 bytes each, as they are: no subaddress is derived from them. */
 export type RecipientKeys = Pick<PublicAddress, "viewPublicKey" | "spendPublicKey">;
 
@@ -46,7 +49,7 @@ export interface FeeOutputsOptions extends BlockOutputs<Tx> {
 export function feeOutputs(options: FeeOutputsOptions): TxOut[] {
   const { amounts, recipient, blockVersion } = options;
   if (amounts.length === 0) return [];
-  const privateKeyOf = outputKeys("mc_fees_output_private_key", options, txDigestible);
+  const privateKeyOf = outputKeys("mc_fees_output_private_key", options, txListDigestible);
   return amounts.map(({ amount, counter }) =>
     derivedOutput(blockVersion, privateKeyOf(amount, counter), recipient, amount, undefined),
   );
@@ -56,7 +59,7 @@ export function feeOutputs(options: FeeOutputsOptions): TxOut[] {
 export function mintOutputs(options: BlockOutputs<MintTx>): TxOut[] {
   const { transactions, blockVersion } = options;
   if (transactions.length === 0) return [];
-  const privateKeyOf = outputKeys("mc_minted_output_private_key", options, mintTxDigestible);
+  const privateKeyOf = outputKeys("mc_minted_output_private_key", options, mintTxListDigestible);
   return transactions.map(({ prefix }, i) => {
     const amount = { value: prefix.amount, tokenId: prefix.tokenId };
     return derivedOutput(blockVersion, privateKeyOf(amount, BigInt(i)), prefix, amount, prefix.eFogHint);
@@ -70,11 +73,11 @@ export function mintOutputs(options: BlockOutputs<MintTx>): TxOut[] {
 function outputKeys<Transaction>(
   label: string,
   { parentBlockId, transactions }: BlockOutputs<Transaction>,
-  transaction: Digestible<Transaction>,
+  schema: Digestible<readonly Transaction[]>,
 ): (amount: Amount, counter: bigint) => Scalar {
   const shared = new Transcript(label);
   appendDigestible(shared, "parent_block_id", d.bytes, parentBlockId);
-  appendDigestible(shared, "transactions", d.list(transaction), transactions);
+  appendDigestible(shared, "transactions", schema, transactions);
   return (amount, counter) => {
     const transcript = shared.clone();
     appendDigestible(transcript, "amount", amountDigestible, amount);

@@ -1,6 +1,7 @@
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { type Document, UNREADABLE } from "@mobilecoin-ts/documents";
 import { ConsensusError } from "../error.ts";
+import type { RepeatedValues } from "./repeated-values.ts";
 
 /**
  * Containers within one another, the outermost counted, that are not read any more: the recursion limit of serde_cbor
@@ -27,13 +28,18 @@ export function encodeCbor(document: Document): Uint8Array {
  * be are read, tags skipped. Names may be texts or byte strings; entries of maps whose key is neither are left out. A
  * name that comes twice is refused.
  *
+ * @param repeated remembers parts of documents for the next; what is read is the same with it and without
  * @throws ConsensusError `Malformed`, `LimitExceeded`
  */
-export function decodeCbor(bytes: Uint8Array, maxLength = MAX_CBOR_LENGTH): Document {
+export function decodeCbor(
+  bytes: Uint8Array,
+  maxLength = MAX_CBOR_LENGTH,
+  repeated?: RepeatedValues,
+): Document {
   if (bytes.length > maxLength) {
     throw new ConsensusError("LimitExceeded", `CBOR of ${bytes.length} bytes, read are ${maxLength} at most`);
   }
-  const reader = new CborReader(bytes);
+  const reader = new CborReader(bytes, repeated);
   const document = reader.value(0);
   reader.requireEnd();
   return document;
@@ -42,6 +48,7 @@ export function decodeCbor(bytes: Uint8Array, maxLength = MAX_CBOR_LENGTH): Docu
 const MAJOR = { uint: 0, negative: 1, bytes: 2, text: 3, array: 4, map: 5, tag: 6, simple: 7 } as const;
 const INDEFINITE = 31;
 const BREAK = 0xff;
+const SHORT_TEXT = 12;
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Simple values, by the argument of their head. */
@@ -159,9 +166,11 @@ export function nameOf(value: Document | undefined): string | undefined {
 class CborReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
+  readonly #repeated: RepeatedValues | undefined;
   #offset = 0;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, repeated: RepeatedValues | undefined) {
+    this.#repeated = repeated;
     // A view of its own: `slice` of a Buffer would not copy.
     this.#bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -212,22 +221,42 @@ class CborReader {
   #array(info: number, depth: number): Document[] {
     const items: Document[] = [];
     const more = this.#counter(info);
-    while (more()) items.push(this.value(depth));
+    while (more()) items.push(this.#smallNumber() ?? this.value(depth));
     return items;
+  }
+
+  /** The next value where it is a byte in its shortest form: hashes and signatures are arrays of those. */
+  #smallNumber(): number | undefined {
+    const head = this.#bytes[this.#offset];
+    if (head === undefined || head > 24) return undefined;
+    this.#offset += 1;
+    return head < 24 ? head : this.#byte();
   }
 
   #map(info: number, depth: number): Map<string, Document> {
     const entries = new Map<string, Document>();
     const more = this.#counter(info);
     while (more()) {
-      const key = this.value(depth);
-      const value = this.value(depth);
-      const name = nameOf(key);
+      const name = nameOf(this.value(depth));
+      const value = this.#entry(name ?? "", depth);
       if (name === undefined) continue;
       if (entries.has(name)) throw this.#malformed("has a map with a name twice");
       entries.set(name, value);
     }
     return entries;
+  }
+
+  /** The value of a map's entry. */
+  #entry(name: string, depth: number): Document {
+    const start = this.#offset;
+    const known = this.#repeated?.find(name, depth, this.#bytes, start);
+    if (known !== undefined) {
+      this.#offset += known.encoding.length;
+      return known.value;
+    }
+    const value = this.value(depth);
+    this.#repeated?.add(name, depth, value, this.#bytes, start, this.#offset);
+    return value;
   }
 
   /** Tells before each element whether there is one. No length is trusted with memory before its elements are there. */
@@ -257,7 +286,7 @@ class CborReader {
       case SIMPLE.float16:
       case SIMPLE.float32:
       case SIMPLE.float64:
-        this.#take(2 ** (info - 24));
+        this.#skip(1 << (info - 24));
         return UNREADABLE;
       default:
         throw this.#malformed("has a code that means nothing");
@@ -287,6 +316,13 @@ class CborReader {
   }
 
   #text(bytes: Uint8Array): string {
+    // Most are names, for which the way to the platform's decoder takes longer than this.
+    if (bytes.length <= SHORT_TEXT) {
+      let text = "";
+      while (text.length < bytes.length && bytes[text.length]! < 0x80)
+        text += String.fromCharCode(bytes[text.length]!);
+      if (text.length === bytes.length) return text;
+    }
     try {
       return UTF8.decode(bytes);
     } catch {
@@ -296,9 +332,8 @@ class CborReader {
 
   #argument(info: number): number | bigint {
     if (info < 24) return info;
-    const offset = this.#offset;
     if (info > 27) throw this.#malformed("has a code that means nothing");
-    this.#take(2 ** (info - 24));
+    const offset = this.#skip(1 << (info - 24));
     switch (info) {
       case 24:
         return this.#view.getUint8(offset);
@@ -320,11 +355,16 @@ class CborReader {
     return byte;
   }
 
-  #take(length: number | bigint): Uint8Array {
+  /** Goes past so many bytes, and returns where they begin. */
+  #skip(length: number | bigint): number {
     if (length > this.#bytes.length - this.#offset) throw this.#malformed("ends too early");
     const start = this.#offset;
     this.#offset += Number(length);
-    return this.#bytes.subarray(start, this.#offset);
+    return start;
+  }
+
+  #take(length: number | bigint): Uint8Array {
+    return this.#bytes.subarray(this.#skip(length), this.#offset);
   }
 
   #malformed(reason: string): ConsensusError {

@@ -6,6 +6,17 @@ const { seed, message } = sampleMessage();
 const signed = signConsensusMessage(message, new Uint8Array(32).fill(7), seed);
 
 describe("consensus messages", () => {
+  it("of one sender hold for their own slot and quorum set only, in whatever order they are verified", () => {
+    const bent = [
+      { slotIndex: message.slotIndex + 1n },
+      { quorumSet: { ...message.quorumSet, threshold: 77 } },
+    ];
+    for (const change of bent) {
+      expect(verifyConsensusMessage(signed)).toBe(true);
+      expect(verifyConsensusMessage({ ...signed, message: { ...message, ...change } })).toBe(false);
+    }
+  });
+
   it("cannot be signed for slot 0", () => {
     expect(() => signConsensusMessage({ ...message, slotIndex: 0n }, new Uint8Array(32), seed)).toThrow(
       expect.objectContaining({ code: "ZeroSlot" }),

@@ -1,8 +1,9 @@
 import { d, ed25519Sign, ed25519VerifyStrict, Transcript } from "@mobilecoin-ts/crypto";
-import type { Message } from "@mobilecoin-ts/scp";
+import type { Message, QuorumSet } from "@mobilecoin-ts/scp";
+import type { NodeId } from "@mobilecoin-ts/wire";
 import { ConsensusError } from "../error.ts";
 import type { ConsensusValue } from "./consensus-value.ts";
-import { messageDigestible } from "./message-digestible.ts";
+import { messageHeadDigestible, messageTopicDigestible } from "./message-digestible.ts";
 
 /** A statement about a slot as nodes send it to one another (04 section 2.7). */
 export interface ConsensusMessage {
@@ -15,13 +16,27 @@ export interface ConsensusMessage {
 
 const PEER_MESSAGE = new Transcript("peer-message");
 
+/** The transcript behind the head of each node's last message: that is most of a message, and the same for a whole slot. */
+const heads = new WeakMap<NodeId, { slotIndex: bigint; quorumSet: QuorumSet; transcript: Transcript }>();
+
+function transcriptOfHead(message: Message<ConsensusValue>): Transcript {
+  const { sender, slotIndex, quorumSet } = message;
+  let head = heads.get(sender);
+  if (head?.slotIndex !== slotIndex || head.quorumSet !== quorumSet) {
+    head = { slotIndex, quorumSet, transcript: PEER_MESSAGE.clone() };
+    messageHeadDigestible.full(head.transcript, "scp_msg", message);
+    heads.set(sender, head);
+  }
+  return head.transcript.clone();
+}
+
 /** What the sender signs, 32 bytes. */
 export function consensusMessageDigest(
   message: Message<ConsensusValue>,
   previousBlockId: Uint8Array,
 ): Uint8Array {
-  const transcript = PEER_MESSAGE.clone();
-  messageDigestible.full(transcript, "scp_msg", message);
+  const transcript = transcriptOfHead(message);
+  messageTopicDigestible.full(transcript, "scp_msg", message);
   d.bytes.full(transcript, "prev_block_id", previousBlockId);
   return transcript.challenge("digest32", 32);
 }

@@ -28,8 +28,9 @@ import {
   type ValueSet,
   valueSet,
 } from "@mobilecoin-ts/scp";
-import { decodeCbor, encodeCbor, nameOf } from "../document/cbor.ts";
+import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH, nameOf } from "../document/cbor.ts";
 import { withOwnRefusals } from "../document/refusals.ts";
+import { RepeatedValues } from "../document/repeated-values.ts";
 import type { ConsensusMessage } from "./consensus-message.ts";
 import { type ConsensusValue, compareConsensusValues } from "./consensus-value.ts";
 import { nodeIdShape, withKeyLimit } from "./key-shapes.ts";
@@ -174,13 +175,35 @@ const topicShape: Shape<ValueTopic> = externallyTagged<ValueTopic>([
   },
 ]);
 
+/** What a node says of itself in each of its messages. */
+const REPEATED = new RepeatedValues(2, ["sender_id", "quorum_set"]);
+
+/** A shape that makes one object of one document, and the other way round, however often it is asked. */
+function remembering<T extends object>(shape: Shape<T>): Shape<T> {
+  const values = new WeakMap<object, T>();
+  const documents = new WeakMap<T, Document>();
+  return {
+    read(document) {
+      if (!(document instanceof Map)) return shape.read(document);
+      const value = values.get(document) ?? shape.read(document);
+      values.set(document, value);
+      return value;
+    },
+    write(value) {
+      const document = documents.get(value) ?? shape.write(value);
+      documents.set(value, document);
+      return document;
+    },
+  };
+}
+
 const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>({
   message: [
     "scp_msg",
     struct<Message<ConsensusValue>>({
-      sender: ["sender_id", nodeIdShape],
+      sender: ["sender_id", remembering(nodeIdShape)],
       slotIndex: ["slot_index", u64],
-      quorumSet: ["quorum_set", quorumSetShape],
+      quorumSet: ["quorum_set", remembering(quorumSetShape)],
       topic: ["topic", topicShape],
     }),
   ],
@@ -200,6 +223,6 @@ export function encodeConsensusMessage(message: ConsensusMessage): Uint8Array {
  * @throws ConsensusError `Malformed`, `InvalidField` (a key that is no point counts as that), `LimitExceeded`
  */
 export function decodeConsensusMessage(bytes: Uint8Array): ConsensusMessage {
-  const document = decodeCbor(bytes);
+  const document = decodeCbor(bytes, MAX_CBOR_LENGTH, REPEATED);
   return withOwnRefusals(() => withKeyLimit(() => consensusMessageShape.read(document)));
 }

@@ -111,13 +111,13 @@ const topicDigestible: Digestible<ValueTopic> = d.variant<ValueTopic>(
   ],
 );
 
-/** One statement of a node, as its signature covers it. */
-export const messageDigestible: Digestible<Message<ConsensusValue>> = d.struct<Message<ConsensusValue>>(
+/** One statement of a node, as its signature covers it: what is the same in all that the node says about a slot, and the rest. */
+export const [messageHeadDigestible, messageTopicDigestible] = d.structInHalves<Message<ConsensusValue>>(
   "Msg",
   [
     ["sender_id", nodeIdDigestible, { key: "sender" }],
     ["slot_index", d.u64],
     ["quorum_set", quorumSetDigestible],
-    ["topic", topicDigestible],
   ],
+  [["topic", topicDigestible]],
 );

@@ -1,5 +1,5 @@
 import type { Phase, SlotState } from "@mobilecoin-ts/scp";
-import type { Counter, Gauge, Histogram, MetricsRegistry } from "@mobilecoin-ts/service";
+import type { Counter, Histogram, MetricsRegistry } from "@mobilecoin-ts/service";
 
 export type NodeGauge =
   | "consensus_msgs_from_network_queue_size"
@@ -28,6 +28,7 @@ export type NodeGauge =
 export type NodeCounter =
   | "tx_externalized_count"
   | "scp_messages_dropped_due_to_invalid_prev_block_id"
+  | "scp_messages_streamed"
   | "catchup_initiated"
   | "attestation_initiated"
   | "add_tx_initiated"
@@ -53,20 +54,22 @@ const PENDING_TIME_BUCKETS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 15, 20, 25, 30, 45,
 
 /** A node's metrics, under the names that dashboards of the reference know (08 section 2.5). */
 export class NodeMetrics {
-  readonly #gauges: Gauge<"op">;
   readonly #counters: Counter<"op">;
   readonly #durations: Histogram<"op">;
   readonly #pendingTime: Histogram;
   readonly #refusals: Counter<"err">;
   #slot: SlotFigures | undefined;
-  /** Values of gauges: they are told with every turn of the worker, and few change. */
+  /** Values of gauges: they are told with every turn of the worker, and seldom read. */
   readonly #told = new Map<NodeGauge, number>();
 
   constructor(registry: MetricsRegistry) {
-    this.#gauges = registry.gauge({
+    registry.gauge({
       name: "consensus_scp_gauge",
       help: "State of consensus",
       labels: ["op"],
+      collect: (gauge) => {
+        for (const [op, value] of this.#told) gauge.set({ op }, value);
+      },
     });
     this.#counters = registry.counter({ name: "consensus_scp", help: "Events of consensus", labels: ["op"] });
     this.#durations = registry.histogram({
@@ -87,9 +90,7 @@ export class NodeMetrics {
   }
 
   gauge(op: NodeGauge, value: number): void {
-    if (this.#told.get(op) === value) return;
     this.#told.set(op, value);
-    this.#gauges.set({ op }, value);
   }
 
   count(op: NodeCounter, by = 1): void {

@@ -97,6 +97,77 @@ describe("consensus messages", () => {
   });
 });
 
+describe("messages on a stream", () => {
+  let streamed: { readonly payload: Uint8Array; readonly onLost: () => void }[];
+  let tellUnheard: (issuer: string) => void;
+  const wereStreamed = (...payloads: readonly Uint8Array[]) =>
+    until(() => expect(streamed.map(({ payload }) => payload)).toEqual(payloads));
+
+  beforeEach(async () => {
+    await remote.peer.close();
+    streamed = [];
+    let isOpen = true;
+    remote = new TestPeer("b", clock, {
+      makeStream(onUnheard) {
+        tellUnheard = onUnheard;
+        return {
+          send(payload, onLost) {
+            const lose = (): void => {
+              isOpen = false;
+              onLost();
+            };
+            if (isOpen) streamed.push({ payload, onLost: lose });
+            return isOpen;
+          },
+        };
+      },
+    });
+    // The first makes the session.
+    remote.peer.send("a 0", four);
+    await arrived(four);
+  });
+
+  test("take no call; of those that are lost, the last about each slot does", async () => {
+    for (const [about, payload] of [
+      ["a 1", one],
+      ["a 1", two],
+      ["a 2", three],
+    ] as const) {
+      remote.peer.send(about, payload);
+      await until(() => expect(streamed.at(-1)?.payload).toBe(payload));
+    }
+    expect(remote.messages).toEqual([four]);
+    for (const { onLost } of streamed.toReversed()) onLost();
+    await arrived(four, three, two);
+  });
+
+  test("do not reach a peer that is cut off", async () => {
+    remote.peer.setBlocked(true);
+    remote.peer.send("a 1", one);
+    await clock.paused();
+    expect(streamed).toEqual([]);
+  });
+
+  test("are those of other nodes too, for as long as the peer hears them by itself", async () => {
+    const relay = (payload: Uint8Array) =>
+      remote.peer.relay({ issuer: "c", about: "c 1", payload: () => payload });
+    remote.api.sendConsensusMsg.mockImplementationOnce(({ payload }, { responseHeader }) => {
+      responseHeader.set("consensus-msg-known", "1");
+      remote.messages.push(payload);
+      return {};
+    });
+    relay(one);
+    // Goes out when the call before it is answered.
+    remote.peer.send("a 1", four);
+    await wereStreamed(four);
+    relay(two);
+    await clock.skipPauses(wereStreamed(four, two));
+    tellUnheard("c");
+    relay(three);
+    await arrived(four, one, three);
+  });
+});
+
 describe("messages of other nodes", () => {
   const relay = (issuer: string, payload: Uint8Array) =>
     remote.peer.relay({ issuer, about: `${issuer} 1`, payload: () => payload });

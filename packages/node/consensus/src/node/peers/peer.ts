@@ -1,5 +1,6 @@
 import { type Client, createClient, type Transport } from "@connectrpc/connect";
-import type { Clock } from "@mobilecoin-ts/runtime";
+import { type Clock, LruMap } from "@mobilecoin-ts/runtime";
+import type { MessageStream } from "@mobilecoin-ts/service";
 import type { NodeId, ServiceUri } from "@mobilecoin-ts/wire";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
@@ -24,12 +25,17 @@ import { TxSender } from "./tx-sender.ts";
 /** Messages that wait for a peer; beyond it the oldest are dropped, as they would be for their age. */
 const MAX_QUEUE = 5_000;
 
+/** Issuers and slots whose last message is sent again where a stream may have lost it; of earlier ones the peer has to ask. */
+const MAX_RESENT = 64;
+
 /** Bytes that the latest message of a peer has at most, about. */
 const LATEST_MESSAGE_BYTES = 64 * 1024;
 
 export interface PeerOptions {
   readonly uri: ServiceUri;
   readonly transport: Transport;
+  /** As `consensusStream`. */
+  readonly makeStream: (onUnheard: (issuer: string) => void) => Pick<MessageStream, "send">;
   readonly localNode: NodeId;
   readonly chainId: string;
   readonly enclave: Pick<ConsensusEnclave, "peerInit" | "peerConnect" | "peerClose" | "peerTxPropose">;
@@ -60,6 +66,9 @@ export class Peer {
   readonly blockchain: Client<typeof BlockchainAPI>;
   readonly #stopping = new AbortController();
   readonly #messages: QueuedMessage[] = [];
+  /** The last message of each issuer about each slot. */
+  readonly #latest = new LruMap<Uint8Array>(MAX_RESENT);
+  readonly #stream: Pick<MessageStream, "send">;
   readonly #relays: Relays;
   readonly #txSender: TxSender;
   readonly #txFetcher: TxFetcher;
@@ -75,6 +84,7 @@ export class Peer {
     this.blockchain = createClient(BlockchainAPI, options.transport);
     this.#txSender = new TxSender({ ...common, session: this.#session, api: this.#api });
     this.#txFetcher = new TxFetcher({ ...common, session: this.#session, api: this.#api });
+    this.#stream = options.makeStream((issuer) => this.#relays.learn(issuer, false));
     this.#relays = new Relays(options.clock, this.#stopping.signal, ({ about, issuer, payload }) =>
       this.#queue({ about, issuer, payload: payload() }),
     );
@@ -123,6 +133,7 @@ export class Peer {
    * only, and what is queued later is what was issued later.
    */
   #queue(message: Omit<QueuedMessage, "queuedAt">): void {
+    this.#latest.set(message.about, message.payload);
     const superseded = this.#messages.findIndex((queued) => queued.about === message.about);
     if (superseded !== -1) this.#messages.splice(superseded, 1);
     if (this.#messages.length >= MAX_QUEUE) this.#messages.shift();
@@ -139,6 +150,7 @@ export class Peer {
     // Of messages that the worker issues in one turn the last is enough.
     await endOfTurn();
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
+      if (this.#sendByStream(next)) continue;
       const { payload, queuedAt, issuer } = next;
       const { clock, jitter } = this.#options;
       const signal = this.#stopping.signal;
@@ -153,6 +165,16 @@ export class Peer {
     }
     // In the same step as the last look at the queue: what comes next must not find it being emptied.
     this.#sendingMessages = undefined;
+  }
+
+  /** False where the message takes a call. One of an issuer that the peer is not known to hear does: the answer tells. */
+  #sendByStream(message: QueuedMessage): boolean {
+    const { about, payload, issuer } = message;
+    if (!this.isConnected || this.isBlocked) return false;
+    if (issuer !== undefined && !this.#relays.isHeard(issuer)) return false;
+    return this.#stream.send(payload, () => {
+      if (!this.#stopping.signal.aborted && this.#latest.get(about) === payload) this.#queue(message);
+    });
   }
 
   async #send(payload: Uint8Array, issuer: string | undefined): Promise<void> {

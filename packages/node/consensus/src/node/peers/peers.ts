@@ -1,6 +1,6 @@
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import { type Clock, LruMap, LruSet, pause } from "@mobilecoin-ts/runtime";
-import { compareTopics } from "@mobilecoin-ts/scp";
+import { compareTopics, nodeKey } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import {
   type ConsensusMessage,
@@ -15,8 +15,8 @@ import type { OnTxs, PeerNetwork } from "./peer-network.ts";
 /** Messages, and transactions, remembered so that none is sent on twice. */
 const REMEMBERED = 10_000;
 
-/** Issuers and slots whose last message is remembered. */
-const REMEMBERED_ISSUERS = 1_000;
+/** Issuers and slots whose last message is remembered: of a full block each takes 25 KB. */
+const REMEMBERED_ISSUERS = 200;
 
 const KEEP_ALIVE_POLL_MS = 1_000;
 const KEEP_ALIVE_SILENCE_MS = 30_000;
@@ -92,7 +92,7 @@ export class Peers implements PeerNetwork {
     if (!this.#seenMessages.add(bytesToHex(message.signature))) return;
     const { sender, slotIndex, topic } = message.message;
     const isOwn = compareBytes(sender.publicKey, this.#options.localNode.publicKey) === 0;
-    const issuer = bytesToHex(sender.publicKey);
+    const issuer = nodeKey(sender);
     const about = `${issuer} ${slotIndex}`;
     if (!isOwn) {
       // A message that had to wait for its transactions must not take the place of a later one in the queues of peers.

@@ -46,7 +46,7 @@ export class Relays {
   }
 
   add(relay: Relay): void {
-    if (!this.#heard.has(relay.issuer)) {
+    if (!this.isHeard(relay.issuer)) {
       this.#send(relay);
       return;
     }
@@ -56,6 +56,11 @@ export class Relays {
     this.#held.delete(relay.issuer);
     this.#held.set(relay.issuer, { ...relay, since, until: Math.min(now + HOLD_MS, since + MAX_HOLD_MS) });
     if (!this.#releasing) void this.#release();
+  }
+
+  /** Whether the peer had the last message of that issuer before it was passed on. */
+  isHeard(issuer: string): boolean {
+    return this.#heard.has(issuer);
   }
 
   /** Notes what the peer answered to a message of that issuer: whether it had it before. */

@@ -12,6 +12,7 @@ import {
   encodeConsensusMessage,
   signConsensusMessage,
 } from "../../messages/index.ts";
+import { messageIntake } from "../services/peer/message-intake.ts";
 import { sendConsensusMsg } from "../services/peer/send-consensus-msg.ts";
 
 const BLOCK_ID = new Uint8Array(32);
@@ -59,7 +60,7 @@ export class PracticeNode {
       },
       1n,
     );
-    const answer = sendConsensusMsg({
+    const intake = messageIntake({
       worker: {
         receive: (message) => this.#receive(message),
         receiveAgain: () => undefined,
@@ -74,7 +75,8 @@ export class PracticeNode {
       signerCheck: { isStrange: () => false },
     });
     this.#transport = memoryTransport(new ServiceUri("consensusPeer", `insecure-mcp://${responderId}/`), {
-      routes: (router) => void router.service(ConsensusPeerAPI, { sendConsensusMsg: answer }),
+      routes: (router) =>
+        void router.service(ConsensusPeerAPI, { sendConsensusMsg: sendConsensusMsg(intake) }),
       interceptors: [serviceMetrics(new MetricsRegistry(), "practice")],
     });
     this.api = createClient(ConsensusPeerAPI, this.#transport);

@@ -1,4 +1,5 @@
 import { grpcTransport } from "@mobilecoin-ts/service";
+import { consensusStream } from "../peers/consensus-stream.ts";
 import { Peer } from "../peers/peer.ts";
 import type { NodeParts } from "./node-parts.ts";
 
@@ -11,6 +12,7 @@ export function connectPeers(parts: NodeParts, started: AsyncDisposableStack): r
     return new Peer({
       uri,
       transport,
+      makeStream: (onUnheard) => consensusStream(transport, nodeId.responderId, onUnheard),
       localNode: nodeId,
       chainId: options.chainId,
       enclave: options.enclave,

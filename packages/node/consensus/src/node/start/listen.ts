@@ -9,10 +9,13 @@ import {
   startServer,
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { CONSENSUS_STREAM } from "../peers/consensus-stream.ts";
 import { addBlockchainService } from "../services/blockchain/blockchain-service.ts";
 import { addClientService } from "../services/client/client-service.ts";
 import type { NodeIdentity } from "../services/client/options.ts";
+import { messageIntake } from "../services/peer/message-intake.ts";
 import { addPeerService } from "../services/peer/peer-service.ts";
+import { streamedConsensusMsg } from "../services/peer/send-consensus-msg.ts";
 import type { Consensus } from "./join-consensus.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { nodeStatus } from "./node-status.ts";
@@ -30,20 +33,26 @@ export function listenForPeers(
   const { options, txManager, signerCheck } = parts;
   const { enclave, store, chainId, logger } = options;
   const checks = requestChecks({ chainId });
+  const messages = messageIntake({ worker, peers, signerCheck });
   return startServer({
     listen: options.peerListenUri,
     logger,
     interceptors: [serviceMetrics(options.metrics, SERVICE)],
+    messageStreams: new Map([[CONSENSUS_STREAM, streamedConsensusMsg(messages, parts.metrics)]]),
     routes: (router) => {
-      addPeerService(router, {
-        enclave,
-        store,
-        txManager,
-        worker,
-        peers,
-        signerCheck,
-        accept: (context, route) => intake.acceptFromPeer(context, route),
-      });
+      addPeerService(
+        router,
+        {
+          enclave,
+          store,
+          txManager,
+          worker,
+          peers,
+          signerCheck,
+          accept: (context, route) => intake.acceptFromPeer(context, route),
+        },
+        messages,
+      );
       addBlockchainService(router, { ...blockchainOf(parts), authenticate: checks.authenticate });
       addAttestedService(router, {
         context: "peer_auth",

@@ -2,6 +2,7 @@ import { createClient, createRouterTransport } from "@connectrpc/connect";
 import { ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
 import { vi } from "vitest";
 import type { ConsensusMessage } from "../../messages/index.ts";
+import { messageIntake } from "../services/peer/message-intake.ts";
 import type { PeerServiceOptions } from "../services/peer/options.ts";
 import { addPeerService } from "../services/peer/peer-service.ts";
 import { txContext } from "./tx-context.ts";
@@ -32,17 +33,25 @@ export function testPeerService(parts: Partial<PeerServiceOptions> = {}) {
       data: Uint8Array.of(hashes.length),
     }),
   };
-  const transport = createRouterTransport((router) =>
-    addPeerService(router, {
-      enclave,
-      store: { blockCount: () => 7n },
-      txManager,
-      worker,
-      peers: { has: (address) => /^[bc]\./.test(address), isBlocked: () => false, heardFrom, askSoon },
-      signerCheck: { isStrange: ({ responderId }) => responderId === "strange.test:8443" },
-      accept,
-      ...parts,
-    }),
-  );
-  return { client: createClient(ConsensusPeerAPI, transport), worker, enclave, accept, heardFrom, askSoon };
+  const options: PeerServiceOptions = {
+    enclave,
+    store: { blockCount: () => 7n },
+    txManager,
+    worker,
+    peers: { has: (address) => /^[bc]\./.test(address), isBlocked: () => false, heardFrom, askSoon },
+    signerCheck: { isStrange: ({ responderId }) => responderId === "strange.test:8443" },
+    accept,
+    ...parts,
+  };
+  const intake = messageIntake(options);
+  const transport = createRouterTransport((router) => addPeerService(router, options, intake));
+  return {
+    client: createClient(ConsensusPeerAPI, transport),
+    intake,
+    worker,
+    enclave,
+    accept,
+    heardFrom,
+    askSoon,
+  };
 }

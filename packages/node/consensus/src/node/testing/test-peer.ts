@@ -50,6 +50,7 @@ export class TestPeer {
         router.service(AttestedApi, { auth: ({ data }) => ({ data }) });
         router.service(ConsensusPeerAPI, this.api);
       }),
+      makeStream: () => ({ send: () => false }),
       localNode: testNode("a"),
       chainId: "local",
       enclave: {

@@ -4,7 +4,7 @@ import { endOfTurn } from "../end-of-turn.ts";
 /** Longest pause; everything that has a time of its own ends it earlier. */
 const MAX_PAUSE_MS = 1000;
 
-const WOKEN = "there is something to do";
+const NOT_NEEDED = "the alarm is not needed";
 
 export interface WorkLoopOptions {
   readonly clock: Clock;
@@ -22,6 +22,8 @@ export class WorkLoop {
   #isStopped = false;
   #isWoken = false;
   #endPause: () => void = () => undefined;
+  /** Stays set while other things end pauses, which is nearly all of them: a turn for nothing costs less than to set it each time. */
+  #alarm: { readonly at: number; readonly ending: AbortController } | undefined;
   #finished: Promise<void> | undefined;
 
   constructor(options: WorkLoopOptions) {
@@ -54,20 +56,35 @@ export class WorkLoop {
       }
     } catch (error) {
       this.#options.onFatal(error);
+    } finally {
+      this.#alarm?.ending.abort(NOT_NEEDED);
     }
   }
 
   async #pause(): Promise<void> {
-    // A turn of the event loop in any case: sockets come first, and what they bring is handled together.
+    if (!this.#isWoken) {
+      const { clock, deadlines } = this.#options;
+      const now = clock.now();
+      this.#wakeBy(Math.min(now + MAX_PAUSE_MS, ...deadlines().map((deadline) => deadline + 1)), now);
+      await new Promise<void>((resolve) => {
+        this.#endPause = resolve;
+      });
+    }
+    // Sockets come first, and what they bring is handled together.
     await endOfTurn();
-    if (this.#isWoken || this.#isStopped) return;
-    const { clock, deadlines } = this.#options;
-    const now = clock.now();
-    const pauses = deadlines().map((deadline) => deadline - now + 1);
+  }
+
+  /** Sees to it that the loop is woken at this time or earlier. */
+  #wakeBy(at: number, now: number): void {
+    if (this.#alarm !== undefined && this.#alarm.at <= at) return;
+    // Without a reason one would be made, with a stack trace.
+    this.#alarm?.ending.abort(NOT_NEEDED);
     const ending = new AbortController();
-    // Without a reason one would be made, with a stack trace, each time that something comes.
-    this.#endPause = () => ending.abort(WOKEN);
-    await pause(clock, Math.max(0, Math.min(MAX_PAUSE_MS, ...pauses)), ending.signal);
-    this.#endPause = () => undefined;
+    this.#alarm = { at, ending };
+    void pause(this.#options.clock, Math.max(0, at - now), ending.signal).then(() => {
+      if (ending.signal.aborted) return;
+      this.#alarm = undefined;
+      this.wake();
+    });
   }
 }

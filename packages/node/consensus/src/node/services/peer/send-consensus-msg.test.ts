@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { encodeConsensusMessage } from "../../../messages/index.ts";
 import { nomination, testNode } from "../../testing/test-nodes.ts";
 import { testPeerService } from "../../testing/test-peer-service.ts";
+import { streamedConsensusMsg } from "./send-consensus-msg.ts";
 
 const b = testNode("b");
 const c = testNode("c");
@@ -61,5 +62,48 @@ describe("a consensus message", () => {
     await expect(client.sendConsensusMsg(from(b.responderId))).rejects.toMatchObject({ code: Code.Internal });
     await client.sendConsensusMsg(from(b.responderId));
     expect(worker.receive).toHaveBeenCalledTimes(2);
+  });
+});
+
+describe("a consensus message on a stream", () => {
+  const payload = encodeConsensusMessage(nomination(b, 3n));
+  function streams() {
+    const service = testPeerService();
+    const handler = streamedConsensusMsg(service.intake, { count: () => undefined });
+    const from = (responderId: string) =>
+      handler(new Headers({ "from-responder-id": encodeURIComponent(responderId) }));
+    return { ...service, from };
+  }
+
+  test("is handed to the worker, and known to calls from then on", async () => {
+    const { from, client, worker } = streams();
+    expect(from(b.responderId)(payload)).toBeUndefined();
+    await client.sendConsensusMsg({ fromResponderId: c.responderId, payload });
+    expect(worker.receive.mock.calls).toEqual([[nomination(b, 3n), b.responderId, payload.length]]);
+    expect(worker.receiveAgain).toHaveBeenCalledOnce();
+  });
+
+  test("that is of another node brings a notice where it was new", () => {
+    const fromC = streams().from(c.responderId);
+    expect([fromC(payload), fromC(payload)]).toEqual([b.publicKey, undefined]);
+  });
+
+  test("is known for longer than it is kept, and handed to the worker anew then", () => {
+    const { from, worker } = streams();
+    const fromC = from(c.responderId);
+    fromC(payload);
+    for (let slot = 10n; slot < 80n; slot++) fromC(encodeConsensusMessage(nomination(c, slot)));
+    expect(fromC(payload)).toBeUndefined();
+    expect(worker.receive.mock.lastCall).toEqual([nomination(b, 3n), c.responderId, payload.length]);
+  });
+
+  test.each([
+    ["of who is no peer", "x.test:1", payload, Code.PermissionDenied],
+    ["from no address", "", payload, Code.InvalidArgument],
+    ["that is none", b.responderId, Uint8Array.of(1), Code.InvalidArgument],
+  ])("%s ends the stream", (_, sender, bytes, code) => {
+    const { from, worker } = streams();
+    expect(() => from(sender)(bytes)).toThrow(expect.objectContaining({ code }));
+    expect(worker.receive).not.toHaveBeenCalled();
   });
 });

@@ -1,62 +1,34 @@
-import { createHash } from "node:crypto";
 import { Code, ConnectError } from "@connectrpc/connect";
-import { LruMap } from "@mobilecoin-ts/runtime";
-import { parseResponderId } from "@mobilecoin-ts/wire";
+import type { MessageStreamHandler } from "@mobilecoin-ts/service";
 import { ConsensusMsgResult } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
-import {
-  type ConsensusMessage,
-  decodeConsensusMessage,
-  verifyConsensusMessage,
-} from "../../../messages/index.ts";
+import type { NodeMetrics } from "../../node-metrics.ts";
+import { senderOfStream } from "../../peers/consensus-stream.ts";
 import { KNOWN_MESSAGE_HEADER } from "../../peers/relays.ts";
-import type { PeerRpc, PeerServiceOptions } from "./options.ts";
-
-/** Messages remembered as good, by the digest of their bytes. */
-const MAX_VERIFIED = 2_000;
-
-/** Longer ones are not remembered; those of an honest network stay below. */
-const MAX_VERIFIED_LENGTH = 64 * 1024;
+import { type MessageIntake, parsed } from "./message-intake.ts";
+import type { PeerRpc } from "./options.ts";
 
 /** `SendConsensusMsg`: what a peer issued, or heard of another node and hands on. */
-export function sendConsensusMsg({
-  worker,
-  peers,
-  signerCheck,
-}: Pick<PeerServiceOptions, "worker" | "peers" | "signerCheck">): PeerRpc<"sendConsensusMsg"> {
-  const verified = new LruMap<ConsensusMessage>(MAX_VERIFIED);
-  return ({ fromResponderId, payload }, { responseHeader }) => {
-    const from = parsed("from_responder_id", () => parseResponderId(fromResponderId));
-    // In a mesh every message comes from every peer: what was found good once need not be read and verified again.
-    const digest = createHash("sha256").update(payload).digest("base64");
-    const known = verified.get(digest);
-    const message = known ?? parsed("consensus_msg", () => decodeConsensusMessage(payload));
-    if (!peers.has(from)) return { result: ConsensusMsgResult.UnknownPeer };
-    if (peers.isBlocked(from)) throw new ConnectError("the peer is cut off", Code.Unavailable);
-    if (known !== undefined) {
-      worker.receiveAgain(known, from, payload.length);
-      responseHeader.set(KNOWN_MESSAGE_HEADER, "1");
-    } else {
-      if (!verifyConsensusMessage(message)) throw invalid("InvalidConsensusMsgSignature");
-      if (!worker.receive(message, from, payload.length)) {
-        throw new ConnectError("send_consensus_msg: InternalError", Code.Internal);
-      }
-      if (payload.length <= MAX_VERIFIED_LENGTH) verified.set(digest, message);
-    }
-    // Who uses a member's name with another key may be anybody: the peer itself will tell whose key it has.
-    if (signerCheck.isStrange(message.message.sender)) peers.askSoon(from);
-    else peers.heardFrom(from);
-    return { result: ConsensusMsgResult.Ok };
+export function sendConsensusMsg(intake: MessageIntake): PeerRpc<"sendConsensusMsg"> {
+  return ({ fromResponderId, payload }, context) => {
+    const taken = intake(fromResponderId, payload);
+    if (taken?.wasKnown === true) context.responseHeader.set(KNOWN_MESSAGE_HEADER, "1");
+    return { result: taken === undefined ? ConsensusMsgResult.UnknownPeer : ConsensusMsgResult.Ok };
   };
 }
 
-function parsed<T>(what: string, parse: () => T): T {
-  try {
-    return parse();
-  } catch {
-    throw invalid(what);
-  }
-}
-
-function invalid(what: string): ConnectError {
-  return new ConnectError(`send_consensus_msg: ${what}`, Code.InvalidArgument);
+/** The same on the `CONSENSUS_STREAM`, which ends where a call would be refused. */
+export function streamedConsensusMsg(
+  intake: MessageIntake,
+  metrics: Pick<NodeMetrics, "count">,
+): MessageStreamHandler {
+  return (header) => {
+    const from = parsed("from_responder_id", () => senderOfStream(header));
+    return (payload) => {
+      metrics.count("scp_messages_streamed");
+      const taken = intake(from, payload);
+      if (taken === undefined)
+        throw new ConnectError("send_consensus_msg: UnknownPeer", Code.PermissionDenied);
+      return taken.wasKnown || taken.issuer.responderId === from ? undefined : taken.issuer.publicKey;
+    };
+  };
 }

@@ -1,0 +1,44 @@
+import type { Document } from "@mobilecoin-ts/documents";
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH } from "./cbor.ts";
+import { RepeatedValues } from "./repeated-values.ts";
+
+const documentOf = (same: Document, other: Document) =>
+  encodeCbor(
+    new Map([
+      ["same", same],
+      ["other", other],
+    ]),
+  );
+
+function outcomeOf(bytes: Uint8Array, repeated?: RepeatedValues): unknown {
+  try {
+    return decodeCbor(bytes, MAX_CBOR_LENGTH, repeated);
+  } catch (error) {
+    return String(error);
+  }
+}
+
+it("makes one object of a value that is named and comes again", () => {
+  const repeated = new RepeatedValues(1, ["same"]);
+  const [first, second] = [1, 2].map(
+    () => outcomeOf(documentOf([1, 2], [3]), repeated) as Map<string, Document>,
+  );
+  expect(second!.get("same")).toBe(first!.get("same"));
+  expect(second!.get("other")).not.toBe(first!.get("other"));
+});
+
+it("changes nothing of what is read or refused, whatever came before", () => {
+  const repeated = new RepeatedValues(1, ["same"]);
+  const value = fc.array(fc.constantFrom<Document>(0, 24, "a", [], [0]), { maxLength: 3 });
+  fc.assert(
+    fc.property(value, value, fc.nat(40), fc.nat(255), fc.nat(40), (same, other, place, byte, length) => {
+      const whole = documentOf(same, other);
+      const bent = whole.map((old, i) => (i === place ? byte : old));
+      for (const bytes of [whole, bent, whole.subarray(0, length)])
+        expect(outcomeOf(bytes, repeated)).toEqual(outcomeOf(bytes));
+    }),
+    { numRuns: 500 },
+  );
+});

@@ -1,0 +1,49 @@
+import type { Document } from "@mobilecoin-ts/documents";
+
+/** Values that are kept, and the bytes of each at most: what a few dozen nodes say of themselves. */
+const MAX_VALUES = 64;
+const MAX_LENGTH = 8 * 1024;
+
+/** A value with the bytes that it was read from. */
+interface ReadValue {
+  readonly encoding: Uint8Array;
+  readonly value: Document;
+}
+
+/** Values of map entries that are the same in one document after another: they are read once, and are the same object then. */
+export class RepeatedValues {
+  readonly #depth: number;
+  readonly #byName: ReadonlyMap<string, ReadValue[]>;
+
+  /**
+   * @param depth containers around the values that repeat
+   * @param names of their entries
+   */
+  constructor(depth: number, names: readonly string[]) {
+    this.#depth = depth;
+    this.#byName = new Map(names.map((name) => [name, []]));
+  }
+
+  /** The value that was read before from the bytes that begin here. As a value tells where it ends, there is one at most. */
+  find(name: string, depth: number, bytes: Uint8Array, start: number): ReadValue | undefined {
+    return this.#known(name, depth)?.find(({ encoding }) => standsAt(encoding, bytes, start));
+  }
+
+  /** Takes note of a value that was read from `start` to `end`, where it is of those that repeat. */
+  add(name: string, depth: number, value: Document, bytes: Uint8Array, start: number, end: number): void {
+    const known = this.#known(name, depth);
+    if (known === undefined || end - start > MAX_LENGTH) return;
+    if (known.length >= MAX_VALUES) known.shift();
+    known.push({ encoding: bytes.slice(start, end), value });
+  }
+
+  #known(name: string, depth: number): ReadValue[] | undefined {
+    return depth === this.#depth ? this.#byName.get(name) : undefined;
+  }
+}
+
+function standsAt(part: Uint8Array, bytes: Uint8Array, start: number): boolean {
+  if (start + part.length > bytes.length) return false;
+  for (let i = 0; i < part.length; i++) if (part[i] !== bytes[start + i]) return false;
+  return true;
+}
