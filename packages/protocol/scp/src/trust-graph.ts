@@ -60,10 +60,10 @@ export class TrustGraph<V> {
     state: State,
     maxSteps = MAX_STEPS,
   ): Found<State> | undefined {
-    const numbers = this.#keys
-      .map((_, number) => number)
-      .filter((number) => this.#messages[number] !== undefined);
-    const others = numbers.filter((number) => number !== LOCAL);
+    const others: number[] = [];
+    for (let number = LOCAL + 1; number < this.#messages.length; number++) {
+      if (this.#messages[number] !== undefined) others.push(number);
+    }
     const messages = others.map((number) => this.#messages[number] as Message<V>);
     const factions = new Map<string, Uint8Array>();
     const parts = narrow.parts(state, messages);
@@ -76,7 +76,10 @@ export class TrustGraph<V> {
     }
     // A state without parts is accepted by nobody, and is still enough for who relies on nobody.
     if (factions.size === 0) factions.set("", new Uint8Array(this.#keys.length));
-    const search = new QuorumSearch(this.#local, this.#sets, [...factions.values()]);
+    const all = [...factions.values()];
+    // Most searches are made while too few have spoken.
+    if (!all.some((faction) => isEnough(this.#local, faction))) return undefined;
+    const search = new QuorumSearch(this.#local, this.#sets, all);
     const order = search.run(maxSteps);
     if (order === undefined) return undefined;
     let left = state;
@@ -144,6 +147,16 @@ export class TrustGraph<V> {
   #keysOf(numbers: readonly number[]): ReadonlySet<string> {
     return new Set(numbers.map((number) => this.#keys[number] as string));
   }
+}
+
+/** Whether the nodes of a faction and the local one satisfy a set, whomever they rely on themselves. */
+function isEnough({ threshold, members }: NumberedSet, faction: Uint8Array): boolean {
+  let count = 0;
+  for (const member of members) {
+    if (typeof member === "number" ? member === LOCAL || faction[member] === 1 : isEnough(member, faction))
+      count += 1;
+  }
+  return count >= threshold;
 }
 
 /**

@@ -81,7 +81,8 @@ export class NetworkStateTracker {
 
   /** Whether enough peers are past a local ledger whose newest block has this index. */
   isBehind(localBlockIndex: bigint): boolean {
-    return this.isBlockingAndQuorum(this.#peersWhere((index) => index > localBlockIndex));
+    const ahead = this.#peersWhere((index) => index > localBlockIndex);
+    return ahead.length > 0 && this.isBlockingAndQuorum(ahead);
   }
 
   /** The highest block that enough peers have; undefined where there is none. */
