@@ -15,6 +15,7 @@ export class Publisher implements AsyncDisposable {
   readonly #closing = new AbortController();
   #running: Promise<void> | undefined;
   #again = false;
+  #hasExported = false;
 
   constructor(store: LedgerStore, folder: string, onError: (error: unknown) => void) {
     this.#store = store;
@@ -32,7 +33,8 @@ export class Publisher implements AsyncDisposable {
     while (this.#again) {
       await this.#quiet();
       try {
-        await exportArchive(this.#store, this.#folder);
+        await exportArchive(this.#store, this.#folder, { isContinued: this.#hasExported });
+        this.#hasExported = true;
       } catch (error) {
         this.#onError(error);
       }

@@ -19,6 +19,8 @@ import type { LedgerStore } from "./ledger-store.ts";
 export interface ExportArchiveOptions {
   /** Sizes of merged files to write, in blocks; sizes of 0 and 1 are passed over. */
   readonly mergeBuckets?: readonly bigint[];
+  /** Whether this ledger was exported to the folder just before, so that its newest file need not be read and compared. */
+  readonly isContinued?: boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: {
     readonly blockIndex: BlockIndex;
@@ -86,7 +88,7 @@ export async function exportArchive(
   const buckets = (options.mergeBuckets ?? DEFAULT_MERGE_BUCKETS).filter((size) => size > 1n);
   let written = 0;
   const next = nextBlockToExport(store, folder);
-  if (next > 0n) await requireSameChain(store, folder, next - 1n);
+  if (next > 0n && options.isContinued !== true) await requireSameChain(store, folder, next - 1n);
   for (let index = next; index < store.blockCount(); index++) {
     options.signal?.throwIfAborted();
     // The block's own file comes last: it is by this file that an interrupted export knows what is done.

@@ -61,6 +61,13 @@ describe("archive folders", () => {
     expect(await exportArchive(store, archive())).toBe(0);
   });
 
+  test("are not read again by who has just written them", async () => {
+    await exportArchive(store, archive());
+    writeFileSync(fileOf(6n), "damaged");
+    expect(await exportArchive(store, archive(), { isContinued: true })).toBe(0);
+    await expect(exportArchive(store, archive())).rejects.toMatchObject({ code: "NotAnArchive" });
+  });
+
   test("are imported, also over HTTP and in several goes", async () => {
     await exportArchive(store, archive(), { mergeBuckets: [2n] });
     await using copy = LedgerStore.open(join(folder, "copy"), { create: true });

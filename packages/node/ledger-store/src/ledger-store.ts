@@ -87,9 +87,13 @@ export class LedgerStore {
   readonly #mints: MintStore;
 
   readonly #listeners = new Set<AppendListener>();
+  readonly #readOnly: boolean;
+  /** The number of blocks where it is known: to the one writer, between its appends. Nodes ask for it at every turn. */
+  #blockCount: BlockCount | undefined;
 
   private constructor(folder: string, readOnly: boolean) {
     this.folder = folder;
+    this.#readOnly = readOnly;
     const tables = new LedgerTables(folder, readOnly);
     this.#tables = tables;
     this.#txOuts = new TxOutStore(tables);
@@ -148,6 +152,12 @@ export class LedgerStore {
 
   /** Number of blocks; the next block has this index. */
   blockCount(): BlockCount {
+    if (this.#readOnly) return this.#storedBlockCount();
+    this.#blockCount ??= this.#storedBlockCount();
+    return this.#blockCount;
+  }
+
+  #storedBlockCount(): BlockCount {
     const value = this.#tables.get("counts", BLOCK_COUNT_KEY);
     return value === undefined ? 0n : readIntegerKey(value);
   }
@@ -339,6 +349,8 @@ export class LedgerStore {
         cause,
         data: { ...cause.data, blockIndex },
       });
+    } finally {
+      this.#blockCount = undefined;
     }
     const seconds = (performance.now() - started) / 1000;
     for (const listener of this.#listeners) listener(data, seconds);
@@ -392,7 +404,7 @@ export class LedgerStore {
   }
 
   #requireNext({ version, index, parentId, id }: Block): void {
-    const count = this.blockCount();
+    const count = this.#storedBlockCount();
     if (count === 0n) {
       if (version !== 0)
         throw refuse("InvalidBlockVersion", "the first block must have version 0", { version });
