@@ -15,6 +15,7 @@ import {
   importArchive,
   LedgerStore,
   readArchiveFiles,
+  SpilledHistory,
   verifyLedgerFolder,
 } from "@mobilecoin-ts/ledger-store";
 import { archiveFetcher, LedgerPublisher, openDestination } from "@mobilecoin-ts/ledger-sync";
@@ -46,7 +47,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
 
   addJsonOption(addDataDirOption(ledger.command("verify [paths...]")))
     .description(
-      "verify a ledger folder, an archive (folder or URL) of up to 16 million outputs, or archive files in chain order; names the first bad or missing block",
+      "verify a ledger folder, an archive (folder or URL), or archive files in chain order; names the first bad or missing block",
     )
     .addHelpText(
       "after",
@@ -267,14 +268,19 @@ async function verify(
   signal: AbortSignal,
   show: (line: string) => void,
 ): Promise<ChainSummary> {
-  const onProgress = ({ lastBlockIndex, txOuts }: ChainSummary) =>
-    show(`block ${lastBlockIndex}: ${txOuts} outputs verified`);
+  const verifyBlocks = async (blocks: AsyncIterable<BlockData>): Promise<ChainSummary> => {
+    using history = new SpilledHistory({ signal });
+    return await verifyChain(blocks, {
+      signal,
+      history,
+      onProgress: ({ lastBlockIndex, txOuts }) => show(`block ${lastBlockIndex}: ${txOuts} outputs verified`),
+    });
+  };
   const [first, ...others] = paths;
   if (first !== undefined && (others.length > 0 || isFile(first)))
-    return verifyChain(readArchiveFiles(paths), { signal, onProgress });
-  if (first !== undefined && isArchive(first)) {
-    return verifyChain(archiveFetcher([archiveUrl(first)]).blocks(0n, { signal }), { signal, onProgress });
-  }
+    return verifyBlocks(readArchiveFiles(paths));
+  if (first !== undefined && isArchive(first))
+    return verifyBlocks(archiveFetcher([archiveUrl(first)]).blocks(0n, { signal }));
   if (first !== undefined && !isLedgerFolder(first)) {
     throw new CliError(
       existsSync(first)

@@ -16,6 +16,7 @@ export {
 export { OldDataFile } from "./old-data-file.ts";
 export { copyOriginLedger } from "./origin-ledger.ts";
 export type { ActiveMintConfig, ActiveMintConfigs } from "./stored-records.ts";
+export { SpilledHistory, type SpilledHistoryOptions } from "./verify/spilled-history.ts";
 export { blocksOf, verifyLedger } from "./verify/verify-ledger.ts";
 export { type VerifyFolderOptions, verifyLedgerFolder } from "./verify/verify-ledger-folder.ts";
 export { isLedgerInUse } from "./writer-lock.ts";

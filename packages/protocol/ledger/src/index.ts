@@ -121,6 +121,7 @@ export {
   type ChainHistory,
   type ChainSummary,
   ChainVerifier,
+  type Repetition,
   type VerifyChainOptions,
   verifyChain,
 } from "./verify-chain.ts";

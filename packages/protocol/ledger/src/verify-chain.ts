@@ -20,6 +20,8 @@ export interface VerifyChainOptions {
   readonly signal?: AbortSignal;
   /** Called after each block. */
   readonly onProgress?: (summary: ChainSummary) => void;
+  /** Unless given, key images and output keys are remembered: some 100 bytes each. */
+  readonly history?: ChainHistory;
 }
 
 /** What was verified so far. */
@@ -45,7 +47,20 @@ export interface ChainHistory {
   isSpentBefore(keyImage: Uint8Array, block: Block): boolean;
   /** Whether one of them has an output with this public key (32 bytes). */
   isOutputBefore(publicKey: Uint8Array, block: Block): boolean;
+  /** Of a history that says no to both and looks afterwards: the first of all it was asked about that it should have said yes to. */
+  firstRepetition?(): Promise<Repetition | undefined>;
 }
+
+/** A block that has what one before it has. */
+export interface Repetition {
+  readonly code: keyof typeof REPETITIONS;
+  readonly index: BlockIndex;
+}
+
+const REPETITIONS = {
+  KeyImageAlreadySpent: "it spends an output again",
+  DuplicateOutputPublicKey: "an output's public key stands in the chain already",
+} as const;
 
 /** What a verifier asks of a Merkle tree. */
 interface OutputTree {
@@ -178,12 +193,12 @@ export class ChainVerifier {
     const keyImages = new Set<string>();
     for (const keyImage of contents.keyImages) {
       if (!addNew(keyImages, keyImage) || this.#history.isSpentBefore(keyImage, block))
-        throw bad("KeyImageAlreadySpent", block, "it spends an output again");
+        throw repeated({ code: "KeyImageAlreadySpent", index: block.index });
     }
     const publicKeys = new Set<string>();
     for (const { publicKey } of contents.outputs) {
       if (!addNew(publicKeys, publicKey) || this.#history.isOutputBefore(publicKey, block)) {
-        throw bad("DuplicateOutputPublicKey", block, "an output's public key stands in the chain already");
+        throw repeated({ code: "DuplicateOutputPublicKey", index: block.index });
       }
     }
   }
@@ -226,10 +241,18 @@ function addNew(seen: Set<string>, bytes: Uint8Array): boolean {
   return true;
 }
 
-function bad(code: LedgerErrorCodes["chain"], block: Block, reason: string): LedgerError<"chain"> {
+function bad(
+  code: LedgerErrorCodes["chain"],
+  block: Pick<Block, "index">,
+  reason: string,
+): LedgerError<"chain"> {
   return new LedgerError("chain", code, `block ${block.index} is bad: ${reason}`, {
     data: { index: block.index },
   });
+}
+
+function repeated({ code, index }: Repetition): LedgerError<"chain"> {
+  return bad(code, { index }, REPETITIONS[code]);
 }
 
 /**
@@ -239,16 +262,26 @@ function bad(code: LedgerErrorCodes["chain"], block: Block, reason: string): Led
  */
 export async function verifyChain(
   blocks: AsyncIterable<BlockData> | Iterable<BlockData>,
-  options: VerifyChainOptions = {},
+  { signal, onProgress, history = new RememberedChain() }: VerifyChainOptions = {},
 ): Promise<ChainSummary> {
-  let verifier = new ChainVerifier();
-  for await (const data of blocks) {
-    options.signal?.throwIfAborted();
-    // Nobody here asks for nodes of the tree.
-    if (data.block.index === 0n && verifier.summary.blocks === 0)
-      verifier = new ChainVerifier({ tree: new MerkleFrontier() });
-    verifier.add(data);
-    options.onProgress?.(verifier.summary);
+  let verifier = new ChainVerifier({ history });
+  let fault: LedgerError | undefined;
+  try {
+    for await (const data of blocks) {
+      signal?.throwIfAborted();
+      // Nobody here asks for nodes of the tree.
+      if (data.block.index === 0n && verifier.summary.blocks === 0)
+        verifier = new ChainVerifier({ history, tree: new MerkleFrontier() });
+      verifier.add(data);
+      onProgress?.(verifier.summary);
+    }
+  } catch (error) {
+    if (!(error instanceof LedgerError)) throw error;
+    fault = error;
   }
+  // It comes before whatever ended the chain.
+  const repetition = await history.firstRepetition?.();
+  if (repetition !== undefined) throw repeated(repetition);
+  if (fault !== undefined) throw fault;
   return verifier.summary;
 }

@@ -1,0 +1,80 @@
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type BlockData, verifyChain } from "@mobilecoin-ts/ledger";
+import { rebuilt, sampleChain } from "@mobilecoin-ts/ledger/testing";
+import { afterAll, describe, expect, test } from "vitest";
+import { SpilledHistory } from "./spilled-history.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "spilled-history-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const chain = sampleChain({ blockCount: 6, outputsPerBlock: 3 });
+const { keyImages, outputs } = chain[1]!.contents;
+
+/** The chain with other contents in some blocks, and whole in all else. */
+function chainWith(changes: Readonly<Record<number, Partial<BlockData["contents"]>>>): BlockData[] {
+  let parentId = chain[0]!.block.parentId;
+  return chain.map((data, i) => {
+    const made = rebuilt(data, { parentId }, changes[i] ?? {});
+    parentId = made.block.id;
+    return { ...made, signature: undefined, metadata: undefined };
+  });
+}
+
+describe.each([
+  ["on the disk", 1],
+  ["partly there", 2],
+  ["in memory", 400],
+])("a history %s", (_, waitingRecords) => {
+  async function verify(blocks: readonly BlockData[]) {
+    using history = new SpilledHistory({ folder, waitingRecords });
+    return await verifyChain(blocks, { history });
+  }
+
+  test("passes a good chain, and leaves nothing behind", async () => {
+    expect(await verify(chain)).toEqual(await verifyChain(chain));
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  test("tells key images from output keys", async () => {
+    expect((await verify(chainWith({ 3: { keyImages: [outputs[0]!.publicKey] } }))).blocks).toBe(6);
+  });
+
+  test.each([
+    ["a double spend", chainWith({ 4: { keyImages } }), "KeyImageAlreadySpent", 4n],
+    [
+      "the first of several repetitions",
+      chainWith({ 2: { outputs }, 3: { keyImages }, 5: { outputs } }),
+      "DuplicateOutputPublicKey",
+      2n,
+    ],
+    [
+      "the key image of a block with both",
+      chainWith({ 3: { keyImages, outputs } }),
+      "KeyImageAlreadySpent",
+      3n,
+    ],
+    [
+      "a repetition before a gap",
+      chainWith({ 2: { keyImages } }).toSpliced(4, 1),
+      "KeyImageAlreadySpent",
+      2n,
+    ],
+    ["a gap before a repetition", chainWith({ 5: { keyImages } }).toSpliced(2, 1), "BlockIndex", 3n],
+  ])("names %s as one that remembers does", async (_what, blocks, code, index) => {
+    const remembered = await verifyChain(blocks).catch((error: Error) => error.message);
+    await expect(verify(blocks)).rejects.toMatchObject({ code, data: { index }, message: remembered });
+  });
+});
+
+test("a folder that cannot be written is named, where there is something to write", async () => {
+  const missing = join(folder, "missing");
+  using short = new SpilledHistory({ folder: missing });
+  expect((await verifyChain(chain, { history: short })).blocks).toBe(6);
+  using long = new SpilledHistory({ folder: missing, waitingRecords: 1 });
+  await expect(verifyChain(chain, { history: long })).rejects.toMatchObject({
+    code: "IO",
+    message: expect.stringContaining(missing),
+  });
+});

@@ -1,0 +1,125 @@
+import { randomBytes } from "node:crypto";
+import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Block, type ChainHistory, LedgerError, type Repetition } from "@mobilecoin-ts/ledger";
+
+/** A record: which of the codes, the key image or public key, and the index of its block (u64, little-endian). */
+const CODES = ["KeyImageAlreadySpent", "DuplicateOutputPublicKey"] as const;
+const KEY_END = 1 + 32;
+const RECORD_LENGTH = KEY_END + 8;
+
+/** Of a billion records one part has a million, which take some 150 MB to compare. */
+const PARTS = 1024;
+
+export interface SpilledHistoryOptions {
+  /** Where its own folder is made, once there is something to write; that for temporary files unless given. */
+  readonly folder?: string;
+  /** Records of a part that wait to be written together; by default 17 MB of all parts, and nothing is written of short chains. */
+  readonly waitingRecords?: number;
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * The history of a chain of any length, for `verifyChain`, in little memory: key images and output keys are written to temporary
+ * files, 41 bytes each, equal ones to the same. In the end each file is looked through for what stands in it twice.
+ */
+export class SpilledHistory implements ChainHistory, Disposable {
+  readonly #options: SpilledHistoryOptions;
+  /** Of the hash that picks the part: who made the chain must not know how to fill one alone. */
+  readonly #factors = new Int32Array(Uint8Array.from(randomBytes(4 * 32)).buffer);
+  readonly #parts = new Map<number, { readonly waiting: Buffer; length: number; hasFile: boolean }>();
+  #folder: string | undefined;
+
+  constructor(options: SpilledHistoryOptions = {}) {
+    this.#options = options;
+  }
+
+  /** @throws LedgerError area `store`: `IO` */
+  isSpentBefore(keyImage: Uint8Array, block: Block): false {
+    this.#add("KeyImageAlreadySpent", keyImage, block);
+    return false;
+  }
+
+  /** @throws LedgerError area `store`: `IO` */
+  isOutputBefore(publicKey: Uint8Array, block: Block): false {
+    this.#add("DuplicateOutputPublicKey", publicKey, block);
+    return false;
+  }
+
+  /** @throws the signal's reason */
+  async firstRepetition(): Promise<Repetition | undefined> {
+    let first: Repetition | undefined;
+    for (const [number, { waiting, length, hasFile }] of this.#parts) {
+      this.#options.signal?.throwIfAborted();
+      const written = hasFile ? [await readFile(this.#fileOf(number))] : [];
+      const found = firstRepetitionIn(Buffer.concat([...written, waiting.subarray(0, length)]));
+      if (found !== undefined && (first === undefined || comesBefore(found, first))) first = found;
+    }
+    return first;
+  }
+
+  /** Deletes its files. */
+  [Symbol.dispose](): void {
+    if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #add(code: Repetition["code"], key: Uint8Array, { index }: Block): void {
+    const hash = key.reduce((sum, byte, i) => (sum + Math.imul(byte, this.#factors[i]!)) | 0, 0);
+    const number = Math.floor(((hash >>> 0) / 2 ** 32) * PARTS);
+    let part = this.#parts.get(number);
+    if (part === undefined) {
+      part = {
+        waiting: Buffer.alloc((this.#options.waitingRecords ?? 400) * RECORD_LENGTH),
+        length: 0,
+        hasFile: false,
+      };
+      this.#parts.set(number, part);
+    }
+    const { waiting, length } = part;
+    waiting[length] = CODES.indexOf(code);
+    waiting.set(key, length + 1);
+    waiting.writeBigUInt64LE(index, length + KEY_END);
+    if (length + RECORD_LENGTH < waiting.length) {
+      part.length += RECORD_LENGTH;
+      return;
+    }
+    this.#write(number, waiting);
+    part.length = 0;
+    part.hasFile = true;
+  }
+
+  #write(number: number, records: Buffer): void {
+    try {
+      appendFileSync(this.#fileOf(number), records);
+    } catch (cause) {
+      const folder = this.#options.folder ?? tmpdir();
+      const reason = `verifying needs 82 bytes an output in ${folder}, which cannot be written; make room, or name another folder in TMPDIR`;
+      // What is left of a part that was written in half would be read as other records.
+      this.#parts.clear();
+      throw new LedgerError("store", "IO", reason, { cause, data: { folder } });
+    }
+  }
+
+  #fileOf(number: number): string {
+    this.#folder ??= mkdtempSync(join(this.#options.folder ?? tmpdir(), "mobilecoin-verify-"));
+    return join(this.#folder, `${number}`);
+  }
+}
+
+/** @param records in the order in which they were added */
+function firstRepetitionIn(records: Buffer): Repetition | undefined {
+  const seen = new Set<string>();
+  for (let at = 0; at < records.length; at += RECORD_LENGTH) {
+    const key = records.toString("latin1", at, at + KEY_END);
+    if (seen.has(key)) return { code: CODES[records[at]!]!, index: records.readBigUInt64LE(at + KEY_END) };
+    seen.add(key);
+  }
+  return undefined;
+}
+
+/** Of one block, key images are looked at first. */
+function comesBefore(a: Repetition, b: Repetition): boolean {
+  return a.index === b.index ? a.code === "KeyImageAlreadySpent" : a.index < b.index;
+}
