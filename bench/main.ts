@@ -25,6 +25,7 @@ const { values: options } = parseArgs({
     json: { type: "boolean", default: false },
     only: { type: "string" },
     against: { type: "string" },
+    rounds: { type: "string" },
     quick: { type: "boolean", default: false },
     count: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
@@ -36,15 +37,19 @@ if (options.help) {
     "usage: npm run bench [-- OPTIONS]\n\n" +
       "  --only PREFIX     only cases whose names start so: --only point.\n" +
       "  --against COMMIT  instead, what each costs as a part of what it cost in another commit\n" +
+      "  --rounds N        how many turns each contestant takes (9): more where the machine is shared\n" +
       "  --quick           short rounds: for a first look, too noisy to quote\n" +
       "  --json            one JSON object (use npm run -s)\n",
   );
   process.exit(0);
 }
 
-const measure: MeasureOptions = options.quick
-  ? { rounds: 3, roundMilliseconds: 40 }
-  : { rounds: 9, roundMilliseconds: 150 };
+const rounds = Number(options.rounds ?? (options.quick ? 3 : 9));
+if (!Number.isSafeInteger(rounds) || rounds < 1) {
+  process.stderr.write(`--rounds takes a whole number above 0, not "${options.rounds}"\n`);
+  process.exit(2);
+}
+const measure: MeasureOptions = { rounds, roundMilliseconds: options.quick ? 40 : 150 };
 
 const ledger = ledgerCases();
 const cases = [

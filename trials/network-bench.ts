@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { type ComparedNetworks, compareNetworks } from "./network/compare-networks.ts";
 import { type NetworkFigures, networkBench } from "./network/network-bench.ts";
 
-const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT [--lone]] [--json]
+const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT [--lone] [--runs N]] [--json]
 
 Starts networks whose nodes are processes of their own on this machine, pays one by one and under load, and prints
 payments a second, times from proposing to being in a ledger, and processor time per payment and node as a ratio to
@@ -13,6 +13,7 @@ nodes share the machine's processors.
   --nodes LIST      sizes of the networks (default 1,3,5)
   --against COMMIT  instead, the same payments on networks of another commit and of this, and the ratios
   --lone            with --against: only lone payments
+  --runs N          with --against: all networks so often in turns, and the medians (default 1)
   --json            one JSON value with all figures
 `;
 
@@ -21,6 +22,7 @@ const { values } = parseArgs({
     nodes: { type: "string", default: "1,3,5" },
     against: { type: "string" },
     lone: { type: "boolean", default: false },
+    runs: { type: "string", default: "1" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
@@ -34,22 +36,26 @@ if (sizes.some((size) => !Number.isInteger(size) || size < 1 || size > 25)) {
   process.stderr.write(`--nodes takes numbers from 1 to 25 with commas, not "${values.nodes}"\n`);
   process.exit(2);
 }
+const runs = Number(values.runs);
+if (!Number.isInteger(runs) || runs < 1) {
+  process.stderr.write(`--runs takes a whole number from 1 on, not "${values.runs}"\n`);
+  process.exit(2);
+}
 
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const { against: revision } = values;
-const results: unknown[] = [];
-for (const nodes of sizes) {
-  let text: string;
-  if (revision === undefined) {
+const print = (text: string): void => void (values.json || process.stdout.write(`${text}\n`));
+const results: (NetworkFigures | ComparedNetworks)[] = [];
+if (revision === undefined) {
+  for (const nodes of sizes) {
     const figures = await networkBench({ nodes, log });
     results.push(figures);
-    text = describe(figures);
-  } else {
-    const figures = await compareNetworks({ nodes, revision, loneOnly: values.lone, log });
-    results.push(figures);
-    text = describeComparison(figures);
+    print(describe(figures));
   }
-  if (!values.json) process.stdout.write(`${text}\n`);
+} else {
+  const compared = await compareNetworks({ sizes, revision, loneOnly: values.lone, runs, log });
+  results.push(...compared);
+  for (const [i, figures] of compared.entries()) print(describeComparison(figures, compared[i - 1]));
 }
 if (values.json) process.stdout.write(`${JSON.stringify({ networks: results }, undefined, 2)}\n`);
 
@@ -78,18 +84,25 @@ function describe({ nodes, load, lone, memory, cpu }: NetworkFigures): string {
   ].join("\n");
 }
 
-function describeComparison({ nodes, ours, theirs, ratios }: ComparedNetworks): string {
+/** @param before the size that is printed before this one */
+function describeComparison(
+  { nodes, ours, theirs, ratios }: ComparedNetworks,
+  before?: ComparedNetworks,
+): string {
+  const times = (ratio?: number): string => (ratio === undefined ? "unknown" : `${ratio.toFixed(2)} times`);
   const line = (name: string, our: string, their: string, ratio: number | undefined): string =>
-    `  ${name}  ${our}, theirs ${their}: ${ratio === undefined ? "unknown" : `${ratio.toFixed(2)} times`}`;
+    `  ${name}  ${our}, theirs ${their}: ${times(ratio)}`;
   const perSecond = (value = 0): string => `${value.toFixed(1)} payments/s`;
+  const growth =
+    before === undefined
+      ? ""
+      : `; ${times(ours.loneMs / before.ours.loneMs)} ours with ${title(before.nodes)}`;
   return [
     title(nodes),
-    line("lone  ", ms(ours.lone.confirmedMs), ms(theirs.lone.confirmedMs), ratios.lone),
-    ...(ours.load === undefined
+    line("lone  ", ms(ours.loneMs), ms(theirs.loneMs), ratios.lone) + growth,
+    ...(ours.perSecond === undefined
       ? []
-      : [
-          line("load  ", perSecond(ours.load.perSecond), perSecond(theirs.load?.perSecond), ratios.perSecond),
-        ]),
+      : [line("load  ", perSecond(ours.perSecond), perSecond(theirs.perSecond), ratios.perSecond)]),
     line("memory", megabytes(ours.memory), megabytes(theirs.memory), ratios.memory),
   ].join("\n");
 }

@@ -6,6 +6,7 @@ import { RunningApps } from "../../integration/apps/running-apps.ts";
 import { findChromium } from "../../integration/browser/pages.ts";
 import { measure, type StepTimes } from "../browser/measured-page.ts";
 import type { Figure } from "../fog/figure.ts";
+import { median } from "../median.ts";
 
 const USAGE = `usage: npm run -s bench:apps -- [--runs N] [--json]
 
@@ -144,8 +145,4 @@ async function bytesLoaded(loading: Page, work: () => Promise<unknown>): Promise
       return Math.min(body.length, gzipSync(body, { level: 9 }).length);
     });
   return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }

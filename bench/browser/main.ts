@@ -9,6 +9,7 @@ import { Devnet } from "@mobilecoin-ts/devnet";
 import { findChromium, Pages } from "../../integration/browser/pages.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
 import type { Figure } from "../fog/figure.ts";
+import { median } from "../median.ts";
 import { measureStep, runStep, type StepTimes } from "./measured-page.ts";
 
 const USAGE = `usage: npm run -s bench:browser -- [--runs N] [--json]
@@ -96,7 +97,3 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 process.exit(0);
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
-}

@@ -8,6 +8,7 @@ import { parseArgs } from "node:util";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Explorer } from "@mobilecoin-ts/explorer-api";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { median } from "../median.ts";
 import { keyOf, writeChain } from "./synthetic-chain.ts";
 
 const USAGE = `usage: npm run -s bench:explorer -- [--blocks N] [--json]
@@ -78,8 +79,6 @@ async function explorerOf(folder: string, blockCount: number) {
     },
   };
 }
-
-const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 
 const folder = mkdtempSync(join(tmpdir(), "bench-explorer-"));
 try {

@@ -9,6 +9,7 @@ import { nodeThreads, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { DATA_FILE } from "../../packages/node/ledger-store/src/data-file.ts";
 import { checkedBlocks } from "../../packages/wallet/sdk/src/scan/checked-blocks.ts";
 import { ThreadChecker } from "../../packages/wallet/sdk/src/scan/thread-checker.ts";
+import { median } from "../median.ts";
 import { nextBlock } from "./made-ledger.ts";
 import type { VerifyCost } from "./verify-process.ts";
 
@@ -148,5 +149,3 @@ export async function measureVerifying(folder: string): Promise<VerifyCost> {
   const child = spawn(process.execPath, [program, folder], { stdio: ["ignore", "pipe", "inherit"] });
   return JSON.parse(await text(child.stdout));
 }
-
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;

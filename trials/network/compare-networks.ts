@@ -4,12 +4,22 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { otherCommit } from "../../scripts/other-commit.ts";
 import { RUN_PAYMENTS, type RunFigures } from "./network-run.ts";
+import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
+
+/** Medians over the runs; see `RunFigures`. */
+interface UsualFigures {
+  /** Until a lone payment is in a ledger. */
+  readonly loneMs: number;
+  readonly perSecond: number | undefined;
+  readonly memory: number | undefined;
+  readonly runs: readonly RunFigures[];
+}
 
 export interface ComparedNetworks {
   readonly nodes: number;
-  readonly ours: RunFigures;
-  readonly theirs: RunFigures;
+  readonly ours: UsualFigures;
+  readonly theirs: UsualFigures;
   /** Ours by theirs. */
   readonly ratios: {
     readonly lone: number;
@@ -19,7 +29,10 @@ export interface ComparedNetworks {
 }
 
 export interface CompareOptions {
-  readonly nodes: number;
+  /** Nodes of each network. */
+  readonly sizes: readonly number[];
+  /** How often each is measured: a machine that is shared with others is now faster, now slower. */
+  readonly runs: number;
   /** The commit to compare with. */
   readonly revision: string;
   /** Only lone payments, which takes a minute less. */
@@ -27,32 +40,51 @@ export interface CompareOptions {
   readonly log: (line: string) => void;
 }
 
-/** Measures a network of another commit and one of this, one after the other, by the same payments. */
-export async function compareNetworks(options: CompareOptions): Promise<ComparedNetworks> {
-  const { nodes, revision, loneOnly, log } = options;
+/** Measures networks of another commit and of this, in turns, by the same payments. */
+export async function compareNetworks(options: CompareOptions): Promise<ComparedNetworks[]> {
+  const { sizes, runs, revision, loneOnly, log } = options;
   const other = otherCommit(revision);
   const ledger = await prepareLedger(RUN_PAYMENTS, log);
-  const measure = async (node: string, program: string): Promise<RunFigures> => {
+  const measure = async (node: string, program: string, nodes: number): Promise<RunFigures> => {
     const args = [program, `${nodes}`, ledger.folder, ...(loneOnly ? ["lone"] : [])];
     const child = spawn(node, args, { stdio: ["ignore", "pipe", "inherit"] });
     const [output, [status]] = await Promise.all([text(child.stdout), once(child, "exit")]);
     if (status !== 0) throw new Error("a network could not be measured; the reason is above");
     return JSON.parse(output);
   };
-  log(`${nodes} nodes: ${other.name}`);
-  const theirs = await measure(other.node, `${other.lend("trials/network")}/network-run.ts`);
-  log(`${nodes} nodes: this commit`);
-  const ours = await measure(process.execPath, fileURLToPath(new URL("./network-run.ts", import.meta.url)));
-  return {
-    nodes,
-    ours,
-    theirs,
-    ratios: {
-      lone: ours.lone.confirmedMs / theirs.lone.confirmedMs,
-      perSecond: ratio(ours.load?.perSecond, theirs.load?.perSecond),
-      memory: ratio(ours.memory, theirs.memory),
-    },
+  const ourProgram = fileURLToPath(new URL("./network-run.ts", import.meta.url));
+  const theirProgram = `${other.lend("trials/network")}/network-run.ts`;
+  const measured = sizes.map((nodes) => ({ nodes, ours: [] as RunFigures[], theirs: [] as RunFigures[] }));
+  for (let run = 1; run <= runs; run++) {
+    for (const { nodes, ours, theirs } of measured) {
+      log(`run ${run} of ${runs}, ${nodes} nodes: ${other.name}, then this commit`);
+      theirs.push(await measure(other.node, theirProgram, nodes));
+      ours.push(await measure(process.execPath, ourProgram, nodes));
+    }
+  }
+  return measured.map(({ nodes, ours, theirs }) => compared(nodes, usualOf(ours), usualOf(theirs)));
+}
+
+function usualOf(runs: readonly RunFigures[]): UsualFigures {
+  const medianOf = (figure: (run: RunFigures) => number | undefined): number | undefined => {
+    const known = runs.flatMap((run) => figure(run) ?? []);
+    return known.length === 0 ? undefined : median(known);
   };
+  return {
+    loneMs: median(runs.map(({ lone }) => lone.confirmedMs)),
+    perSecond: medianOf(({ load }) => load?.perSecond),
+    memory: medianOf(({ memory }) => memory),
+    runs,
+  };
+}
+
+function compared(nodes: number, ours: UsualFigures, theirs: UsualFigures): ComparedNetworks {
+  const ratios = {
+    lone: ours.loneMs / theirs.loneMs,
+    perSecond: ratio(ours.perSecond, theirs.perSecond),
+    memory: ratio(ours.memory, theirs.memory),
+  };
+  return { nodes, ours, theirs, ratios };
 }
 
 function ratio(ours: number | undefined, theirs: number | undefined): number | undefined {
