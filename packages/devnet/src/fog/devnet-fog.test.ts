@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { sleep } from "@mobilecoin-ts/runtime";
 import { connectNetwork, localNetwork, Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Devnet } from "../devnet.ts";
@@ -10,6 +11,7 @@ import { NetworkAccess } from "../network-access.ts";
 import { readNetworkPlan } from "../network-file.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
 import { devnetFogAccount } from "./fog-accounts.ts";
+import { SeenBlocks } from "./seen-blocks.ts";
 
 const dataDir = mkdtempSync(join(tmpdir(), "devnet-fog-"));
 const failures: string[] = [];
@@ -97,6 +99,19 @@ test("apps pay over plain HTTP, with what the network tells of itself", async ()
   await payment.confirmed({ pollInterval: 20 });
   await wallet.sync();
   expect(wallet.balances().get(0n)).toBe(before - payment.fee);
+});
+
+test("a block counts as seen when Fog ledger has it too", async () => {
+  const { info } = devnet.fog!;
+  await using seen = await SeenBlocks.open(devnet.plan.services!, devnet.ledger, dataDir, {
+    info,
+    holdsBlocksBack: false,
+  });
+  await devnet.run({ command: "fail-fog", fault: "ledger-behind" });
+  const waiting = seen.until((await devnet.run({ command: "make-block" }))!).then(() => "seen");
+  const meanwhile = await Promise.race([waiting, sleep(1_000)]);
+  await devnet.run({ command: "heal" });
+  expect([meanwhile, await waiting]).toEqual([undefined, "seen"]);
 });
 
 test("a key that has expired, or that no trusted enclave has, is not used", async () => {

@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { sleep } from "@mobilecoin-ts/runtime";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { sleep, TaskQueue } from "@mobilecoin-ts/runtime";
+import type { AccountSource } from "@mobilecoin-ts/sdk";
 import type { NetworkAccess } from "../network-access.ts";
 import { DEVNET_CHAIN_ID } from "../network-file.ts";
 import type { DevnetFog } from "./devnet-fog.ts";
@@ -11,32 +11,40 @@ import type { ServiceUrls } from "./service-urls.ts";
 /** Between looks, milliseconds. */
 const POLL_INTERVAL_MS = 20;
 
+type FogState = Pick<DevnetFog, "info" | "holdsBlocksBack">;
+
 /** Tells how far wallets with Fog can see, by asking as they do. */
 export class SeenBlocks implements AsyncDisposable {
-  readonly #fog: DevnetFog;
-  readonly #wallet: Wallet;
+  readonly #fog: FogState;
+  readonly #source: AccountSource;
+  readonly #syncs = new TaskQueue();
   readonly #close: () => Promise<void>;
 
-  private constructor(fog: DevnetFog, wallet: Wallet, close: () => Promise<void>) {
+  private constructor(fog: FogState, source: AccountSource, close: () => Promise<void>) {
     this.#fog = fog;
-    this.#wallet = wallet;
+    this.#source = source;
     this.#close = close;
   }
 
-  static async open(services: ServiceUrls, ledger: NetworkAccess, dataDir: string, fog: DevnetFog) {
+  static async open(services: ServiceUrls, ledger: NetworkAccess, dataDir: string, fog: FogState) {
     const connection = openFog(fogUrisOf(services), await readFogTrust(dataDir), DEVNET_CHAIN_ID);
-    const wallet = new Wallet({
-      account: AccountKey.random(systemRandom, fog.info),
-      ledger: fogAccessOf(connection, ledger),
+    const account = AccountKey.random(systemRandom, fog.info);
+    const source = fogAccessOf(connection, ledger).openAccount({
+      account,
+      subaddresses: [],
+      gapLimit: undefined,
+      stored: undefined,
     });
-    return new SeenBlocks(fog, wallet, async () => connection[Symbol.asyncDispose]());
+    return new SeenBlocks(fog, source, async () => connection[Symbol.asyncDispose]());
   }
 
   /** Waits until wallets see a block; not while a fault keeps it from them. */
   async until(blockIndex: bigint): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
-      await this.#wallet.sync();
-      if (this.#wallet.blockCount > blockIndex) return;
+      await this.#syncs.run(() => this.#source.sync({}));
+      // This account has no outputs, so only Fog view bounds what it sees; others wait for Fog ledger too.
+      const { outputs, heights } = this.#source;
+      if (outputs.blockCount > blockIndex && heights.ledger > blockIndex) return;
       await sleep(POLL_INTERVAL_MS);
     }
   }
