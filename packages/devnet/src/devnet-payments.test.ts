@@ -76,13 +76,19 @@ test("a payment that its node cannot pass on is proposed to another", async () =
   expect(network.ledger.stores.map((store) => store.blockCount())[0]).toBe(1n);
 });
 
-test("nodes agree on a payment by messages on streams", async () => {
+test("nodes come to agree on payments by messages on streams", async () => {
   await using network = await Devnet.start(dataDir, { topology: "dense3" });
   const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
-  const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
-  await payment.confirmed();
-  for (const { adminPort } of network.plan.nodes) {
-    const metrics = async () => (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
-    await expect.poll(metrics).toMatch(/^consensus_scp\{op="scp_messages_streamed"\} [1-9]/m);
-  }
+  // Only a message opens a stream, and the first slot may be over before one is open.
+  const payAndLook = async (): Promise<boolean[]> => {
+    const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
+    await payment.confirmed();
+    return Promise.all(
+      network.plan.nodes.map(async ({ adminPort }) => {
+        const metrics = await (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
+        return /^consensus_scp\{op="scp_messages_streamed"\} [1-9]/m.test(metrics);
+      }),
+    );
+  };
+  await expect.poll(payAndLook).toEqual([true, true, true]);
 });
