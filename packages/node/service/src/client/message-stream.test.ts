@@ -36,7 +36,7 @@ async function streamTo(uri: ServiceUri, options: MessageStreamOptions = {}) {
 }
 
 /** Takes note of first bytes, tells of odd ones, and refuses one. */
-async function listening() {
+async function listening(limits: { readonly requestTimeoutMs?: number } = {}) {
   const taken: number[] = [];
   const senders: (string | null)[] = [];
   const handler: MessageStreamHandler = (header) => {
@@ -47,7 +47,7 @@ async function listening() {
       return byte % 2 === 1 ? Uint8Array.of(byte) : undefined;
     };
   };
-  return { server: await serve({ messageStreams: new Map([[PATH, handler]]) }), taken, senders };
+  return { server: await serve({ ...limits, messageStreams: new Map([[PATH, handler]]) }), taken, senders };
 }
 
 /** A server that does with streams of messages as it likes, and knows no other calls. */
@@ -117,12 +117,15 @@ test("streams that have had their time are followed by others, and lose nothing"
 });
 
 test("a server that stops does not wait for its streams", async () => {
-  const { server } = await listening();
+  // Nothing else is to end the stream.
+  const { server } = await listening({ requestTimeoutMs: 600_000 });
   const { sendOnceOpen, lost } = await streamTo(server.uri, {
-    times: { receiptAfterMs: 60_000, lifeMs: 600_000 },
+    times: { receiptAfterMs: 600_000, lifeMs: 600_000 },
   });
   await sendOnceOpen(2);
-  await server.close({ graceMs: 600_000 });
+  const closed = vi.fn();
+  void server.close({ graceMs: 30_000 }).then(closed);
+  await until(() => expect(closed).toHaveBeenCalled());
   await until(() => expect(lost).toEqual([2]));
 });
 

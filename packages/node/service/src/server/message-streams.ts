@@ -73,7 +73,8 @@ export class MessageStreams {
     };
     const end = (error?: ConnectError): void => {
       if (!this.#endings.delete(end)) return;
-      stream.off("data", onData).pause();
+      // What still comes is dropped: a stream that is not read to its end never closes, and a server that stops waits for it.
+      stream.off("data", onData).resume();
       stream.once("wantTrailers", () =>
         stream.sendTrailers(nodeHeaders(setTrailerStatus(new Headers(), error))),
       );
