@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, open, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import {
@@ -112,9 +113,14 @@ async function requireSameChain(store: LedgerStore, folder: string, index: bigin
   }
 }
 
+/** Block by block, as a node that publishes has to go on meanwhile: merged files one behind the other are one (protobuf). */
 async function writeMerged(store: LedgerStore, folder: string, size: bigint, first: bigint): Promise<void> {
-  const blocks = Array.from({ length: Number(size) }, (_, i) => store.blockData(first + BigInt(i)));
-  await writeWhole(join(folder, mergedArchivePath(size, first)), encodeArchiveBlocks(blocks));
+  const parts: Uint8Array[] = [];
+  for (let index = first; index < first + size; index++) {
+    parts.push(encodeArchiveBlocks([store.blockData(index)]));
+    await setImmediate();
+  }
+  await writeWhole(join(folder, mergedArchivePath(size, first)), Buffer.concat(parts));
 }
 
 /**

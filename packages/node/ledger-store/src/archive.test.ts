@@ -10,7 +10,7 @@ import {
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { exportArchive, nextBlockToExport, readArchiveFiles } from "./archive-folder.ts";
 import { importArchive, openArchives } from "./import-archive.ts";
 import { LedgerStore } from "./ledger-store.ts";
@@ -47,6 +47,24 @@ describe("archive folders", () => {
     expect(await Array.fromAsync(readArchiveFiles(paths))).toEqual(chain);
     const merged = [join(archive(), mergedArchivePath(3n, 0n)), fileOf(3n)];
     expect(await Array.fromAsync(readArchiveFiles(merged))).toEqual(chain.slice(0, 4));
+  });
+
+  test("are merged block by block, with time for other work between", async () => {
+    const read = store.blockData.bind(store);
+    let isSameTurn = false;
+    let inSameTurn = 0;
+    vi.spyOn(store, "blockData").mockImplementation((index) => {
+      if (isSameTurn) inSameTurn += 1;
+      isSameTurn = true;
+      setImmediate(() => {
+        isSameTurn = false;
+      });
+      return read(index);
+    });
+    await exportArchive(store, archive(), { mergeBuckets: [7n] });
+    expect(inSameTurn).toBe(0);
+    const merged = await readFile(join(archive(), mergedArchivePath(7n, 0n)));
+    expect(new Uint8Array(merged)).toEqual(encodeArchiveBlocks(chain));
   });
 
   test("are continued where they end", async () => {
