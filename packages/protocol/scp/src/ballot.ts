@@ -47,6 +47,7 @@ export function isZeroBallot<V>(ballot: Ballot<V>): boolean {
 
 /** Ascending, without repeats. */
 export function ballotSet<V>(ballots: readonly Ballot<V>[], compare: Compare<V>): readonly Ballot<V>[] {
+  if (ballots.length < 2) return ballots;
   const sorted = [...ballots].sort((a, b) => compareBallots(a, b, compare));
   return sorted.filter((ballot, i) => {
     const previous = sorted[i - 1];

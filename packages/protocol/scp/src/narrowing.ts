@@ -60,7 +60,7 @@ export function ballotsIn<V>(
       return left.length === 0 ? undefined : ballotSet(left, compare);
     },
     parts: (state) =>
-      state.filter((ballot, i) => !state.slice(0, i).some((other) => compatible(ballot, other, compare))),
+      state.filter((ballot, i) => state.findIndex((other) => compatible(ballot, other, compare)) === i),
     // Whatever the counters: the lower one is always common ground.
     accepts: (message, ballot) => stated(message).some((theirs) => compatible(theirs, ballot, compare)),
   };

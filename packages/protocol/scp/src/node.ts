@@ -75,6 +75,11 @@ export class ScpNode<V> {
     return { current: this.#current.state, externalized: this.#externalized.map((slot) => slot.state) };
   }
 
+  /** The `current` of `state`. */
+  get currentState(): SlotState<V> {
+    return this.#current.state;
+  }
+
   /** The last message about each slot held, oldest slot first, for peers that ask. */
   get lastMessages(): readonly Message<V>[] {
     return [...this.#externalized, this.#current].flatMap((slot) => slot.lastMessage ?? []);

@@ -60,25 +60,10 @@ export class TrustGraph<V> {
     state: State,
     maxSteps = MAX_STEPS,
   ): Found<State> | undefined {
-    const others: number[] = [];
-    for (let number = LOCAL + 1; number < this.#messages.length; number++) {
-      if (this.#messages[number] !== undefined) others.push(number);
-    }
-    const messages = others.map((number) => this.#messages[number] as Message<V>);
-    const factions = new Map<string, Uint8Array>();
-    const parts = narrow.parts(state, messages);
-    for (const part of parts) {
-      const supporters = new Uint8Array(this.#keys.length);
-      for (const [i, number] of others.entries()) {
-        if (narrow.accepts(messages[i] as Message<V>, part)) supporters[number] = 1;
-      }
-      factions.set(parts.length === 1 ? "" : supporters.join(""), supporters);
-    }
-    // A state without parts is accepted by nobody, and is still enough for who relies on nobody.
-    if (factions.size === 0) factions.set("", new Uint8Array(this.#keys.length));
-    const all = [...factions.values()];
     // Most searches are made while too few have spoken.
-    if (!all.some((faction) => isEnough(this.#local, faction))) return undefined;
+    if (!isEnough(this.#local, this.#messages, (message) => narrow.narrow(message, state) !== undefined))
+      return undefined;
+    const all = this.#factions(narrow, state);
     const search = new QuorumSearch(this.#local, this.#sets, all);
     const order = search.run(maxSteps);
     if (order === undefined) return undefined;
@@ -95,6 +80,25 @@ export class TrustGraph<V> {
     const order: number[] = [];
     const left = this.#blockingOf(this.#local, narrow, state, order);
     return left === undefined ? undefined : { nodes: this.#keysOf(order), state: left.state };
+  }
+
+  /** Who accepts each part of a state, by number; parts with the same supporters have one faction. */
+  #factions<State, Part>(narrow: Narrow<V, State, Part>, state: State): readonly Uint8Array[] {
+    const messages = this.#messages.filter(
+      (message, number): message is Message<V> => number !== LOCAL && message !== undefined,
+    );
+    const factions = narrow.parts(state, messages).map((part) => {
+      const supporters = new Uint8Array(this.#keys.length);
+      for (let number = LOCAL + 1; number < this.#messages.length; number++) {
+        const message = this.#messages[number];
+        if (message !== undefined && narrow.accepts(message, part)) supporters[number] = 1;
+      }
+      return supporters;
+    });
+    // A state without parts is accepted by nobody, and is still enough for who relies on nobody.
+    if (factions.length === 0) return [new Uint8Array(this.#keys.length)];
+    if (factions.length === 1) return factions;
+    return [...new Map(factions.map((faction) => [faction.join(""), faction])).values()];
   }
 
   #blockingOf<State, Part>(
@@ -149,14 +153,23 @@ export class TrustGraph<V> {
   }
 }
 
-/** Whether the nodes of a faction and the local one satisfy a set, whomever they rely on themselves. */
-function isEnough({ threshold, members }: NumberedSet, faction: Uint8Array): boolean {
-  let count = 0;
-  for (const member of members) {
-    if (typeof member === "number" ? member === LOCAL || faction[member] === 1 : isEnough(member, faction))
-      count += 1;
+/** Whether the local node and those whose messages pass a test satisfy a set, whomever they rely on themselves. */
+function isEnough<V>(
+  { threshold, members }: NumberedSet,
+  messages: readonly (Message<V> | undefined)[],
+  test: (message: Message<V>) => boolean,
+): boolean {
+  let needed = threshold;
+  for (let i = 0; needed > 0 && needed <= members.length - i; i++) {
+    const member = members[i] as number | NumberedSet;
+    if (typeof member !== "number") {
+      if (isEnough(member, messages, test)) needed -= 1;
+    } else {
+      const message = member === ABSENT ? undefined : messages[member];
+      if (member === LOCAL || (message !== undefined && test(message))) needed -= 1;
+    }
   }
-  return count >= threshold;
+  return needed <= 0;
 }
 
 /**
@@ -298,7 +311,8 @@ class QuorumSearch {
    */
   #largestHolding(faction: Uint8Array): Uint8Array {
     const holding = faction.slice();
-    for (const [number, found] of this.#found.entries()) if (found === 1) holding[number] = 1;
+    holding[LOCAL] = 1;
+    for (const number of this.#order) holding[number] = 1;
     for (let changed = true; changed; ) {
       changed = false;
       for (let number = 0; number < holding.length; number++) {

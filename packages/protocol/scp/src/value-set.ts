@@ -38,6 +38,7 @@ export function difference<V>(a: ValueSet<V>, b: ValueSet<V>, compare: Compare<V
 
 /** Lexicographic order; a proper prefix is smaller. */
 export function compareSequences<V>(a: readonly V[], b: readonly V[], compare: Compare<V>): number {
+  if (a === b) return 0;
   const shared = Math.min(a.length, b.length);
   for (let i = 0; i < shared; i++) {
     const order = compare(a[i] as V, b[i] as V);
