@@ -15,10 +15,11 @@ export const MAX_CBOR_LENGTH = 4 * 1024 * 1024;
 /**
  * Writes CBOR: definite lengths, the shortest heads, maps in the order of their entries, no tags.
  *
+ * @param repeated remembers parts of documents for the next; what is written is the same with it and without
  * @throws ConsensusError `InvalidField` for what no document has a form for.
  */
-export function encodeCbor(document: Document): Uint8Array {
-  const writer = new CborWriter();
+export function encodeCbor(document: Document, repeated?: RepeatedValues): Uint8Array {
+  const writer = new CborWriter(repeated);
   writer.value(document);
   return writer.finish();
 }
@@ -48,7 +49,7 @@ export function decodeCbor(
 const MAJOR = { uint: 0, negative: 1, bytes: 2, text: 3, array: 4, map: 5, tag: 6, simple: 7 } as const;
 const INDEFINITE = 31;
 const BREAK = 0xff;
-const SHORT_TEXT = 12;
+const SHORT_TEXT = 15;
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Simple values, by the argument of their head. */
@@ -63,9 +64,14 @@ const SIMPLE = {
 } as const;
 
 class CborWriter {
-  #bytes = new Uint8Array(1024);
+  readonly #repeated: RepeatedValues | undefined;
+  #bytes = new Uint8Array(2048);
   #view = new DataView(this.#bytes.buffer);
   #length = 0;
+
+  constructor(repeated: RepeatedValues | undefined) {
+    this.#repeated = repeated;
+  }
 
   finish(): Uint8Array {
     return this.#bytes.slice(0, this.#length);
@@ -100,7 +106,9 @@ class CborWriter {
     this.#head(MAJOR.map, entries.size);
     for (const [name, item] of entries) {
       this.#string(MAJOR.text, utf8(name));
-      this.value(item);
+      const encoding = this.#repeated?.encodingOf(name, item, encodeCbor);
+      if (encoding === undefined) this.value(item);
+      else this.#copy(encoding);
     }
   }
 
@@ -111,9 +119,13 @@ class CborWriter {
 
   #string(major: number, content: Uint8Array): void {
     this.#head(major, content.length);
-    this.#reserve(content.length);
-    this.#bytes.set(content, this.#length);
-    this.#length += content.length;
+    this.#copy(content);
+  }
+
+  #copy(bytes: Uint8Array): void {
+    this.#reserve(bytes.length);
+    this.#bytes.set(bytes, this.#length);
+    this.#length += bytes.length;
   }
 
   #head(major: number, argument: number | bigint): void {
@@ -201,7 +213,10 @@ class CborReader {
       case MAJOR.bytes:
         return info === INDEFINITE ? this.#chunks(MAJOR.bytes) : this.#take(this.#argument(info)).slice();
       case MAJOR.text:
-        return this.#text(info === INDEFINITE ? this.#chunks(MAJOR.text) : this.#take(this.#argument(info)));
+        return (
+          this.#shortText(info) ??
+          this.#text(info === INDEFINITE ? this.#chunks(MAJOR.text) : this.#take(this.#argument(info)))
+        );
       case MAJOR.array:
         return this.#array(info, this.#enter(depth));
       case MAJOR.map:
@@ -315,14 +330,20 @@ class CborReader {
     return whole;
   }
 
-  #text(bytes: Uint8Array): string {
-    // Most are names, for which the way to the platform's decoder takes longer than this.
-    if (bytes.length <= SHORT_TEXT) {
-      let text = "";
-      while (text.length < bytes.length && bytes[text.length]! < 0x80)
-        text += String.fromCharCode(bytes[text.length]!);
-      if (text.length === bytes.length) return text;
+  /** The next text where it is short and ASCII. Most are names, for which the way to the platform's decoder takes longer than this. */
+  #shortText(length: number): string | undefined {
+    if (length > SHORT_TEXT) return undefined;
+    let text = "";
+    for (let at = this.#offset; text.length < length; at++) {
+      const byte = this.#bytes[at];
+      if (byte === undefined || byte >= 0x80) return undefined;
+      text += String.fromCharCode(byte);
     }
+    this.#offset += length;
+    return text;
+  }
+
+  #text(bytes: Uint8Array): string {
     try {
       return UTF8.decode(bytes);
     } catch {

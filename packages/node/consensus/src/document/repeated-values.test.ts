@@ -42,3 +42,26 @@ it("changes nothing of what is read or refused, whatever came before", () => {
     { numRuns: 500 },
   );
 });
+
+it("forgets the oldest values where together they are long", () => {
+  const repeated = new RepeatedValues(1, ["same"]);
+  const read = (first: number) =>
+    (outcomeOf(documentOf([first, new Uint8Array(30_000)], 0), repeated) as Map<string, Document>).get(
+      "same",
+    );
+  const [oldest, , newest] = [1, 2, 3].map(read);
+  expect(read(3)).toBe(newest);
+  expect(read(1)).not.toBe(oldest);
+});
+
+it("writes a value that comes again as it is written by itself", () => {
+  const repeated = new RepeatedValues(1, ["same"]);
+  const values = [1, "ä", new Uint8Array(3000)].map((inner) => new Map([["inner", inner]]));
+  for (const same of [...values, ...values]) {
+    const document = new Map<string, Document>([
+      ["same", same],
+      ["other", 7],
+    ]);
+    expect(encodeCbor(document, repeated)).toEqual(documentOf(same, 7));
+  }
+});

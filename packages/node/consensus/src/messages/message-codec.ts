@@ -175,8 +175,8 @@ const topicShape: Shape<ValueTopic> = externallyTagged<ValueTopic>([
   },
 ]);
 
-/** What a node says of itself in each of its messages. */
-const REPEATED = new RepeatedValues(2, ["sender_id", "quorum_set"]);
+/** What a node says of itself in each of its messages, and what all nodes say one after another when they agree. */
+const REPEATED = new RepeatedValues(2, ["sender_id", "quorum_set", "topic"]);
 
 /** A shape that makes one object of one document, and the other way round, however often it is asked. */
 function remembering<T extends object>(shape: Shape<T>): Shape<T> {
@@ -204,7 +204,7 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
       sender: ["sender_id", remembering(nodeIdShape)],
       slotIndex: ["slot_index", u64],
       quorumSet: ["quorum_set", remembering(quorumSetShape)],
-      topic: ["topic", topicShape],
+      topic: ["topic", remembering(topicShape)],
     }),
   ],
   previousBlockId: ["prev_block_id", byteArray(32)],
@@ -213,7 +213,7 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
 
 /** The payload of `consensus_peer.ConsensusMsg`: CBOR (04 section 2.7). */
 export function encodeConsensusMessage(message: ConsensusMessage): Uint8Array {
-  return encodeCbor(consensusMessageShape.write(message));
+  return encodeCbor(consensusMessageShape.write(message), REPEATED);
 }
 
 /**
