@@ -14,6 +14,7 @@ describe("network state", () => {
     network.observe(nodeNamed("a:1"), 9n, true);
     expect(network.isBehind(3n)).toBe(false);
     network.observe(nodeNamed("b:1"), 7n, true);
+    expect(network.isBehind(3n)).toBe(true);
     expect(network.isBehind(6n)).toBe(true);
     expect(network.isBehind(7n)).toBe(false);
     expect(network.highestBlockIndex()).toBe(7n);

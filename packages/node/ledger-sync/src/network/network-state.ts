@@ -33,6 +33,8 @@ export class NetworkStateTracker {
   /** Public keys (hex) of the members by responder id; "" where the configuration knows none. */
   readonly #members = new Map<string, Set<string>>();
   readonly #highest = new Map<string, bigint>();
+  /** The last answer of `isBehind`, until a peer gets further: a node asks with every message. */
+  #behind: { readonly localBlockIndex: bigint; readonly isBehind: boolean } | undefined;
 
   constructor({ localNode, quorumSet }: NetworkStateOptions) {
     this.#local = byResponderId(localNode.responderId);
@@ -58,7 +60,9 @@ export class NetworkStateTracker {
     const externalized = isExternalize ? slotIndex : slotIndex - 1n;
     if (externalized < 0n) return;
     const before = this.#highest.get(sender.responderId);
-    if (before === undefined || externalized > before) this.#highest.set(sender.responderId, externalized);
+    if (before !== undefined && externalized <= before) return;
+    this.#highest.set(sender.responderId, externalized);
+    this.#behind = undefined;
   }
 
   /** Whether these peers both block the local node and make a quorum with it. */
@@ -81,8 +85,11 @@ export class NetworkStateTracker {
 
   /** Whether enough peers are past a local ledger whose newest block has this index. */
   isBehind(localBlockIndex: bigint): boolean {
-    const ahead = this.#peersWhere((index) => index > localBlockIndex);
-    return ahead.length > 0 && this.isBlockingAndQuorum(ahead);
+    if (this.#behind?.localBlockIndex !== localBlockIndex) {
+      const ahead = this.#peersWhere((index) => index > localBlockIndex);
+      this.#behind = { localBlockIndex, isBehind: ahead.length > 0 && this.isBlockingAndQuorum(ahead) };
+    }
+    return this.#behind.isBehind;
   }
 
   /** The highest block that enough peers have; undefined where there is none. */

@@ -32,7 +32,7 @@ interface StreamTimes {
 }
 
 const TIMES: StreamTimes = {
-  receiptAfterMs: 250,
+  receiptAfterMs: 1_000,
   answerMs: 5_000,
   lifeMs: 30_000,
   afterFailureMs: 5_000,

@@ -10,7 +10,6 @@ import {
   verifyConsensusMessage,
 } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
-import { endOfTurn } from "../end-of-turn.ts";
 import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
@@ -53,12 +52,17 @@ interface QueuedMessage {
   readonly payload: Uint8Array;
   readonly queuedAt: number;
   /** Who issued it, where that was another node. */
-  readonly issuer?: string;
+  readonly issuer: string | undefined;
 }
 
 /** A peer that this node dials: an attested connection, and the two queues of what it is to be sent (04 section 2.8). */
 export class Peer {
   readonly uri: ServiceUri;
+  /** `host:port`; how transactions are fetched and messages recognised. */
+  readonly address: string;
+  readonly responderId: string;
+  /** Whether it is sent consensus messages and transactions. */
+  readonly isBroadcastTo: boolean;
   readonly #options: PeerOptions;
   readonly #log: NodeLog;
   readonly #session: PeerSession;
@@ -76,6 +80,10 @@ export class Peer {
 
   constructor(options: PeerOptions) {
     this.uri = options.uri;
+    // A URI reads its query each time, and these are asked for with every message.
+    this.address = options.uri.address;
+    this.responderId = options.uri.responderId;
+    this.isBroadcastTo = options.uri.broadcastsConsensusMessages;
     this.#options = options;
     this.#log = options.log.child({ peer: options.uri.responderId });
     const common = { ...options, log: this.#log, signal: this.#stopping.signal };
@@ -88,15 +96,6 @@ export class Peer {
     this.#relays = new Relays(options.clock, this.#stopping.signal, ({ about, issuer, payload }) =>
       this.#queue({ about, issuer, payload: payload() }),
     );
-  }
-
-  /** `host:port`; how transactions are fetched and messages recognised. */
-  get address(): string {
-    return this.uri.address;
-  }
-
-  get responderId(): string {
-    return this.uri.responderId;
   }
 
   /** As `PeerSession.setBlocked`. */
@@ -120,7 +119,7 @@ export class Peer {
    * @param payload the encoded message
    */
   send(about: string, payload: Uint8Array): void {
-    this.#queue({ about, payload });
+    this.#queue({ about, payload, issuer: undefined });
   }
 
   /** Passes on a message of another node, if and when the peer needs it. */
@@ -132,12 +131,12 @@ export class Peer {
    * A message that still waits, of the same issuer and slot, is left out: receivers keep the highest message of a node
    * only, and what is queued later is what was issued later.
    */
-  #queue(message: Omit<QueuedMessage, "queuedAt">): void {
-    this.#latest.set(message.about, message.payload);
-    const superseded = this.#messages.findIndex((queued) => queued.about === message.about);
+  #queue({ about, payload, issuer }: Omit<QueuedMessage, "queuedAt">): void {
+    this.#latest.set(about, payload);
+    const superseded = this.#messages.findIndex((queued) => queued.about === about);
     if (superseded !== -1) this.#messages.splice(superseded, 1);
     if (this.#messages.length >= MAX_QUEUE) this.#messages.shift();
-    this.#messages.push({ ...message, queuedAt: this.#options.clock.now() });
+    this.#messages.push({ about, payload, issuer, queuedAt: this.#options.clock.now() });
     this.#sendingMessages ??= this.#sendMessages();
   }
 
@@ -147,8 +146,8 @@ export class Peer {
   }
 
   async #sendMessages(): Promise<void> {
-    // Of messages that the worker issues in one turn the last is enough.
-    await endOfTurn();
+    // Of messages that are queued together the last is enough.
+    await Promise.resolve();
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
       if (this.#sendByStream(next)) continue;
       const { payload, queuedAt, issuer } = next;

@@ -105,12 +105,13 @@ export class Peers implements PeerNetwork {
       encoded ??= encodeConsensusMessage(message);
       return encoded;
     };
+    const relay = { issuer, about, payload };
     for (const peer of this.#peers.values()) {
-      const { responderId, address, uri } = peer;
-      if (!uri.broadcastsConsensusMessages || responderId === sender.responderId) continue;
+      const { responderId, address, isBroadcastTo } = peer;
+      if (!isBroadcastTo || responderId === sender.responderId) continue;
       if (responderId === receivedFrom || address === receivedFrom) continue;
       if (isOwn) peer.send(about, payload());
-      else peer.relay({ issuer, about, payload });
+      else peer.relay(relay);
     }
   }
 
@@ -128,8 +129,8 @@ export class Peers implements PeerNetwork {
     if (!isOwn && !relays) return;
     if (!this.#seenTxs.add(bytesToHex(txHash))) return;
     for (const peer of this.#peers.values()) {
-      const { responderId, uri } = peer;
-      if (!uri.broadcastsConsensusMessages || responderId === origin.responderId) continue;
+      const { responderId, isBroadcastTo } = peer;
+      if (!isBroadcastTo || responderId === origin.responderId) continue;
       if (responderId === relayedBy) continue;
       peer.sendTx(txHash, origin);
     }

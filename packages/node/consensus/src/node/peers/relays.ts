@@ -36,7 +36,10 @@ export class Relays {
   readonly #send: (relay: Relay) => void;
   readonly #heard = new LruSet(MAX_ISSUERS);
   /** By issuer. */
-  readonly #held = new Map<string, Relay & { readonly since: number; readonly until: number }>();
+  readonly #held = new Map<
+    string,
+    { readonly relay: Relay; readonly since: number; readonly until: number }
+  >();
   #releasing = false;
 
   constructor(clock: Clock, signal: AbortSignal, send: (relay: Relay) => void) {
@@ -54,7 +57,7 @@ export class Relays {
     const since = this.#held.get(relay.issuer)?.since ?? now;
     // Behind the others, so that an issuer that never pauses does not keep them waiting.
     this.#held.delete(relay.issuer);
-    this.#held.set(relay.issuer, { ...relay, since, until: Math.min(now + HOLD_MS, since + MAX_HOLD_MS) });
+    this.#held.set(relay.issuer, { relay, since, until: Math.min(now + HOLD_MS, since + MAX_HOLD_MS) });
     if (!this.#releasing) void this.#release();
   }
 
@@ -75,9 +78,9 @@ export class Relays {
       await pause(this.#clock, Math.max(0, next.until - this.#clock.now()), this.#signal);
       if (this.#signal.aborted) break;
       // It may have been replaced meanwhile.
-      if (this.#held.get(next.issuer) !== next) continue;
-      this.#held.delete(next.issuer);
-      this.#send(next);
+      if (this.#held.get(next.relay.issuer) !== next) continue;
+      this.#held.delete(next.relay.issuer);
+      this.#send(next.relay);
     }
     this.#releasing = false;
   }

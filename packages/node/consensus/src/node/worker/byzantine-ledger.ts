@@ -136,7 +136,11 @@ export class ByzantineLedger {
     });
     this.#catchingUp = new CatchingUp({ ...options, signal, ...(graceMs === undefined ? {} : { graceMs }) });
     this.#blockMaker = new BlockMaker(options);
-    this.#issued = new IssuedMessages({ ...options, blockIds: this.#blockIds });
+    this.#issued = new IssuedMessages({
+      ...options,
+      blockIds: this.#blockIds,
+      hasNews: () => this.#inbox.newCount > 0,
+    });
     this.#scp = ScpNode.start(
       { local: localNode, quorumSet, rules, maxExternalizedSlots: Number(MAX_EXTERNALIZED_SLOTS) },
       options.store.blockCount(),
@@ -158,6 +162,7 @@ export class ByzantineLedger {
   async close(): Promise<void> {
     this.#stopping.abort();
     await this.#loop.close();
+    await this.#issued.sent();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -377,7 +382,7 @@ export class ByzantineLedger {
   /** Step 7. */
   #publish(): void {
     this.#publishedPending = this.#pending.size;
-    this.#metrics.publishSlot(this.#scp.state.current);
+    this.#metrics.publishSlot(this.#scp.currentState);
     this.#metrics.gauge("cur_num_pending_values", this.#pending.size);
     this.#metrics.gauge("byzantine_ledger_msg_queue_size", this.#inbox.count);
     this.#metrics.gauge("consensus_msgs_from_network_queue_size", this.#inbox.newCount);

@@ -1,12 +1,20 @@
+import type { Topic } from "@mobilecoin-ts/scp";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test, vi } from "vitest";
-import type { ConsensusValue } from "../../messages/index.ts";
+import { type ConsensusValue, verifyConsensusMessage } from "../../messages/index.ts";
+import { endOfTurn } from "../end-of-turn.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
 import { reliesOn, testNode } from "../testing/test-nodes.ts";
 import { BlockIds } from "./block-ids.ts";
 import { IssuedMessages } from "./issued-messages.ts";
 
-test("peers are sent a slot's outcome once, and get the last word when they ask", () => {
+const values: ConsensusValue[] = [{ kind: "txHash", hash: new Uint8Array(32) }];
+const ballot = { counter: 1, values };
+const VOTE = { kind: "nominate", x: values, y: [] } as const;
+const ACCEPT = { kind: "nominate", x: [], y: values } as const;
+const outcome = (hn: number) => ({ kind: "externalize", c: ballot, hn }) as const;
+
+function issuing(hasNews = () => false) {
   const broadcast = vi.fn<PeerNetwork["broadcast"]>();
   const node = testNode("a");
   const issued = new IssuedMessages({
@@ -14,23 +22,58 @@ test("peers are sent a slot's outcome once, and get the last word when they ask"
     messageSigningSeed: node.seed,
     blockIds: new BlockIds({ block: () => ({ id: new Uint8Array(32) }) as never }),
     peers: { broadcast },
+    hasNews,
     log: silentLogger,
   });
-  const values: ConsensusValue[] = [{ kind: "txHash", hash: new Uint8Array(32) }];
-  const ballot = { counter: 1, values };
   const sender = { responderId: node.responderId, publicKey: node.publicKey };
   const quorumSet = reliesOn(testNode("b"));
-  const say = (slotIndex: bigint, hn: number) =>
-    issued.issue({ sender, slotIndex, quorumSet, topic: { kind: "externalize", c: ballot, hn } });
-  say(3n, 1);
-  say(3n, 0xffffffff);
-  say(4n, 1);
-  expect(broadcast.mock.calls.map(([{ message }]) => [message.slotIndex, message.topic])).toEqual([
-    [3n, { kind: "externalize", c: ballot, hn: 1 }],
-    [4n, { kind: "externalize", c: ballot, hn: 1 }],
+  return {
+    issued,
+    say: (slotIndex: bigint, topic: Topic<ConsensusValue>) =>
+      issued.issue({ sender, slotIndex, quorumSet, topic }),
+    sent: () => broadcast.mock.calls.map(([{ message }]) => [message.slotIndex, message.topic]),
+  };
+}
+
+test("peers are sent a slot's outcome once, and get the last word when they ask", async () => {
+  const { issued, say, sent } = issuing();
+  say(3n, outcome(1));
+  say(3n, outcome(0xffffffff));
+  say(4n, outcome(1));
+  await issued.sent();
+  expect(sent()).toEqual([
+    [3n, outcome(1)],
+    [4n, outcome(1)],
   ]);
-  say(4n, 0xffffffff);
-  say(3n, 0xffffffff);
-  expect(broadcast).toHaveBeenCalledTimes(2);
+  say(4n, outcome(0xffffffff));
+  say(3n, outcome(0xffffffff));
+  await issued.sent();
+  expect(sent()).toHaveLength(2);
   expect(issued.highest?.message.topic).toMatchObject({ hn: 0xffffffff });
+  expect(verifyConsensusMessage(issued.highest!)).toBe(true);
+});
+
+test("a statement goes out at the end of its turn where nothing has arrived", async () => {
+  const { say, sent } = issuing();
+  say(3n, VOTE);
+  await endOfTurn();
+  expect(sent()).toEqual([[3n, VOTE]]);
+});
+
+test("a statement is left out where what has arrived leads to a higher one", async () => {
+  let hasNews = true;
+  const { issued, say, sent } = issuing(() => hasNews);
+  say(3n, VOTE);
+  await endOfTurn();
+  hasNews = false;
+  say(3n, ACCEPT);
+  await issued.sent();
+  expect(sent()).toEqual([[3n, ACCEPT]]);
+});
+
+test("messages that never stop coming do not silence a node", async () => {
+  const { say, sent } = issuing(() => true);
+  say(3n, VOTE);
+  for (let turn = 0; turn < 4; turn++) await endOfTurn();
+  expect(sent()).toEqual([[3n, VOTE]]);
 });

@@ -136,7 +136,8 @@ export class MentionedTxs {
     if (awaited === undefined) return false;
     this.#awaited.delete(received.message);
     this.#options.shares.giveBack(received);
-    awaited.fetching.abort();
+    // Without a reason one would be made, with a stack trace.
+    awaited.fetching.abort("they are not wanted any more");
     return true;
   }
 
