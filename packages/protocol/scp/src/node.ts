@@ -75,7 +75,7 @@ export class ScpNode<V> {
     return { current: this.#current.state, externalized: this.#externalized.map((slot) => slot.state) };
   }
 
-  /** The `current` of `state`. */
+  /** A copy of what the slot under way remembers: `state.current`, without the work of copying the externalised slots. */
   get currentState(): SlotState<V> {
     return this.#current.state;
   }

@@ -165,7 +165,7 @@ function isEnough<V>(
     if (typeof member !== "number") {
       if (isEnough(member, messages, test)) needed -= 1;
     } else {
-      const message = member === ABSENT ? undefined : messages[member];
+      const message = messages[member];
       if (member === LOCAL || (message !== undefined && test(message))) needed -= 1;
     }
   }

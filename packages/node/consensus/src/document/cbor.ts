@@ -330,7 +330,11 @@ class CborReader {
     return whole;
   }
 
-  /** The next text where it is short and ASCII. Most are names, for which the way to the platform's decoder takes longer than this. */
+  /**
+   * The next text where it is short and ASCII. Most are names, for which the way to the platform's decoder takes longer than this.
+   *
+   * @param length the low five bits of its head, which up to 23 are its length in bytes
+   */
   #shortText(length: number): string | undefined {
     if (length > SHORT_TEXT) return undefined;
     let text = "";

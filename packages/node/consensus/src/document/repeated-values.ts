@@ -43,7 +43,11 @@ export class RepeatedValues {
     while (known.length > MAX_VALUES || length > MAX_BYTES) length -= known.shift()!.encoding.length;
   }
 
-  /** The bytes of a value, where it is of those that repeat: by `encode` the first time. It must not have changed since. */
+  /**
+   * The bytes of an entry's value, made by `encode` the first time; the value must not have changed since.
+   *
+   * @returns undefined where the value is no map, or its name is not of those that repeat
+   */
   encodingOf(name: string, value: Document, encode: (value: Document) => Uint8Array): Uint8Array | undefined {
     if (!(value instanceof Map) || !this.#byName.has(name)) return undefined;
     let encoding = this.#written.get(value);

@@ -204,7 +204,8 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
       sender: ["sender_id", remembering(nodeIdShape)],
       slotIndex: ["slot_index", u64],
       quorumSet: ["quorum_set", remembering(quorumSetShape)],
-      topic: ["topic", remembering(topicShape)],
+      // A topic is written once; its document would stay as long as the topic, and is several times its size.
+      topic: ["topic", { read: remembering(topicShape).read, write: topicShape.write }],
     }),
   ],
   previousBlockId: ["prev_block_id", byteArray(32)],

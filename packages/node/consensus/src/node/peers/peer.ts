@@ -62,7 +62,7 @@ export class Peer {
   readonly address: string;
   readonly responderId: string;
   /** Whether it is sent consensus messages and transactions. */
-  readonly isBroadcastTo: boolean;
+  readonly getsBroadcasts: boolean;
   readonly #options: PeerOptions;
   readonly #log: NodeLog;
   readonly #session: PeerSession;
@@ -83,9 +83,9 @@ export class Peer {
     // A URI reads its query each time, and these are asked for with every message.
     this.address = options.uri.address;
     this.responderId = options.uri.responderId;
-    this.isBroadcastTo = options.uri.broadcastsConsensusMessages;
+    this.getsBroadcasts = options.uri.broadcastsConsensusMessages;
     this.#options = options;
-    this.#log = options.log.child({ peer: options.uri.responderId });
+    this.#log = options.log.child({ peer: this.responderId });
     const common = { ...options, log: this.#log, signal: this.#stopping.signal };
     this.#session = new PeerSession(common);
     this.#api = createClient(ConsensusPeerAPI, options.transport);
@@ -146,7 +146,7 @@ export class Peer {
   }
 
   async #sendMessages(): Promise<void> {
-    // Of messages that are queued together the last is enough.
+    // It must not end before `#queue` has noted that it runs: nothing would ever be sent again.
     await Promise.resolve();
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
       if (this.#sendByStream(next)) continue;

@@ -107,8 +107,8 @@ export class Peers implements PeerNetwork {
     };
     const relay = { issuer, about, payload };
     for (const peer of this.#peers.values()) {
-      const { responderId, address, isBroadcastTo } = peer;
-      if (!isBroadcastTo || responderId === sender.responderId) continue;
+      const { responderId, address, getsBroadcasts } = peer;
+      if (!getsBroadcasts || responderId === sender.responderId) continue;
       if (responderId === receivedFrom || address === receivedFrom) continue;
       if (isOwn) peer.send(about, payload());
       else peer.relay(relay);
@@ -129,8 +129,8 @@ export class Peers implements PeerNetwork {
     if (!isOwn && !relays) return;
     if (!this.#seenTxs.add(bytesToHex(txHash))) return;
     for (const peer of this.#peers.values()) {
-      const { responderId, isBroadcastTo } = peer;
-      if (!isBroadcastTo || responderId === origin.responderId) continue;
+      const { responderId, getsBroadcasts } = peer;
+      if (!getsBroadcasts || responderId === origin.responderId) continue;
       if (responderId === relayedBy) continue;
       peer.sendTx(txHash, origin);
     }
