@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { mkdir, open, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import {
@@ -10,12 +9,12 @@ import {
   decodeArchiveBlock,
   decodeArchiveBlocks,
   encodeArchiveBlock,
-  encodeArchiveBlocks,
   LedgerError,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
+import { mergedArchiveOf } from "./merged-archive.ts";
 
 export interface ExportArchiveOptions {
   /** Sizes of merged files to write, in blocks; sizes of 0 and 1 are passed over. */
@@ -94,7 +93,12 @@ export async function exportArchive(
     options.signal?.throwIfAborted();
     // The block's own file comes last: it is by this file that an interrupted export knows what is done.
     for (const size of buckets) {
-      if ((index + 1n) % size === 0n) await writeMerged(store, folder, size, index + 1n - size);
+      if ((index + 1n) % size !== 0n) continue;
+      const first = index + 1n - size;
+      await writeWhole(
+        join(folder, mergedArchivePath(size, first)),
+        await mergedArchiveOf(store, size, first),
+      );
     }
     await writeWhole(join(folder, archiveBlockPath(index)), encodeArchiveBlock(store.blockData(index)));
     written += 1;
@@ -111,16 +115,6 @@ async function requireSameChain(store: LedgerStore, folder: string, index: bigin
       data: { file: path, blockIndex: index },
     });
   }
-}
-
-/** Block by block, as a node that publishes has to go on meanwhile: merged files one behind the other are one (protobuf). */
-async function writeMerged(store: LedgerStore, folder: string, size: bigint, first: bigint): Promise<void> {
-  const parts: Uint8Array[] = [];
-  for (let index = first; index < first + size; index++) {
-    parts.push(encodeArchiveBlocks([store.blockData(index)]));
-    await setImmediate();
-  }
-  await writeWhole(join(folder, mergedArchivePath(size, first)), Buffer.concat(parts));
 }
 
 /**

@@ -2,10 +2,15 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { archiveBlockPath, encodeArchiveBlock, mergedArchivePath } from "@mobilecoin-ts/ledger";
+import {
+  archiveBlockPath,
+  encodeArchiveBlock,
+  encodeArchiveBlocks,
+  mergedArchivePath,
+} from "@mobilecoin-ts/ledger";
 import { LedgerStore, openArchives } from "@mobilecoin-ts/ledger-store";
 import S3rver from "s3rver";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { archiveSource } from "../sources/contents-source.ts";
 import { FakeClock } from "../testing/fake-clock.ts";
 import { sampleChain } from "../testing/sample-chain.ts";
@@ -41,6 +46,21 @@ describe("publishing to a folder", () => {
     store.appendBlock(chain[8]!);
     expect(await new LedgerPublisher({ store, destination, mergeBuckets }).publishNew()).toBe(2);
     expect(await Array.fromAsync(openArchives([archive()]).blocks())).toEqual(chain);
+  });
+
+  test("lets other work go on between the blocks of a merged file", async () => {
+    const read = store.blockData.bind(store);
+    const turns: number[] = [];
+    let turn = 0;
+    vi.spyOn(store, "blockData").mockImplementation((index) => {
+      turns.push(turn);
+      setImmediate(() => turn++);
+      return read(index);
+    });
+    await new LedgerPublisher({ store, destination: folderDestination(), mergeBuckets: [7n] }).publishNew();
+    expect(new Set(turns).size).toBe(turns.length);
+    const merged = readFileSync(join(archive(), mergedArchivePath(7n, 0n)));
+    expect(new Uint8Array(merged)).toEqual(encodeArchiveBlocks(chain.slice(0, 7)));
   });
 
   test("follows the ledger until it is stopped", async () => {

@@ -7,10 +7,9 @@ import {
   DEFAULT_MERGE_BUCKETS,
   decodeArchiveBlock,
   encodeArchiveBlock,
-  encodeArchiveBlocks,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
-import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { type LedgerStore, mergedArchiveOf } from "@mobilecoin-ts/ledger-store";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, OpMetrics, silentLogger } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
@@ -120,12 +119,11 @@ export class LedgerPublisher {
     for (const size of this.#buckets) {
       if ((index + 1n) % size !== 0n) continue;
       const first = index + 1n - size;
-      const blocks: BlockData[] = [];
-      for (let i = first; i <= index; i++) {
-        blocks.push(store.blockData(i));
-        if (i % 16n === 0n) await new Promise(setImmediate);
-      }
-      await destination.write(mergedArchivePath(size, first), encodeArchiveBlocks(blocks), signal);
+      await destination.write(
+        mergedArchivePath(size, first),
+        await mergedArchiveOf(store, size, first),
+        signal,
+      );
       this.#log.info({ first: first.toString(), size: size.toString() }, "merged file published");
     }
     await destination.write(archiveBlockPath(index), encodeArchiveBlock(store.blockData(index)), signal);
