@@ -14,13 +14,18 @@ export interface VerifyCost {
 
 const SAMPLE_MS = 50;
 
-/** Where the system tells it (Linux); else all of the process's memory. */
-function privateBytes(): number {
+/** A line of what Linux tells of this process's memory, bytes; undefined on other systems. */
+function statusBytes(name: "RssAnon" | "VmHWM"): number | undefined {
   try {
-    return 1024 * Number(/^RssAnon:\s+(\d+)/m.exec(readFileSync("/proc/self/status", "utf8"))?.[1]);
+    const status = readFileSync("/proc/self/status", "utf8");
+    return 1024 * Number(new RegExp(`^${name}:\\s+(\\d+)`, "m").exec(status)?.[1]);
   } catch {
-    return process.memoryUsage.rss();
+    return undefined;
   }
+}
+
+function privateBytes(): number {
+  return statusBytes("RssAnon") ?? process.memoryUsage.rss();
 }
 
 let mostPrivate = 0;
@@ -41,7 +46,8 @@ const cost: VerifyCost = {
   seconds: (performance.now() - start) / 1000,
   cpuSeconds: (user + system) / 1e6,
   privateBytes: Math.max(mostPrivate, privateBytes()),
-  peakBytes: process.resourceUsage().maxRSS * 1024,
+  // On Linux `maxRSS` begins with what the parent had, which has just made the ledger.
+  peakBytes: statusBytes("VmHWM") ?? process.resourceUsage().maxRSS * 1024,
 };
 clearInterval(sampling);
 process.stdout.write(JSON.stringify(cost));
