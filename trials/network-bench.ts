@@ -1,9 +1,10 @@
 /** `npm run bench:network`: how many payments local networks confirm, how soon, and what each costs a node. */
 import { parseArgs } from "node:util";
 import { type ComparedNetworks, compareNetworks } from "./network/compare-networks.ts";
+import { type ComparedSize, compareSizes } from "./network/compare-sizes.ts";
 import { type NetworkFigures, networkBench } from "./network/network-bench.ts";
 
-const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT [--lone] [--runs N]] [--json]
+const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT] [--lone] [--runs N] [--json]
 
 Starts networks whose nodes are processes of their own on this machine, pays one by one and under load, and prints
 payments a second, times from proposing to being in a ledger, and processor time per payment and node as a ratio to
@@ -12,8 +13,8 @@ nodes share the machine's processors.
 
   --nodes LIST      sizes of the networks (default 1,3,5)
   --against COMMIT  instead, the same payments on networks of another commit and of this, and the ratios
-  --lone            with --against: only lone payments
-  --runs N          with --against: all networks so often in turns, and the medians (default 1)
+  --lone            only lone payments; without --against, the ratio of each size to the one before it
+  --runs N          with --against or --lone: all networks so often in turns, and the medians (default 1)
   --json            one JSON value with all figures
 `;
 
@@ -45,17 +46,21 @@ if (!Number.isInteger(runs) || runs < 1) {
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const { against: revision } = values;
 const print = (text: string): void => void (values.json || process.stdout.write(`${text}\n`));
-const results: (NetworkFigures | ComparedNetworks)[] = [];
-if (revision === undefined) {
+const results: (NetworkFigures | ComparedNetworks | ComparedSize)[] = [];
+if (revision !== undefined) {
+  const compared = await compareNetworks({ sizes, revision, loneOnly: values.lone, runs, log });
+  results.push(...compared);
+  for (const [i, figures] of compared.entries()) print(describeComparison(figures, compared[i - 1]));
+} else if (values.lone) {
+  const compared = await compareSizes({ sizes, runs, log });
+  results.push(...compared);
+  for (const [i, figures] of compared.entries()) print(describeSize(figures, compared[i - 1]));
+} else {
   for (const nodes of sizes) {
     const figures = await networkBench({ nodes, log });
     results.push(figures);
     print(describe(figures));
   }
-} else {
-  const compared = await compareNetworks({ sizes, revision, loneOnly: values.lone, runs, log });
-  results.push(...compared);
-  for (const [i, figures] of compared.entries()) print(describeComparison(figures, compared[i - 1]));
 }
 if (values.json) process.stdout.write(`${JSON.stringify({ networks: results }, undefined, 2)}\n`);
 
@@ -105,4 +110,17 @@ function describeComparison(
       : [line("load  ", perSecond(ours.perSecond), perSecond(theirs.perSecond), ratios.perSecond)]),
     line("memory", megabytes(ours.memory), megabytes(theirs.memory), ratios.memory),
   ].join("\n");
+}
+
+/** @param before the size that is printed before this one */
+function describeSize({ nodes, loneMs, growth }: ComparedSize, before?: ComparedSize): string {
+  const lines = [
+    title(nodes),
+    `  lone    ${ms(loneMs.median)} (runs: ${loneMs.runs.map(Math.round).join(" ")})`,
+  ];
+  if (growth !== undefined && before !== undefined) {
+    const runs = growth.runs.map((ratio) => ratio.toFixed(2)).join(" ");
+    lines.push(`  growth  ${growth.median.toFixed(2)} times that of ${title(before.nodes)} (runs: ${runs})`);
+  }
+  return lines.join("\n");
 }

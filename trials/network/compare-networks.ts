@@ -1,11 +1,8 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { otherCommit } from "../../scripts/other-commit.ts";
 import { RUN_PAYMENTS, type RunFigures } from "./network-run.ts";
 import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
+import { OUR_RUN, runApart } from "./run-apart.ts";
 
 /** Medians over the runs; see `RunFigures`. */
 interface UsualFigures {
@@ -45,21 +42,13 @@ export async function compareNetworks(options: CompareOptions): Promise<Compared
   const { sizes, runs, revision, loneOnly, log } = options;
   const other = otherCommit(revision);
   const ledger = await prepareLedger(RUN_PAYMENTS, log);
-  const measure = async (node: string, program: string, nodes: number): Promise<RunFigures> => {
-    const args = [program, `${nodes}`, ledger.folder, ...(loneOnly ? ["lone"] : [])];
-    const child = spawn(node, args, { stdio: ["ignore", "pipe", "inherit"] });
-    const [output, [status]] = await Promise.all([text(child.stdout), once(child, "exit")]);
-    if (status !== 0) throw new Error("a network could not be measured; the reason is above");
-    return JSON.parse(output);
-  };
-  const ourProgram = fileURLToPath(new URL("./network-run.ts", import.meta.url));
-  const theirProgram = `${other.lend("trials/network")}/network-run.ts`;
+  const theirRun = { node: other.node, file: `${other.lend("trials/network")}/network-run.ts` };
   const measured = sizes.map((nodes) => ({ nodes, ours: [] as RunFigures[], theirs: [] as RunFigures[] }));
   for (let run = 1; run <= runs; run++) {
     for (const { nodes, ours, theirs } of measured) {
       log(`run ${run} of ${runs}, ${nodes} nodes: ${other.name}, then this commit`);
-      theirs.push(await measure(other.node, theirProgram, nodes));
-      ours.push(await measure(process.execPath, ourProgram, nodes));
+      theirs.push(await runApart(theirRun, { nodes, ledger, loneOnly }));
+      ours.push(await runApart(OUR_RUN, { nodes, ledger, loneOnly }));
     }
   }
   return measured.map(({ nodes, ours, theirs }) => compared(nodes, usualOf(ours), usualOf(theirs)));

@@ -1,0 +1,52 @@
+import { RUN_PAYMENTS } from "./network-run.ts";
+import { median } from "./payments.ts";
+import { prepareLedger } from "./prepare-ledger.ts";
+import { OUR_RUN, runApart } from "./run-apart.ts";
+
+/** A figure of several runs. */
+export interface OfRuns {
+  readonly median: number;
+  readonly runs: readonly number[];
+}
+
+export interface ComparedSize {
+  readonly nodes: number;
+  /** Until a lone payment is in a ledger. */
+  readonly loneMs: OfRuns;
+  /** The same by that of the size before it in the same run; undefined for the first size. */
+  readonly growth: OfRuns | undefined;
+}
+
+export interface CompareSizesOptions {
+  /** Nodes of each network. */
+  readonly sizes: readonly number[];
+  readonly runs: number;
+  readonly log: (line: string) => void;
+}
+
+/**
+ * Measures lone payments on networks of several sizes. A machine that is shared with others changes its speed by the minute, so
+ * each ratio is of two networks that ran right after one another, the smaller first in one run and the larger in the next.
+ */
+export async function compareSizes({ sizes, runs, log }: CompareSizesOptions): Promise<ComparedSize[]> {
+  const ledger = await prepareLedger(RUN_PAYMENTS, log);
+  const measured = sizes.map((nodes) => ({ nodes, times: [] as number[] }));
+  for (let run = 1; run <= runs; run++) {
+    for (const { nodes, times } of run % 2 === 1 ? measured : measured.toReversed()) {
+      log(`run ${run} of ${runs}, ${nodes} nodes`);
+      times.push((await runApart(OUR_RUN, { nodes, ledger, loneOnly: true })).lone.confirmedMs);
+    }
+  }
+  return measured.map(({ nodes, times }, i) => {
+    const before = measured[i - 1]?.times;
+    return {
+      nodes,
+      loneMs: ofRuns(times),
+      growth: before && ofRuns(times.map((ms, run) => ms / before[run]!)),
+    };
+  });
+}
+
+function ofRuns(runs: readonly number[]): OfRuns {
+  return { median: median(runs), runs };
+}
