@@ -129,7 +129,8 @@ else {
     const mark = MARKS[name];
     const wanted = mark === undefined ? "" : `  (at most ${mark})`;
     const where = name === "page.longest-task" ? `, in ${longest.name}` : "";
-    process.stdout.write(`${name.padEnd(18)} ${value.toPrecision(3).padStart(5)} ${unit}${where}${wanted}\n`);
+    const rounded = `${Number(value.toPrecision(3))}`;
+    process.stdout.write(`${name.padEnd(18)} ${rounded.padStart(5)} ${unit}${where}${wanted}\n`);
   }
 }
 

@@ -53,7 +53,7 @@ if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);
 else {
   const width = Math.max(...results.map(({ name }) => name.length));
   for (const { name, value, unit } of results) {
-    process.stdout.write(`${name.padEnd(width)}  ${value.toPrecision(3)} ${unit}\n`);
+    process.stdout.write(`${name.padEnd(width)}  ${Number(value.toPrecision(3))} ${unit}\n`);
   }
 }
 process.exit(0);

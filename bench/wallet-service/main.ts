@@ -108,6 +108,6 @@ if (options.json) process.stdout.write(`${JSON.stringify({ outputs, results: fig
 else {
   const width = Math.max(...figures.map(({ name }) => name.length));
   for (const { name, value, unit } of figures) {
-    process.stdout.write(`${name.padEnd(width)}  ${value.toPrecision(3)} ${unit}\n`);
+    process.stdout.write(`${name.padEnd(width)}  ${Number(value.toPrecision(3))} ${unit}\n`);
   }
 }
