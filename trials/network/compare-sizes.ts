@@ -4,7 +4,7 @@ import { prepareLedger } from "./prepare-ledger.ts";
 import { OUR_RUN, runApart } from "./run-apart.ts";
 
 /** A figure of several runs. */
-export interface OfRuns {
+interface OfRuns {
   readonly median: number;
   readonly runs: readonly number[];
 }
