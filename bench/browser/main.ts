@@ -8,7 +8,7 @@ import { generateMnemonic } from "@mobilecoin-ts/account";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { findChromium, Pages } from "../../integration/browser/pages.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
-import type { Figure } from "../fog/figure.ts";
+import { type Figure, printFigures } from "../fog/figure.ts";
 import { median } from "../median.ts";
 import { measureStep, runStep, type StepTimes } from "./measured-page.ts";
 
@@ -87,12 +87,7 @@ try {
     { name: "page.longest-task", value: SLOWDOWN * longestTask, unit: "ms" },
   ];
   if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);
-  else {
-    const width = Math.max(...results.map(({ name }) => name.length));
-    for (const { name, value, unit } of results) {
-      process.stdout.write(`${name.padEnd(width)}  ${Number(value.toPrecision(3))} ${unit}\n`);
-    }
-  }
+  else printFigures(results);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

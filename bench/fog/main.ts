@@ -1,6 +1,6 @@
 /** `npm run bench:fog`: what Fog's maps, services and enclaves manage, each measured by itself. */
 import { parseArgs } from "node:util";
-import type { Figure } from "./figure.ts";
+import { type Figure, printFigures } from "./figure.ts";
 import { ingestFigure } from "./ingest-figures.ts";
 import { ingestAccessFigure, mapFigures } from "./map-figures.ts";
 import { paymentFigures } from "./payment-figures.ts";
@@ -50,10 +50,5 @@ for (const [name, measure] of parts) {
   results.push(...(await measure()));
 }
 if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);
-else {
-  const width = Math.max(...results.map(({ name }) => name.length));
-  for (const { name, value, unit } of results) {
-    process.stdout.write(`${name.padEnd(width)}  ${Number(value.toPrecision(3))} ${unit}\n`);
-  }
-}
+else printFigures(results);
 process.exit(0);

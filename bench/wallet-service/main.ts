@@ -9,7 +9,7 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { inStep, ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
-import type { Figure } from "../fog/figure.ts";
+import { type Figure, printFigures } from "../fog/figure.ts";
 
 const USAGE = `usage: npm run -s bench:wallet-service -- [--outputs N] [--json]
 
@@ -105,9 +105,4 @@ await store.close();
 rmSync(folder, { recursive: true });
 
 if (options.json) process.stdout.write(`${JSON.stringify({ outputs, results: figures })}\n`);
-else {
-  const width = Math.max(...figures.map(({ name }) => name.length));
-  for (const { name, value, unit } of figures) {
-    process.stdout.write(`${name.padEnd(width)}  ${Number(value.toPrecision(3))} ${unit}\n`);
-  }
-}
+else printFigures(figures);
