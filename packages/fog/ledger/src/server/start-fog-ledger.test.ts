@@ -26,6 +26,8 @@ beforeAll(async () => {
   wallet = parts.use(await LedgerWallet.connect(fog));
   const health = createClient(Health, wallet.transport);
   await eventually(async () => expect((await health.check({})).status).toBe(Status.SERVING));
+  // A store serves when it has nearly all blocks; the tests ask about the last one.
+  await eventually(async () => expect((await wallet.checkKeyImages()).blockCount).toBe(4n));
 });
 afterAll(() => parts.disposeAsync());
 
