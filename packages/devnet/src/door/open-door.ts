@@ -14,6 +14,9 @@ import { Faucet } from "./faucet.ts";
 import { FaucetRequests } from "./faucet-requests.ts";
 import { servedNetwork } from "./served-network.ts";
 
+/** How long a start waits for Fog to read the ledger, milliseconds; of a long one it reads the rest while the network runs. */
+const FOG_PATIENCE_MS = 5_000;
+
 /** What a network with Fog offers apps, as long as it is open. */
 export interface OpenDoor extends AsyncDisposable {
   readonly faucet: Faucet;
@@ -26,7 +29,7 @@ export interface DoorOptions {
   readonly status: () => Promise<readonly DevnetNodeStatus[]>;
 }
 
-/** Opens a network with Fog to the apps of this machine. @throws Error `EADDRINUSE` */
+/** Opens a network with Fog to the apps of this machine, when they can see its blocks. @throws Error `EADDRINUSE` */
 export async function openDoor(
   plan: NetworkPlan,
   fog: DevnetFog,
@@ -37,6 +40,9 @@ export async function openDoor(
   await using parts = new AsyncDisposableStack();
   const ledger = parts.use(await NetworkAccess.open(plan, 0, [markOwnCall]));
   const seen = parts.use(await SeenBlocks.open(services, ledger, plan.dataDir, fog));
+  // Or the first wallet would be told that a funded account is empty. What keeps Fog from answering, wallets are told themselves.
+  const signal = AbortSignal.timeout(FOG_PATIENCE_MS);
+  await seen.until(ledger.store.blockCount() - 1n, { signal }).catch(() => {});
   const faucet = new Faucet(plan, ledger, seen);
   const explorer = parts.use(new ExplorerDoor(plan, ledger, status));
   parts.use(

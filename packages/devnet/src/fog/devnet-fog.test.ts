@@ -123,11 +123,15 @@ test("a key that has expired, or that no trusted enclave has, is not used", asyn
   await pay(1n);
 });
 
-test("a network keeps its Fog, with the same addresses and enclaves", async () => {
+test("a network keeps its Fog, with the same addresses and enclaves, and wallets see all blocks at once", async () => {
   const { info } = devnet.fog!;
   const { services } = readNetworkPlan(dataDir);
   await devnet.close();
   devnet = await start();
+  await using fog = await devnet.connectFog();
+  const wallet = new Wallet({ account: devnetFogAccount(1, info), ledger: fog });
+  await wallet.sync();
+  expect(wallet.blockCount).toBe(devnet.store.blockCount());
   expect(devnet.fog?.info).toEqual(info);
   expect(devnet.plan.services).toEqual(services);
   expect(readTrustedEnclave(dataDir, "fog-view").kind).toBe("mrEnclave");

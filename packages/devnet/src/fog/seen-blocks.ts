@@ -38,14 +38,14 @@ export class SeenBlocks implements AsyncDisposable {
     return new SeenBlocks(fog, source, async () => connection[Symbol.asyncDispose]());
   }
 
-  /** Waits until wallets see a block; not while a fault keeps it from them. */
-  async until(blockIndex: bigint): Promise<void> {
+  /** Waits until wallets see a block; not while a fault keeps it from them. @throws as a wallet's `sync`; the signal's reason */
+  async until(blockIndex: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
-      await this.#syncs.run(() => this.#source.sync({}));
+      await this.#syncs.run(() => this.#source.sync(options));
       // This account has no outputs, so only Fog view bounds what it sees; others wait for Fog ledger too.
       const { outputs, heights } = this.#source;
       if (outputs.blockCount > blockIndex && heights.ledger > blockIndex) return;
-      await sleep(POLL_INTERVAL_MS);
+      await sleep(POLL_INTERVAL_MS, options.signal);
     }
   }
 
