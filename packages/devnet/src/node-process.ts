@@ -1,5 +1,5 @@
 // The program of a node that has a process of its own: told what to do by the network's process, whose end is its own.
-import { usefulValidationThreads } from "@mobilecoin-ts/consensus/node";
+import { compileEarly, usefulValidationThreads } from "@mobilecoin-ts/consensus/node";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readNetworkPlan } from "./network-file.ts";
 import type { NodeHost, NodeReply, NodeRequest } from "./node-host.ts";
@@ -51,6 +51,7 @@ async function main(dataDir: string, name: string): Promise<void> {
   if (!process.connected) throw new Error("a node's process is started by its network");
   const enclaveWorkers = usefulValidationThreads(plan.nodes.length);
   const host = await runNode(plan, node, fatal, { enclaveWorkers });
+  compileEarly();
   process.on("message", (message: unknown) => {
     if (isRequest(message)) answer(host, message).catch(fatal);
   });

@@ -5,7 +5,7 @@ import {
   parseNetworkConfig,
   parseTokensConfig,
 } from "@mobilecoin-ts/consensus";
-import { SealedKeyFile, startValidator } from "@mobilecoin-ts/consensus/node";
+import { compileEarly, SealedKeyFile, startValidator } from "@mobilecoin-ts/consensus/node";
 import {
   decodeEd25519PrivateDer,
   ed25519PublicKey,
@@ -219,6 +219,7 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
         onFatal,
       }),
     );
+    compileEarly();
     say(
       `Consensus node ${peerResponderId}: clients at ${options.clientListenUri.href}, peers at ${options.peerListenUri.href} (Ctrl-C ends)`,
     );

@@ -1,4 +1,5 @@
 export { type Clock, systemClock } from "./clock.ts";
+export { compileEarly } from "./compile-early.ts";
 export type { ConsensusEnclave } from "./consensus-enclave.ts";
 export { ConsensusNode, type ConsensusNodeStatus } from "./consensus-node.ts";
 export { NodeError, type NodeErrorCode } from "./error.ts";
