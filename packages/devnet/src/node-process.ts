@@ -51,7 +51,7 @@ async function main(dataDir: string, name: string): Promise<void> {
   if (!process.connected) throw new Error("a node's process is started by its network");
   const enclaveWorkers = usefulValidationThreads(plan.nodes.length);
   const host = await runNode(plan, node, fatal, { enclaveWorkers });
-  compileEarly();
+  if (plan.nodes.length > 1) compileEarly();
   process.on("message", (message: unknown) => {
     if (isRequest(message)) answer(host, message).catch(fatal);
   });

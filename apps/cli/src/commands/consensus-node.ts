@@ -219,7 +219,7 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
         onFatal,
       }),
     );
-    compileEarly();
+    if (network.broadcastPeers.length > 0) compileEarly();
     say(
       `Consensus node ${peerResponderId}: clients at ${options.clientListenUri.href}, peers at ${options.peerListenUri.href} (Ctrl-C ends)`,
     );

@@ -12,7 +12,8 @@ const COMPILER_FLAGS = [
 
 /**
  * Has code compiled after a few blocks, where that would take hundreds. It holds for the whole process, so it is for programs
- * that are one node; and for when that has started, or what only a start runs would be compiled too.
+ * that are one node; and for when that has started, or what only a start runs would be compiled too. The code takes some 7 MB,
+ * which a node without peers does better to keep: it carries the largest load.
  */
 export function compileEarly(): void {
   for (const flag of COMPILER_FLAGS) setFlagsFromString(flag);
