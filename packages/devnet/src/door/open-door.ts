@@ -29,7 +29,11 @@ export interface DoorOptions {
   readonly status: () => Promise<readonly DevnetNodeStatus[]>;
 }
 
-/** Opens a network with Fog to the apps of this machine, when they can see its blocks. @throws Error `EADDRINUSE` */
+/**
+ * Opens a network with Fog to the apps of this machine: when they can see all its blocks, or after five seconds.
+ *
+ * @throws Error `EADDRINUSE`
+ */
 export async function openDoor(
   plan: NetworkPlan,
   fog: DevnetFog,
@@ -40,7 +44,8 @@ export async function openDoor(
   await using parts = new AsyncDisposableStack();
   const ledger = parts.use(await NetworkAccess.open(plan, 0, [markOwnCall]));
   const seen = parts.use(await SeenBlocks.open(services, ledger, plan.dataDir, fog));
-  // Or the first wallet would be told that a funded account is empty. What keeps Fog from answering, wallets are told themselves.
+  // Without this wait the first wallet may be told that a funded account is empty. A Fog that is slow or fails does not keep
+  // the network from starting: wallets that ask it get its error.
   const signal = AbortSignal.timeout(FOG_PATIENCE_MS);
   await seen.until(ledger.store.blockCount() - 1n, { signal }).catch(() => {});
   const faucet = new Faucet(plan, ledger, seen);

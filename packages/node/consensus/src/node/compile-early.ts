@@ -1,8 +1,8 @@
 import { setFlagsFromString } from "node:v8";
 
 /**
- * V8 optimises a function after 400 calls, and most of a node's run once or twice a block. Its second compiler costs many times
- * as much as the first, and would take the processors from the first payments for code that is hardly busy.
+ * V8 gives a function to Maglev, its quick compiler, after 400 calls, and most functions of a node run once or twice a block.
+ * TurboFan, which follows after 3000, costs many times as much, and is put off so that it does not slow the first payments.
  */
 const COMPILER_FLAGS = [
   "--invocation-count-for-maglev=10",
@@ -11,9 +11,9 @@ const COMPILER_FLAGS = [
 ];
 
 /**
- * Has code compiled after a few blocks, where that would take hundreds. It holds for the whole process, so it is for programs
- * that are one node; and for when that has started, or what only a start runs would be compiled too. The code takes some 7 MB,
- * which a node without peers does better to keep: it carries the largest load.
+ * Has code compiled after a few blocks, where that would take hundreds, for some 7 MB of memory. It sets flags of the whole
+ * process, so it is for a program that runs one node. Call it after the start, whose code need not be compiled, and not for a
+ * node without peers, whose larger load needs the memory.
  */
 export function compileEarly(): void {
   for (const flag of COMPILER_FLAGS) setFlagsFromString(flag);
