@@ -45,6 +45,13 @@ export class LedgerReader extends BinaryReader {
     this.pos = end;
     return bytes;
   }
+
+  /** The same as a copy. */
+  copy(end: number): Uint8Array {
+    const bytes = this.buf.slice(this.pos, end);
+    this.pos = end;
+    return bytes;
+  }
 }
 
 function malformed(reason: string): WireError {
@@ -126,7 +133,7 @@ function endAfter(reader: LedgerReader, length: number): number {
 
 /** A copy: the record must not keep the whole input alive, nor change when its owner reuses the buffer. */
 export function readBytes(reader: LedgerReader): Uint8Array {
-  return readBytesView(reader).slice();
+  return reader.copy(readBytesEnd(reader));
 }
 
 export function readBytesView(reader: LedgerReader): Uint8Array {

@@ -42,7 +42,7 @@ const step = fc.letrec<{ step: Step; nested: Step }>((tie) => ({
         (writer) =>
           writer.string(value),
     ),
-    fc.constantFrom(0, 1, 127, 128, 300, 17_000).map(
+    fc.constantFrom(0, 1, 127, 128, 300, 4095, 4097, 17_000).map(
       (length): Step =>
         (writer) =>
           writer.tag(3, WireType.LengthDelimited).bytes(new Uint8Array(length).fill(length)),
@@ -70,6 +70,15 @@ test("writes the bytes that the library's writer does", () => {
       expect(Buffer.compare(ours.finish(), theirs.finish())).toBe(0);
     }),
   );
+});
+
+test("writers at work at once keep their bytes apart, and so do their results", () => {
+  const first = new LedgerWriter().uint32(1).finish();
+  const outer = new LedgerWriter().uint32(2);
+  const inner = new LedgerWriter().uint32(3).finish();
+  const whole = outer.bytes(inner).finish();
+  new LedgerWriter().fixed32(0xffff_ffff).finish();
+  expect([first, inner, whole]).toEqual([Uint8Array.of(1), Uint8Array.of(3), Uint8Array.of(2, 1, 3)]);
 });
 
 test("refuses numbers that do not fit", () => {

@@ -3,20 +3,60 @@ import type { WireType } from "@bufbuild/protobuf/wire";
 const UTF8 = new TextEncoder();
 const MAX_UINT32 = 0xffff_ffff;
 
+/** Byte strings from this length on are copied only once, into the result. */
+const LONG = 4096;
+
+/** The longest buffer that is kept for the next writer. */
+const MAX_SPARE = 256 * 1024;
+
+/** A long byte string, and before which byte of the buffer it belongs. */
+interface Insertion {
+  at: number;
+  readonly bytes: Uint8Array;
+}
+
+/** The buffer of the last writer that has finished, all zero. */
+let spare: Uint8Array | undefined;
+
 /**
  * Writes fields one behind the other into one buffer. The runtime's writer makes an array for every field and every message,
- * which costs a transaction of two thousand of them most of its encoding.
+ * which costs a transaction of two thousand of them most of its encoding. Nothing but the result is left to be collected: engines
+ * go through their whole heap the more often, the more bytes of buffers are made.
  */
 export class LedgerWriter {
-  #bytes = new Uint8Array(256);
-  #view = new DataView(this.#bytes.buffer);
+  #bytes: Uint8Array;
   #end = 0;
   /** Where the messages under way begin. */
   readonly #starts: number[] = [];
+  /** In the order of their places. */
+  readonly #insertions: Insertion[] = [];
 
-  /** A copy of all that was written. */
+  constructor() {
+    this.#bytes = spare ?? new Uint8Array(256);
+    spare = undefined;
+  }
+
+  /** All that was written. It ends the writer's use. */
   finish(): Uint8Array {
-    return this.#bytes.slice(0, this.#end);
+    const whole = this.#insertions.length === 0 ? this.#bytes.slice(0, this.#end) : this.#withInsertions();
+    // What was written may be secret.
+    this.#bytes.fill(0, 0, this.#end);
+    if (this.#bytes.length <= MAX_SPARE) spare = this.#bytes;
+    return whole;
+  }
+
+  #withInsertions(): Uint8Array {
+    const whole = new Uint8Array(this.#insertions.reduce((sum, { bytes }) => sum + bytes.length, this.#end));
+    let from = 0;
+    let inserted = 0;
+    for (const { at, bytes } of this.#insertions) {
+      whole.set(this.#bytes.subarray(from, at), from + inserted);
+      whole.set(bytes, at + inserted);
+      from = at;
+      inserted += bytes.length;
+    }
+    whole.set(this.#bytes.subarray(from, this.#end), from + inserted);
+    return whole;
   }
 
   /** Begins what has its length before it, a message or a run of numbers; `join` ends it. */
@@ -28,12 +68,17 @@ export class LedgerWriter {
 
   join(): this {
     const start = this.#starts.pop()!;
-    const length = this.#end - start;
+    const end = this.#end;
+    const insertions = this.#insertions;
+    let length = end - start;
+    let first = insertions.length;
+    while (first > 0 && insertions[first - 1]!.at >= start) length += insertions[--first]!.bytes.length;
     let more = 0;
     for (let rest = length >>> 7; rest > 0; rest >>>= 7) more++;
     if (more > 0) {
       this.#take(more);
-      this.#bytes.copyWithin(start + more, start, start + length);
+      this.#bytes.copyWithin(start + more, start, end);
+      for (let i = first; i < insertions.length; i++) insertions[i]!.at += more;
     }
     this.#setVarint(start - 1, length);
     return this;
@@ -65,23 +110,26 @@ export class LedgerWriter {
   fixed32(value: number): this {
     requireUint32(value);
     const start = this.#take(4);
-    this.#view.setUint32(start, value, true);
+    for (let i = 0; i < 4; i++) this.#bytes[start + i] = value >>> (8 * i);
     return this;
   }
 
   fixed64(value: bigint): this {
     requireUint64(value);
-    const start = this.#take(8);
-    this.#view.setBigUint64(start, value, true);
-    return this;
+    return this.fixed32(Number(BigInt.asUintN(32, value))).fixed32(Number(value >> 32n));
   }
 
   bool(value: boolean): this {
     return this.uint32(value ? 1 : 0);
   }
 
+  /** `value` must stay as it is until `finish`. */
   bytes(value: Uint8Array): this {
     this.uint32(value.length);
+    if (value.length >= LONG) {
+      this.#insertions.push({ at: this.#end, bytes: value });
+      return this;
+    }
     const start = this.#take(value.length);
     this.#bytes.set(value, start);
     return this;
@@ -99,7 +147,6 @@ export class LedgerWriter {
       const larger = new Uint8Array(Math.max(this.#end, 4 * this.#bytes.length));
       larger.set(this.#bytes.subarray(0, start));
       this.#bytes = larger;
-      this.#view = new DataView(larger.buffer);
     }
     return start;
   }
