@@ -47,8 +47,10 @@ export function nativeAesGcm(): AesGcm | undefined {
       });
       decipher.setAAD(aad);
       decipher.setAuthTag(ciphertext.subarray(end));
-      const start = decipher.update(ciphertext.subarray(0, end));
-      return concat(start, decipher.final());
+      const { buffer, byteOffset, length } = decipher.update(ciphertext.subarray(0, end));
+      // GCM holds nothing back: all that is left is to check the tag.
+      decipher.final();
+      return new Uint8Array(buffer, byteOffset, length);
     },
   };
 }
