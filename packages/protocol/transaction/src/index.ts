@@ -53,6 +53,7 @@ export {
   revealAmount,
   verifyInputRules,
 } from "./tx/input-rules.ts";
+export { membershipElementCodec, membershipProofCodec } from "./tx/membership-codec.ts";
 export {
   deriveProofAtIndex,
   impliedMerkleRoot,
@@ -60,10 +61,8 @@ export {
   MEMBERSHIP_HASH_LENGTH,
   MEMBERSHIP_NIL_HASH,
   type MembershipRange,
-  membershipElementCodec,
   membershipElementDigestible,
   membershipNodeHash,
-  membershipProofCodec,
   type TxOutMembershipElement,
   type TxOutMembershipProof,
 } from "./tx/membership-proof.ts";

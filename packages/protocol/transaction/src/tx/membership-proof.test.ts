@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { seededRandom, TestWorld } from "../builder/testing-world.ts";
 import { MAX_BLOCK_VERSION } from "../tx-out/block-version.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
+import { membershipProofCodec } from "./membership-codec.ts";
 import {
   deriveProofAtIndex,
   impliedMerkleRoot,
@@ -13,7 +14,6 @@ import {
   MEMBERSHIP_NIL_HASH,
   type MembershipRange,
   membershipNodeHash,
-  membershipProofCodec,
   requireOrderedRanges,
   type TxOutMembershipElement,
   type TxOutMembershipProof,

@@ -1,5 +1,4 @@
 import { blake2b256, blake2b256Root, compareBytes, type Digestible, d } from "@mobilecoin-ts/crypto";
-import { type Codec, f, fixedBytes, message } from "@mobilecoin-ts/wire";
 import { TransactionError, type TransactionErrorCodes } from "../error.ts";
 import { type TxOut, txOutMerkleLeaf } from "../tx-out/tx-out.ts";
 
@@ -55,28 +54,6 @@ export const membershipProofDigestible: Digestible<TxOutMembershipProof> = d.str
     ["highest_index", d.u64],
     ["elements", d.list(membershipElementDigestible)],
   ],
-);
-
-const rangeCodec: Codec<MembershipRange> = message<MembershipRange>("Range", {
-  from: f.uint64(1),
-  to: f.uint64(2),
-});
-
-export const membershipElementCodec: Codec<TxOutMembershipElement> = message<TxOutMembershipElement>(
-  "TxOutMembershipElement",
-  {
-    range: f.message(1, rangeCodec),
-    hash: f.message(2, fixedBytes("TxOutMembershipHash", MEMBERSHIP_HASH_LENGTH)),
-  },
-);
-
-export const membershipProofCodec: Codec<TxOutMembershipProof> = message<TxOutMembershipProof>(
-  "TxOutMembershipProof",
-  {
-    index: f.uint64(1),
-    highestIndex: f.uint64(2),
-    elements: f.repeated(3, membershipElementCodec),
-  },
 );
 
 function refuse(

@@ -5,11 +5,8 @@ import { ringMLSAGCodec } from "../proofs/ring-mlsag-codec.ts";
 import { compressedRistrettoCodec } from "../tx-out/key-codecs.ts";
 import { type TxOut, txOutCodec, txOutDigestible } from "../tx-out/tx-out.ts";
 import { type InputRules, inputRulesCodec, inputRulesDigestible } from "./input-rules.ts";
-import {
-  membershipProofCodec,
-  membershipProofDigestible,
-  type TxOutMembershipProof,
-} from "./membership-proof.ts";
+import { membershipProofCodec } from "./membership-codec.ts";
+import { membershipProofDigestible, type TxOutMembershipProof } from "./membership-proof.ts";
 
 /** An input: one of the ring's outputs is spent, nobody sees which (02 section 2.9). */
 export interface TxIn {

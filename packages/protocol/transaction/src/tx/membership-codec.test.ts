@@ -1,0 +1,77 @@
+import { type Codec, type DecodeOptions, f, message, WireError } from "@mobilecoin-ts/wire";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { declaredElementCodec, membershipElementCodec } from "./membership-codec.ts";
+import type { TxOutMembershipElement } from "./membership-proof.ts";
+
+interface Elements {
+  readonly list: readonly TxOutMembershipElement[];
+  readonly single: TxOutMembershipElement;
+}
+
+function elementsCodec(element: Codec<TxOutMembershipElement>): Codec<Elements> {
+  return message<Elements>("Elements", { list: f.repeated(1, element), single: f.message(2, element) });
+}
+
+const ours = elementsCodec(membershipElementCodec);
+const declared = elementsCodec(declaredElementCodec);
+
+const index = fc.oneof(
+  { weight: 6, arbitrary: fc.bigInt(1n, 2n ** 28n - 1n) },
+  { weight: 1, arbitrary: fc.constantFrom(0n, 2n ** 28n, 2n ** 64n - 1n) },
+);
+const hash = fc.oneof(
+  { weight: 20, arbitrary: fc.uint8Array({ minLength: 32, maxLength: 32 }) },
+  { weight: 1, arbitrary: fc.constantFrom(0, 31, 33).map((length) => new Uint8Array(length)) },
+);
+const element = fc.record({ range: fc.record({ from: index, to: index }), hash });
+const elements = fc.record({ list: fc.array(element, { maxLength: 3 }), single: element });
+const form = fc.constantFrom("store" as const, "wire" as const);
+
+/** What is read, or why nothing is. */
+function outcome(codec: Codec<Elements>, bytes: Uint8Array, options: DecodeOptions): Elements | string {
+  try {
+    return codec.decode(bytes, options);
+  } catch (error) {
+    if (error instanceof WireError) return `${error.code}: ${error.message}`;
+    throw error;
+  }
+}
+
+function expectSameOutcome(bytes: Uint8Array, options: DecodeOptions): void {
+  expect(outcome(ours, bytes, options)).toEqual(outcome(declared, bytes, options));
+}
+
+test("elements are written as they are declared", () => {
+  fc.assert(
+    fc.property(elements, form, (value, order) => {
+      expect(ours.encode(value, order)).toEqual(declared.encode(value, order));
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test("they are read as they are declared, also where one comes twice, and under the same limits", () => {
+  fc.assert(
+    fc.property(elements, elements, form, fc.nat(3), fc.nat(26), (a, b, form, maxDepth, maxMessages) => {
+      const bytes = Uint8Array.of(...declared.encode(a, form), ...declared.encode(b, form));
+      for (const limits of [{}, { maxDepth }, { maxMessages }]) expectSameOutcome(bytes, { form, ...limits });
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test.each(["store", "wire"] as const)("in %s form any one byte changed has the same effect", (form) => {
+  const usual = { range: { from: 256n, to: 511n }, hash: new Uint8Array(32).fill(8) };
+  const bytes = declared.encode({ list: [usual], single: usual }, form);
+  // Those of the first element; the second is there for what reads beyond its end.
+  for (let place = 0; place < bytes.length / 2; place++) {
+    for (let byte = 0; byte < 256; byte++) expectSameOutcome(bytes.with(place, byte), { form });
+  }
+});
+
+test("a hash with a field behind its bytes is read as it is declared", () => {
+  const range = [0x0a, 4, 0x08, 1, 0x10, 2];
+  const longerHash = [0x12, 36, 0x0a, 32, ...new Uint8Array(32).fill(7), 0x10, 1];
+  expectSameOutcome(Uint8Array.of(0x0a, 44, ...range, ...longerHash), {});
+});

@@ -1,0 +1,89 @@
+import { type Codec, f, fixedBytes, message } from "@mobilecoin-ts/wire";
+import {
+  MEMBERSHIP_HASH_LENGTH,
+  type MembershipRange,
+  type TxOutMembershipElement,
+  type TxOutMembershipProof,
+} from "./membership-proof.ts";
+
+type Reader = Parameters<Codec<TxOutMembershipElement>["merge"]>[0];
+
+const hashCodec = fixedBytes("TxOutMembershipHash", MEMBERSHIP_HASH_LENGTH);
+
+/** An element of a membership proof, in whatever form it may come. */
+export const declaredElementCodec: Codec<TxOutMembershipElement> = message<TxOutMembershipElement>(
+  "TxOutMembershipElement",
+  {
+    range: f.message(1, message<MembershipRange>("Range", { from: f.uint64(1), to: f.uint64(2) })),
+    hash: f.message(2, hashCodec),
+  },
+);
+
+// The first bytes of fields: their numbers and wire types.
+const RANGE = 0x0a;
+const FROM = 0x08;
+const TO = 0x10;
+const HASH = 0x12;
+const HASH_BYTES = 0x0a;
+
+/** Messages in an element: its range and its hash. */
+const INNER_MESSAGES = 2;
+
+/**
+ * The same, and faster. Three quarters of the messages in a transaction are of its proofs' elements, so the form that nearly all of
+ * them have is read and written without the declaration: both ends of the range and then the hash, each once.
+ */
+export const membershipElementCodec: Codec<TxOutMembershipElement> = {
+  ...declaredElementCodec,
+  defaultValue: () => ({ range: { from: 0n, to: 0n }, hash: hashCodec.defaultValue() }),
+  write(writer, element, order) {
+    const { range, hash } = element;
+    if (range.from === 0n || range.to === 0n || hash.length !== MEMBERSHIP_HASH_LENGTH) {
+      declaredElementCodec.write(writer, element, order);
+      return;
+    }
+    writer.uint32(RANGE).fork().uint32(FROM).uint64(range.from).uint32(TO).uint64(range.to).join();
+    writer.uint32(HASH).fork().uint32(HASH_BYTES).bytes(hash).join();
+  },
+  merge(reader, end, current, state) {
+    const { pos } = reader;
+    const { maxDepth, maxMessages } = state.limits;
+    const isAllowed = state.depth < maxDepth && state.messages + INNER_MESSAGES <= maxMessages;
+    const element = isAllowed ? readUsualElement(reader, end) : undefined;
+    if (element === undefined) {
+      reader.pos = pos;
+      return declaredElementCodec.merge(reader, end, current, state);
+    }
+    state.messages += INNER_MESSAGES;
+    return element;
+  },
+};
+
+/** Undefined where the bytes up to `end` have another form, or an index is 2^28 or more. */
+function readUsualElement(reader: Reader, end: number): TxOutMembershipElement | undefined {
+  const rangeLength = numberAfter(reader, RANGE);
+  if (rangeLength === undefined) return undefined;
+  const rangeEnd = reader.pos + rangeLength;
+  const from = numberAfter(reader, FROM);
+  const to = numberAfter(reader, TO);
+  if (from === undefined || to === undefined || reader.pos !== rangeEnd) return undefined;
+  const hashLength = numberAfter(reader, HASH);
+  if (hashLength !== end - reader.pos) return undefined;
+  if (numberAfter(reader, HASH_BYTES) !== MEMBERSHIP_HASH_LENGTH) return undefined;
+  if (end - reader.pos !== MEMBERSHIP_HASH_LENGTH) return undefined;
+  return { range: { from: BigInt(from), to: BigInt(to) }, hash: reader.copy(end) };
+}
+
+/** The value or length of the next field, if that begins with this byte. */
+function numberAfter(reader: Reader, first: number): number | undefined {
+  return reader.byteAt(reader.pos++) === first ? reader.shortVarint() : undefined;
+}
+
+export const membershipProofCodec: Codec<TxOutMembershipProof> = message<TxOutMembershipProof>(
+  "TxOutMembershipProof",
+  {
+    index: f.uint64(1),
+    highestIndex: f.uint64(2),
+    elements: f.repeated(3, membershipElementCodec),
+  },
+);
