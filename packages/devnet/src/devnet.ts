@@ -67,7 +67,7 @@ export interface DevnetOptions {
   readonly databaseUrl?: string;
   /** Whether a new network takes any free ports, and not the usual ones, so that many can start at the same time. */
   readonly anyPorts?: boolean;
-  /** Told of what in the folder's files is probably not as it was meant. */
+  /** Told of what in the folder's files is probably not as it was meant, and of a Fog that is not ready at the start. */
   readonly onWarning?: (warning: string) => void;
   /** Told when a node or a service of Fog ends by itself. */
   readonly onNodeFailure?: (node: string, error: unknown) => void;
@@ -166,7 +166,11 @@ export class Devnet implements AsyncDisposable {
       fog = parts.use(await startFog(plan, ledger, await database, options));
       await walletService;
       faucet = parts.use(
-        await openDoor(plan, fog, { webApps, status: async () => opening.devnet?.status() ?? [] }),
+        await openDoor(plan, fog, {
+          webApps,
+          status: async () => opening.devnet?.status() ?? [],
+          onWarning: options.onWarning,
+        }),
       ).faucet;
     }
     opening.devnet = new Devnet({ plan, ledger, fog, faucet }, nodes, parts.move());

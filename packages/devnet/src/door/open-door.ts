@@ -13,9 +13,7 @@ import { ExplorerDoor } from "./explorer-door.ts";
 import { Faucet } from "./faucet.ts";
 import { FaucetRequests } from "./faucet-requests.ts";
 import { servedNetwork } from "./served-network.ts";
-
-/** How long a start waits for Fog to read the ledger, milliseconds; of a long one it reads the rest while the network runs. */
-const FOG_PATIENCE_MS = 5_000;
+import { waitForFog } from "./wait-for-fog.ts";
 
 /** What a network with Fog offers apps, as long as it is open. */
 export interface OpenDoor extends AsyncDisposable {
@@ -27,6 +25,8 @@ export interface DoorOptions {
   readonly webApps: string | undefined;
   /** How the nodes are. */
   readonly status: () => Promise<readonly DevnetNodeStatus[]>;
+  /** Told where it is opened before wallets see all blocks. */
+  readonly onWarning: ((warning: string) => void) | undefined;
 }
 
 /**
@@ -37,17 +37,14 @@ export interface DoorOptions {
 export async function openDoor(
   plan: NetworkPlan,
   fog: DevnetFog,
-  { webApps, status }: DoorOptions,
+  { webApps, status, onWarning }: DoorOptions,
 ): Promise<OpenDoor> {
   const { services } = plan;
   if (services === undefined) throw new Error("the plan has places for Fog's services");
   await using parts = new AsyncDisposableStack();
   const ledger = parts.use(await NetworkAccess.open(plan, 0, [markOwnCall]));
   const seen = parts.use(await SeenBlocks.open(services, ledger, plan.dataDir, fog));
-  // Without this wait the first wallet may be told that a funded account is empty. A Fog that is slow or fails does not keep
-  // the network from starting: wallets that ask it get its error.
-  const signal = AbortSignal.timeout(FOG_PATIENCE_MS);
-  await seen.until(ledger.store.blockCount() - 1n, { signal }).catch(() => {});
+  await waitForFog(seen, ledger.store.blockCount() - 1n, { onWarning });
   const faucet = new Faucet(plan, ledger, seen);
   const explorer = parts.use(new ExplorerDoor(plan, ledger, status));
   parts.use(
