@@ -25,7 +25,7 @@ export interface DoorOptions {
   readonly webApps: string | undefined;
   /** How the nodes are. */
   readonly status: () => Promise<readonly DevnetNodeStatus[]>;
-  /** Told where it is opened before wallets see all blocks. */
+  /** Called with the reason if the door opens before wallets see all blocks. */
   readonly onWarning: ((warning: string) => void) | undefined;
 }
 

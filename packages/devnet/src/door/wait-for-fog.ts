@@ -7,6 +7,7 @@ const PATIENCE_MS = 5_000;
 
 interface WaitOptions {
   readonly onWarning: ((warning: string) => void) | undefined;
+  /** How long to wait at most, milliseconds; five seconds unless given. */
   readonly patienceMs?: number;
 }
 

@@ -46,7 +46,7 @@ export class LedgerReader extends BinaryReader {
     return bytes;
   }
 
-  /** The same as a copy. */
+  /** The bytes up to `end`, as a copy. */
   copy(end: number): Uint8Array {
     const bytes = this.buf.slice(this.pos, end);
     this.pos = end;

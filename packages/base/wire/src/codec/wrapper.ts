@@ -9,6 +9,7 @@ export interface WrapperRule<T> {
   /** Every content has this many bytes; undefined where the length is free. */
   readonly length: number | undefined;
   readonly initial: () => T;
+  /** What it gives may be read as late as the end of `encode`, and must not be written to before. */
   readonly toBytes: (value: T) => Uint8Array;
   /** May throw any error; its message becomes the reason. */
   readonly fromBytes: (bytes: Uint8Array) => T;

@@ -20,8 +20,8 @@ let spare: Uint8Array | undefined;
 
 /**
  * Writes fields one behind the other into one buffer. The runtime's writer makes an array for every field and every message,
- * which costs a transaction of two thousand of them most of its encoding. Nothing but the result is left to be collected: engines
- * go through their whole heap the more often, the more bytes of buffers are made.
+ * which costs a transaction of two thousand of them most of its encoding. The buffer passes from one writer to the next and long
+ * byte strings stay out of it, because engines go through their whole heap the more often, the more bytes of buffers are made.
  */
 export class LedgerWriter {
   #bytes: Uint8Array;

@@ -10,7 +10,7 @@ type Reader = Parameters<Codec<TxOutMembershipElement>["merge"]>[0];
 
 const hashCodec = fixedBytes("TxOutMembershipHash", MEMBERSHIP_HASH_LENGTH);
 
-/** An element of a membership proof, in whatever form it may come. */
+/** An element in whatever form it may come: what `membershipElementCodec` falls back on, and has to agree with. */
 export const declaredElementCodec: Codec<TxOutMembershipElement> = message<TxOutMembershipElement>(
   "TxOutMembershipElement",
   {
@@ -30,11 +30,15 @@ const HASH_BYTES = 0x0a;
 const INNER_MESSAGES = 2;
 
 /**
- * The same, and faster. Three quarters of the messages in a transaction are of its proofs' elements, so the form that nearly all of
- * them have is read and written without the declaration: both ends of the range and then the hash, each once.
+ * An element of a membership proof: a range of TxOut indices and the 32-byte hash over it (02 section 2.8). What is absent is
+ * zero; `decode` throws `WireError`, with `Length` for a hash of another length.
+ *
+ * Three quarters of the messages in a transaction are of its proofs' elements. So inside other messages the form that nearly all
+ * of them have is read and written without the declaration: both ends of the range and then the hash, each once.
  */
 export const membershipElementCodec: Codec<TxOutMembershipElement> = {
   ...declaredElementCodec,
+  // Made before each element is read, and much faster as a literal.
   defaultValue: () => ({ range: { from: 0n, to: 0n }, hash: hashCodec.defaultValue() }),
   write(writer, element, order) {
     const { range, hash } = element;
@@ -79,6 +83,7 @@ function numberAfter(reader: Reader, first: number): number | undefined {
   return reader.byteAt(reader.pos++) === first ? reader.shortVarint() : undefined;
 }
 
+/** A membership proof (02 section 2.8). `decode` throws `WireError`; whether the elements fit together is not looked at. */
 export const membershipProofCodec: Codec<TxOutMembershipProof> = message<TxOutMembershipProof>(
   "TxOutMembershipProof",
   {
