@@ -6,6 +6,7 @@ import {
   sciKeyImage,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import type { WalletTxOut } from "../wallet-tx-out.ts";
 import type { IdentifiedOrder } from "./outbox.ts";
 import type { SwapTerms } from "./swap-terms.ts";
 import type { WalletCore } from "./wallet-core.ts";
@@ -27,8 +28,7 @@ export function acceptanceOrder(
     order: (keys) => ({
       ...{ tokenId: wants.tokenId, outlay: wants.value, recipients: [], keys },
       taken: { offer, change, tokenId },
-      // What the offer's ring hides among cannot be spent beside it.
-      isChoosable: ({ globalIndex }) => !offer.txOutGlobalIndices.includes(globalIndex),
+      isChoosable: (output) => !isInRing(output, offer),
       // No memo can speak of two tokens.
       memoBuilder: () => new EmptyMemoBuilder(),
       addOutputs: (builder, fee) => {
@@ -41,4 +41,28 @@ export function acceptanceOrder(
       },
     }),
   };
+}
+
+/** What the offer's ring hides among cannot be spent beside it. */
+function isInRing({ globalIndex }: WalletTxOut, offer: SignedContingentInput): boolean {
+  return offer.txOutGlobalIndices.includes(globalIndex);
+}
+
+/** What to tell in place of `InsufficientFunds` where the account has the money, and the offer's ring keeps it from being spent. */
+export function shortByRing(
+  error: unknown,
+  { source }: WalletCore,
+  offer: SignedContingentInput,
+  { wants }: SwapTerms,
+): SdkError | undefined {
+  if (!(error instanceof SdkError && error.code === "InsufficientFunds")) return undefined;
+  const suffice = (outputs: readonly WalletTxOut[]) =>
+    outputs.reduce((sum, { amount }) => sum + amount.value, 0n) >= wants.value;
+  const all = source.outputs.spendable(wants.tokenId);
+  if (!suffice(all) || suffice(all.filter((output) => !isInRing(output, offer)))) return undefined;
+  return new SdkError(
+    "InsufficientFunds",
+    "what could pay for this offer is in the offer's ring and cannot be spent beside it; first pay the amount to yourself, or ask for a new offer",
+    { cause: error, data: error.data },
+  );
 }

@@ -44,6 +44,28 @@ test("an offer tells its terms, and is taken once", async () => {
   expect(ledger.proposed).toHaveLength(1);
 });
 
+/** An offer whose ring has the output at this index; about one in six does. */
+async function offerHidingAmong(index: bigint): Promise<Uint8Array> {
+  for (;;) {
+    await using maker = await walletOf(alice, ledger);
+    const { bytes } = await maker.swaps.offer(give, want);
+    if (signedContingentInputCodec.decode(bytes).txOutGlobalIndices.includes(index)) return bytes;
+  }
+}
+
+test("a taker whose money is in the offer's ring is told so, and can pay it to the account itself first", async () => {
+  fundBob();
+  const bytes = await offerHidingAmong((await ledger.networkState()).txOutCount - 1n);
+  const shortOf = (words: string) => ({ code: "InsufficientFunds", message: expect.stringContaining(words) });
+  await using poor = await walletOf(AccountKey.random(), ledger);
+  await expect(poor.swaps.accept(bytes)).rejects.toMatchObject(shortOf("does not hold"));
+  await using taker = await walletOf(bob, ledger);
+  await expect(taker.swaps.accept(bytes)).rejects.toMatchObject(shortOf("in the offer's ring"));
+  await (await taker.pay({ to: taker.address, amount: want.value, tokenId: 1n })).confirmed(QUICKLY);
+  await (await taker.swaps.accept(bytes)).confirmed(QUICKLY);
+  expect(await taker.swaps.inspect(bytes)).toMatchObject({ state: "taken" });
+});
+
 test("a part of an offer is taken at its price", async () => {
   ledger.validates = true;
   await using maker = await walletOf(alice, ledger);

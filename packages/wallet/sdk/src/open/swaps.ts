@@ -11,7 +11,7 @@ import { historyMemos } from "../payment-order.ts";
 import { TOMBSTONE_DISTANCE } from "../wallet.ts";
 import type { Payment } from "./payment.ts";
 import type { GiftsAndOffers } from "./set-aside.ts";
-import { acceptanceOrder } from "./swap-acceptance.ts";
+import { acceptanceOrder, shortByRing } from "./swap-acceptance.ts";
 import { signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
@@ -107,7 +107,8 @@ export class Swaps {
    * Takes an offer: pays what it wants and gets what it gives, less the fee. As often as one likes, it is taken once.
    *
    * @param options.fill how much of what is given to take, where it can be taken in part; all unless given
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and as `OpenWallet.pay`
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and as `OpenWallet.pay`; `InsufficientFunds` also where the outputs
+   * that could pay are members of the offer's ring
    */
   async accept(
     offer: SwapOffer | Uint8Array,
@@ -126,7 +127,9 @@ export class Swaps {
       await sync();
       if (!isOurs()) throw unavailable(state);
     }
-    return this.#telling(taken, terms, () => pay(order, waiting));
+    return this.#telling(taken, terms, () => pay(order, waiting)).catch((error: unknown) => {
+      throw shortByRing(error, this.#core, taken, terms) ?? error;
+    });
   }
 
   /**
