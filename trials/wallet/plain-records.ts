@@ -1,5 +1,5 @@
 import { concat } from "@mobilecoin-ts/crypto";
-import type { WalletRecords } from "../../packages/wallet/sdk/src/open/wallet-records.ts";
+import type { WalletRecords } from "../../packages/wallet/sdk/src/store/wallet-records.ts";
 import type { MortalProcess } from "./mortal-process.ts";
 
 /** Records of a device, which outlive its programs; not encrypted, as that is tried elsewhere. */

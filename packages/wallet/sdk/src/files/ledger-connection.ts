@@ -1,8 +1,12 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
-import { type ConnectOptions, connectNetwork, type NetworkConnection } from "../connect/connect-network.ts";
-import type { NetworkState, ProposeOptions, ProposeOutcome } from "../ledger-access.ts";
+import {
+  type ConnectOptions,
+  connectNetwork,
+  type NetworkConnection,
+} from "../network/connect/connect-network.ts";
+import type { NetworkState, ProposeOptions, ProposeOutcome } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { StoreAccess } from "./store-access.ts";

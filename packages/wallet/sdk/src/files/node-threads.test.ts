@@ -1,10 +1,10 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
-import type { ScannedBlock } from "../ledger-access.ts";
+import type { ScannedBlock } from "../network/ledger-access.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
-import { Wallet } from "../wallet.ts";
+import { Wallet } from "../wallet/wallet.ts";
 import { nodeThreads } from "./node-threads.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));

@@ -8,7 +8,7 @@ import type {
   ProposeOutcome,
   ProvenTxOut,
   ScannedBlock,
-} from "../ledger-access.ts";
+} from "../network/ledger-access.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 

@@ -4,13 +4,13 @@ import { FogError } from "@mobilecoin-ts/fog";
 import type { CallOptions, FogServices, ProvenTxOut, ReportSource } from "@mobilecoin-ts/fog/client";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
-import type { AccountSource, AccountSourceOptions } from "../account-source.ts";
-import { fogUnavailable } from "../call-failure.ts";
-import type { ConsensusConnection } from "../consensus-connection.ts";
-import type { FogAccess, NetworkState, ProposeOptions, ProposeOutcome } from "../ledger-access.ts";
-import type { WalletState } from "../wallet-state.ts";
-import { FogSource } from "./fog-source.ts";
-import { WatchSource } from "./watch-source.ts";
+import { fogUnavailable } from "../network/call-failure.ts";
+import type { ConsensusConnection } from "../network/consensus-connection.ts";
+import type { FogAccess, NetworkState, ProposeOptions, ProposeOutcome } from "../network/ledger-access.ts";
+import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
+import { FogSource } from "../sync/fog-source.ts";
+import type { WalletState } from "../sync/wallet-state.ts";
+import { WatchSource } from "../sync/watch-source.ts";
 
 /** Waits before Fog ledger is asked again for outputs that it does not have yet, milliseconds. */
 const BEHIND_DELAYS_MS = [50, 100, 200, 400, 800, 1600];

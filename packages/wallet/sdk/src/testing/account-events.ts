@@ -24,7 +24,7 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import fc from "fast-check";
-import type { WalletTxOut } from "../wallet-tx-out.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 /** Something that happens to an account; numbers pick among what there is. */
 export type AccountEvent = { readonly tokenId: bigint; readonly value: bigint } & (

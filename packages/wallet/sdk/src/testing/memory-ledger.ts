@@ -17,7 +17,7 @@ import type {
   ProposeOutcome,
   ProvenTxOut,
   ScannedBlock,
-} from "../ledger-access.ts";
+} from "../network/ledger-access.ts";
 
 /** What happens to a proposal. */
 type Fate =

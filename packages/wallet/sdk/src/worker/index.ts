@@ -1,5 +1,5 @@
+export { formatTokenAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
-export { formatTokenAmount, parseTokenAmount } from "../mob-amount.ts";
 export { LOCAL_NETWORK } from "../network/local-network.ts";
 export { mainnet } from "../network/mainnet.ts";
 export type { Network, Token } from "../network/network.ts";

@@ -1,6 +1,6 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
-import type { EventOptions } from "../open/account-follower.ts";
+import type { EventOptions } from "../wallet/event-stream.ts";
 import { Link } from "./link.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";

@@ -1,5 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { type Balance, type Freshness, NO_BALANCE, type Snapshot } from "../open/snapshot.ts";
+import { type Balance, type Freshness, NO_BALANCE, type Snapshot } from "../sync/snapshot.ts";
 import type { PageTxOut, ToldSnapshot } from "./served-wallet.ts";
 
 /** A `Snapshot` in the page: balances are at hand; what is counted from all outputs is asked of the worker. */

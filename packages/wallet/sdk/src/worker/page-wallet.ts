@@ -1,10 +1,10 @@
 import type { AccountKey, encodePrintable, ViewAccountKey } from "@mobilecoin-ts/account";
-import type { ConnectOptions } from "../connect/connect-network.ts";
+import type { ConnectOptions } from "../network/connect/connect-network.ts";
 import type { Network } from "../network/network.ts";
-import type { WalletAccount } from "../open/account.ts";
-import type { OpenWalletOptions } from "../open/open-wallet.ts";
-import type { OpenWallet } from "../open/opened-wallet.ts";
-import type { Snapshot } from "../open/snapshot.ts";
+import type { Snapshot } from "../sync/snapshot.ts";
+import type { WalletAccount } from "../wallet/account.ts";
+import type { OpenWalletOptions } from "../wallet/open-wallet.ts";
+import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import type { PageSnapshot } from "./page-snapshot.ts";
 import type { ReadCode } from "./read-code.ts";
 

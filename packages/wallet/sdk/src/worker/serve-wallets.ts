@@ -1,10 +1,10 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { localNetwork } from "../network/local-network.ts";
-import { type OpenWalletOptions, openWalletWith } from "../open/open-wallet.ts";
-import type { OpenWallet } from "../open/opened-wallet.ts";
-import type { Snapshot } from "../open/snapshot.ts";
-import { EventHub, type WalletEvent } from "../open/wallet-events.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
+import type { Snapshot } from "../sync/snapshot.ts";
+import { type OpenWalletOptions, openWalletWith } from "../wallet/open-wallet.ts";
+import type { OpenWallet } from "../wallet/opened-wallet.ts";
+import { EventHub, type WalletEvent } from "../wallet/wallet-events.ts";
 import { fieldsOf } from "./fields-of.ts";
 import { type ChannelEnd, Link } from "./link.ts";
 import type { PageWalletOptions } from "./page-wallet.ts";

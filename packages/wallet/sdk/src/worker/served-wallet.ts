@@ -1,6 +1,6 @@
-import type { Snapshot } from "../open/snapshot.ts";
-import type { WalletEvent } from "../open/wallet-events.ts";
-import type { WalletTxOut } from "../wallet-tx-out.ts";
+import type { Snapshot } from "../sync/snapshot.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { WalletEvent } from "../wallet/wallet-events.ts";
 import type { FromWorker, PageWallet } from "./page-wallet.ts";
 
 /** What a page says to a worker, with a port, when it wants a wallet. */

@@ -2,10 +2,10 @@ import { AccountKey, encodePrintable, generateMnemonic, shortAddressHash } from 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { SdkError } from "../error.ts";
 import { mainnet } from "../network/mainnet.ts";
-import { openWallet as openLocally } from "../open/open-wallet.ts";
-import { parseViewKeys } from "../open/view-keys.ts";
+import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
+import { openWallet as openLocally } from "../wallet/open-wallet.ts";
 import { openWallet } from "./open-wallet.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
 import { serveWallets } from "./serve-wallets.ts";

@@ -1,0 +1,67 @@
+import {
+  DEFAULT_SUBADDRESS,
+  readPrintable,
+  type TransferPayload,
+  transferPayloadAccountKey,
+} from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { Point } from "@mobilecoin-ts/curve";
+import {
+  keyImageOf,
+  recoverAmount,
+  recoverOnetimePrivateKey,
+  recoverSharedSecret,
+  TransactionError,
+  type TxOutGiftCode,
+} from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { GiftOutput } from "../payments/payment-input.ts";
+import type { WalletCore } from "../wallet/wallet-core.ts";
+
+/**
+ * The output that a code gives, once the ledger has it. Errors tell nothing of the code.
+ *
+ * @throws SdkError `InvalidGift`; AccountError for a code that cannot be read
+ */
+export async function findGift(core: WalletCore, text: string): Promise<GiftOutput | undefined> {
+  const giftCode = await readGiftCode(core, text);
+  if (giftCode === undefined) return undefined;
+  const { globalIndex, onetimePrivateKey, sharedSecret } = giftCode;
+  if (globalIndex >= (await core.network.networkState()).txOutCount) return undefined;
+  const [found] = await core.network.provenTxOuts([globalIndex]);
+  const { maskedAmount, targetKey } = found!.txOut;
+  const isItsKey = equalBytes(Point.multiplyBase(onetimePrivateKey).encode(), targetKey);
+  if (!isItsKey || maskedAmount === undefined) throw notOpened();
+  try {
+    const amount = recoverAmount(maskedAmount, sharedSecret);
+    return { globalIndex, amount, keyImage: keyImageOf(onetimePrivateKey), giftCode };
+  } catch (error) {
+    throw error instanceof TransactionError ? notOpened() : error;
+  }
+}
+
+async function readGiftCode(core: WalletCore, text: string): Promise<TxOutGiftCode | undefined> {
+  const content = readPrintable(text);
+  if (content.kind === "txOutGiftCode") return content.giftCode;
+  if (content.kind === "transferPayload") return giftCodeOfTransfer(core, content.payload);
+  throw new SdkError("InvalidGift", "this is no gift code; ask whoever gave it to you for another");
+}
+
+/** Gifts used to be accounts of their own, with one output. Undefined while the ledger does not have it. */
+async function giftCodeOfTransfer(
+  { lookup }: WalletCore,
+  payload: TransferPayload,
+): Promise<TxOutGiftCode | undefined> {
+  const publicKey = Point.tryDecode(payload.txOutPublicKey);
+  if (publicKey === undefined) throw notOpened();
+  const globalIndex = await lookup.txOutIndex(payload.txOutPublicKey);
+  if (globalIndex === undefined) return undefined;
+  const account = transferPayloadAccountKey(payload);
+  const sharedSecret = recoverSharedSecret(account.viewPrivateKey, publicKey);
+  const spendKey = account.subaddressSpendPrivateKey(DEFAULT_SUBADDRESS);
+  return { globalIndex, onetimePrivateKey: recoverOnetimePrivateKey(sharedSecret, spendKey), sharedSecret };
+}
+
+function notOpened(): SdkError {
+  return new SdkError("InvalidGift", "the code does not open the output that it names; it was altered");
+}

@@ -1,0 +1,231 @@
+import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { txCodec } from "@mobilecoin-ts/transaction";
+import { beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { SdkError } from "../../error.ts";
+import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
+import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
+import { Wallet } from "../../wallet/wallet.ts";
+import { type ConnectOptions, connectNetwork } from "./connect-network.ts";
+import type { EnclaveCheck } from "./enclave-check.ts";
+
+const MOB = 10n ** 12n;
+/** Nodes refuse it for its fee. */
+const tx = txCodec.decode(new Uint8Array(0));
+
+let memory: MemoryFogNetwork;
+let first: MemoryServer;
+let second: MemoryServer;
+let account: AccountKey;
+
+beforeAll(async () => {
+  memory = await MemoryFogNetwork.create();
+  account = AccountKey.fromRootEntropy(
+    new Uint8Array(32).fill(3),
+    memory.reports.fogAt("insecure-fog://127.0.0.1:4"),
+  );
+  memory.fund(account.defaultSubaddress, new Array(12).fill(MOB));
+});
+
+beforeEach(async () => {
+  first = await MemoryServer.start(memory);
+  second = await MemoryServer.start(memory);
+});
+
+/** Connects to the two servers, or to some. */
+function connect(options: ConnectOptions = {}, servers = [first, second]) {
+  const byPort = new Map(servers.map((server, i) => [i + 1, server]));
+  return connectNetwork(networkOf(memory, byPort), {
+    transport: ({ kind, port }) =>
+      kind === "fogReport" ? memory.reports.transport : createRouterTransport(byPort.get(port)!.routes),
+    ...options,
+  });
+}
+
+/** How often a transaction was proposed to a server. */
+const proposalsTo = ({ calls }: MemoryServer) => calls.filter((name) => name === "ClientTxPropose").length;
+
+/** What a call is refused with. */
+async function refusal(call: Promise<unknown>): Promise<SdkError> {
+  const error = await call.then(
+    () => undefined,
+    (reason: unknown) => reason,
+  );
+  if (error instanceof SdkError) return error;
+  throw new Error("it was no refusal of the wallet's", { cause: error });
+}
+
+const failWith = (code: Code, headers?: HeadersInit) => () => {
+  throw new ConnectError("as asked", code, headers);
+};
+
+describe("a connection to a network", () => {
+  test("is all that a wallet needs, and keeps to one server as long as that answers", async () => {
+    await using connection = connect();
+    const wallet = new Wallet({ account, ledger: connection });
+    await wallet.sync();
+    expect(wallet.balances().get(0n)).toBe(12n * MOB);
+    const payment = await wallet.send({ to: account.subaddress(5n), amount: MOB / 2n });
+    await payment.confirmed({ pollInterval: 5 });
+    for (const method of ["Query", "CheckKeyImages", "ClientTxPropose"]) {
+      expect([first, second].filter(({ calls }) => calls.includes(method))).toHaveLength(1);
+    }
+  });
+
+  test("reads elsewhere when a server fails", async () => {
+    await using connection = connect();
+    await connection.networkState();
+    for (const server of [first, second]) server.onCall = failWith(Code.Unavailable);
+    expect(await refusal(connection.networkState())).toMatchObject({
+      code: "ServiceUnavailable",
+      retryable: true,
+      data: { taken: "no" },
+    });
+    second.onCall = () => {};
+    expect(await connection.networkState()).toEqual(await memory.networkState());
+  });
+
+  test("proposes once, to a node that has proved itself, and again to another", async () => {
+    await using connection = connect();
+    const taken = { accepted: false, result: "TxFeeError" };
+    first.onCall = failWith(Code.Unavailable);
+    expect(await connection.propose(tx)).toMatchObject(taken);
+    second.onCall = (method) => {
+      if (method === "ClientTxPropose") throw new ConnectError("gone", Code.Unavailable);
+    };
+    const lost = { code: "NodeUnavailable", retryable: false, data: { taken: "unknown" } };
+    expect(await refusal(connection.propose(tx))).toMatchObject(lost);
+    expect([proposalsTo(first), proposalsTo(second)]).toEqual([0, 2]);
+    second.onCall = failWith(Code.Unavailable);
+    const unreached = { code: "ServiceUnavailable", retryable: true, data: { taken: "no" } };
+    expect(await refusal(connection.propose(tx))).toMatchObject(unreached);
+    const givenUp = await refusal(connection.propose(tx, { signal: AbortSignal.abort() }));
+    expect(givenUp.data.taken).toBe("no");
+
+    for (const server of [first, second]) server.onCall = () => {};
+    const before = [proposalsTo(first), proposalsTo(second)].map((count) => count + 1);
+    await connection.propose(tx);
+    expect(await connection.propose(tx, { attempt: 1 })).toMatchObject(taken);
+    expect([proposalsTo(first), proposalsTo(second)]).toEqual(before);
+  });
+
+  test("asks for credentials when it needs them, and for new ones where a service refuses", async () => {
+    let valid = "1";
+    first.onCall = (_method, { requestHeader }) => {
+      if (requestHeader.get("authorization") === `Basic ${btoa(`ann:${valid}`)}`) return;
+      throw new ConnectError("Expired user authorization token", Code.Unauthenticated);
+    };
+    const asked: string[] = [];
+    const credentials = (service: string) => {
+      asked.push(service);
+      return { username: "ann", password: valid };
+    };
+    await using connection = connect({ credentials }, [first]);
+    expect(asked).toEqual([]);
+    await connection.networkState();
+    await connection.propose(tx);
+    expect(asked.sort()).toEqual(["consensus", "fogLedger"]);
+    const handshakes = () => first.calls.filter((name) => name === "Auth").length;
+    const before = handshakes();
+    valid = "2";
+    // The very message that was refused is taken then, for the session goes on.
+    expect(await connection.propose(tx)).toMatchObject({ result: "TxFeeError" });
+    expect([asked.length, handshakes()]).toEqual([3, before]);
+  });
+
+  test("says what is wrong, and what to do", async () => {
+    await using connection = connect({}, [first]);
+    first.onCall = failWith(Code.Unauthenticated);
+    expect(await refusal(connection.provenTxOuts([0n]))).toMatchObject({
+      code: "Unauthenticated",
+      message:
+        "Fog ledger at insecure-fog-ledger://127.0.0.1:1/ does not take the credentials: as asked; sign in anew",
+      retryable: false,
+      data: { service: "fogLedger", uri: "insecure-fog-ledger://127.0.0.1:1/" },
+    });
+    first.onCall = failWith(Code.Unimplemented);
+    expect(await refusal(connection.provenTxOuts([0n]))).toMatchObject({
+      code: "OutdatedClient",
+      retryable: false,
+    });
+    first.onCall = failWith(Code.ResourceExhausted, { "retry-after": "60" });
+    const limited = await refusal(connection.provenTxOuts([0n]));
+    expect(limited).toMatchObject({ code: "RateLimited", retryable: true });
+    expect(limited.data.retryAfterMs).toBeGreaterThan(50_000);
+    // It is left alone for as long as it wants.
+    const count = first.calls.length;
+    expect((await refusal(connection.provenTxOuts([0n]))).code).toBe("RateLimited");
+    expect(first.calls).toHaveLength(count);
+  });
+
+  test("trusts the programs that the description names, wherever they run", async () => {
+    const other = await MemoryServer.start(memory, 7);
+    const network = networkOf(memory, new Map([[1, first]]));
+    const transport = ({ port }: { readonly port: number }) =>
+      createRouterTransport((port === 1 ? first : other).routes);
+    const found =
+      other.identity.kind === "mrEnclave" ? Buffer.from(other.identity.mrEnclave).toString("hex") : "";
+    const uris = network.fogLedger.map((uri) => uri.replace(":1/", ":2/"));
+    await using deceived = connectNetwork({ ...network, fogLedger: uris }, { transport });
+    const error = await refusal(deceived.provenTxOuts([0n]));
+    expect(error).toMatchObject({
+      code: "AttestationRefused",
+      retryable: false,
+      data: { found: `MRENCLAVE ${found}` },
+    });
+    expect(error.message).toMatch(/^Fog ledger at .* found MRENCLAVE [0-9a-f]{64}, expected [0-9a-f]{64};/);
+    // An upgrade goes from server to server, and chance begins with the one that is not trusted yet.
+    vi.spyOn(Math, "random").mockReturnValueOnce(0).mockReturnValueOnce(0).mockReturnValueOnce(0);
+    await using connection = connectNetwork(
+      { ...network, fogLedger: [...uris, ...network.fogLedger] },
+      { transport },
+    );
+    expect(await connection.provenTxOuts([0n])).toHaveLength(1);
+  });
+
+  test("tells which enclave proved itself, and why another did not", async () => {
+    const other = await MemoryServer.start(memory, 7);
+    const network = networkOf(memory, new Map([[1, first]]));
+    const checks: EnclaveCheck[] = [];
+    const transport: ConnectOptions["transport"] = ({ kind }) =>
+      kind === "fogReport" ? memory.reports.transport : createRouterTransport(first.routes);
+    await using connection = connectNetwork(network, { transport, onEnclave: (check) => checks.push(check) });
+    await connection.provenTxOuts([0n]);
+    const { identity } = first;
+    expect(checks).toMatchObject([
+      {
+        enclave: "fogLedger",
+        uri: "insecure-fog-ledger://127.0.0.1:1/",
+        root: "development",
+        trusted: [identity],
+        outcome: { isProven: true, proof: { identity, productId: 1, securityVersion: 10 } },
+      },
+    ]);
+    (await connection.fogResolver([account.defaultSubaddress], 5n)).resolve(account.defaultSubaddress);
+    expect(checks.at(-1)).toMatchObject({ enclave: "fogIngest", outcome: { isProven: true } });
+
+    await using deceived = connectNetwork(network, {
+      transport: () => createRouterTransport(other.routes),
+      onEnclave: (check) => checks.push(check),
+    });
+    await refusal(deceived.provenTxOuts([0n]));
+    expect(checks.at(-1)?.outcome).toMatchObject({
+      isProven: false,
+      refusal: { code: "Identity", step: "identity", found: expect.stringMatching(/^MRENCLAVE /) },
+    });
+  });
+
+  test("ends with what waits for it, and can be closed again", async () => {
+    const connection = connect({}, [first]);
+    first.onCall = failWith(Code.Unavailable);
+    const waiting = refusal(connection.networkState());
+    await connection.close();
+    await connection.close();
+    expect((await waiting).message).toBe("the connection to the network memory was closed");
+    first.onCall = () => {};
+    expect((await refusal(connection.provenTxOuts([0n]))).code).toBe("ServiceUnavailable");
+    expect((await refusal(connection.fogResolver([account.defaultSubaddress], 5n))).code).toBe(
+      "ServiceUnavailable",
+    );
+  });
+});

@@ -1,0 +1,48 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { FogError } from "@mobilecoin-ts/fog";
+import type { BlockCount, FogResolver } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { PaymentAccess } from "./ledger-access.ts";
+
+/**
+ * The keys for hints to addresses with Fog, all checked, and good for the next block at least; undefined where no address has
+ * any.
+ *
+ * @throws SdkError `FogKeyUnavailable`
+ */
+export async function fogKeysFor(
+  addresses: readonly PublicAddress[],
+  ledger: PaymentAccess,
+  blockCount: BlockCount,
+  tombstoneBlock: bigint,
+): Promise<FogResolver | undefined> {
+  const withFog = addresses.filter(({ fogReportUrl }) => fogReportUrl !== "");
+  if (withFog.length === 0) return undefined;
+  if (ledger.fogResolver === undefined) throw unavailable("this wallet is connected to no Fog");
+  try {
+    const resolver = await ledger.fogResolver(withFog, tombstoneBlock);
+    const keys = new Map(withFog.map((address) => [nameOf(address), resolver.resolve(address)]));
+    if ([...keys.values()].some(({ expiry }) => expiry <= blockCount)) {
+      throw unavailable("the last one has expired", { retryable: true });
+    }
+    return { resolve: (address) => keys.get(nameOf(address))! };
+  } catch (cause) {
+    if (!(cause instanceof FogError)) throw cause;
+    throw unavailable(cause.message, {
+      cause,
+      retryable: cause.code === "Rpc" || cause.code === "NoReports",
+    });
+  }
+}
+
+function nameOf({ viewPublicKey }: PublicAddress): string {
+  return bytesToHex(viewPublicKey);
+}
+
+function unavailable(
+  reason: string,
+  options?: { readonly cause?: FogError; readonly retryable: boolean },
+): SdkError {
+  return new SdkError("FogKeyUnavailable", `there is no Fog key for the payment: ${reason}`, options);
+}

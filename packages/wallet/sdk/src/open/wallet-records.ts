@@ -1,4 +1,0 @@
-import type { SealedStore } from "../store/sealed-store.ts";
-
-/** What a wallet keeps, by kind and id. */
-export type WalletRecords = Pick<SealedStore, "get" | "update" | "replace" | "all">;

@@ -1,0 +1,61 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { expect, test } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import type { MergeStep } from "./merge.ts";
+
+const alice = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: 4n * MOB };
+
+/** A ledger so small that no payment can have more than three inputs. */
+const fragmented = () => {
+  const ledger = ledgerOfStrangers(26);
+  ledger.fund(alice.defaultSubaddress, Array<bigint>(8).fill(MOB));
+  return ledger;
+};
+
+test("merging tells each step's cost, and makes an amount payable at once", async () => {
+  const ledger = fragmented();
+  ledger.validates = true;
+  await using wallet = await walletOf(alice, ledger);
+  const goal = { ...invoice, amount: 6n * MOB };
+  expect(await wallet.quote(goal)).toMatchObject({ merges: 2, total: 6n * MOB + 3n * FEE });
+  const steps: MergeStep[] = [];
+  for await (const step of wallet.merge(goal, QUICKLY)) {
+    steps.push(step);
+    await step.approve();
+  }
+  expect(steps).toMatchObject([
+    { stepsLeft: 2, outputs: 3, amount: 3n * MOB, fee: FEE },
+    { stepsLeft: 1, outputs: 3, amount: 5n * MOB - FEE, fee: FEE },
+  ]);
+  expect((await wallet.quote(goal)).merges).toBe(0);
+  const merged = { kind: "sent", amount: 0n, fee: FEE, recipients: 0 };
+  expect(wallet.snapshot.activity().slice(8)).toMatchObject([merged, merged]);
+});
+
+test("nothing is merged that nobody approves; what was approved goes on after a crash", async () => {
+  const ledger = fragmented();
+  const store = memoryStore();
+  const first = await walletOf(alice, ledger, store);
+  for await (const step of first.merge(invoice)) expect(step.stepsLeft).toBe(1);
+  expect(ledger.proposed).toEqual([]);
+  ledger.fates.push("forgotten");
+  for await (const step of first.merge(invoice)) {
+    await step.approve();
+    break;
+  }
+  await first.close();
+  await using second = await walletOf(alice, ledger, store);
+  const steps: MergeStep[] = [];
+  for await (const step of second.merge(invoice, QUICKLY)) steps.push(step);
+  expect(steps).toEqual([]);
+  expect((await second.quote(invoice)).merges).toBe(0);
+  expect(second.snapshot.balance().total).toBe(8n * MOB - FEE);
+});
+
+test("merging ends where it cannot help", async () => {
+  await using wallet = await walletOf(alice, fragmented());
+  const steps = wallet.merge({ amount: 8n * MOB });
+  await expect(steps.next()).rejects.toMatchObject({ code: "InsufficientFunds" });
+});

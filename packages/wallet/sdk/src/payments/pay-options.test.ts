@@ -1,0 +1,121 @@
+import { AccountKey, burnAddress } from "@mobilecoin-ts/account";
+import { beforeEach, expect, test } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+import type { OpenWallet } from "../wallet/opened-wallet.ts";
+
+const alice = AccountKey.random();
+const bob = AccountKey.random();
+const customers = [3n, 4n] as const;
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  for (const customer of customers) ledger.fund(alice.subaddress(customer), [MOB, 2n * MOB]);
+});
+
+const heldBy = ({ snapshot }: OpenWallet) =>
+  customers.map((customer) => snapshot.balancesBySubaddress().get(customer)?.get(0n)?.total);
+
+test("a payment from one subaddress leaves what the others hold, and brings its change back", async () => {
+  ledger.fund(alice.defaultSubaddress, [50n * MOB]);
+  await using wallet = await walletOf(alice, ledger);
+  const order = { to: bob.defaultSubaddress, amount: 2n * MOB };
+  const how = { from: 4n, idempotencyKey: "for the fourth", ...QUICKLY };
+  await (await wallet.pay(order, how)).confirmed(QUICKLY);
+  await wallet.sync();
+  expect(heldBy(wallet)).toEqual([3n * MOB, MOB - FEE]);
+  const sent = { kind: "sent", amount: 2n * MOB, fee: FEE, recipients: 1 };
+  expect(wallet.snapshot.activity().slice(5)).toEqual([expect.objectContaining(sent)]);
+  await expect(wallet.pay(order, { ...how, idempotencyKey: "again" })).rejects.toMatchObject({
+    code: "InsufficientFunds",
+  });
+  // Another device finds by the change that it was paid, and a payment from elsewhere is another one.
+  await using device = await walletOf(alice, ledger);
+  await device.sync();
+  expect((await device.pay(order, how)).status.state).toBe("paid");
+  await expect(device.pay(order, { ...how, from: 3n })).rejects.toMatchObject({
+    code: "IdempotencyKeyReused",
+  });
+});
+
+test("a payment spends the outputs that it names, none that is too large, and ends with its tombstone", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  const { outputs } = await wallet.sync();
+  const [large] = outputs.filter(({ amount }) => amount.value === 2n * MOB);
+  const to = bob.defaultSubaddress;
+  await (await wallet.pay({ to, amount: 1n }, { inputs: [large!.txOut.publicKey] })).confirmed(QUICKLY);
+  await (await wallet.pay({ to, amount: 1n }, { maxInputValue: MOB })).confirmed(QUICKLY);
+  const spent = (await wallet.sync()).outputs.filter(({ spentIn }) => spentIn !== undefined);
+  expect(spent.map(({ amount }) => amount.value).sort()).toEqual([MOB, 2n * MOB]);
+  const payment = await wallet.prepare({ to, amount: 1n }, { tombstoneBlock: 8n });
+  expect(payment.tombstoneBlock).toBe(8n);
+  await expect(wallet.pay({ to, amount: 1n }, { inputs: [ledger.newest.targetKey] })).rejects.toMatchObject({
+    code: "UnknownOutput",
+  });
+  ledger.fund(alice.defaultSubaddress, [MOB], 1n);
+  const other = (await wallet.sync()).outputs.at(-1)!.txOut.publicKey;
+  await expect(wallet.pay({ to, amount: 1n }, { inputs: [other] })).rejects.toMatchObject({
+    code: "UnknownOutput",
+  });
+  const twice = { inputs: [other, other] };
+  await expect(wallet.pay({ to, amount: 1n, tokenId: 1n }, twice)).rejects.toMatchObject({
+    code: "InvalidPayment",
+  });
+  const crowd = Array.from({ length: 16 }, () => ({ to, amount: 1n }));
+  await expect(wallet.pay(crowd)).rejects.toMatchObject({ code: "InvalidPayment" });
+});
+
+test("change goes where it is sent", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  const all = { from: 3n, changeTo: 4n, ...QUICKLY };
+  await (await wallet.pay({ to: bob.defaultSubaddress, amount: (5n * MOB) / 2n }, all)).confirmed(QUICKLY);
+  await wallet.sync();
+  expect(heldBy(wallet)).toEqual([0n, (7n * MOB) / 2n - FEE]);
+});
+
+test("what is burned says what it is burned for", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  const redemption = new Uint8Array(64).fill(7);
+  const burnt = await wallet.pay({ to: burnAddress(), amount: MOB }, { memos: { redemption } });
+  await burnt.confirmed(QUICKLY);
+  expect((await wallet.sync()).activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  await expect(
+    wallet.pay({ to: bob.defaultSubaddress, amount: MOB }, { memos: { redemption } }),
+  ).rejects.toThrow("burn");
+});
+
+test("a watcher is told what the wallet has, and each change", async () => {
+  const sums = new Map<string, bigint>();
+  const payments: string[] = [];
+  await using wallet = await walletOf(alice, ledger);
+  wallet.addressAt(3n);
+  const end = wallet.watch({
+    output: ({ state, output }) => {
+      const isSpent = state === "owned" && output.spentIn !== undefined;
+      sums.set(output.txOut.publicKey.join(), isSpent ? 0n : output.amount.value);
+    },
+    payment: ({ status }, built) => payments.push(`${status.state} ${built !== undefined}`),
+  });
+  const total = () => [...sums.values()].reduce((sum, value) => sum + value, 0n);
+  await (await wallet.pay({ to: bob.defaultSubaddress, amount: MOB })).confirmed(QUICKLY);
+  expect(total()).toBe((await wallet.sync()).balance().total);
+  expect(payments).toEqual(["underWay true", "paid true"]);
+  end();
+  ledger.fund(alice.defaultSubaddress, [1n]);
+  expect((await wallet.sync()).balance().total).toBe(total() + 1n);
+});
+
+test("nothing is read before the first block that is named; what is known can be read anew", async () => {
+  const options = { account: alice, network: ledger, store: memoryStore(), subaddresses: customers };
+  {
+    await using wallet = await openWallet({ ...options, firstBlock: 2n });
+    expect((await wallet.sync()).balance().total).toBe(3n * MOB);
+  }
+  await using wallet = await openWallet({ ...options, readsAnew: true });
+  expect(wallet.blockCount).toBe(0n);
+  expect((await wallet.sync()).balance().total).toBe(6n * MOB);
+});

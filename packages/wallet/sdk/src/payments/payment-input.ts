@@ -1,0 +1,48 @@
+import {
+  type Amount,
+  giftCodeCredentials,
+  type InputCredentials,
+  inputCredentials,
+  type SignedContingentInput,
+  type TxOutGiftCode,
+} from "@mobilecoin-ts/transaction";
+import type { ProvenTxOut } from "../network/ledger-access.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+
+/** An output that a payment spends: the account's, or one whose keys the account was given. */
+export type PaymentInput = WalletTxOut | GiftOutput;
+
+/** An output that whoever has its code may spend. */
+export interface GiftOutput extends Pick<WalletTxOut, "globalIndex" | "keyImage"> {
+  readonly amount: Amount;
+  /** As secret as money. */
+  readonly giftCode: TxOutGiftCode;
+}
+
+/** An input that somebody else has signed, and that comes with outputs to be made for it. */
+export interface TakenOffer {
+  readonly offer: SignedContingentInput;
+  /** What is left to whoever offers it, of an offer that can be taken in part. */
+  readonly change: Amount | undefined;
+  /** Pays the fee. */
+  readonly tokenId: bigint;
+}
+
+/** What it takes to spend an output, the first of its ring. */
+export function credentialsOf(
+  account: AccountKeys,
+  input: PaymentInput,
+  ring: readonly ProvenTxOut[],
+): InputCredentials {
+  const txOuts = ring.map(({ txOut }) => txOut);
+  const proofs = ring.map(({ proof }) => proof);
+  if ("giftCode" in input) return giftCodeCredentials(input.giftCode, txOuts, proofs, 0);
+  return inputCredentials({
+    ring: txOuts,
+    proofs,
+    realIndex: 0,
+    onetimeKeyDeriveData: { kind: "subaddressIndex", index: input.subaddressIndex },
+    opening: { viewPrivateKey: account.viewPrivateKey },
+  });
+}

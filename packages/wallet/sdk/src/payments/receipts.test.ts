@@ -1,0 +1,93 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { receiptCodec } from "@mobilecoin-ts/transaction";
+import { beforeEach, expect, test } from "vitest";
+import { verifyReserve } from "../swaps/reserve-proof.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import type { OpenWallet } from "../wallet/opened-wallet.ts";
+
+const alice = AccountKey.random();
+const bob = AccountKey.random();
+const carol = AccountKey.random();
+const order = { idempotencyKey: "order-42" };
+const invoice = [
+  { to: bob.defaultSubaddress, amount: MOB },
+  { to: carol.defaultSubaddress, amount: 2n * MOB },
+];
+
+let ledger: MemoryLedger;
+let payer: OpenWallet;
+let payee: OpenWallet;
+
+beforeEach(async () => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(alice.defaultSubaddress, [5n * MOB, 4n]);
+  payer = await walletOf(alice, ledger);
+  payee = await walletOf(bob, ledger);
+});
+
+test("a receipt is worth what the ledger holds of it", async () => {
+  const payment = await payer.prepare(invoice, order);
+  const [receipt, other] = await payment.receipts();
+  expect([receipt!.recipient, other!.value]).toEqual([bob.defaultSubaddress, 2n * MOB]);
+  expect(await payee.verifyReceipt(receipt!.bytes)).toEqual({ state: "pending" });
+  await (await payer.submit(payment)).confirmed(QUICKLY);
+  const { publicKey } = (await payee.sync()).outputs[0]!.txOut;
+  const received = { state: "received", value: MOB, tokenId: 0n, blockIndex: 2n, publicKey };
+  expect(await payee.verifyReceipt(receipt!.bytes)).toEqual(received);
+  // Another device, which has nothing but the account's keys, can give one as well.
+  const phone = await walletOf(alice, ledger);
+  const [again] = await (await phone.pay(invoice, order)).receipts();
+  expect(await payee.verifyReceipt(again!.bytes)).toEqual(received);
+  expect(await payee.verifyReceipt(other!.bytes)).toEqual({ state: "invalid", why: "confirmation" });
+});
+
+test("receipts that were altered are told from those that are late", async () => {
+  const [receipt] = await (await payer.prepare(invoice)).receipts();
+  const fields = receiptCodec.decode(receipt!.bytes);
+  const verified = (change: Partial<typeof fields>) =>
+    payee.verifyReceipt(receiptCodec.encode({ ...fields, ...change }, "wire"));
+  const maskedAmount = { ...fields.maskedAmount!, maskedValue: 0n };
+  expect(await verified({ maskedAmount })).toEqual({ state: "invalid", why: "amount" });
+  expect(await verified({ maskedAmount: undefined })).toEqual({ state: "invalid", why: "encoding" });
+  expect(await verified({ publicKey: new Uint8Array(32).fill(255) })).toEqual({
+    state: "invalid",
+    why: "encoding",
+  });
+  expect(await verified({ tombstoneBlock: 2n ** 60n })).toEqual({ state: "invalid", why: "tombstone" });
+  for (const bytes of [new Uint8Array(0), new Uint8Array(5000), receipt!.bytes.slice(0, 50)]) {
+    expect(await payee.verifyReceipt(bytes)).toEqual({ state: "invalid", why: "encoding" });
+  }
+  for (let block = 0; block < 50; block++) ledger.append([]);
+  expect(await payee.verifyReceipt(receipt!.bytes)).toEqual({ state: "expired" });
+});
+
+test("a payment request is paid by its code, and known by its id", async () => {
+  const request = payee.paymentRequest({ amount: MOB, note: "shoes", subaddress: 7n });
+  const { id } = payee.paymentRequest();
+  expect(request.uri).toBe(`mob:///b58/${request.code}`);
+  await (await payer.pay({ to: request.uri })).confirmed(QUICKLY);
+  const paid = (await payee.sync()).paidRequests();
+  expect(paid.get(request.id)).toMatchObject([{ amount: MOB, tokenId: 0n, subaddressIndex: 7n }]);
+  expect(paid.get(id)).toBeUndefined();
+  expect((await payer.sync()).activity().at(-1)).toMatchObject({
+    kind: "sent",
+    paymentRequestId: request.id,
+  });
+});
+
+test("a proof of reserve shows an output to anybody, and whether it is spent", async () => {
+  const [output] = (await payer.sync()).outputs;
+  const { publicKey } = output!.txOut;
+  const proof = await payer.proveReserve(publicKey);
+  const shown = { publicKey, value: 5n * MOB, tokenId: 0n };
+  expect(await verifyReserve(proof, ledger)).toEqual({ state: "held", spentIn: undefined, ...shown });
+  await (await payer.pay(invoice)).confirmed(QUICKLY);
+  expect(await verifyReserve(proof, ledger)).toEqual({ state: "spent", spentIn: 2n, ...shown });
+  await expect(payer.proveReserve(publicKey)).rejects.toMatchObject({ code: "UnknownOutput" });
+  const { bytes } = await payer.swaps.offer({ value: 1n, tokenId: 0n }, { value: 1n, tokenId: 1n });
+  for (const none of [bytes, proof.slice(1)]) {
+    expect(await verifyReserve(none, ledger)).toMatchObject({ state: "invalid" });
+  }
+  expect(await verifyReserve(proof, ledgerOfStrangers(11))).toMatchObject({ state: "invalid" });
+});

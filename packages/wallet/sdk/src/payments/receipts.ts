@@ -1,0 +1,142 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { Point } from "@mobilecoin-ts/curve";
+import {
+  type Amount,
+  type BlockIndex,
+  checkReceipt,
+  confirmationNumber,
+  createOnetimeKeys,
+  MAX_TOMBSTONE_BLOCKS,
+  maskAmount,
+  type Receipt,
+  receiptCodec,
+  TransactionError,
+  type TxOut,
+} from "@mobilecoin-ts/transaction";
+import { WireError } from "@mobilecoin-ts/wire";
+import type { WalletCore } from "../wallet/wallet-core.ts";
+import type { OutputKeys } from "./output-keys.ts";
+import { amountsOf } from "./payee.ts";
+import type { PaymentRecord } from "./payment-record.ts";
+
+/** Longest receipt that is read, bytes; real ones have some 150. */
+const MAX_RECEIPT_LENGTH = 1024;
+
+/** What a payer hands a recipient, to watch for what was paid. */
+export interface PaymentReceipt extends Amount {
+  readonly recipient: PublicAddress;
+  /** To be handed over as it is; phones read it too. It opens the amount for the recipient only. */
+  readonly bytes: Uint8Array;
+}
+
+/** An output that a payment makes for somebody, as whoever has paid knows it. */
+export interface PaidOutput extends Amount {
+  readonly recipient: PublicAddress;
+  /** 32 bytes, as all that follow. */
+  readonly publicKey: Uint8Array;
+  /** Proves to the recipient who made the output. */
+  readonly confirmationNumber: Uint8Array;
+  /** Opens amount and memo: as secret as the recipient's view key. */
+  readonly sharedSecret: Uint8Array;
+}
+
+/** What a receipt turns out to be worth. */
+export type ReceiptStatus =
+  | ({
+      readonly state: "received";
+      readonly blockIndex: BlockIndex;
+      /** Of the output, 32 bytes. A receipt can be shown again, in other bytes too: credit each output once. */
+      readonly publicKey: Uint8Array;
+    } & Amount)
+  /** The ledger does not hold what it speaks of, and may come to. Nothing says yet that it ever will. */
+  | { readonly state: "pending" }
+  /** The ledger never will hold it. */
+  | { readonly state: "expired" }
+  | {
+      readonly state: "invalid";
+      /**
+       * It is no receipt; it is somebody else's, or forged; its amount does not open, or is not that of the output; it claims to
+       * expire later than any transaction can.
+       */
+      readonly why: "encoding" | "confirmation" | "amount" | "tombstone";
+    };
+
+/** The outputs of a payment for its recipients, in their order, whichever device built it. */
+export function paidOutputsOf({ terms }: PaymentRecord, keys: OutputKeys): readonly PaidOutput[] {
+  if (terms.recipients.length === 0) return [];
+  const { tokenId } = terms;
+  const amounts = amountsOf(terms);
+  return terms.recipients.map((recipient, position) => {
+    const amount = { value: amounts[position]!, tokenId };
+    const points = {
+      viewPublicKey: Point.decode(recipient.viewPublicKey),
+      spendPublicKey: Point.decode(recipient.spendPublicKey),
+    };
+    const { publicKey, sharedSecret } = createOnetimeKeys(points, keys.of(recipient, amount, position));
+    return {
+      ...amount,
+      recipient,
+      publicKey,
+      sharedSecret,
+      confirmationNumber: confirmationNumber(sharedSecret),
+    };
+  });
+}
+
+/**
+ * Receipts of a payment, from the keys of its outputs.
+ *
+ * @param change of the payment, where the ledger has it
+ */
+export function receiptsOf(
+  record: PaymentRecord,
+  keys: OutputKeys,
+  change: TxOut | undefined,
+): readonly PaymentReceipt[] {
+  const { attempts, end } = record;
+  const attempt = attempts.at(-1);
+  const version = (change ?? attempt?.tx.prefix.outputs[0])?.maskedAmount?.version ?? 2;
+  const madeBefore = end?.kind === "paid" ? end.blockIndex + 1n : 0n;
+  const tombstoneBlock = attempt?.tombstoneBlock ?? madeBefore;
+  return paidOutputsOf(record, keys).map((output) => {
+    const { recipient, publicKey, sharedSecret, confirmationNumber: confirmation, value, tokenId } = output;
+    const { maskedAmount } = maskAmount(version, output, sharedSecret);
+    const bytes = receiptCodec.encode({ publicKey, confirmation, tombstoneBlock, maskedAmount }, "wire");
+    return { recipient, value, tokenId, bytes };
+  });
+}
+
+/** As `OpenWallet.verifyReceipt`. */
+export async function verifyReceipt(core: WalletCore, bytes: Uint8Array): Promise<ReceiptStatus> {
+  const claim = readReceipt(core, bytes);
+  if ("why" in claim) return { state: "invalid", why: claim.why };
+  await core.sync();
+  const { outputs, heights } = core.source;
+  const { receipt, amount } = claim;
+  const output = outputs.received(receipt.publicKey);
+  if (output !== undefined) {
+    const { value, tokenId } = output.amount;
+    if (value !== amount.value || tokenId !== amount.tokenId) return { state: "invalid", why: "amount" };
+    const { publicKey } = output.txOut;
+    return { state: "received", value, tokenId, blockIndex: output.blockIndex, publicKey };
+  }
+  if (receipt.tombstoneBlock <= outputs.blockCount) return { state: "expired" };
+  const isPossible = receipt.tombstoneBlock <= heights.known + MAX_TOMBSTONE_BLOCKS;
+  return isPossible ? { state: "pending" } : { state: "invalid", why: "tombstone" };
+}
+
+function readReceipt(
+  { account }: WalletCore,
+  bytes: Uint8Array,
+):
+  | { readonly receipt: Receipt; readonly amount: Amount }
+  | { readonly why: "encoding" | "confirmation" | "amount" } {
+  try {
+    const receipt = receiptCodec.decode(bytes, { form: "wire", maxBytes: MAX_RECEIPT_LENGTH });
+    const check = checkReceipt(receipt, account.viewPrivateKey);
+    return check.valid ? { receipt, amount: check.amount } : { why: check.reason };
+  } catch (error) {
+    if (error instanceof WireError || error instanceof TransactionError) return { why: "encoding" };
+    throw error;
+  }
+}

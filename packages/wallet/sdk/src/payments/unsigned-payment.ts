@@ -1,0 +1,20 @@
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import type { PreparedPayment } from "./prepared-payment.ts";
+
+/** A payment that is built, and that whoever has the spend key has yet to sign. */
+export interface UnsignedPayment
+  extends Pick<PreparedPayment, "fee" | "outputPublicKey" | "confirmationNumber"> {
+  readonly unsigned: UnsignedTx;
+  readonly tombstoneBlock: BlockIndex;
+  /** Public keys of the account's outputs that it spends, 32 bytes each. */
+  readonly inputs: readonly Uint8Array[];
+}
+
+/** What a transaction spends of the account whose signature it awaits. */
+export function inputsOf({ rings }: UnsignedTx): readonly Uint8Array[] {
+  return rings.flatMap((ring) => {
+    const real = ring.kind === "signable" ? ring.ring.members[ring.ring.realInputIndex] : undefined;
+    return real === undefined ? [] : [real.publicKey];
+  });
+}

@@ -1,0 +1,117 @@
+import { publicAddressDigestible } from "@mobilecoin-ts/account";
+import { digest32, equalBytes } from "@mobilecoin-ts/crypto";
+import { TransactionError, txPrefixHash } from "@mobilecoin-ts/transaction";
+import {
+  acceptSignedTx,
+  acceptSyncedTxos,
+  type SyncedTxo,
+  txoSyncRequestFile,
+  txoSyncResponseFile,
+  txSignRequest,
+  txSignRequestFile,
+  txSignResponseFile,
+} from "@mobilecoin-ts/transaction/offline";
+import { SdkError } from "../error.ts";
+import type { NetworkState } from "../network/ledger-access.ts";
+import { signedPayment } from "../payments/build-payment.ts";
+import type { PaymentRecord } from "../payments/payment-record.ts";
+import type { PreparedPayment } from "../payments/prepared-payment.ts";
+import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
+import type { OwnedOutputs } from "../sync/owned-outputs.ts";
+import { questionsFor } from "../sync/unverified-outputs.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
+import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
+
+/** The JSON files that go to an offline signer and come back from it: those of full-service (02 section 2.20). */
+
+/** Asks for the key images of outputs. */
+export function keyImageRequestOf(keys: AccountKeys, outputs: readonly UnverifiedTxOut[]): string {
+  return txoSyncRequestFile.format({ accountId: accountIdOf(keys), txos: questionsFor(outputs) });
+}
+
+/** The key images in an answer. @throws SdkError `ForeignAnswer` where it is about outputs of others */
+export function readKeyImages(keys: AccountKeys, outputs: OwnedOutputs, file: string): readonly SyncedTxo[] {
+  return reading(() => {
+    const answer = txoSyncResponseFile.parse(file);
+    const asked = answer.txos.filter(({ txOutPublicKey }) => outputs.received(txOutPublicKey) !== undefined);
+    const txos = asked.map(({ txOutPublicKey }) => ({ txOutPublicKey, subaddress: 0n }));
+    return acceptSyncedTxos({ accountId: accountIdOf(keys), txos }, answer);
+  });
+}
+
+/** Asks for a signature. */
+export function signingRequestOf(keys: AccountKeys, { unsigned }: UnsignedPayment): string {
+  return txSignRequestFile.format(txSignRequest(unsigned, accountIdOf(keys)));
+}
+
+export interface SigningContext {
+  readonly keys: AccountKeys;
+  readonly outputs: OwnedOutputs;
+  /** As of now: the fees may have changed since the payment was built. */
+  readonly network: NetworkState;
+}
+
+/** A payment, and the signed transaction that an answer holds for it; undefined where the payment has it already. */
+export interface SignedAnswer {
+  readonly payment: PaymentRecord;
+  readonly attempt: PreparedPayment | undefined;
+}
+
+/**
+ * Finds the payment whose signature an answer holds, and checks that.
+ *
+ * @param open payments that it can be for
+ * @throws SdkError `ForeignAnswer`
+ */
+export function readSignedPayment(
+  file: string,
+  open: readonly PaymentRecord[],
+  { keys, outputs, network }: SigningContext,
+): SignedAnswer {
+  return reading(() => {
+    const answer = txSignResponseFile.parse(file);
+    requireKnownKeyImages(answer.txos, outputs);
+    const hash = txPrefixHash(answer.tx.prefix);
+    const isOf = (prefix: Parameters<typeof txPrefixHash>[0]) => equalBytes(txPrefixHash(prefix), hash);
+    for (const payment of open) {
+      const { unsigned, attempts } = payment;
+      if (attempts.some(({ tx }) => isOf(tx.prefix))) return { payment, attempt: undefined };
+      if (unsigned === undefined || !isOf(unsigned.unsigned.txPrefix)) continue;
+      const request = txSignRequest(unsigned.unsigned, accountIdOf(keys));
+      return { payment, attempt: signedPayment(unsigned, acceptSignedTx(request, answer), network) };
+    }
+    throw new SdkError(
+      "ForeignAnswer",
+      "no payment awaits this signature: it is of another wallet, or its payment was made, has expired or was discarded",
+    );
+  });
+}
+
+/** A signature proves its key images; those that were told before are believed, as nobody can check them. */
+function requireKnownKeyImages(signed: readonly SyncedTxo[], outputs: OwnedOutputs): void {
+  for (const { txOutPublicKey, keyImage } of signed) {
+    const known = outputs.findByPublicKey(txOutPublicKey);
+    if (known === undefined || equalBytes(known.keyImage, keyImage)) continue;
+    throw new SdkError(
+      "ForeignAnswer",
+      "the wallet was given key images of another account than the one that signed, so its balance is wrong: open it with an empty " +
+        "store and ask for them again",
+    );
+  }
+}
+
+function reading<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (cause) {
+    if (!(cause instanceof TransactionError)) throw cause;
+    throw new SdkError("ForeignAnswer", `this is no answer to what the wallet asked: ${cause.message}`, {
+      cause,
+    });
+  }
+}
+
+/** The name that full-service has for an account, 32 bytes. Its signers for devices look whether it is theirs. */
+export function accountIdOf(keys: AccountKeys): Uint8Array {
+  return digest32("account_data", publicAddressDigestible, viewKeyOf(keys).defaultSubaddress);
+}

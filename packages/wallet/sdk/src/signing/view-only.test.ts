@@ -1,0 +1,310 @@
+import { AccountKey, generateMnemonic, shortAddressHash } from "@mobilecoin-ts/account";
+import {
+  accountInfoFile,
+  deviceMemoMac,
+  signerAccount,
+  signerAccountInfo,
+  signTransaction,
+  syncTxos,
+  txoSyncRequestFile,
+  txoSyncResponseFile,
+  txSignRequestFile,
+  txSignResponseFile,
+} from "@mobilecoin-ts/transaction/offline";
+import { beforeEach, describe, expect, test } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
+import { type OpenWalletOptions, openWallet } from "../wallet/open-wallet.ts";
+import { Wallet } from "../wallet/wallet.ts";
+import { localSigner, type TransactionSigner } from "./transaction-signer.ts";
+import { parseViewKeys } from "./view-keys.ts";
+
+const secrets = { mnemonic: generateMnemonic() };
+const alice = signerAccount(secrets);
+const bob = AccountKey.random();
+const viewKeys = parseViewKeys(accountInfoFile.format(signerAccountInfo(secrets)));
+const toBob = { to: bob.defaultSubaddress, amount: MOB };
+
+let ledger: MemoryLedger;
+let store: Store;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(alice.defaultSubaddress, [3n * MOB, 3n * MOB]);
+  store = memoryStore();
+});
+
+const open = (options: Partial<OpenWalletOptions> = {}) =>
+  openWallet({ account: viewKeys, network: ledger, store, ...options });
+
+/** The offline signer: it sees files only. */
+const answerKeyImages = (request: string, account = alice) =>
+  txoSyncResponseFile.format(syncTxos(account, txoSyncRequestFile.parse(request)));
+const answerSigned = (request: string) =>
+  txSignResponseFile.format(signTransaction(alice, txSignRequestFile.parse(request)));
+
+async function bobSees() {
+  const payee = new Wallet({ account: bob, ledger });
+  await payee.sync();
+  return payee
+    .activity(new Map([["Alice", alice.defaultSubaddress]]))
+    .map(({ amount, counterparty }) => [amount, counterparty?.contact]);
+}
+
+describe("a wallet with view keys only", () => {
+  test("sees what comes, and says what it cannot know and what takes the spend key", async () => {
+    await using wallet = await open();
+    expect(wallet.address).toEqual(alice.defaultSubaddress);
+    const snapshot = await wallet.sync();
+    expect(snapshot.balance()).toEqual({ total: 0n, spendable: 0n, unverified: 6n * MOB });
+    expect(snapshot.balancesBySubaddress().get(0n)?.get(0n)).toEqual(snapshot.balance());
+    expect(snapshot.activity().map(({ kind, amount }) => [kind, amount])).toEqual([
+      ["received", 3n * MOB],
+      ["received", 3n * MOB],
+    ]);
+    const needed = { code: "SpendKeyNeeded" };
+    await expect(wallet.pay(toBob)).rejects.toMatchObject(needed);
+    await expect(wallet.prepare(toBob)).rejects.toMatchObject(needed);
+    await expect(wallet.prepareUnsigned(toBob)).rejects.toMatchObject(needed);
+    await expect(wallet.gifts.create(1n)).rejects.toMatchObject(needed);
+    await expect(wallet.swaps.offer({ value: 1n, tokenId: 0n }, { value: 1n, tokenId: 1n })).rejects.toThrow(
+      "spend key",
+    );
+    await expect(wallet.proveReserve(snapshot.unverified[0]!.txOut.publicKey)).rejects.toMatchObject(needed);
+  });
+
+  test("knows what it was paid by receipts and requests", async () => {
+    ledger.fund(bob.defaultSubaddress, [3n * MOB]);
+    await using payer = await walletOf(bob, ledger);
+    await using shop = await open();
+    const request = shop.paymentRequest({ amount: MOB });
+    const payment = await payer.pay({ to: request.code });
+    const [receipt] = await payment.receipts();
+    const blockIndex = await payment.confirmed();
+    expect(await shop.verifyReceipt(receipt!.bytes)).toMatchObject({
+      state: "received",
+      value: MOB,
+      blockIndex,
+    });
+    expect([...shop.snapshot.paidRequests().keys()]).toEqual([request.id]);
+  });
+
+  test("is not opened over Fog", async () => {
+    const openAccount = () => expect.unreachable();
+    const { networkState, provenTxOuts, propose } = ledger;
+    const fog = { openAccount, networkState, provenTxOuts, propose };
+    await expect(open({ network: fog })).rejects.toMatchObject({
+      code: "SpendKeyNeeded",
+      message: expect.stringContaining("Fog"),
+    });
+  });
+
+  test("leaves a store that the whole account opens, and the other way round", async () => {
+    const seen = await open();
+    await seen.sync();
+    await seen.close();
+    const whole = await open({ account: secrets.mnemonic });
+    expect(whole.snapshot.balance()).toEqual({ total: 6n * MOB, spendable: 6n * MOB, unverified: 0n });
+    await (await whole.pay(toBob)).confirmed();
+    await whole.sync();
+    await whole.close();
+    await using again = await open();
+    expect(again.snapshot.balance().total).toBe(5n * MOB - FEE);
+  });
+});
+
+describe("a signer within reach", () => {
+  const reachable = (): Required<TransactionSigner> => ({
+    ...localSigner(alice, (length) => crypto.getRandomValues(new Uint8Array(length))),
+    keyImages: async (txos) =>
+      syncTxos(alice, { accountId: new Uint8Array(32), txos }).txos.map(({ keyImage }) => keyImage),
+    memoMac: async (memo) => deviceMemoMac(alice, memo),
+  });
+
+  test("tells what is spent, signs, and proves to recipients who paid", async () => {
+    await using wallet = await open({ signer: reachable() });
+    expect((await wallet.sync()).balance()).toEqual({ total: 6n * MOB, spendable: 6n * MOB, unverified: 0n });
+    await (await wallet.pay(toBob)).confirmed();
+    expect((await wallet.sync()).balance().total).toBe(5n * MOB - FEE);
+    expect(await bobSees()).toEqual([[MOB, "Alice"]]);
+    expect(wallet.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  });
+
+  test("may be away: then the wallet still sees what comes, and says why it does not pay", async () => {
+    const signer = reachable();
+    const { keyImages } = signer;
+    signer.keyImages = async () => Promise.reject(new Error("unplugged"));
+    await using wallet = await open({ signer });
+    await expect(wallet.sync()).rejects.toMatchObject({ code: "SignerUnavailable", retryable: true });
+    expect(wallet.snapshot.balance().unverified).toBe(6n * MOB);
+    await expect(wallet.pay(toBob)).rejects.toMatchObject({ code: "SignerUnavailable" });
+    signer.keyImages = async () => [];
+    await expect(wallet.sync()).rejects.toMatchObject({ code: "ForeignAnswer" });
+    signer.keyImages = keyImages;
+    expect((await wallet.sync()).balance().total).toBe(6n * MOB);
+  });
+});
+
+describe("a signer out of reach", () => {
+  test("is asked by files, whose answers come restarts later", async () => {
+    const first = await open();
+    const request = await first.keyImageRequest();
+    const answer = answerKeyImages(request!);
+    expect((await first.acceptKeyImages(answer)).balance().spendable).toBe(6n * MOB);
+    expect(await first.keyImageRequest()).toBeUndefined();
+    const unsigned = await first.prepareUnsigned(toBob, { idempotencyKey: "rent" });
+    expect([unsigned.status.state, unsigned.tombstoneBlock]).toEqual(["unsigned", 10_002n]);
+    const file = await unsigned.signingRequest();
+    await expect(first.submit(unsigned)).rejects.toMatchObject({ code: "SpendKeyNeeded" });
+    await first.close();
+
+    const second = await open();
+    expect(second.snapshot.balance()).toEqual({ total: 6n * MOB, spendable: 3n * MOB, unverified: 0n });
+    expect(second.openPayments.map(({ id, status }) => [id, status.state])).toEqual([["rent", "unsigned"]]);
+    expect(await (await second.prepareUnsigned(toBob, { idempotencyKey: "rent" })).signingRequest()).toBe(
+      file,
+    );
+    const signed = answerSigned(file);
+    expect((await second.acceptSigned(signed)).status.state).toBe("prepared");
+    await second.close();
+
+    await using third = await open();
+    const payment = await third.submit(await third.acceptSigned(signed));
+    expect(await payment.confirmed()).toBe(2n);
+    expect(await bobSees()).toEqual([[MOB, undefined]]);
+    const { total, unverified } = (await third.sync()).balance();
+    expect([total, unverified]).toEqual([3n * MOB, 2n * MOB - FEE]);
+    expect(third.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  });
+
+  test("reads from the block on that the file of its keys names, and keeps what it had read when it was stopped", async () => {
+    await using keys = await openWallet({ account: secrets.mnemonic, network: ledger });
+    await keys.sync();
+    const account = parseViewKeys(keys.viewKeysFile());
+    expect(account.firstBlock).toBe(keys.snapshot.outputs[0]!.blockIndex);
+    expect(account.firstBlock).toBeGreaterThan(0n);
+
+    for (let i = 0; i < 5; i++) ledger.fund(bob.defaultSubaddress, [MOB]);
+    const read: bigint[] = [];
+    const stop = new AbortController();
+    const onProgress = ({ blocks }: { readonly blocks: bigint }) => {
+      read.push(blocks);
+      if (read.length === 2) stop.abort();
+    };
+    const first = await open({ account });
+    await expect(first.sync({ signal: stop.signal, onProgress })).rejects.toThrow();
+    await first.close();
+    await using second = await open({ account });
+    const snapshot = await second.sync({ onProgress: ({ blocks }) => read.push(blocks) });
+    expect(read).toEqual(Array.from({ length: read.length }, (_, i) => account.firstBlock! + BigInt(i) + 1n));
+    expect(read.at(-1)).toBe(snapshot.blockCount);
+    expect(snapshot.balance().unverified).toBe(6n * MOB);
+  });
+
+  test("may be a wallet of the same account elsewhere, which shows what it signs and needs no network", async () => {
+    await using watching = await open();
+    const network = { ...ledger, networkState: () => expect.unreachable() } as unknown as MemoryLedger;
+    await using signing = await openWallet({ account: secrets.mnemonic, network });
+    expect(parseViewKeys(signing.viewKeysFile())).toEqual(viewKeys);
+
+    const question = await watching.keyImageRequest();
+    expect(signing.readSignerRequest(question!)).toEqual({ kind: "keyImages", outputs: 2 });
+    await watching.acceptKeyImages(signing.answerSignerRequest(question!));
+
+    const payment = await watching.prepareUnsigned(toBob);
+    const request = await payment.signingRequest();
+    expect(signing.readSignerRequest(request)).toMatchObject({
+      kind: "payment",
+      report: {
+        balances: [
+          { entity: { kind: "ourself" }, value: -MOB - FEE },
+          { entity: { kind: "address", addressHash: shortAddressHash(bob.defaultSubaddress) }, value: MOB },
+        ],
+        fee: { value: FEE, tokenId: 0n },
+      },
+    });
+    await watching.submit(await watching.acceptSigned(signing.answerSignerRequest(request)));
+    await payment.confirmed();
+    expect(await bobSees()).toEqual([[MOB, undefined]]);
+
+    await using other = await openWallet({ account: generateMnemonic(), network });
+    for (const file of [request, question!, "{}", "no JSON"]) {
+      expect(() => other.readSignerRequest(file)).toThrow(
+        expect.objectContaining({ code: "ForeignRequest" }),
+      );
+    }
+    expect(() => watching.viewKeysFile()).toThrow(expect.objectContaining({ code: "SpendKeyNeeded" }));
+  });
+
+  test("gives no answer that belongs to something else", async () => {
+    await using wallet = await open();
+    const request = await wallet.keyImageRequest();
+    const foreign = { code: "ForeignAnswer" };
+    const other = request!.replace(/"account_id": "../, '"account_id": "00');
+    for (const file of ["{}", "no JSON", request!, answerKeyImages(other)]) {
+      await expect(wallet.acceptKeyImages(file)).rejects.toMatchObject(foreign);
+    }
+    // The signer took another of its accounts, which nobody can see before that signs.
+    await wallet.acceptKeyImages(answerKeyImages(request!, signerAccount(secrets, 1)));
+    const payment = await wallet.prepareUnsigned(toBob);
+    const signed = answerSigned(await payment.signingRequest());
+    await expect(wallet.acceptSigned(signed)).rejects.toThrow("empty store");
+    await expect((await open({ store: memoryStore() })).acceptSigned(signed)).rejects.toMatchObject(foreign);
+  });
+
+  test("need not answer: a payment that is given up, or expires, leaves its money", async () => {
+    await using wallet = await open();
+    await wallet.acceptKeyImages(answerKeyImages((await wallet.keyImageRequest())!));
+    const all = { ...toBob, amount: 5n * MOB };
+    const given = await wallet.prepareUnsigned(all);
+    const signed = answerSigned(await given.signingRequest());
+    await expect(wallet.prepareUnsigned(toBob)).rejects.toMatchObject({ code: "InsufficientFunds" });
+    expect((await wallet.discard(given)).status).toEqual({ state: "void", reason: "discarded" });
+    await expect(wallet.acceptSigned(signed)).rejects.toMatchObject({ code: "ForeignAnswer" });
+    const expiring = await wallet.prepareUnsigned(all, { tombstoneDistance: 2n });
+    for (let block = 0; block < 2; block++) ledger.append([]);
+    expect((await wallet.sync()).balance().spendable).toBe(6n * MOB);
+    expect((await wallet.payment(expiring.id))!.status).toEqual({ state: "void", reason: "expired" });
+    await expect(wallet.prepareUnsigned(all, { tombstoneDistance: 20_161n })).rejects.toMatchObject({
+      code: "InvalidPayment",
+    });
+  });
+});
+
+test("a signer is told whose account it is as full-service tells it", async () => {
+  // From the example of its documentation for `import_view_only_account`.
+  const account = parseViewKeys(`{ "params": {
+    "view_private_key": "0a2078062debfa72270373d13d52e228b2acc7e3d55790447e7a58905b986fc3780a",
+    "spend_public_key": "0a208007986832d9269e62d9c0b2a33478ec761f8b6f6c32316bc8a993ed02964d51" } }`);
+  await using wallet = await open({ account });
+  ledger.fund(wallet.address, [1n]);
+  expect(JSON.parse((await wallet.keyImageRequest())!).account_id).toBe(
+    "b504409093f5707d63f24c9ce64ca461101478757d691f2e949fa2d87a35d02c",
+  );
+});
+
+test("view keys are read as offline signers and full-service write them, and no key is told where that fails", async () => {
+  const [viewPrivate, spendPublic] = [viewKeys.viewPrivate, viewKeys.spendPublic].map(
+    (key) => `0a20${Buffer.from(key).toString("hex")}`,
+  );
+  const params = { view_private_key: viewPrivate, spend_public_key: spendPublic, name: "Alice" };
+  const request = { method: "import_view_only_account", params };
+  const answer = { method: "create_view_only_account_import_request", result: { json_rpc_request: request } };
+  for (const file of [request, answer]) expect(parseViewKeys(JSON.stringify(file))).toEqual(viewKeys);
+  const cut = JSON.stringify({ view_private: viewPrivate, spend_public: spendPublic });
+  expect(() => parseViewKeys(cut)).toThrow(expect.objectContaining({ code: "Json" }));
+  expect(() => parseViewKeys(cut)).not.toThrow(viewPrivate!.slice(4, 12));
+  await expect(
+    open({ account: { ...viewKeys, spendPublic: new Uint8Array(32).fill(255) } }),
+  ).rejects.toMatchObject({
+    code: "Key",
+  });
+  const address = { ...alice.defaultSubaddress, fogReportUrl: "fog://fog.example" };
+  await using wallet = await open({ account: { ...viewKeys, address } });
+  expect(wallet.address).toEqual(address);
+  await expect(open({ account: { ...viewKeys, address: bob.defaultSubaddress } })).rejects.toMatchObject({
+    code: "Key",
+  });
+});

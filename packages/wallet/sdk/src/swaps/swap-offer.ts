@@ -1,0 +1,85 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import {
+  type Amount,
+  blockVersion,
+  LocalRingSigner,
+  reservedSubaddresses,
+  type SignedContingentInput,
+  SignedContingentInputBuilder,
+} from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import { fogKeysFor } from "../network/fog-keys.ts";
+import { ringsOf } from "../payments/build-payment.ts";
+import { mergingFor, mostInputs } from "../payments/coin-selection.ts";
+import { credentialsOf } from "../payments/payment-input.ts";
+import { minimumFeeOf } from "../payments/payments.ts";
+import { requireSpendKey } from "../signing/account-keys.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { WalletCore } from "../wallet/wallet-core.ts";
+
+export interface OfferTerms {
+  readonly give: Amount;
+  readonly want: Amount;
+  readonly payTo: PublicAddress;
+  /** The least of `give` that can be taken, where it can be in part. */
+  readonly minFill: bigint | undefined;
+  /** For how many blocks it stands. */
+  readonly tombstoneDistance: bigint;
+}
+
+/** Signs an offer of one of these outputs; what it is worth beyond the offer comes back as change. */
+export async function signOffer(
+  { account: keys, network, random }: WalletCore,
+  free: readonly WalletTxOut[],
+  { give, want, payTo, minFill, tombstoneDistance }: OfferTerms,
+): Promise<SignedContingentInput> {
+  const account = requireSpendKey(keys);
+  const state = await network.networkState();
+  const output = free
+    .filter(({ amount }) => amount.value >= give.value)
+    .reduce<WalletTxOut | undefined>(
+      (least, one) => (least === undefined || one.amount.value < least.amount.value ? one : least),
+      undefined,
+    );
+  if (output === undefined)
+    throw noSingleOutput(free, give, minimumFeeOf(state, give.tokenId), state.txOutCount);
+  const reserved = reservedSubaddresses(account);
+  const tombstoneBlock = state.blockCount + tombstoneDistance;
+  const { rings } = await ringsOf([output], undefined, state, network, random);
+  const recipients = [payTo, account.defaultSubaddress];
+  const builder = new SignedContingentInputBuilder({
+    blockVersion: blockVersion(state.blockVersion),
+    credentials: credentialsOf(account, output, rings[0]!),
+    fogResolver: await fogKeysFor(recipients, network, state.blockCount, tombstoneBlock),
+    random,
+  });
+  if (minFill === undefined) builder.addRequiredOutput(want, payTo);
+  else {
+    builder.addPartialFillOutput(want, payTo);
+    builder.addPartialFillChange(give, reserved);
+    builder.setMinPartialFillValue(minFill);
+  }
+  const rest = output.amount.value - give.value;
+  if (rest > 0n) builder.addRequiredChangeOutput({ value: rest, tokenId: give.tokenId }, reserved);
+  builder.setTombstoneBlock(tombstoneBlock);
+  return builder.build(new LocalRingSigner(account));
+}
+
+function noSingleOutput(
+  free: readonly WalletTxOut[],
+  { value, tokenId }: Amount,
+  fee: bigint,
+  txOutCount: bigint,
+): SdkError {
+  const values = free.map(({ amount }) => amount.value);
+  const merging = mergingFor(values, value, fee, mostInputs(txOutCount), 1);
+  const data = { tokenId, outputs: free.length };
+  if (merging === undefined) {
+    return new SdkError("InsufficientFunds", "the account does not hold what it is to offer", { data });
+  }
+  return new SdkError(
+    "WouldNeedDefragmentation",
+    "no single output holds what is to be offered; merge some first, as `merge` does with `outputs: 1`",
+    { data: { ...data, ...merging, mergeFee: fee } },
+  );
+}

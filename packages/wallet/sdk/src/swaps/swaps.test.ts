@@ -1,0 +1,168 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { signedContingentInputCodec } from "@mobilecoin-ts/transaction";
+import { beforeEach, expect, test } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, OTHER_FEE, QUICKLY, walletOf } from "../testing/people.ts";
+
+const alice = AccountKey.random();
+const bob = AccountKey.random();
+const give = { value: 3n * MOB, tokenId: 0n };
+const want = { value: 9_000_000n, tokenId: 1n };
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(alice.defaultSubaddress, [8n * MOB, 5n * MOB]);
+});
+
+/** After the offer, whose ring may have any output that is there, and then keeps it from being spent. */
+const fundBob = () => ledger.fund(bob.defaultSubaddress, [20_000_000n], 1n);
+
+test("an offer tells its terms, and is taken once", async () => {
+  ledger.validates = true;
+  await using maker = await walletOf(alice, ledger);
+  await using taker = await walletOf(bob, ledger);
+  const { bytes, terms } = await maker.swaps.offer(give, want);
+  fundBob();
+  expect(terms).toEqual({ gives: give, wants: want, tombstoneBlock: 52n, partial: undefined });
+  expect(await taker.swaps.inspect(bytes)).toEqual({ state: "open", terms });
+  const payment = await taker.swaps.accept(bytes);
+  expect(payment).toMatchObject({ purpose: "swap", amount: want.value, tokenId: 1n, fee: FEE });
+  expect(await payment.confirmed(QUICKLY)).toBe(3n);
+  const [made, taken] = [await maker.sync(), await taker.sync()];
+  expect([made.balance().total, made.balance(1n).total]).toEqual([10n * MOB, want.value]);
+  expect([taken.balance().total, taken.balance(1n).total]).toEqual([3n * MOB - FEE, 11_000_000n]);
+  expect((await taker.swaps.accept(bytes)).status.state).toBe("paid");
+  for (const wallet of [maker, taker])
+    expect(await wallet.swaps.inspect(bytes)).toEqual({ state: "taken", terms });
+  const gone = { code: "OfferUnavailable", data: { state: "taken" } };
+  await expect(maker.swaps.cancel(bytes)).rejects.toMatchObject(gone);
+  await using late = await walletOf(AccountKey.random(), ledger);
+  await expect(late.swaps.accept(bytes)).rejects.toMatchObject(gone);
+  expect(ledger.proposed).toHaveLength(1);
+});
+
+/** An offer whose ring has the output at this index; about one in six does. */
+async function offerHidingAmong(index: bigint): Promise<Uint8Array> {
+  for (;;) {
+    await using maker = await walletOf(alice, ledger);
+    const { bytes } = await maker.swaps.offer(give, want);
+    if (signedContingentInputCodec.decode(bytes).txOutGlobalIndices.includes(index)) return bytes;
+  }
+}
+
+test("a taker whose money is in the offer's ring is told so, and can pay it to the account itself first", async () => {
+  fundBob();
+  const bytes = await offerHidingAmong((await ledger.networkState()).txOutCount - 1n);
+  const shortOf = (words: string) => ({ code: "InsufficientFunds", message: expect.stringContaining(words) });
+  await using poor = await walletOf(AccountKey.random(), ledger);
+  await expect(poor.swaps.accept(bytes)).rejects.toMatchObject(shortOf("does not hold"));
+  await using taker = await walletOf(bob, ledger);
+  await expect(taker.swaps.accept(bytes)).rejects.toMatchObject(shortOf("in the offer's ring"));
+  await (await taker.pay({ to: taker.address, amount: want.value, tokenId: 1n })).confirmed(QUICKLY);
+  await (await taker.swaps.accept(bytes)).confirmed(QUICKLY);
+  expect(await taker.swaps.inspect(bytes)).toMatchObject({ state: "taken" });
+});
+
+test("a part of an offer is taken at its price", async () => {
+  ledger.validates = true;
+  await using maker = await walletOf(alice, ledger);
+  await using taker = await walletOf(bob, ledger);
+  const offer = await maker.swaps.offer(give, want, { partial: { minFill: MOB } });
+  fundBob();
+  expect(offer.terms.partial).toEqual({ minFill: MOB, maxFill: 3n * MOB });
+  await expect(taker.swaps.accept(offer, { fill: 1n })).rejects.toMatchObject({ code: "InvalidOffer" });
+  expect(await taker.swaps.inspect(offer.bytes, { fill: 2n * MOB })).toMatchObject({
+    state: "open",
+    terms: { gives: { value: 2n * MOB } },
+  });
+  await (await taker.swaps.accept(offer, { fill: 2n * MOB })).confirmed(QUICKLY);
+  const [made, taken] = [await maker.sync(), await taker.sync()];
+  expect([made.balance().total, made.balance(1n).total]).toEqual([11n * MOB, 6_000_000n]);
+  expect([taken.balance().total, taken.balance(1n).total]).toEqual([2n * MOB - FEE, 14_000_000n]);
+});
+
+test("an offer is taken once by two devices of an account, whatever answers are lost", async () => {
+  await using maker = await walletOf(alice, ledger);
+  const { bytes } = await maker.swaps.offer(give, want);
+  fundBob();
+  ledger.fates.push("forgotten", "answerLost");
+  const devices = [await walletOf(bob, ledger), await walletOf(bob, ledger)];
+  for (const device of devices) await device.swaps.accept(bytes, QUICKLY);
+  for (const device of devices) {
+    expect(await (await device.swaps.accept(bytes, QUICKLY)).confirmed(QUICKLY)).toBe(3n);
+    expect((await device.sync()).balance(1n).total).toBe(11_000_000n);
+    await device.close();
+  }
+});
+
+test("what is offered is set aside, after a restart too, until the offer is withdrawn or over", async () => {
+  const store = memoryStore();
+  const before = await walletOf(alice, ledger, store);
+  const offer = await before.swaps.offer(give, want);
+  await before.swaps.offer(give, want, { tombstoneDistance: 3n });
+  await before.close();
+  await using wallet = await walletOf(alice, ledger, store);
+  expect((await wallet.sync()).balance()).toEqual({ total: 13n * MOB, spendable: 0n, unverified: 0n });
+  expect(await wallet.swaps.list()).toHaveLength(2);
+  await (await wallet.swaps.cancel(offer)).confirmed(QUICKLY);
+  expect(await wallet.swaps.inspect(offer.bytes)).toMatchObject({ state: "cancelled" });
+  expect((await wallet.sync()).balance().spendable).toBe(5n * MOB - FEE);
+  expect(wallet.snapshot.activity().at(-1)).toMatchObject({
+    kind: "sent",
+    amount: 0n,
+    fee: FEE,
+    recipients: 0,
+  });
+  ledger.append([]);
+  ledger.append([]);
+  expect((await wallet.sync()).balance().spendable).toBe(13n * MOB - FEE);
+  expect(await wallet.swaps.list()).toEqual([]);
+});
+
+test("an offer needs one output that is worth it, which merging makes", async () => {
+  await using maker = await walletOf(alice, ledger);
+  const all = { value: 12n * MOB, tokenId: 0n };
+  await expect(maker.swaps.offer(all, want)).rejects.toMatchObject({
+    code: "WouldNeedDefragmentation",
+    data: { merges: 1, mergeFee: FEE },
+  });
+  for await (const step of maker.merge({ amount: all.value, outputs: 1 }, QUICKLY)) await step.approve();
+  expect((await maker.swaps.offer(all, want)).terms.gives).toEqual(all);
+});
+
+test("an offer that pays its fee in the token it gives, to somebody else", async () => {
+  fundBob();
+  await using maker = await walletOf(bob, ledger);
+  await using taker = await walletOf(alice, ledger);
+  const carol = AccountKey.random();
+  const offer = await maker.swaps.offer(want, give, { payTo: carol.defaultSubaddress });
+  ledger.fund(alice.defaultSubaddress, [give.value]);
+  const payment = await taker.swaps.accept(offer);
+  expect(payment.fee).toBe(OTHER_FEE);
+  await payment.confirmed(QUICKLY);
+  await using payee = await walletOf(carol, ledger);
+  expect((await payee.sync()).balance().total).toBe(give.value);
+});
+
+test("offers that are none, or were altered, are told to be invalid", async () => {
+  await using maker = await walletOf(alice, ledger);
+  const { bytes } = await maker.swaps.offer(give, want);
+  const offer = signedContingentInputCodec.decode(bytes);
+  const [amount] = offer.requiredOutputAmounts;
+  const altered = [
+    new Uint8Array(0),
+    bytes.slice(0, 500),
+    new Uint8Array(200_000),
+    signedContingentInputCodec.encode({ ...offer, requiredOutputAmounts: [{ ...amount!, value: 1n }] }),
+    signedContingentInputCodec.encode({
+      ...offer,
+      txOutGlobalIndices: offer.txOutGlobalIndices.toReversed(),
+    }),
+    signedContingentInputCodec.encode({ ...offer, txOutGlobalIndices: Array<bigint>(11).fill(2n ** 60n) }),
+    await maker.proveReserve(maker.snapshot.outputs[0]!.txOut.publicKey),
+  ];
+  for (const one of altered) expect(await maker.swaps.inspect(one)).toMatchObject({ state: "invalid" });
+});

@@ -1,0 +1,188 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import {
+  type Amount,
+  type SignedContingentInput,
+  sciKeyImage,
+  signedContingentInputCodec,
+} from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { Payment } from "../payments/payment.ts";
+import { historyMemos } from "../payments/payment-order.ts";
+import type { WaitOptions } from "../payments/prepared-payment.ts";
+import { takingOrder } from "../payments/taking-order.ts";
+import { TOMBSTONE_DISTANCE } from "../wallet/wallet.ts";
+import type { WalletCore } from "../wallet/wallet-core.ts";
+import type { GiftsAndOffers } from "./set-aside.ts";
+import { acceptanceOrder, shortByRing } from "./swap-acceptance.ts";
+import { signOffer } from "./swap-offer.ts";
+import { offerStateOf } from "./swap-state.ts";
+import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
+
+/** An offer that the account has made. Whoever has its bytes can take it. */
+export interface SwapOffer {
+  readonly bytes: Uint8Array;
+  readonly terms: SwapTerms;
+}
+
+export interface OfferOptions {
+  /** Lets others take a part, of `minFill` at least (smallest units of what is given). */
+  readonly partial?: { readonly minFill: bigint };
+  /** Who gets what is wanted; the account unless given. */
+  readonly payTo?: PublicAddress;
+  /** For how many blocks the offer stands; 50 unless given. A Fog key that expires before may end it earlier. */
+  readonly tombstoneDistance?: bigint;
+}
+
+/** What has become of an offer. */
+export type SwapStatus =
+  | {
+      /** `cancelled` is told to whoever made the offer; for others it is `taken`. */
+      readonly state: "open" | "taken" | "cancelled" | "expired";
+      readonly terms: SwapTerms;
+    }
+  | { readonly state: "invalid"; readonly why: string };
+
+/** Swaps of one token for another, between people who need not trust each other. */
+export class Swaps {
+  readonly #core: WalletCore;
+  readonly #setAside: GiftsAndOffers;
+
+  constructor(core: WalletCore, setAside: GiftsAndOffers) {
+    this.#core = core;
+    this.#setAside = setAside;
+  }
+
+  /** Offers of the account that stand. What they give is set aside until they are taken, cancelled or over. Throws as `OpenWallet.sync`. */
+  async list(): Promise<readonly SwapOffer[]> {
+    await this.#core.sync();
+    await this.#setAside.refresh();
+    return this.#setAside.offers.map(offerOf);
+  }
+
+  /**
+   * Signs an offer to give one amount for another. Nothing of it leaves the wallet but by the caller's hand.
+   *
+   * @throws SdkError `InvalidPayment`, `InsufficientFunds`, and `WouldNeedDefragmentation` where no single output holds
+   * what is to be given
+   */
+  async offer(give: Amount, want: Amount, options: OfferOptions = {}): Promise<SwapOffer> {
+    const { partial, payTo = this.#core.account.defaultSubaddress } = options;
+    const { tombstoneDistance = TOMBSTONE_DISTANCE } = options;
+    const minFill = partial?.minFill;
+    if (give.value <= 0n || want.value <= 0n || give.tokenId === want.tokenId) {
+      throw new SdkError("InvalidPayment", "a swap gives something of one token for something of another");
+    }
+    if (minFill !== undefined && (minFill <= 0n || minFill > give.value)) {
+      throw new SdkError(
+        "InvalidPayment",
+        "the least that can be taken lies between 1 and all that is given",
+      );
+    }
+    return this.#core.payments.choose(give.tokenId, async (free) => {
+      const offer = await signOffer(this.#core, free, { give, want, payTo, minFill, tombstoneDistance });
+      await this.#setAside.add(offer);
+      return offerOf(offer);
+    });
+  }
+
+  /**
+   * What an offer from outside comes to, and whether it can be taken. Throws as `OpenWallet.sync`.
+   *
+   * @param options.fill tells the terms of a part, as `accept` takes it
+   */
+  async inspect(bytes: Uint8Array, { fill }: { readonly fill?: bigint } = {}): Promise<SwapStatus> {
+    try {
+      const offer = readOffer(bytes);
+      const terms = termsOf(offer, fill);
+      await this.#core.sync();
+      return { state: await offerStateOf(this.#core, offer, terms), terms };
+    } catch (error) {
+      if (error instanceof SdkError && error.code === "InvalidOffer")
+        return { state: "invalid", why: error.message };
+      throw error;
+    }
+  }
+
+  /**
+   * Takes an offer: pays what it wants and gets what it gives, less the fee. As often as one likes, it is taken once.
+   *
+   * @param options.fill how much of what is given to take, where it can be taken in part; all unless given
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and as `OpenWallet.pay`; `InsufficientFunds` also where the outputs
+   * that could pay are members of the offer's ring
+   */
+  async accept(
+    offer: SwapOffer | Uint8Array,
+    { fill, ...waiting }: WaitOptions & { readonly fill?: bigint } = {},
+  ): Promise<Payment> {
+    const taken = readOffer(bytesOf(offer));
+    const terms = termsOf(taken, fill);
+    const { sync, pay, outbox } = this.#core;
+    await sync();
+    const order = acceptanceOrder(this.#core, taken, terms, fill);
+    // One that this account has taken is no longer open, and its payment is given again.
+    const isOurs = () => outbox.changeOf(order.id) !== undefined;
+    const state = isOurs() ? "open" : await offerStateOf(this.#core, taken, terms);
+    if (state !== "open") {
+      // Another device of the account may have taken it in a block since.
+      await sync();
+      if (!isOurs()) throw unavailable(state);
+    }
+    return this.#telling(taken, terms, () => pay(order, waiting)).catch((error: unknown) => {
+      throw shortByRing(error, this.#core, taken, terms) ?? error;
+    });
+  }
+
+  /**
+   * Withdraws an offer of the account, by spending what it gives to the account itself.
+   *
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable` where it was taken, and as `OpenWallet.pay`
+   */
+  async cancel(offer: SwapOffer | Uint8Array, waiting: WaitOptions = {}): Promise<Payment> {
+    const withdrawn = readOffer(bytesOf(offer));
+    const { account, source, sync, pay } = this.#core;
+    await sync();
+    const own = source.outputs.find(sciKeyImage(withdrawn));
+    if (own === undefined) {
+      throw new SdkError("InvalidOffer", "only the account that made an offer can withdraw it");
+    }
+    const order = takingOrder("cancelSwap", own, () => historyMemos(account));
+    return this.#telling(withdrawn, termsOf(withdrawn), () => pay(order, waiting));
+  }
+
+  async #requireOpen(offer: SignedContingentInput, terms: SwapTerms): Promise<void> {
+    const state = await offerStateOf(this.#core, offer, terms);
+    if (state !== "open") throw unavailable(state);
+  }
+
+  /** Tells what became of the offer where a payment meets with that. */
+  async #telling(
+    offer: SignedContingentInput,
+    terms: SwapTerms,
+    pay: () => Promise<Payment>,
+  ): Promise<Payment> {
+    try {
+      return await pay();
+    } catch (error) {
+      if (!(error instanceof SdkError && error.code === "SpentByAnotherPayment")) throw error;
+      await this.#requireOpen(offer, terms);
+      throw error;
+    }
+  }
+}
+
+function offerOf(offer: SignedContingentInput): SwapOffer {
+  return { bytes: signedContingentInputCodec.encode(offer), terms: termsOf(offer) };
+}
+
+function bytesOf(offer: SwapOffer | Uint8Array): Uint8Array {
+  return offer instanceof Uint8Array ? offer : offer.bytes;
+}
+
+function unavailable(state: "taken" | "cancelled" | "expired"): SdkError {
+  const message = {
+    taken: "somebody has taken this offer already",
+    cancelled: "this offer was withdrawn",
+    expired: "this offer has expired; ask for a new one",
+  }[state];
+  return new SdkError("OfferUnavailable", message, { data: { state } });
+}

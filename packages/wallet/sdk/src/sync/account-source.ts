@@ -1,0 +1,48 @@
+import type { AccountKey } from "@mobilecoin-ts/account";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { ContentPiece } from "../store/content-pieces.ts";
+import type { OwnedOutputs } from "./owned-outputs.ts";
+import type { Subaddresses } from "./subaddress-book.ts";
+
+export interface SyncOptions {
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (progress: { readonly blocks: bigint; readonly of: bigint }) => void;
+}
+
+/** What `WalletOptions` says of an account. */
+export interface AccountSourceOptions {
+  readonly account: AccountKey;
+  readonly subaddresses: Iterable<Subaddresses>;
+  readonly gapLimit: bigint | undefined;
+  readonly stored: Uint8Array | undefined;
+  /** The first block that can hold anything of the account; sources that read no blocks need not know. */
+  readonly firstBlock?: bigint | undefined;
+}
+
+/** How far the services are that a wallet asks, in numbers of blocks, as of their last answers. */
+export interface ServiceHeights {
+  readonly ledger: BlockCount;
+  /** Where Fog finds the account's outputs. */
+  readonly view?: BlockCount;
+  /** The most that any server was heard to have. */
+  readonly known: BlockCount;
+}
+
+/** Where a wallet learns what its account owns. */
+export interface AccountSource {
+  /** As of the last `sync`. */
+  readonly outputs: OwnedOutputs;
+  readonly heights: ServiceHeights;
+  /** Milliseconds between looks while a payment is waited for. */
+  readonly pollInterval: number;
+  /** Learns what is new. Calls come one after another. */
+  sync(options: SyncOptions): Promise<void>;
+  /** Asks what is spent of outputs whose key images were told since the last `sync`, where the source does not know by itself. */
+  learnSpent?(): Promise<void>;
+  /** @throws RangeError for an index that is no u64, and for more subaddresses than can be looked at */
+  lookAt(subaddresses: Subaddresses): void;
+  /** What is known, to go on from another time; undefined where it is learnt anew. */
+  store(): Uint8Array | undefined;
+  /** The same in pieces, for sources that have much to keep. */
+  storedPieces?(): readonly ContentPiece[];
+}

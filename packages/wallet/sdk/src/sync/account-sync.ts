@@ -1,0 +1,146 @@
+import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import type { AccountSource, SyncOptions } from "./account-source.ts";
+import { askKeyImages } from "./signer-key-images.ts";
+
+/** The kind of the record that holds the account's synced state. */
+export const ACCOUNT_STATE = "account";
+
+/** The minimum time between automatic saves of the synced state, in milliseconds. */
+const SAVE_INTERVAL_MS = 10_000;
+
+export interface AccountSyncOptions {
+  readonly source: AccountSource;
+  /** Supplies key images for a view-only account. */
+  readonly signer: TransactionSigner | undefined;
+  /** The synced state is not saved if this is undefined. */
+  readonly records: WalletRecords | undefined;
+  readonly clock: Clock;
+}
+
+/** `changed` reports that the account's outputs, or the heights of the services, are different. */
+export type SyncEvent =
+  | { readonly type: "changed" }
+  | { readonly type: "signerFailed"; readonly error: SdkError };
+
+/** Keeps an account's outputs synced with the ledger and saves them. It knows nothing about payments. */
+export class AccountSync {
+  readonly source: AccountSource;
+  readonly #options: AccountSyncOptions;
+  readonly #syncs = new TaskQueue();
+  readonly #saves = new TaskQueue();
+  readonly #listeners = new Set<(event: SyncEvent) => void>();
+  #signerFailure: SdkError | undefined;
+  #saveFailure: unknown;
+  #savedAt = Number.NEGATIVE_INFINITY;
+  #isSaved = true;
+
+  constructor(options: AccountSyncOptions) {
+    this.#options = options;
+    this.source = options.source;
+  }
+
+  /** The reason why the signer did not supply key images in the last sync. */
+  get signerFailure(): SdkError | undefined {
+    return this.#signerFailure;
+  }
+
+  /** Returns and clears the error of the last background save. Payments use other records and are not affected. */
+  takeSaveFailure(): unknown {
+    const failure = this.#saveFailure;
+    this.#saveFailure = undefined;
+    return failure;
+  }
+
+  /** Calls `listener` synchronously for each event. */
+  subscribe(listener: (event: SyncEvent) => void): void {
+    this.#listeners.add(listener);
+  }
+
+  /** Fetches new blocks or Fog records. Concurrent calls run one after another. */
+  sync(options: SyncOptions = {}): Promise<void> {
+    return this.#syncs.run(async () => {
+      const { source, clock } = this.#options;
+      const { known } = source.heights;
+      const { blockCount } = source.outputs;
+      const startedAt = clock.now();
+      const onProgress: SyncOptions["onProgress"] = (progress) => {
+        options.onProgress?.(progress);
+        if (clock.now() - Math.max(startedAt, this.#savedAt) < SAVE_INTERVAL_MS) return;
+        this.#isSaved = false;
+        this.#savedAt = clock.now();
+        this.#saveInBackground();
+      };
+      let hasNewKeyImages = false;
+      try {
+        await source.sync({ ...options, onProgress });
+        hasNewKeyImages = await this.#fetchKeyImages(options.signal);
+      } finally {
+        // An interrupted sync keeps the blocks that it has already read.
+        if (source.outputs.blockCount !== blockCount || hasNewKeyImages) this.markChanged();
+        else if (source.heights.known !== known) this.#emit({ type: "changed" });
+      }
+      if (!this.#isSaved && clock.now() - this.#savedAt >= SAVE_INTERVAL_MS) this.#saveInBackground();
+    });
+  }
+
+  /** Records that the state must be saved again. */
+  markUnsaved(): void {
+    this.#isSaved = false;
+  }
+
+  /** Records that the account's outputs changed, and notifies subscribers. */
+  markChanged(): void {
+    this.#isSaved = false;
+    this.#emit({ type: "changed" });
+  }
+
+  /** Saves the state now. A sync that is still running saves again when it finishes. */
+  async save(): Promise<void> {
+    await this.#saves.run(() => this.#save());
+    this.#savedAt = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Returns whether the signer supplied any key images. A signer failure does not fail the sync. */
+  async #fetchKeyImages(signal: AbortSignal | undefined): Promise<boolean> {
+    this.#signerFailure = undefined;
+    try {
+      return await askKeyImages(this.#options.signer, this.source.outputs, signal);
+    } catch (error) {
+      if (!(error instanceof SdkError)) throw error;
+      this.#signerFailure = error;
+      this.#emit({ type: "signerFailed", error });
+      return false;
+    }
+  }
+
+  #emit(event: SyncEvent): void {
+    for (const listener of this.#listeners) listener(event);
+  }
+
+  #saveInBackground(): void {
+    this.#saves
+      .run(() => this.#save())
+      .catch((error: unknown) => {
+        this.#saveFailure = error;
+      });
+  }
+
+  async #save(): Promise<void> {
+    const { source, records, clock } = this.#options;
+    if (this.#isSaved || records === undefined) return;
+    const pieces = source.storedPieces?.();
+    const state = pieces === undefined ? source.store() : undefined;
+    this.#isSaved = true;
+    this.#savedAt = clock.now();
+    try {
+      if (pieces !== undefined) await records.replace(ACCOUNT_STATE, "", pieces);
+      else if (state !== undefined) await records.update(ACCOUNT_STATE, "", () => state);
+    } catch (error) {
+      this.#isSaved = false;
+      throw error;
+    }
+  }
+}

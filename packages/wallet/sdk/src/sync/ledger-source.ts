@@ -1,0 +1,91 @@
+import type { Scalar } from "@mobilecoin-ts/curve";
+import { abortable } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { LedgerAccess, LedgerHeights } from "../network/ledger-access.ts";
+import { checkedBlocks } from "../scan/checked-blocks.ts";
+import { InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
+import { ThreadChecker } from "../scan/thread-checker.ts";
+import type { ContentPiece } from "../store/content-pieces.ts";
+import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
+import type { Subaddresses } from "./subaddress-book.ts";
+import type { WalletState } from "./wallet-state.ts";
+
+/** Fewer outputs are checked sooner than threads are started. */
+const WORTH_THREADS = 20_000n;
+
+/** Reads every block for what an account owns. */
+export class LedgerSource implements AccountSource {
+  readonly outputs: WalletState;
+  readonly pollInterval = 50;
+  readonly #ledger: LedgerAccess;
+  readonly #viewPrivateKey: Scalar;
+  #blockCount = 0n;
+  #isLedgerChecked = false;
+
+  constructor(ledger: LedgerAccess, outputs: WalletState, viewPrivateKey: Scalar) {
+    this.#ledger = ledger;
+    this.outputs = outputs;
+    this.#viewPrivateKey = viewPrivateKey;
+  }
+
+  get heights(): ServiceHeights {
+    return { ledger: this.#blockCount, known: this.#blockCount };
+  }
+
+  async sync({ signal, onProgress }: SyncOptions): Promise<void> {
+    const heights = await abortable(this.#ledger.heights?.() ?? this.#ledger.networkState(), signal);
+    await abortable(this.#requireSameLedger(), signal);
+    const { blockCount } = heights;
+    this.#blockCount = blockCount;
+    if (blockCount <= this.outputs.blockCount) return;
+    using checker = this.#checkerFor(heights);
+    const scan = checkedBlocks(this.#ledger.blocks(this.outputs.blockCount, blockCount), checker);
+    try {
+      for (;;) {
+        const { done, value } = await abortable(scan.next(), signal);
+        if (done === true) return;
+        for (const { block, checked } of value) {
+          signal?.throwIfAborted();
+          this.outputs.apply(block, checked);
+          onProgress?.({ blocks: this.outputs.blockCount, of: blockCount });
+        }
+      }
+    } finally {
+      // Not awaited: a read that is under way may take its time.
+      scan.return(undefined).catch(() => {});
+    }
+  }
+
+  /** What is stored may be of a network that was begun anew since. */
+  async #requireSameLedger(): Promise<void> {
+    if (this.#isLedgerChecked) return;
+    if (this.outputs.blockCount > 0n) {
+      for await (const first of this.#ledger.blocks(0n, 1n)) {
+        if (!this.outputs.isOfOtherThan(first)) continue;
+        const text = "what is stored of the account was read from another ledger; open the wallet without it";
+        throw new SdkError("StoredState", text);
+      }
+    }
+    this.#isLedgerChecked = true;
+  }
+
+  #checkerFor({ txOutCount, highestTokenId }: LedgerHeights): OutputChecker {
+    const { scanThreads } = this.#ledger;
+    const options = { viewPrivateKey: this.#viewPrivateKey, highestTokenId };
+    return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > WORTH_THREADS
+      ? new ThreadChecker(options, scanThreads)
+      : new InlineChecker(options);
+  }
+
+  lookAt(subaddresses: Subaddresses): void {
+    this.outputs.lookAt(subaddresses);
+  }
+
+  store(): Uint8Array {
+    return this.outputs.store();
+  }
+
+  storedPieces(): readonly ContentPiece[] {
+    return this.outputs.storedPieces();
+  }
+}

@@ -1,0 +1,38 @@
+import { abortable } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import type { OwnedOutputs } from "./owned-outputs.ts";
+import { questionsFor } from "./unverified-outputs.ts";
+
+/**
+ * Has a signer tell the key images that the wallet lacks; gives whether there were any.
+ *
+ * @throws SdkError `SignerUnavailable`, `ForeignAnswer`; the signal's reason
+ */
+export async function askKeyImages(
+  signer: TransactionSigner | undefined,
+  outputs: OwnedOutputs,
+  signal: AbortSignal | undefined,
+): Promise<boolean> {
+  const asked = questionsFor(outputs.unverified);
+  if (signer?.keyImages === undefined || asked.length === 0) return false;
+  let keyImages: readonly Uint8Array[];
+  try {
+    keyImages = await abortable(signer.keyImages(asked, { signal }), signal);
+  } catch (cause) {
+    signal?.throwIfAborted();
+    throw new SdkError(
+      "SignerUnavailable",
+      "the signer does not tell what is spent: connect it, and sync again",
+      {
+        cause,
+        retryable: true,
+      },
+    );
+  }
+  if (keyImages.length !== asked.length || keyImages.some(({ length }) => length !== 32)) {
+    throw new SdkError("ForeignAnswer", "the signer has not given one key image of 32 bytes for each output");
+  }
+  outputs.verify(asked.map(({ txOutPublicKey }, i) => ({ txOutPublicKey, keyImage: keyImages[i]! })));
+  return true;
+}

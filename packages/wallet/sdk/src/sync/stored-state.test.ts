@@ -1,0 +1,68 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { MemoryLedger } from "../testing/memory-ledger.ts";
+import { Wallet } from "../wallet/wallet.ts";
+import { WalletState } from "./wallet-state.ts";
+
+const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
+const stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(8));
+
+describe("what is stored of a wallet", () => {
+  test("goes on as if it had never been away, whatever comes into view later", async () => {
+    const indices = [0n, 50n, 120n, 240n, 2000n];
+    const step = fc.record({
+      index: fc.constantFrom(...indices),
+      spends: fc.boolean(),
+      reopens: fc.boolean(),
+      looksAt: fc.option(fc.constantFrom(...indices)),
+    });
+    await fc.assert(
+      fc.asyncProperty(fc.array(step, { maxLength: 8 }), async (steps) => {
+        const ledger = new MemoryLedger();
+        const knowing = new Wallet({ account, ledger, subaddresses: indices });
+        const steady = new Wallet({ account, ledger });
+        let wallet = new Wallet({ account, ledger });
+        for (const { index, spends, reopens, looksAt } of steps) {
+          ledger.fund(account.subaddress(index), [1n + index], index);
+          await knowing.sync();
+          const [oldest] = knowing.outputs.filter(({ spentIn }) => spentIn === undefined);
+          if (spends && oldest !== undefined) ledger.append([], [oldest.keyImage]);
+          await Promise.all([steady.sync(), wallet.sync()]);
+          if (reopens) wallet = new Wallet({ account, ledger, stored: wallet.store() });
+          if (looksAt !== null) for (const one of [steady, wallet]) one.addressAt(looksAt);
+          expect(wallet.outputs).toEqual(steady.outputs);
+          expect(wallet.blockCount).toBe(steady.blockCount);
+        }
+      }),
+      { numRuns: 10 },
+    );
+  });
+
+  test("keeps subaddresses in view that were asked for", () => {
+    const asked = new WalletState(account, [
+      { from: 0n, to: 10_000_000n },
+      { from: 10_000_000n, to: 11_000_000n },
+    ]);
+    expect(new WalletState(account, [], undefined, asked.store()).store()).toEqual(asked.store());
+  });
+
+  test("does not go on in the ledger of another network", async () => {
+    const [ledger, other] = [new MemoryLedger(), new MemoryLedger()];
+    for (const one of [ledger, other]) one.fund(stranger.defaultSubaddress, [1n]);
+    const wallet = new Wallet({ account, ledger });
+    await wallet.sync();
+    const refused = new Wallet({ account, ledger: other, stored: wallet.store() });
+    await expect(refused.sync()).rejects.toMatchObject({ code: "StoredState" });
+  });
+
+  test("is opened by its owner alone, and not where it is damaged", () => {
+    const stored = new WalletState(account).store();
+    expect(new WalletState(account.withFog(undefined), [], undefined, stored).blockCount).toBe(0n);
+    const refusal = expect.objectContaining({ code: "StoredState" });
+    for (const bytes of [stored.subarray(0, -1), new Uint8Array([8, 18]), new Uint8Array(0)]) {
+      expect(() => new WalletState(account, [], undefined, bytes)).toThrow(refusal);
+    }
+    expect(() => new WalletState(stranger, [], undefined, stored)).toThrow(refusal);
+  });
+});

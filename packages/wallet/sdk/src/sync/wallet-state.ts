@@ -1,0 +1,256 @@
+import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex, concat, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
+import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { ScannedBlock } from "../network/ledger-access.ts";
+import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
+import { scannableOutputs } from "../scan/scannable-outputs.ts";
+import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
+import type { ContentPiece } from "../store/content-pieces.ts";
+import { KeyImageLog, type Spending } from "./key-image-log.ts";
+import { type AccountOutput, OwnedOutputs } from "./owned-outputs.ts";
+import { decodeStoredState, StateEncoder, type UnclaimedTxOut } from "./stored-state.ts";
+import { SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
+import { type SubaddressTxOut, UnverifiedOutputs } from "./unverified-outputs.ts";
+import {
+  type FoundTxOut,
+  ownedTxOut,
+  readTxOut,
+  type UnverifiedTxOut,
+  type WalletTxOut,
+} from "./wallet-tx-out.ts";
+
+/**
+ * What an account owns, as of a number of blocks: found by its view key in each block, spent when its key image
+ * appears. Blocks are applied in order, each once. When a subaddress comes into view late, what it was paid before is
+ * found too, so what is told here does not depend on when that was. Of an account whose spend key is elsewhere, outputs are
+ * `unverified` until somebody tells their key images, from when on they are as all others.
+ */
+export class WalletState extends OwnedOutputs {
+  /** Undefined where the spend key is elsewhere. */
+  readonly #account: AccountKey | undefined;
+  readonly #view: ViewAccountKey;
+  readonly #encoder: StateEncoder;
+  readonly #subaddresses: SubaddressBook;
+  /** Outputs for subaddresses that are not looked at, or not yet, by spend public key. */
+  readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
+  readonly #unverified = new UnverifiedOutputs();
+  /** Of the blocks since the first of either: they may turn out to be spent. */
+  readonly #keyImages: KeyImageLog;
+  #blockCount: BlockCount;
+  #txOutCount: bigint;
+  /** Public key of the ledger's first output, 32 bytes, by which ledgers are told apart; empty where it was not read. */
+  #firstPublicKey: Uint8Array;
+
+  /**
+   * @param subaddresses to find outputs of, beside change, gift code, the first hundred, and the hundred after each one
+   * that was paid. Throws as `lookAt`.
+   * @param gapLimit another number than a hundred
+   * @param stored what `store` gave: goes on from there. Throws SdkError `StoredState`.
+   * @param firstBlock the first to be applied where nothing is stored; 0 unless given
+   */
+  constructor(
+    account: AccountKeys,
+    subaddresses: Iterable<Subaddresses> = [],
+    gapLimit?: bigint,
+    stored?: Uint8Array,
+    firstBlock = 0n,
+  ) {
+    super();
+    this.#account = account instanceof AccountKey ? account : undefined;
+    this.#view = viewKeyOf(account);
+    this.#encoder = new StateEncoder(this.#view);
+    const known = stored === undefined ? undefined : decodeStoredState(this.#view, stored);
+    this.#subaddresses = new SubaddressBook(this.#view, gapLimit, known?.subaddresses);
+    this.#keyImages = new KeyImageLog(known?.keyImages);
+    this.#blockCount = known?.blockCount ?? firstBlock;
+    this.#txOutCount = known?.txOutCount ?? 0n;
+    this.#firstPublicKey = known?.firstPublicKey ?? new Uint8Array(0);
+    for (const output of known?.outputs ?? []) this.put(output);
+    for (const output of known?.unclaimed ?? []) this.#putAside(output);
+    // Where the spend key has come since, they are verified at once.
+    this.#ownAll(known?.unverified ?? []);
+    for (const one of subaddresses) this.lookAt(one);
+  }
+
+  /** Number of blocks applied: what is told here was true at block `blockCount - 1`. */
+  override get blockCount(): BlockCount {
+    return this.#blockCount;
+  }
+
+  /** Number of outputs in the blocks applied, whosoever they are. */
+  get txOutCount(): bigint {
+    return this.#txOutCount;
+  }
+
+  override get unverified(): readonly UnverifiedTxOut[] {
+    return this.#unverified.outputs;
+  }
+
+  /**
+   * All that is known, to go on from in another process. It holds no key, but tells what the account received and spent: keep it
+   * safe.
+   */
+  store(): Uint8Array {
+    return concat(...this.storedPieces().map((piece) => piece.encode()));
+  }
+
+  /** The same in pieces. Those that are the same objects as another time say the same. */
+  storedPieces(): readonly ContentPiece[] {
+    return this.#encoder.piecesOf({
+      blockCount: this.#blockCount,
+      txOutCount: this.#txOutCount,
+      firstPublicKey: this.#firstPublicKey,
+      subaddresses: this.#subaddresses.ranges,
+      outputs: this.outputs,
+      unverified: this.#unverified.found,
+      unclaimed: [...this.#unclaimed.values()].flat(),
+      keyImages: this.#keyImages.blocks,
+    });
+  }
+
+  /** Whether blocks were applied of another ledger than the one that begins with this block. */
+  isOfOtherThan({ outputs }: ScannedBlock): boolean {
+    const [first] = outputs;
+    const known = this.#firstPublicKey;
+    return known.length > 0 && first !== undefined && !equalBytes(known, first.publicKey);
+  }
+
+  /**
+   * Finds outputs of these subaddresses too, also those that came before.
+   *
+   * @throws RangeError for an index that is no u64, and beyond ten million subaddresses.
+   */
+  lookAt(subaddresses: Subaddresses): void {
+    if (this.#subaddresses.add(subaddresses)) this.#claim();
+  }
+
+  /**
+   * Applies the next block.
+   *
+   * @param checked what the view key tells of its outputs, where that is known
+   * @throws RangeError when `block` is not the next one.
+   */
+  apply(block: ScannedBlock, checked?: CheckedOutputs): void {
+    if (block.index !== this.#blockCount) {
+      throw new RangeError(`block ${block.index} does not follow the ${this.#blockCount} blocks applied`);
+    }
+    const known = checked ?? checkOutputs(this.#view.viewPrivateKey, scannableOutputs([block]));
+    this.#findOutputs(block, known);
+    const spending = { spentIn: block.index, spentAt: block.signedAt };
+    for (const keyImage of block.keyImages) this.#spend(keyImage, spending);
+    if (this.#isWaiting) this.#keyImages.add(block);
+    if (block.index === 0n) this.#firstPublicKey = block.outputs[0]?.publicKey ?? this.#firstPublicKey;
+    this.#blockCount += 1n;
+    this.#txOutCount = block.firstTxOutIndex + BigInt(known.count);
+  }
+
+  #findOutputs(block: ScannedBlock, { opened, spendPublicKeys }: CheckedOutputs): void {
+    const { index: blockIndex, signedAt: receivedAt, firstTxOutIndex } = block;
+    for (const { position, spendPublicKey, ...secrets } of [
+      ...opened,
+      ...this.#ownAmong(block, spendPublicKeys),
+    ]) {
+      const globalIndex = firstTxOutIndex + BigInt(position);
+      const found = { txOut: block.outputs[position]!, globalIndex, blockIndex, receivedAt, ...secrets };
+      const subaddressIndex = this.#subaddresses.find(spendPublicKey);
+      if (subaddressIndex !== undefined) this.#own(found, subaddressIndex);
+      else this.#putAside({ ...found, spendPublicKey: spendPublicKey.slice() });
+    }
+  }
+
+  /** Outputs of any token for subaddresses in view, by the spend public keys that they were made for. */
+  *#ownAmong(block: ScannedBlock, spendPublicKeys: Uint8Array): Generator<OpenedOutput> {
+    const { table } = this.#subaddresses;
+    for (let at = 0; at < spendPublicKeys.length; at += KEY_LENGTH) {
+      const spendPublicKey = spendPublicKeys.subarray(at, at + KEY_LENGTH);
+      if (table.find(spendPublicKey) === undefined) continue;
+      const position = at / KEY_LENGTH;
+      for (const { amount, sharedSecret } of scanTxOuts(this.#view, [block.outputs[position]!], table)) {
+        yield { position, amount, sharedSecret, spendPublicKey };
+      }
+    }
+  }
+
+  protected override *all(): Generator<AccountOutput> {
+    yield* super.all();
+    for (const output of this.#unverified.outputs) yield { state: "unverified", output };
+    for (const found of this.#unclaimed.values()) {
+      for (const output of found) yield { state: "unclaimed", output };
+    }
+  }
+
+  override received(publicKey: Uint8Array): UnverifiedTxOut | undefined {
+    return this.findByPublicKey(publicKey) ?? this.#unverified.find(publicKey);
+  }
+
+  /** Takes the key images of unverified outputs, by which those are spent that were spent before. */
+  override verify(keyImages: readonly SyncedTxo[]): void {
+    const verified = this.#unverified.take(keyImages, (keyImage) => this.find(keyImage) !== undefined);
+    this.#putLate(verified.map(({ found, ...own }) => readTxOut(found, own)));
+  }
+
+  /** For who learns of a spending otherwise than from its block. */
+  noteSpent(keyImage: Uint8Array, spending: Spending): void {
+    this.#spend(keyImage, spending);
+  }
+
+  #own(found: FoundTxOut, subaddressIndex: bigint): void {
+    if (this.#account === undefined) this.#addUnverified({ found, subaddressIndex });
+    else this.put(ownedTxOut(this.#account, found, subaddressIndex));
+    if (this.#subaddresses.noteUse(subaddressIndex)) this.#claim();
+  }
+
+  #addUnverified(output: SubaddressTxOut): void {
+    this.tell({ state: "unverified", output: this.#unverified.add(output) });
+  }
+
+  #putAside(output: UnclaimedTxOut): void {
+    this.tell({ state: "unclaimed", output });
+    const spendPublicKey = bytesToHex(output.spendPublicKey);
+    const others = this.#unclaimed.get(spendPublicKey);
+    if (others === undefined) this.#unclaimed.set(spendPublicKey, [output]);
+    else others.push(output);
+  }
+
+  /** Takes what was put aside and is for subaddresses that have come into view. */
+  #claim(): void {
+    if (this.#unclaimed.size === 0) return;
+    const claimed: SubaddressTxOut[] = [];
+    for (const [spendPublicKey, subaddressIndex] of this.#subaddresses.derive()) {
+      const outputs = this.#unclaimed.get(spendPublicKey);
+      if (outputs === undefined) continue;
+      this.#unclaimed.delete(spendPublicKey);
+      this.#subaddresses.noteUse(subaddressIndex);
+      claimed.push(...outputs.map(({ spendPublicKey: _, ...found }) => ({ found, subaddressIndex })));
+    }
+    this.#ownAll(claimed);
+  }
+
+  /** Takes outputs of earlier blocks. */
+  #ownAll(outputs: readonly SubaddressTxOut[]): void {
+    const account = this.#account;
+    if (account === undefined) for (const output of outputs) this.#addUnverified(output);
+    else this.#putLate(outputs.map((output) => ownedTxOut(account, output.found, output.subaddressIndex)));
+  }
+
+  /** Adds outputs of earlier blocks, in which they may have been spent, too. */
+  #putLate(outputs: readonly WalletTxOut[]): void {
+    if (outputs.length === 0) return;
+    for (const output of outputs) this.put(output);
+    const late = new Set(outputs.map(({ keyImage }) => bytesToHex(keyImage)));
+    for (const [keyImage, spending] of this.#keyImages.find(late))
+      this.#spend(hexToBytes(keyImage), spending);
+    if (!this.#isWaiting) this.#keyImages.clear();
+  }
+
+  /** Whether there are outputs that may have been spent unseen. */
+  get #isWaiting(): boolean {
+    return this.#unclaimed.size > 0 || this.#unverified.size > 0;
+  }
+
+  #spend(keyImage: Uint8Array, spending: Spending): void {
+    const output = this.find(keyImage);
+    if (output !== undefined) this.put({ ...output, ...spending });
+  }
+}

@@ -1,0 +1,51 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { beforeAll, expect, test } from "vitest";
+import { parseViewKeys } from "../signing/view-keys.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+
+const MOB = 10n ** 12n;
+
+let network: MemoryFogNetwork;
+let alice: AccountKey;
+const bob = AccountKey.random();
+
+beforeAll(async () => {
+  network = await MemoryFogNetwork.create();
+  alice = AccountKey.fromRootEntropy(
+    new Uint8Array(32).fill(3),
+    network.reports.fogAt("insecure-fog://127.0.0.1:4"),
+  );
+  network.fund(bob.defaultSubaddress, new Array(12).fill(MOB));
+  network.fund(alice.defaultSubaddress, [3n * MOB, 3n * MOB]);
+});
+
+test("an account with Fog is watched by its view keys, and paid from by files; Fog finds the change", async () => {
+  const store = memoryStore();
+  await using keys = await openWallet({ account: alice, network: network.fog });
+  const account = parseViewKeys(keys.viewKeysFile());
+  const open = () => openWallet({ account, network: network.fog, store });
+  const watching = await open();
+  expect(watching.address).toEqual(alice.defaultSubaddress);
+  expect((await watching.sync()).balance()).toEqual({ total: 0n, spendable: 0n, unverified: 6n * MOB });
+
+  // Spent before the watching wallet can know by which key image.
+  await (await keys.pay({ to: bob.defaultSubaddress, amount: MOB })).confirmed({ pollInterval: 1 });
+  await watching.sync();
+  const question = await watching.keyImageRequest();
+  const known = await watching.acceptKeyImages(keys.answerSignerRequest(question!));
+  const { total } = (await keys.sync()).balance();
+  expect(known.balance()).toEqual({ total, spendable: total, unverified: 0n });
+
+  const payment = await watching.prepareUnsigned({ to: bob.defaultSubaddress, amount: MOB });
+  const answer = keys.answerSignerRequest(await payment.signingRequest());
+  await (await watching.submit(await watching.acceptSigned(answer))).confirmed({ pollInterval: 1 });
+  await watching.close();
+
+  await using again = await open();
+  const seen = (await again.sync()).balance();
+  const left = (await keys.sync()).balance().total;
+  expect(left).toBe(total - MOB - payment.fee!);
+  expect(seen.total + seen.unverified).toBe(left);
+});

@@ -1,0 +1,197 @@
+import {
+  AccountKey,
+  CHANGE_SUBADDRESS,
+  GIFT_CODE_SUBADDRESS,
+  type PublicAddress,
+} from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import fc from "fast-check";
+import { beforeEach, describe, expect, test, vi } from "vitest";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { accountEvents, effectOf } from "../testing/account-events.ts";
+import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import { MemoryLedger } from "../testing/memory-ledger.ts";
+import { Wallet, type WalletOptions } from "./wallet.ts";
+
+const MOB = 10n ** 12n;
+
+let network: MemoryFogNetwork;
+let alice: AccountKey;
+let bob: AccountKey;
+let stranger: PublicAddress;
+
+beforeEach(async () => {
+  network = await MemoryFogNetwork.create();
+  const fog = network.reports.fogAt("insecure-fog://localhost");
+  alice = AccountKey.fromRootEntropy(new Uint8Array(32).fill(3), fog);
+  bob = AccountKey.fromRootEntropy(new Uint8Array(32).fill(4), fog);
+  stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(5)).defaultSubaddress;
+});
+
+/** Wallets of one account over Fog and over the whole ledger. */
+function both(account = alice, options: Partial<WalletOptions> = {}) {
+  return {
+    fog: new Wallet({ account, ledger: network.fog, ...options }),
+    full: new Wallet({ account, ledger: network, ...options }),
+  };
+}
+
+/** What was unspent of some outputs at a number of blocks. */
+function balancesAt(blockCount: bigint, outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
+  const sums = new Map<bigint, bigint>();
+  for (const { blockIndex, spentIn, amount } of outputs) {
+    if (blockIndex >= blockCount || (spentIn !== undefined && spentIn < blockCount)) continue;
+    sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
+  }
+  return sums;
+}
+
+/** All that a wallet tells. Fog does not know the hints of outputs. */
+function toldBy(wallet: Wallet) {
+  const { blockCount } = wallet;
+  const outputs = wallet.outputs.map(({ txOut: { eFogHint: _, ...txOut }, ...output }) => ({
+    ...output,
+    txOut,
+  }));
+  const contacts = new Map([["stranger", stranger]]);
+  return {
+    blockCount,
+    outputs,
+    bySubaddress: wallet.balancesBySubaddress(),
+    activity: wallet.activity(contacts),
+  };
+}
+
+describe("a wallet over Fog", () => {
+  test("tells the same balance and history as one that reads the whole ledger, whatever happened", async () => {
+    // The first is looked at unasked, the second when the first was paid, the third because the wallet is told of it.
+    const events = fc.array(accountEvents([0n, 2n, 4n, 400n]), { maxLength: 3 });
+    const fed = fc.record({ view: fc.nat(3), ledger: fc.nat(3) });
+    await fc.assert(
+      fc.asyncProperty(fc.array(fc.tuple(events, fed), { maxLength: 8 }), async (blocks) => {
+        network = await MemoryFogNetwork.create();
+        network.isHeldBack = true;
+        const options = { subaddresses: [400n], gapLimit: 3n };
+        const { fog, full } = both(alice, options);
+        const hintFor = (address: PublicAddress) =>
+          network.hintFor(isChange(address) ? alice.defaultSubaddress : address);
+        /** What the other knew after each block. */
+        const known = [full.outputs];
+        for (const [happening, { view, ledger }] of blocks) {
+          let unspent: readonly WalletTxOut[] = full.outputs.filter(({ spentIn }) => spentIn === undefined);
+          const effects = happening.map((event) => {
+            const effect = effectOf(alice, stranger, event, unspent, hintFor);
+            unspent = unspent.filter((output) => !effect.spent.includes(output));
+            return effect;
+          });
+          const keyImages = effects.flatMap(({ spent }) => spent.map(({ keyImage }) => keyImage));
+          network.append(
+            effects.flatMap(({ outputs }) => outputs),
+            keyImages,
+          );
+          await full.sync();
+          known.push(full.outputs);
+          network.feed("view", view);
+          network.feed("ledger", ledger);
+          await fog.sync();
+          // A later payment may bring a subaddress into view that was paid in these blocks.
+          const count = fog.blockCount;
+          expect(known.slice(Number(count)).map((outputs) => balancesAt(count, outputs))).toContainEqual(
+            fog.balances(),
+          );
+        }
+        network.feed("view");
+        network.feed("ledger");
+        await fog.sync();
+        expect(toldBy(fog)).toEqual(toldBy(full));
+        const reopened = both(alice, { ...options, stored: fog.store() }).fog;
+        expect(toldBy(reopened)).toEqual(toldBy(full));
+      }),
+      { numRuns: 15 },
+    );
+  });
+
+  const isChange = ({ viewPublicKey }: PublicAddress) =>
+    [CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS].some(
+      (index) => bytesToHex(alice.subaddress(index).viewPublicKey) === bytesToHex(viewPublicKey),
+    );
+
+  test("pays another one, and both find what is theirs", async () => {
+    network.fund(stranger, Array<bigint>(40).fill(1n));
+    network.fund(alice.defaultSubaddress, [3n * MOB, 2n * MOB]);
+    const { fog, full } = both();
+    const sent = await fog.send({ to: bob.defaultSubaddress, amount: 4n * MOB });
+    expect(await sent.confirmed({ pollInterval: 1 })).toBe(2n);
+    expect(fog.balances().get(0n)).toBe(MOB - sent.fee);
+    await full.sync();
+    expect(toldBy(fog)).toEqual(toldBy(full));
+    const ofBob = both(bob);
+    await Promise.all([ofBob.fog.sync(), ofBob.full.sync()]);
+    expect(toldBy(ofBob.fog)).toEqual(toldBy(ofBob.full));
+    expect(ofBob.fog.balances().get(0n)).toBe(4n * MOB);
+  });
+
+  test("does not pay with what is spent already, though it still counts", async () => {
+    network.fund(stranger, Array<bigint>(40).fill(1n));
+    network.fund(alice.defaultSubaddress, [MOB]);
+    const { fog, full } = both();
+    await full.sync();
+    network.isHeldBack = true;
+    network.append([], [full.outputs[0]!.keyImage]);
+    network.feed("ledger");
+    await fog.sync();
+    expect(fog.balances().get(0n)).toBe(MOB);
+    const payment = { to: stranger, amount: MOB / 2n };
+    await expect(fog.prepare(payment)).rejects.toMatchObject({ code: "InsufficientFunds" });
+  });
+
+  test("knows that another payment spent its money", async () => {
+    network.fund(stranger, Array<bigint>(40).fill(1n));
+    network.fund(alice.defaultSubaddress, [3n * MOB]);
+    const { fog, full } = both();
+    const payment = { to: bob.defaultSubaddress, amount: MOB };
+    network.fates.push("forgotten");
+    const submitted = await fog.submit(await fog.prepare(payment));
+    await (await full.send(payment)).confirmed();
+    const lost = { code: "SpentByAnotherPayment", retryable: true };
+    await expect(submitted.confirmed({ pollInterval: 1 })).rejects.toMatchObject(lost);
+  });
+
+  test("tells that blocks which Fog missed cannot be read, and goes on", async () => {
+    network.fund(alice.defaultSubaddress, [MOB]);
+    network.view.lose();
+    network.fund(alice.defaultSubaddress, [MOB]);
+    network.view.replace();
+    const blocks = vi.spyOn(network.ledgerService.client, "blocks").mockRejectedValue(new Error("offline"));
+    const { fog } = both();
+    await fog.sync();
+    expect(network.problems).toMatchObject([{ code: "Behind" }]);
+    expect(fog.balances().get(0n)).toBe(MOB);
+    blocks.mockRestore();
+    await fog.sync();
+    expect(fog.balances().get(0n)).toBe(2n * MOB);
+  });
+
+  test("lets no payment outlive the key of its hint", async () => {
+    network.fund(stranger, Array<bigint>(40).fill(1n));
+    network.fund(alice.defaultSubaddress, [3n * MOB]);
+    const payment = { to: bob.defaultSubaddress, amount: MOB };
+    for (const wallet of Object.values(both())) {
+      await network.publishKey(7n);
+      expect((await wallet.prepare(payment)).tombstoneBlock).toBe(7n);
+      await network.publishKey(2n);
+      const expired = { code: "FogKeyUnavailable", retryable: true };
+      await expect(wallet.prepare(payment)).rejects.toMatchObject(expired);
+    }
+  });
+
+  test("pays no address with Fog whose key nobody can tell", async () => {
+    const ledger = new MemoryLedger();
+    ledger.fund(stranger, Array<bigint>(40).fill(1n));
+    ledger.fund(alice.defaultSubaddress, [3n * MOB]);
+    const wallet = new Wallet({ account: alice.withFog(undefined), ledger });
+    const refused = { code: "FogKeyUnavailable", retryable: false };
+    await expect(wallet.prepare({ to: bob.defaultSubaddress, amount: 1n })).rejects.toMatchObject(refused);
+    await expect(wallet.prepare({ to: stranger, amount: 1n })).resolves.toBeDefined();
+  });
+});

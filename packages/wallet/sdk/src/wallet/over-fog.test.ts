@@ -1,0 +1,50 @@
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { expect, test } from "vitest";
+import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import { FEE, MOB, QUICKLY } from "../testing/people.ts";
+import { openWallet } from "./open-wallet.ts";
+
+test("phones merge, give, take, swap and prove as wallets do that read the ledger", async () => {
+  const network = await MemoryFogNetwork.create();
+  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(26).fill(1n));
+  const fog = network.reports.fogAt("insecure-fog://localhost");
+  const alice = AccountKey.random(undefined, fog);
+  const bob = AccountKey.random(undefined, fog);
+  network.fund(alice.defaultSubaddress, Array<bigint>(5).fill(MOB));
+  await using giver = await openWallet({ account: alice, network: network.fog });
+  await using taker = await openWallet({ account: bob, network: network.fog });
+  for await (const step of giver.merge({ amount: 4n * MOB }, QUICKLY)) await step.approve();
+
+  const gift = await giver.gifts.create(MOB, QUICKLY);
+  expect(await taker.gifts.inspect(gift.code)).toEqual({ state: "claimable", value: MOB, tokenId: 0n });
+  await (await taker.gifts.claim(gift.code)).confirmed(QUICKLY);
+  expect(await giver.gifts.inspect(gift.code)).toMatchObject({ state: "claimed" });
+
+  const offer = await giver.swaps.offer({ value: MOB, tokenId: 0n }, { value: 10n ** 8n, tokenId: 1n });
+  // Afterwards, so that the offer's ring does not have it.
+  network.fund(bob.defaultSubaddress, [10n ** 9n], 1n);
+  await (await taker.swaps.accept(offer)).confirmed(QUICKLY);
+  expect((await taker.sync()).balance().total).toBe(2n * (MOB - FEE));
+  expect((await giver.sync()).balance(1n).total).toBe(10n ** 8n);
+
+  const entropy = { kind: "rootEntropy", bytes: new Uint8Array(32).fill(9) } as const;
+  network.fund(AccountKey.fromRootEntropy(entropy.bytes).defaultSubaddress, [MOB]);
+  const payload = { entropy, txOutPublicKey: network.newest.publicKey, memo: "" };
+  await (await taker.gifts.claim(encodePrintable({ kind: "transferPayload", payload }))).confirmed(QUICKLY);
+  expect((await taker.sync()).balance().total).toBe(3n * (MOB - FEE));
+  expect(network.problems).toEqual([]);
+});
+
+test("a balance that stays because a service does not keep up says so", async () => {
+  const network = await MemoryFogNetwork.create();
+  const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  network.fund(alice.defaultSubaddress, [MOB]);
+  await using wallet = await openWallet({ account: alice, network: network.fog });
+  expect((await wallet.sync()).freshness).toMatchObject({ behind: 0n, isLagging: false });
+  network.isHeldBack = true;
+  for (let block = 0; block < 5; block++) network.fund(alice.defaultSubaddress, [1n]);
+  network.feed("ledger");
+  const { blockCount, freshness, balances } = await wallet.sync();
+  expect([blockCount, balances.get(0n)?.total]).toEqual([1n, MOB]);
+  expect(freshness).toMatchObject({ view: 1n, ledger: 6n, behind: 5n, isLagging: true });
+});

@@ -1,0 +1,180 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { keyImagesOf } from "@mobilecoin-ts/transaction";
+import { beforeEach, describe, expect, test } from "vitest";
+import { SdkError } from "../error.ts";
+import type { LedgerAccess } from "../network/ledger-access.ts";
+import { MemoryLedger } from "../testing/memory-ledger.ts";
+import { Wallet } from "./wallet.ts";
+
+const MOB = 10n ** 12n;
+const alice = AccountKey.random();
+const bob = AccountKey.random();
+const stranger = AccountKey.random().defaultSubaddress;
+const payment = { to: bob.defaultSubaddress, amount: MOB };
+const quickly = { pollInterval: 1, resubmitInterval: 5 };
+
+let ledger: MemoryLedger;
+let wallet: Wallet;
+
+beforeEach(() => {
+  ledger = new MemoryLedger();
+  ledger.fund(stranger, Array<bigint>(60).fill(1n));
+  ledger.fund(alice.defaultSubaddress, [3n * MOB, 3n * MOB]);
+  wallet = new Wallet({ account: alice, ledger });
+});
+
+const inputsOf = (index: number) => keyImagesOf(ledger.proposed[index]!.signature).map(bytesToHex);
+
+async function paidToBob(): Promise<bigint[]> {
+  const payee = new Wallet({ account: bob, ledger });
+  await payee.sync();
+  return payee.outputs.map(({ amount }) => amount.value);
+}
+
+describe("a payment", () => {
+  test("is confirmed by its own output, not by another payment that spent its input", async () => {
+    const other = new Wallet({ account: alice, ledger });
+    const [first, second] = [
+      await wallet.prepare(payment),
+      await other.prepare({ ...payment, amount: 2n * MOB }),
+    ];
+    // Both are accepted; only one can get into a block.
+    ledger.fates.push("forgotten");
+    const submitted = await wallet.submit(first);
+    expect(await (await other.submit(second)).confirmed()).toBe(2n);
+    const lost = { code: "SpentByAnotherPayment", retryable: true };
+    await expect(submitted.confirmed()).rejects.toMatchObject(lost);
+    await expect(wallet.submit(first)).rejects.toMatchObject(lost);
+    expect(await paidToBob()).toEqual([2n * MOB]);
+  });
+
+  test.each([
+    ["came back too late", "answerLost"],
+    ["never left", "neverHeard"],
+  ] as const)("is made once when the answer %s", async (_, fate) => {
+    const reasons: unknown[] = [];
+    ledger.fates.push(fate);
+    const sent = await wallet.send(payment, { ...quickly, onRetry: (reason) => reasons.push(reason) });
+    expect(await sent.confirmed()).toBe(2n);
+    expect(reasons).toEqual([expect.objectContaining({ message: "the connection was lost" })]);
+    expect(new Set(ledger.proposed).size).toBe(1);
+    expect(await paidToBob()).toEqual([MOB]);
+  });
+
+  test("is proposed again when its node has forgotten it, and made once when it is submitted twice", async () => {
+    ledger.fates.push("forgotten", "neverHeard", "forgotten");
+    const prepared = await wallet.prepare(payment);
+    const [one, other] = await Promise.all([
+      wallet.submit(prepared, quickly),
+      wallet.submit(prepared, quickly),
+    ]);
+    expect(await Promise.all([one.confirmed(quickly), other.confirmed(quickly)])).toEqual([2n, 2n]);
+    expect(await (await wallet.submit(prepared)).confirmed()).toBe(2n);
+    expect(ledger.proposed).toHaveLength(4);
+    // So does another process that finds it where the first has left it.
+    const restarted = new Wallet({ account: alice, ledger });
+    expect(await (await restarted.submit(prepared)).confirmed()).toBe(2n);
+  });
+
+  test("that reached nobody fails at once, and may be tried again", async () => {
+    const unreachable = new SdkError("NodeUnavailable", "down", { retryable: true, data: { taken: "no" } });
+    const down: LedgerAccess = {
+      networkState: () => ledger.networkState(),
+      blocks: (from, to) => ledger.blocks(from, to),
+      provenTxOuts: (indices) => ledger.provenTxOuts(indices),
+      propose: async () => {
+        throw unreachable;
+      },
+    };
+    const offline = new Wallet({ account: alice, ledger: down });
+    await expect(offline.send({ ...payment, amount: 5n * MOB })).rejects.toBe(unreachable);
+    await expect(offline.prepare({ ...payment, amount: 5n * MOB })).resolves.toBeDefined();
+    const stop = new AbortController();
+    down.propose = async () => {
+      stop.abort(new Error("enough"));
+      throw unreachable;
+    };
+    await expect(offline.send(payment, { signal: stop.signal })).rejects.toThrow("enough");
+  });
+
+  test("keeps what it spends while nobody knows its outcome", async () => {
+    ledger.fate = "neverHeard";
+    const stop = new AbortController();
+    const onRetry = () => stop.abort(new Error("enough"));
+    const options = { ...quickly, signal: stop.signal, onRetry };
+    await expect(wallet.send({ ...payment, amount: 4n * MOB }, options)).rejects.toThrow("enough");
+    await expect(wallet.prepare(payment)).rejects.toMatchObject({ code: "InsufficientFunds" });
+    for (let block = 0; block < 50; block++) ledger.append([]);
+    await expect(wallet.prepare(payment)).resolves.toBeDefined();
+  });
+
+  test("is not said to have failed when the ledger cannot be read", async () => {
+    ledger.fates.push("answerLost");
+    const closed = new SdkError("NodeUnavailable", "closed");
+    const { networkState } = ledger;
+    ledger.networkState = async function () {
+      if (this.proposed.length > 0) throw closed;
+      return networkState.call(this);
+    };
+    const unknown = { code: "OutcomeUnknown", retryable: false, cause: closed };
+    await expect(wallet.send(payment, quickly)).rejects.toMatchObject(unknown);
+  });
+
+  test("is built anew with the network's new fee, from the same inputs, and made once", async () => {
+    const raised = new Map([[0n, 10n ** 9n]]);
+    const prepared = await wallet.prepare(payment);
+    const { propose } = ledger;
+    ledger.propose = function (tx) {
+      this.minimumFees = raised;
+      return propose.call(this, tx);
+    };
+    await expect(wallet.submit(prepared)).rejects.toMatchObject({
+      code: "Rejected",
+      data: { result: "TxFeeError" },
+    });
+    ledger.minimumFees = new Map([[0n, 1n]]);
+    const sent = await wallet.send(payment);
+    expect(sent.fee).toBe(10n ** 9n);
+    expect(await sent.confirmed()).toBe(2n);
+    expect(inputsOf(2)).toEqual(inputsOf(1));
+    await expect(wallet.send({ ...payment, fee: 5n })).rejects.toMatchObject({
+      data: { result: "TxFeeError" },
+    });
+  });
+
+  test("is built anew after a lost answer so that only one of its transactions can be made", async () => {
+    ledger.fates.push("neverHeard");
+    const onRetry = () => {
+      ledger.minimumFees = new Map([[0n, 10n ** 9n]]);
+    };
+    const sent = await wallet.send(payment, { ...quickly, onRetry });
+    expect(sent.fee).toBe(10n ** 9n);
+    expect(inputsOf(2)).toEqual(inputsOf(0));
+    expect(await sent.confirmed()).toBe(2n);
+  });
+
+  test("takes other money when another device was quicker, and tells of the transaction that was made", async () => {
+    const other = new Wallet({ account: alice, ledger });
+    ledger.fates.push("forgotten");
+    const sent = await wallet.send(payment);
+    const forgotten = sent.txHash;
+    await (await other.send(payment)).confirmed();
+    expect(await sent.confirmed(quickly)).toBe(3n);
+    expect(sent.txHash).not.toEqual(forgotten);
+    expect(await paidToBob()).toEqual([MOB, MOB]);
+    const payee = new Wallet({ account: bob, ledger });
+    await payee.sync();
+    expect(payee.outputs[1]!.txOut.publicKey).toEqual({ ...sent }.outputPublicKey);
+  });
+
+  test("waits for the change of the others where it needs that, and not in vain", async () => {
+    const payments = [1, 2, 3].map(() => wallet.send({ ...payment, amount: 18n * 10n ** 11n }, quickly));
+    await expect(wallet.send({ ...payment, amount: 6n * MOB })).rejects.toMatchObject({
+      code: "InsufficientFunds",
+    });
+    const blocks = await Promise.all(payments.map(async (sent) => (await sent).confirmed()));
+    expect(new Set(blocks).size).toBe(3);
+    expect(wallet.balances().get(0n)).toBe(6n * MOB - 3n * (18n * 10n ** 11n + 400_000_000n));
+  });
+});

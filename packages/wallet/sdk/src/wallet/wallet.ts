@@ -1,0 +1,165 @@
+import type { AccountKey, PublicAddress } from "@mobilecoin-ts/account";
+import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
+import { type Clock, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
+import { paymentOrder } from "../payments/payment-order.ts";
+import { Payments } from "../payments/payments.ts";
+import type {
+  PaymentOptions,
+  PreparedPayment,
+  SubmittedPayment,
+  WaitOptions,
+} from "../payments/prepared-payment.ts";
+import { localSigner } from "../signing/transaction-signer.ts";
+import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
+import { type ActivityEntry, activityOf } from "../sync/activity.ts";
+import { openSource } from "../sync/open-source.ts";
+import type { Subaddresses } from "../sync/subaddress-book.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+
+/** How many blocks a payment may take before it expires, unless told. */
+export const TOMBSTONE_DISTANCE = 50n;
+
+export interface WalletOptions {
+  readonly account: AccountKey;
+  /** A ledger to be read in full, or a network with Fog, which finds what the account owns. */
+  readonly ledger: LedgerAccess | FogAccess;
+  /**
+   * Subaddresses to look at beside the default one, one by one or as ranges; over Fog, ranges of a thousand at most.
+   */
+  readonly subaddresses?: Iterable<Subaddresses>;
+  /**
+   * How many subaddresses the wallet looks at unasked: the first ones, and as many after each that was paid. A hundred; over
+   * Fog none, unless told, as each costs two search keys whenever there are new blocks.
+   */
+  readonly gapLimit?: bigint;
+  /** What `store` gave. */
+  readonly stored?: Uint8Array | undefined;
+  readonly random?: RandomBytes;
+  readonly clock?: Clock;
+  /** Blocks that a payment may take before it expires. */
+  readonly tombstoneDistance?: bigint;
+}
+
+/**
+ * A wallet over a ledger: finds what an account owns by its view key, tells its balance and history, and pays. Its keys
+ * never leave it: the ledger sees transactions only.
+ */
+export class Wallet {
+  readonly #account: AccountKey;
+  readonly #source: AccountSource;
+  readonly #payments: Payments;
+  readonly #syncs = new TaskQueue();
+
+  /** @throws RangeError as `addressAt`; SdkError or, over Fog, FogError `StoredState`. */
+  constructor(options: WalletOptions) {
+    const { account, ledger, subaddresses = [], gapLimit, stored } = options;
+    this.#account = account;
+    this.#source = openSource(ledger, { account, subaddresses, gapLimit, stored });
+    const random = options.random ?? systemRandom;
+    this.#payments = new Payments({
+      account,
+      signer: localSigner(account, random),
+      ledger,
+      source: this.#source,
+      sync: () => this.sync(),
+      random,
+      clock: options.clock ?? systemClock,
+      tombstoneDistance: options.tombstoneDistance ?? TOMBSTONE_DISTANCE,
+    });
+  }
+
+  /** The address to be paid at. */
+  get address(): PublicAddress {
+    return this.#account.defaultSubaddress;
+  }
+
+  /**
+   * The address of a subaddress, such as one for each customer. The wallet looks at it from now on, and finds what it was
+   * paid before as well; over Fog, with the next `sync`.
+   *
+   * @throws RangeError for an index that is no u64.
+   */
+  addressAt(index: bigint): PublicAddress {
+    this.#source.lookAt(index);
+    return this.#account.subaddress(index);
+  }
+
+  /** Number of blocks that balance and history speak of. */
+  get blockCount(): BlockCount {
+    return this.#source.outputs.blockCount;
+  }
+
+  /** All outputs ever received, oldest first. */
+  get outputs(): readonly WalletTxOut[] {
+    return this.#source.outputs.outputs;
+  }
+
+  /**
+   * Learns what is new.
+   *
+   * @throws SdkError `FogUnavailable`; what is known stays as it was.
+   */
+  sync(options: SyncOptions = {}): Promise<void> {
+    return this.#syncs.run(() => this.#source.sync(options));
+  }
+
+  /**
+   * What is known of the account, to go on from in a new wallet over the same kind of ledger; undefined where a source of the app's
+   * own keeps nothing. It holds no key, but tells what the account received: keep it as safe.
+   */
+  store(): Uint8Array | undefined {
+    return this.#source.store();
+  }
+
+  /** What is unspent at block `blockCount - 1`, by token id, in smallest units. */
+  balances(): ReadonlyMap<bigint, bigint> {
+    return this.#source.outputs.balances();
+  }
+
+  /**
+   * The same for each subaddress that ever received something, by its index, in order. Change comes back to
+   * `CHANGE_SUBADDRESS` of the account package, so what a subaddress holds grows less as the account pays.
+   */
+  balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, bigint>> {
+    return this.#source.outputs.balancesBySubaddress();
+  }
+
+  /** What was received and paid, oldest first; senders are named where `contacts` know their address. */
+  activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
+    return activityOf(this.#account, this.#source.outputs.outputs, contacts);
+  }
+
+  /**
+   * Builds and signs a payment: chooses inputs, oldest first, and rings from the whole ledger; what is left over comes
+   * back to the change subaddress.
+   *
+   * @throws SdkError `UnknownToken`, `InsufficientFunds`, `WouldNeedDefragmentation`, `NotEnoughMixins`, `FogKeyUnavailable`,
+   * `FogUnavailable`.
+   */
+  prepare(payment: PaymentOptions): Promise<PreparedPayment> {
+    return this.#payments.prepare(paymentOrder(this.#account, payment));
+  }
+
+  /**
+   * Proposes a prepared payment, again and again where answers are lost, until a node has accepted it or the ledger holds
+   * it. Its inputs are not used again by this wallet until it is confirmed or can never be. The same payment may be
+   * submitted again at any time: it is made once.
+   *
+   * @throws SdkError `Rejected` with the node's `result` in `data`; `NodeUnavailable` where no node was reached; and as
+   * `SubmittedPayment.confirmed`.
+   */
+  submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
+    return this.#payments.submit(payment, options);
+  }
+
+  /**
+   * Pays: prepares and submits a payment, and builds it anew, so that it is made once, where the network has changed its
+   * fee or another payment was quicker to use the money. Calls at the same time take different outputs, or wait for
+   * change. Another call is another payment. Throws as `prepare` and `submit`.
+   */
+  send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
+    return this.#payments.send(paymentOrder(this.#account, payment)).accepted(options);
+  }
+}
