@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SortedOutputs } from "./sorted-outputs.ts";
 import type { FoundTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
@@ -83,6 +83,26 @@ export abstract class OwnedOutputs {
   /** The same, also where nobody has told its key image yet. */
   received(publicKey: Uint8Array): UnverifiedTxOut | undefined {
     return this.findByPublicKey(publicKey);
+  }
+
+  /** Returns the block that contains the output with this public key, if the account's view key opens that output. */
+  blockOf(publicKey: Uint8Array): BlockIndex | undefined {
+    return this.received(publicKey)?.blockIndex;
+  }
+
+  /**
+   * Returns false only if the account certainly spent nothing in this block. An earlier output with an unknown key
+   * image may have been spent there.
+   */
+  maySpendIn(blockIndex: BlockIndex): boolean {
+    return [...this.all()].some((known) =>
+      known.state === "owned" ? known.output.spentIn === blockIndex : known.output.blockIndex < blockIndex,
+    );
+  }
+
+  /** Returns the spend public keys of the subaddresses, other than the change subaddress, that may have received change. */
+  changeSpendKeys(): Iterable<Uint8Array> {
+    return [];
   }
 
   /** Tells the watcher of all outputs, and then of each change at once; gives what ends that. */
