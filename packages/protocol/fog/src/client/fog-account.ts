@@ -12,7 +12,12 @@ import { FogError } from "../error.ts";
 import { greater, lesser } from "./block-ranges.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import type { BlockOutputs, LedgerClient } from "./ledger-client.ts";
-import { type ReceivedTxOut, ReceivedTxOuts } from "./received-tx-outs.ts";
+import {
+  type MarkerTest,
+  type ReceivedTxOut,
+  ReceivedTxOuts,
+  type UnclaimedTxOut,
+} from "./received-tx-outs.ts";
 import { decodeStoredAccount, encodeStoredAccount } from "./stored-account.ts";
 import { TxOutSearch } from "./tx-out-search.ts";
 
@@ -37,6 +42,8 @@ export interface FogAccountOptions {
    * what was paid to them is then found first.
    */
   readonly onPaid?: (subaddressIndices: ReadonlySet<bigint>) => boolean;
+  /** Selects outputs that are not money. They are reported as `markers`, and their key images are never queried. */
+  readonly isMarker?: MarkerTest;
   /** Told of what is wrong with servers or records, and does not end a call. */
   readonly onProblem?: (problem: FogError) => void;
 }
@@ -49,6 +56,10 @@ export interface FogSnapshot {
    * cannot be paid with.
    */
   readonly txOuts: readonly ReceivedTxOut[];
+  /** The outputs in these blocks that `isMarker` selected. */
+  readonly markers: readonly Pick<ReceivedTxOut, "publicKey" | "blockIndex">[];
+  /** The outputs in these blocks that the view key opens and that belong to no known subaddress. */
+  readonly unclaimed: readonly UnclaimedTxOut[];
   /** How many blocks any server was heard to have: where these are many more, one of them does not keep up. */
   readonly knownBlockCount: BlockCount;
   /** How far each service is, as of its last answer. */
@@ -63,7 +74,10 @@ interface FogHeights {
 }
 
 /** Sums of what is unspent at the snapshot's blocks, by token id, in smallest units. */
-export function balancesOf({ blockCount, txOuts }: FogSnapshot): ReadonlyMap<bigint, bigint> {
+export function balancesOf({
+  blockCount,
+  txOuts,
+}: Pick<FogSnapshot, "blockCount" | "txOuts">): ReadonlyMap<bigint, bigint> {
   const sums = new Map<bigint, bigint>();
   for (const { amount, spent } of txOuts) {
     if (spent !== undefined && spent.blockIndex < blockCount) continue;
@@ -88,6 +102,8 @@ export class FogAccount {
   #snapshot: FogSnapshot = {
     blockCount: 0n,
     txOuts: [],
+    markers: [],
+    unclaimed: [],
     knownBlockCount: 0n,
     heights: { view: 0n, ledger: 0n },
   };
@@ -103,7 +119,13 @@ export class FogAccount {
       SubaddressTable.ofAccount(this.#view, [...USUAL_SUBADDRESSES, FORMER_CHANGE_SUBADDRESS]);
     this.#search = new TxOutSearch({ account, queryView, onProblem }, known?.search);
     for (const subaddressIndex of known?.search.subaddresses ?? []) this.#recognise(subaddressIndex);
-    this.#txOuts = new ReceivedTxOuts(account, this.#subaddresses, onProblem, known?.txOuts);
+    this.#txOuts = new ReceivedTxOuts(
+      account,
+      this.#subaddresses,
+      onProblem,
+      known?.txOuts,
+      options.isMarker,
+    );
     this.#settle();
   }
 
@@ -217,6 +239,11 @@ export class FogAccount {
     this.#snapshot =
       blockCount < this.#snapshot.blockCount
         ? { ...this.#snapshot, ...standing }
-        : { blockCount, txOuts: this.#txOuts.before(blockCount), ...standing };
+        : {
+            blockCount,
+            txOuts: this.#txOuts.before(blockCount),
+            ...this.#txOuts.othersBefore(blockCount),
+            ...standing,
+          };
   }
 }

@@ -33,6 +33,14 @@ export interface ReceivedTxOut extends RecoveredTxOut {
   readonly spent: Spending | undefined;
 }
 
+/** An output that the view key opens and that belongs to no known subaddress. */
+export interface UnclaimedTxOut extends Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent"> {
+  /** The spend public key of its subaddress, 32 bytes. */
+  readonly spendPublicKey: Uint8Array;
+}
+
+export type MarkerTest = (txOut: RecoveredTxOut, subaddressIndex: bigint) => boolean;
+
 /** What the account's keys tell of an output, at some cost. */
 export interface OpenedTxOut extends UnmaskedAmount, Pick<RecoveredTxOut, "sharedSecret"> {
   /** 32 bytes. */
@@ -75,13 +83,17 @@ export class ReceivedTxOuts {
   readonly #unclaimed = new Set<Entry>();
   /** All others, by key image, in hex. */
   readonly #owned = new Map<string, OwnedEntry>();
+  readonly #markers: TxOutRecord[] = [];
+  readonly #isMarker: MarkerTest | undefined;
 
   constructor(
     account: AccountKey,
     subaddresses: SubaddressTable,
     onProblem: (problem: FogError) => void,
     stored: readonly RecordedTxOut[] = [],
+    isMarker?: MarkerTest,
   ) {
+    this.#isMarker = isMarker;
     this.#account = account;
     this.#subaddresses = subaddresses;
     this.#onProblem = onProblem;
@@ -123,10 +135,14 @@ export class ReceivedTxOuts {
     for (const entry of this.#unclaimed) {
       const subaddressIndex = this.#subaddresses.find(entry.opened.spendPublicKey);
       if (subaddressIndex === undefined) continue;
+      this.#unclaimed.delete(entry);
+      if (this.#isMarker?.(recoveredTxOut(entry.record, entry.opened), subaddressIndex) === true) {
+        this.#markers.push(entry.record);
+        continue;
+      }
       const keyImage = this.#keyImageOf(entry.opened, subaddressIndex);
       entry.opened = { ...entry.opened, keyImage };
       this.#owned.set(bytesToHex(keyImage), { entry, subaddressIndex, keyImage });
-      this.#unclaimed.delete(entry);
     }
   }
 
@@ -193,6 +209,25 @@ export class ReceivedTxOuts {
         spent,
       }))
       .sort((a, b) => (a.globalIndex < b.globalIndex ? -1 : 1));
+  }
+
+  /** Returns the markers and the unclaimed outputs in the blocks below `blockCount`. */
+  othersBefore(blockCount: BlockCount): {
+    markers: readonly TxOutRecord[];
+    unclaimed: readonly UnclaimedTxOut[];
+  } {
+    return {
+      markers: this.#markers.filter(({ blockIndex }) => blockIndex < blockCount),
+      unclaimed: [...this.#unclaimed]
+        .filter(({ record }) => record.blockIndex < blockCount)
+        .map(({ record, opened }) => ({
+          ...recoveredTxOut(record, opened),
+          globalIndex: record.globalIndex,
+          blockIndex: record.blockIndex,
+          time: timeOf(record.timestamp),
+          spendPublicKey: opened.spendPublicKey,
+        })),
+    };
   }
 
   get records(): readonly RecordedTxOut[] {

@@ -4,13 +4,15 @@ import {
   type FogAccountOptions,
   type FogServices,
   type FogSnapshot,
+  type ReceivedTxOut,
 } from "@mobilecoin-ts/fog/client";
-import { type BlockCount, ENCRYPTED_FOG_HINT_LENGTH } from "@mobilecoin-ts/transaction";
+import { type BlockCount, decryptMemo, ENCRYPTED_FOG_HINT_LENGTH } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { AccountSource, AccountSourceOptions, ServiceHeights, SyncOptions } from "./account-source.ts";
+import { isLockOutput } from "./lock-output.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
 import { SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
-import { readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
+import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
 
 /** Subaddresses that can be asked for together: each costs two search keys whenever there are new blocks. */
 const MAX_SUBADDRESSES = 1000n;
@@ -32,20 +34,20 @@ class FogOutputs extends OwnedOutputs {
     return this.unspent(tokenId).filter(({ keyImage }) => !this.#spentSince.has(bytesToHex(keyImage)));
   }
 
-  take({ blockCount, txOuts }: FogSnapshot): void {
+  take({ blockCount, txOuts, markers, unclaimed }: FogSnapshot): void {
+    for (const { publicKey, blockIndex } of markers) this.putLock(publicKey, blockIndex);
+    for (const txOut of unclaimed) {
+      if (this.blockOf(txOut.publicKey) === undefined)
+        this.putUnclaimed(foundTxOut(txOut), txOut.spendPublicKey);
+    }
     const spentSince = new Set<string>();
-    for (const { keyImage, spent, time: receivedAt, ...txOut } of txOuts) {
+    for (const txOut of txOuts) {
+      const { keyImage, spent, subaddressIndex } = txOut;
       const isSpent = spent !== undefined && spent.blockIndex < blockCount;
       if (spent !== undefined && !isSpent) spentSince.add(bytesToHex(keyImage));
       const known = this.find(keyImage);
       if (known !== undefined && (known.spentIn !== undefined || !isSpent)) continue;
-      const { globalIndex, blockIndex, subaddressIndex, amount, sharedSecret } = txOut;
-      const { maskedAmount, targetKey, publicKey, eMemo } = txOut;
-      const found = {
-        txOut: { maskedAmount, targetKey, publicKey, eFogHint: NO_HINT, eMemo },
-        ...{ globalIndex, blockIndex, receivedAt, amount, sharedSecret },
-      };
-      const output = known ?? readTxOut(found, { subaddressIndex, keyImage });
+      const output = known ?? readTxOut(foundTxOut(txOut), { subaddressIndex, keyImage });
       this.put(isSpent ? { ...output, spentIn: spent.blockIndex, spentAt: spent.time } : output);
     }
     this.#spentSince = spentSince;
@@ -53,9 +55,18 @@ class FogOutputs extends OwnedOutputs {
   }
 }
 
+function foundTxOut(txOut: Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent">): FoundTxOut {
+  const { maskedAmount, targetKey, publicKey, eMemo, globalIndex, blockIndex, time, amount, sharedSecret } =
+    txOut;
+  return {
+    txOut: { maskedAmount, targetKey, publicKey, eFogHint: NO_HINT, eMemo },
+    ...{ globalIndex, blockIndex, receivedAt: time, amount, sharedSecret },
+  };
+}
+
 /** Asks Fog for what an account owns. */
 export class FogSource implements AccountSource {
-  readonly outputs = new FogOutputs();
+  readonly outputs: FogOutputs;
   readonly pollInterval = 500;
   readonly #fog: FogAccount;
   readonly #subaddresses: SubaddressBook;
@@ -66,11 +77,15 @@ export class FogSource implements AccountSource {
     options: AccountSourceOptions,
   ) {
     const { account, subaddresses, gapLimit = 0n, stored } = options;
+    this.outputs = new FogOutputs(account.viewAccountKey());
     this.#subaddresses = new SubaddressBook(account.viewAccountKey(), gapLimit);
     this.#fog = new FogAccount({
       account,
       queryView,
       ledger: fogLedger,
+      isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
+        amount.value === 0n &&
+        isLockOutput({ amount, subaddressIndex, memoPayload: decryptMemo(eMemo, sharedSecret) }),
       onPaid: (indices) => this.#bringIntoView(indices),
       ...(stored === undefined ? {} : { stored }),
       ...(onProblem === undefined ? {} : { onProblem }),

@@ -1,6 +1,8 @@
+import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { ChangeKeys } from "./change-keys.ts";
 import { SortedOutputs } from "./sorted-outputs.ts";
 import type { FoundTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
@@ -22,6 +24,20 @@ export abstract class OwnedOutputs {
   /** Those that are not spent, by token id. */
   readonly #unspent = new Map<bigint, SortedOutputs>();
   readonly #watchers = new Set<(output: AccountOutput) => void>();
+  readonly #view: ViewAccountKey;
+  /** The blocks of locks and of outputs without a known key image, by public key in hex. */
+  readonly #otherBlocks = new Map<string, BlockIndex>();
+  /** The blocks of outputs with a nonzero value and no known key image, by public key in hex. */
+  readonly #untracked = new Map<string, BlockIndex>();
+  /** The lowest block in `#untracked`; undefined if it must be recomputed. */
+  #firstUntracked: BlockIndex | undefined;
+  readonly #spentBlocks = new Set<BlockIndex>();
+  readonly #changeKeys = new ChangeKeys();
+  readonly #spendKeys = new Map<bigint, Uint8Array>();
+
+  constructor(view: ViewAccountKey) {
+    this.#view = view;
+  }
 
   /** What is told here was true at block `blockCount - 1`. */
   abstract get blockCount(): BlockCount;
@@ -87,7 +103,8 @@ export abstract class OwnedOutputs {
 
   /** Returns the block that contains the output with this public key, if the account's view key opens that output. */
   blockOf(publicKey: Uint8Array): BlockIndex | undefined {
-    return this.received(publicKey)?.blockIndex;
+    const block = this.findByPublicKey(publicKey)?.blockIndex ?? this.#otherBlocks.get(bytesToHex(publicKey));
+    return block !== undefined && block < this.blockCount ? block : undefined;
   }
 
   /**
@@ -95,14 +112,15 @@ export abstract class OwnedOutputs {
    * image may have been spent there.
    */
   maySpendIn(blockIndex: BlockIndex): boolean {
-    return [...this.all()].some((known) =>
-      known.state === "owned" ? known.output.spentIn === blockIndex : known.output.blockIndex < blockIndex,
-    );
+    if (this.#spentBlocks.has(blockIndex)) return true;
+    if (this.#untracked.size === 0) return false;
+    this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
+    return this.#firstUntracked < blockIndex;
   }
 
   /** Returns the spend public keys of the subaddresses, other than the change subaddress, that may have received change. */
   changeSpendKeys(): Iterable<Uint8Array> {
-    return [];
+    return this.#changeKeys.list;
   }
 
   /** Tells the watcher of all outputs, and then of each change at once; gives what ends that. */
@@ -116,7 +134,42 @@ export abstract class OwnedOutputs {
     for (const output of this.outputs) yield { state: "owned", output };
   }
 
-  protected tell(output: AccountOutput): void {
+  /** Records a lock output, which only `blockOf` reports. */
+  protected putLock(publicKey: Uint8Array, blockIndex: BlockIndex): void {
+    this.#otherBlocks.set(bytesToHex(publicKey), blockIndex);
+  }
+
+  protected putUnverified(output: UnverifiedTxOut): void {
+    this.#noteChange(output);
+    this.#putUntracked({ state: "unverified", output });
+  }
+
+  protected putUnclaimed(output: FoundTxOut, spendPublicKey: Uint8Array): void {
+    this.#changeKeys.note(decryptMemo(output.txOut.eMemo, output.sharedSecret), () => spendPublicKey);
+    this.#putUntracked({ state: "unclaimed", output });
+  }
+
+  #putUntracked(known: AccountOutput): void {
+    const { txOut, blockIndex, amount } = known.output;
+    const publicKey = bytesToHex(txOut.publicKey);
+    this.#otherBlocks.set(publicKey, blockIndex);
+    if (amount.value > 0n) {
+      this.#untracked.set(publicKey, blockIndex);
+      if (blockIndex < (this.#firstUntracked ?? 0n)) this.#firstUntracked = blockIndex;
+    }
+    this.#notify(known);
+  }
+
+  #noteChange({ subaddressIndex: index, memoPayload }: UnverifiedTxOut): void {
+    if (index === CHANGE_SUBADDRESS) return;
+    this.#changeKeys.note(memoPayload, () => {
+      const key = this.#spendKeys.get(index) ?? this.#view.subaddressSpendPublicKey(index).encode();
+      this.#spendKeys.set(index, key);
+      return key;
+    });
+  }
+
+  #notify(output: AccountOutput): void {
     for (const watcher of this.#watchers) watcher(output);
   }
 
@@ -125,9 +178,14 @@ export abstract class OwnedOutputs {
     const keyImage = bytesToHex(output.keyImage);
     const before = this.#owned.get(keyImage);
     this.#owned.set(keyImage, output);
-    this.#keyImages.set(bytesToHex(output.txOut.publicKey), keyImage);
+    const publicKey = bytesToHex(output.txOut.publicKey);
+    this.#keyImages.set(publicKey, keyImage);
+    this.#otherBlocks.delete(publicKey);
+    if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
+    if (output.spentIn !== undefined) this.#spentBlocks.add(output.spentIn);
+    if (before === undefined) this.#noteChange(output);
     this.#sort(output, before);
-    this.tell({ state: "owned", output });
+    this.#notify({ state: "owned", output });
   }
 
   #sort(output: WalletTxOut, before: WalletTxOut | undefined): void {
@@ -143,6 +201,10 @@ export abstract class OwnedOutputs {
     if (unspent.size > 0) this.#unspent.set(tokenId, unspent);
     else this.#unspent.delete(tokenId);
   }
+}
+
+function earlier(a: BlockIndex, b: BlockIndex): BlockIndex {
+  return a < b ? a : b;
 }
 
 function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {

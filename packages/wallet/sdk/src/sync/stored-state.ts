@@ -16,6 +16,13 @@ export interface UnclaimedTxOut extends FoundTxOut {
   readonly spendPublicKey: Uint8Array;
 }
 
+/** All that is stored of a lock output. */
+export interface Lock {
+  /** 32 bytes. */
+  readonly publicKey: Uint8Array;
+  readonly blockIndex: bigint;
+}
+
 /** What a wallet that has read a ledger knows, without any key. */
 export interface StoredState {
   readonly blockCount: BlockCount;
@@ -25,6 +32,7 @@ export interface StoredState {
   /** Those looked at. */
   readonly subaddresses: readonly IndexRange[];
   readonly outputs: readonly WalletTxOut[];
+  readonly locks: readonly Lock[];
   readonly unclaimed: readonly UnclaimedTxOut[];
   /** Those whose key images are not known, as the spend key is elsewhere. */
   readonly unverified: readonly SubaddressTxOut[];
@@ -77,6 +85,7 @@ interface Head extends Pick<StoredState, "blockCount" | "txOutCount" | "firstPub
 }
 
 interface Lists {
+  readonly locks: readonly Lock[];
   readonly owned: readonly OwnedRecord[];
   readonly unclaimed: readonly UnclaimedRecord[];
   readonly keyImages: readonly {
@@ -139,13 +148,14 @@ const listFields: FieldsOf<Lists> = {
     }),
   ),
   unverified: f.repeated(9, unverifiedCodec),
+  locks: f.repeated(11, message("Lock", { publicKey: f.bytes(1), blockIndex: f.uint64(2) })),
 };
 
 const headCodec = message<Head>("StoredState", headFields);
 const listsCodec = message<Lists>("StoredState", listFields);
 const envelopeCodec = message<Head & Lists>("StoredState", { ...headFields, ...listFields });
 
-const NO_LISTS: Lists = { owned: [], unclaimed: [], keyImages: [], unverified: [] };
+const NO_LISTS: Lists = { owned: [], unclaimed: [], keyImages: [], unverified: [], locks: [] };
 
 const versionCodec = message<Pick<Head, "version">>("StoredState", { version: f.uint32(1) });
 
@@ -163,6 +173,7 @@ export class StateEncoder {
       return { output: recordOf(found), subaddressIndex, keyImage, memoPayload, spentIn, spentAt };
     }),
   );
+  readonly #locks = new PiecedList(listEncoder("locks", (lock: Lock) => lock));
   readonly #unclaimed = new PiecedList(
     listEncoder("unclaimed", ({ sharedSecret, spendPublicKey, ...found }: UnclaimedTxOut) => {
       return { output: recordOf(found), sharedSecret, spendPublicKey };
@@ -198,6 +209,7 @@ export class StateEncoder {
       ...this.#unclaimed.piecesOf(state.unclaimed),
       ...this.#keyImages.piecesOf(state.keyImages),
       ...this.#unverified.piecesOf(state.unverified),
+      ...this.#locks.piecesOf(state.locks),
     ];
   }
 }
@@ -218,6 +230,7 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
     return {
       blockCount: stored.blockCount,
       txOutCount: stored.txOutCount,
+      locks: stored.locks,
       firstPublicKey: stored.firstPublicKey,
       subaddresses: stored.subaddresses.map(({ first, last }) => ({ from: first, to: last + 1n })),
       outputs: stored.owned.map(({ output, spentAt, ...own }) => ({

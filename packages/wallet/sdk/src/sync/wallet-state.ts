@@ -8,12 +8,14 @@ import { scannableOutputs } from "../scan/scannable-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import { KeyImageLog, type Spending } from "./key-image-log.ts";
+import { isLockOutput } from "./lock-output.ts";
 import { type AccountOutput, OwnedOutputs } from "./owned-outputs.ts";
-import { decodeStoredState, StateEncoder, type UnclaimedTxOut } from "./stored-state.ts";
+import { decodeStoredState, type Lock, StateEncoder, type UnclaimedTxOut } from "./stored-state.ts";
 import { SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { type SubaddressTxOut, UnverifiedOutputs } from "./unverified-outputs.ts";
 import {
   type FoundTxOut,
+  openTxOut,
   ownedTxOut,
   readTxOut,
   type UnverifiedTxOut,
@@ -37,6 +39,7 @@ export class WalletState extends OwnedOutputs {
   readonly #unverified = new UnverifiedOutputs();
   /** Of the blocks since the first of either: they may turn out to be spent. */
   readonly #keyImages: KeyImageLog;
+  readonly #locks: Lock[] = [];
   #blockCount: BlockCount;
   #txOutCount: bigint;
   /** Public key of the ledger's first output, 32 bytes, by which ledgers are told apart; empty where it was not read. */
@@ -56,7 +59,7 @@ export class WalletState extends OwnedOutputs {
     stored?: Uint8Array,
     firstBlock = 0n,
   ) {
-    super();
+    super(viewKeyOf(account));
     this.#account = account instanceof AccountKey ? account : undefined;
     this.#view = viewKeyOf(account);
     this.#encoder = new StateEncoder(this.#view);
@@ -66,10 +69,16 @@ export class WalletState extends OwnedOutputs {
     this.#blockCount = known?.blockCount ?? firstBlock;
     this.#txOutCount = known?.txOutCount ?? 0n;
     this.#firstPublicKey = known?.firstPublicKey ?? new Uint8Array(0);
-    for (const output of known?.outputs ?? []) this.put(output);
+    for (const lock of known?.locks ?? []) this.#addLock(lock);
+    // Release 9ddaf5b stores locks as ordinary outputs.
+    for (const output of known?.outputs ?? []) if (!this.#takeLock(output)) this.put(output);
     for (const output of known?.unclaimed ?? []) this.#putAside(output);
     // Where the spend key has come since, they are verified at once.
-    this.#ownAll(known?.unverified ?? []);
+    this.#ownAll(
+      known?.unverified.filter(
+        ({ found, subaddressIndex }) => !this.#takeLock(openTxOut(found, subaddressIndex)),
+      ) ?? [],
+    );
     for (const one of subaddresses) this.lookAt(one);
   }
 
@@ -103,6 +112,7 @@ export class WalletState extends OwnedOutputs {
       firstPublicKey: this.#firstPublicKey,
       subaddresses: this.#subaddresses.ranges,
       outputs: this.outputs,
+      locks: this.#locks,
       unverified: this.#unverified.found,
       unclaimed: [...this.#unclaimed.values()].flat(),
       keyImages: this.#keyImages.blocks,
@@ -196,17 +206,30 @@ export class WalletState extends OwnedOutputs {
   }
 
   #own(found: FoundTxOut, subaddressIndex: bigint): void {
+    if (found.amount.value === 0n && this.#takeLock(openTxOut(found, subaddressIndex))) return;
     if (this.#account === undefined) this.#addUnverified({ found, subaddressIndex });
     else this.put(ownedTxOut(this.#account, found, subaddressIndex));
     if (this.#subaddresses.noteUse(subaddressIndex)) this.#claim();
   }
 
+  /** Records the output and returns true if it is a lock. */
+  #takeLock(output: UnverifiedTxOut): boolean {
+    if (!isLockOutput(output)) return false;
+    this.#addLock({ publicKey: output.txOut.publicKey.slice(), blockIndex: output.blockIndex });
+    return true;
+  }
+
+  #addLock(lock: Lock): void {
+    this.#locks.push(lock);
+    this.putLock(lock.publicKey, lock.blockIndex);
+  }
+
   #addUnverified(output: SubaddressTxOut): void {
-    this.tell({ state: "unverified", output: this.#unverified.add(output) });
+    this.putUnverified(this.#unverified.add(output));
   }
 
   #putAside(output: UnclaimedTxOut): void {
-    this.tell({ state: "unclaimed", output });
+    this.putUnclaimed(output, output.spendPublicKey);
     const spendPublicKey = bytesToHex(output.spendPublicKey);
     const others = this.#unclaimed.get(spendPublicKey);
     if (others === undefined) this.#unclaimed.set(spendPublicKey, [output]);

@@ -1,0 +1,31 @@
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import { hasPaymentTag, isUnusedMemo } from "./lock-output.ts";
+import { readMemo } from "./wallet-tx-out.ts";
+
+/** Any sender can leave the memo unused, so only the first subaddresses with such an output are listed. */
+const MAX_WITH_UNUSED_MEMO = 100;
+
+/** The spend public keys of the subaddresses that may have received change from release 9ddaf5b. */
+export class ChangeKeys {
+  /** In hex. */
+  readonly #keys = new Set<string>();
+  #withUnusedMemo = 0;
+
+  get list(): readonly Uint8Array[] {
+    return [...this.#keys].map((key) => hexToBytes(key));
+  }
+
+  /** Records an output that was paid to any subaddress other than the change subaddress. */
+  note(memoPayload: Uint8Array, spendPublicKey: () => Uint8Array): void {
+    if (hasPaymentTag(memoPayload)) return;
+    const isUnused = isUnusedMemo(memoPayload);
+    const mayBeChange = isUnused
+      ? this.#withUnusedMemo < MAX_WITH_UNUSED_MEMO
+      : "totalOutlay" in (readMemo(memoPayload, CHANGE_SUBADDRESS) ?? {});
+    if (!mayBeChange) return;
+    const { size } = this.#keys;
+    this.#keys.add(bytesToHex(spendPublicKey()));
+    if (isUnused) this.#withUnusedMemo += this.#keys.size - size;
+  }
+}

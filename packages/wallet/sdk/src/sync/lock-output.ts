@@ -1,0 +1,29 @@
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import type { UnverifiedTxOut } from "./wallet-tx-out.ts";
+
+/** A payment's tag fills the last 24 bytes of a 66-byte memo payload. */
+const TAG_OFFSET = 42;
+
+/** Returns whether a memo payload has type 0x0000. */
+export function isUnusedMemo(memoPayload: Uint8Array): boolean {
+  return memoPayload[0] === 0 && memoPayload[1] === 0;
+}
+
+/** Returns whether a memo payload ends with a payment's tag. Release 9ddaf5b wrote no tags. */
+export function hasPaymentTag(memoPayload: Uint8Array): boolean {
+  return memoPayload.subarray(TAG_OFFSET).some((byte) => byte !== 0);
+}
+
+/** Returns whether an output is a lock: a marker without value that a payment leaves in the ledger. */
+export function isLockOutput({
+  subaddressIndex,
+  amount,
+  memoPayload,
+}: Pick<UnverifiedTxOut, "subaddressIndex" | "amount" | "memoPayload">): boolean {
+  return (
+    subaddressIndex === CHANGE_SUBADDRESS &&
+    amount.value === 0n &&
+    isUnusedMemo(memoPayload) &&
+    hasPaymentTag(memoPayload)
+  );
+}
