@@ -193,7 +193,7 @@ function expectReport(
     extendedMessageDigest(txPrefixHash(tx.prefix), signed),
     summary,
     txSummaryUnblindingData({ blockVersion: row.block_version, rings, txOutUnblindingData: data }, blindings),
-    account.viewPrivateKey,
+    account.viewAccountKey(),
   );
   expect(signingDigest).toEqual(ringSigningMessage(blockVersion(row.block_version), tx.prefix, signed));
   expect(report.fee).toEqual({ value: tx.prefix.fee, tokenId: tx.prefix.feeTokenId });

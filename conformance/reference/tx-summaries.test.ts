@@ -1,9 +1,14 @@
+import { ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { Scalar } from "@mobilecoin-ts/curve";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
 import {
+  matchViewKey,
+  recoverSubaddressSpendKey,
   type TransactionBalance,
+  type TxSummary,
   txSummaryCodec,
   txSummaryUnblindingDataCodec,
+  USUAL_SUBADDRESSES,
   verifyTxSummary,
 } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
@@ -35,6 +40,24 @@ const balanceRow = ({ entity, tokenId, value }: TransactionBalance) => ({
   value: `${value}`,
 });
 
+/**
+ * Returns the signing account of a vector. The vectors have only the view key, so this derives the spend public key under which every
+ * output that opens with the view key pays the default, change or gift code subaddress.
+ */
+function accountOf({ outputs }: TxSummary, viewPrivateKey: Scalar): ViewAccountKey {
+  const offsets = new ViewAccountKey(viewPrivateKey, Point.IDENTITY);
+  const candidates = outputs.flatMap((output) => {
+    const match = matchViewKey(output, viewPrivateKey);
+    if (!match.matches) return [];
+    const spendKey = recoverSubaddressSpendKey(match.sharedSecret, Point.decode(output.targetKey));
+    return [USUAL_SUBADDRESSES.map((index) => spendKey.subtract(offsets.subaddressSpendPublicKey(index)))];
+  });
+  const common = candidates
+    .flat()
+    .find((key) => candidates.every((keys) => keys.some((other) => other.equals(key))));
+  return new ViewAccountKey(viewPrivateKey, common ?? Point.IDENTITY);
+}
+
 referenceVectors.describe("reports of signing devices of the reference", () => {
   test.each(referenceVectors.rows<ReportRow>("tx_summaries/reports.jsonl"))("$name", (row) => {
     const summary = txSummaryCodec.decode(hexToBytes(row.tx_summary));
@@ -47,7 +70,7 @@ referenceVectors.describe("reports of signing devices of the reference", () => {
         hexToBytes(row.extended_message_digest),
         summary,
         data,
-        Scalar.fromBytes(hexToBytes(row.view_private_key)),
+        accountOf(summary, Scalar.fromBytes(hexToBytes(row.view_private_key))),
       ),
     );
     const { report, signingDigest } = verified ?? {};

@@ -1,6 +1,6 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
-import { Scalar } from "@mobilecoin-ts/curve";
+import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commit } from "../proofs/pedersen.ts";
@@ -76,7 +76,7 @@ function swap(version: BlockVersion = V3) {
 
 const world = swap();
 const verify = (summary: TxSummary, data: TxSummaryUnblindingData) =>
-  verifyTxSummary(world.digest, summary, data, world.bob.viewPrivateKey);
+  verifyTxSummary(world.digest, summary, data, world.bob.viewAccountKey());
 
 /** The swap with output `index` and its data changed. */
 function withOutput(
@@ -130,6 +130,23 @@ describe("the report of a transaction", () => {
     );
     expect(new Set(addresses.map(String)).size).toBe(3);
     expect(addresses).toEqual(addresses.toSorted(compareBytes));
+  });
+
+  test("credits no output to the account if only the view key is given", () => {
+    const { report } = verifyTxSummary(world.digest, world.summary, world.data, world.bob.viewPrivateKey);
+    expect(report.balances.filter(({ entity }) => entity.kind === "ourself")).toEqual([
+      { entity: { kind: "ourself" }, tokenId: 0n, value: -1_000_000_000n },
+    ]);
+  });
+
+  test("credits a swap output to the account only if the account can spend it", () => {
+    const creditedToAlice = (spendPublicKey: Point) =>
+      verifyTxSummary(world.digest, world.summary, world.data, {
+        viewPrivateKey: world.alice.viewPrivateKey,
+        spendPublicKey,
+      }).report.balances.find(({ entity, tokenId }) => entity.kind === "ourself" && tokenId === 1n)?.value;
+    expect(creditedToAlice(world.alice.viewAccountKey().spendPublicKey)).toBe(400n);
+    expect(creditedToAlice(world.bob.viewAccountKey().spendPublicKey)).toBeUndefined();
   });
 
   test("changes its digest with every field", () => {
@@ -298,6 +315,15 @@ describe("what the summary verifier refuses", () => {
     }
     const { output, outputData } = piece(0n, 32n);
     expect(rejections(() => many.addOutput(output, outputData))).toEqual(code("BufferOverflow"));
+  });
+
+  test("a transaction without outputs or without inputs", () => {
+    const rest = { fee: 0n, feeTokenId: 0n, tombstoneBlock: 0n };
+    expect(rejections(() => verifier(0, 0).finish(rest))).toEqual(code("StillExpectingMoreOutputs"));
+    const { output, outputData } = piece(5n);
+    const noInputs = verifier(1, 0);
+    noInputs.addOutput(output, outputData);
+    expect(rejections(() => noInputs.finish(rest))).toEqual(code("StillExpectingMoreInputs"));
   });
 
   test("pieces out of order", () => {

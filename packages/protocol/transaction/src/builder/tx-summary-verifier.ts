@@ -1,8 +1,6 @@
 import { shortAddressHash } from "@mobilecoin-ts/account";
-import { appendDigestible, compareBytes, d, Transcript } from "@mobilecoin-ts/crypto";
+import { appendDigestible, d, Transcript } from "@mobilecoin-ts/crypto";
 import type { Scalar } from "@mobilecoin-ts/curve";
-import { TransactionError } from "../error.ts";
-import { commit } from "../proofs/pedersen.ts";
 import {
   type TxInSummary,
   type TxOutSummary,
@@ -12,21 +10,23 @@ import {
 } from "../tx/tx-summary.ts";
 import type { UnmaskedAmount } from "../tx-out/amount.ts";
 import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
-import { type MaskedAmount, maskAmountForBlockVersion } from "../tx-out/masked-amount.ts";
-import { createOnetimeKeys, decodeKey } from "../tx-out/onetime-keys.ts";
-import { matchViewKey } from "../tx-out/view-key-match.ts";
-import type { BuilderErrorCodes } from "./error-codes.ts";
+import {
+  OutputVerifier,
+  requireCommitment,
+  requireMaskedAmount,
+  requireSameCount,
+  type SigningAccount,
+  summaryError,
+} from "./output-verifier.ts";
 import { type TransactionEntity, TxSummaryBalances, type TxSummaryReport } from "./tx-summary-report.ts";
 import type { TxOutSummaryUnblindingData, TxSummaryUnblindingData } from "./unblinding-data.ts";
 
-export interface TxSummaryVerifierOptions {
+export interface TxSummaryVerifierOptions extends SigningAccount {
   /** The 32-byte extended message digest (02 section 2.10). */
   readonly extendedMessageDigest: Uint8Array;
   readonly blockVersion: BlockVersion;
   readonly outputCount: number;
   readonly inputCount: number;
-  /** The signing account's, by which it recognises its own outputs. */
-  readonly viewPrivateKey: Scalar;
 }
 
 /** What a signing device shows, and what it then signs. */
@@ -42,20 +42,18 @@ export interface VerifiedTxSummary {
  * then all inputs, in prefix order.
  */
 export class TxSummaryVerifier {
-  readonly #blockVersion: BlockVersion;
+  readonly #outputVerifier: OutputVerifier;
   readonly #outputCount: number;
   readonly #inputCount: number;
-  readonly #viewPrivateKey: Scalar;
   readonly #balances = new TxSummaryBalances();
   readonly #transcript = new Transcript("mc_extended_message_and_tx_summary");
   #outputs = 0;
   #inputs = 0;
 
   constructor(options: TxSummaryVerifierOptions) {
-    this.#blockVersion = options.blockVersion;
+    this.#outputVerifier = new OutputVerifier(options, options.blockVersion);
     this.#outputCount = options.outputCount;
     this.#inputCount = options.inputCount;
-    this.#viewPrivateKey = options.viewPrivateKey;
     appendDigestible(this.#transcript, "extended_message", d.bytes, options.extendedMessageDigest);
     this.#transcript.append("tx_summary", "agg");
     this.#transcript.append("name", "TxSummary");
@@ -70,7 +68,8 @@ export class TxSummaryVerifier {
    * `AmountVerificationFailed`, `NumericOverflow`, `BufferOverflow`.
    */
   addOutput(summary: TxOutSummary, data: TxOutSummaryUnblindingData): void {
-    if (this.#outputs >= this.#outputCount) throw refuse("UnexpectedOutput", "more outputs than announced");
+    if (this.#outputs >= this.#outputCount)
+      throw summaryError("UnexpectedOutput", "more outputs than announced");
     this.#verifyOutput(summary, data);
     appendDigestible(this.#transcript, "", txOutSummaryDigestible, summary);
     this.#outputs += 1;
@@ -85,7 +84,7 @@ export class TxSummaryVerifier {
    */
   addInput(summary: TxInSummary, amount: UnmaskedAmount): void {
     this.#requireAllOutputs();
-    if (this.#inputs >= this.#inputCount) throw refuse("UnexpectedInput", "more inputs than announced");
+    if (this.#inputs >= this.#inputCount) throw summaryError("UnexpectedInput", "more inputs than announced");
     requireCommitment(summary.pseudoOutputCommitment, amount);
     const payer: TransactionEntity = summary.inputRulesDigest.length === 0 ? OURSELF : SWAP;
     this.#balances.debit(payer, amount.tokenId, amount.value);
@@ -94,16 +93,20 @@ export class TxSummaryVerifier {
   }
 
   /**
-   * The report and the digest it speaks for.
+   * Returns the report and the digest that it describes.
    *
-   * @throws TransactionError area `txSummary`: `StillExpectingMoreOutputs`, `StillExpectingMoreInputs` (the reference
-   * declares it but goes on, with a digest that fits no transaction).
+   * @throws TransactionError area `txSummary`: `StillExpectingMoreOutputs`, `StillExpectingMoreInputs`. Both are also thrown if
+   * the announced count is zero, because every transaction has an output and an input.
    */
   finish(rest: Pick<TxSummary, "fee" | "feeTokenId" | "tombstoneBlock">): VerifiedTxSummary {
     this.#requireAllOutputs();
     if (this.#inputs < this.#inputCount) {
-      throw refuse("StillExpectingMoreInputs", "fewer inputs than announced");
+      throw summaryError("StillExpectingMoreInputs", "fewer inputs than announced");
     }
+    if (this.#outputCount === 0)
+      throw summaryError("StillExpectingMoreOutputs", "the transaction has no outputs");
+    if (this.#inputCount === 0)
+      throw summaryError("StillExpectingMoreInputs", "the transaction has no inputs");
     const transcript = this.#transcript.clone();
     appendDigestible(transcript, "fee", d.u64, rest.fee);
     appendDigestible(transcript, "fee_token_id", d.u64, rest.feeTokenId);
@@ -120,51 +123,30 @@ export class TxSummaryVerifier {
     };
   }
 
-  #verifyOutput(
-    summary: TxOutSummary,
-    { unmaskedAmount, address, txPrivateKey }: TxOutSummaryUnblindingData,
-  ): void {
-    const own = this.#ownAmount(summary);
-    if (own !== undefined) {
-      this.#balances.credit(OURSELF, own.tokenId, own.value);
-    } else if (address !== undefined) {
-      if (txPrivateKey === undefined) {
-        throw refuse("MissingTxPrivateKey", "the transaction private key of an output is missing");
-      }
-      const recipient = {
-        viewPublicKey: decodeKeyOf(address.viewPublicKey, "view_public_key"),
-        spendPublicKey: decodeKeyOf(address.spendPublicKey, "spend_public_key"),
-      };
-      const keys = createOnetimeKeys(recipient, txPrivateKey);
-      const { maskedAmount } = wrapAmount(() =>
-        maskAmountForBlockVersion(this.#blockVersion, unmaskedAmount, keys.sharedSecret),
-      );
-      const expected: TxOutSummary = { ...keys, maskedAmount, associatedToInputRules: false };
-      if (!summariesEqual(summary, expected)) {
-        throw refuse("AddressVerificationFailed", "an output does not pay the address stated");
-      }
-      const payee: TransactionEntity = { kind: "address", addressHash: shortAddressHash(address) };
-      this.#balances.credit(payee, unmaskedAmount.tokenId, unmaskedAmount.value);
-    } else {
-      if (!summary.associatedToInputRules) {
-        throw refuse("MissingDataRequiredToVerifyTxOutRecipient", "nothing says whom an output pays");
-      }
-      requireCommitment(requireAmount(summary).commitment, unmaskedAmount);
-      this.#balances.credit(SWAP, unmaskedAmount.tokenId, unmaskedAmount.value);
+  #verifyOutput(summary: TxOutSummary, data: TxOutSummaryUnblindingData): void {
+    const output = this.#outputVerifier.verify(summary, data);
+    if (output.kind !== "undisclosed") {
+      const payee: TransactionEntity =
+        output.kind === "own" ? OURSELF : { kind: "address", addressHash: shortAddressHash(output.address) };
+      this.#balances.credit(payee, output.amount.tokenId, output.amount.value);
+      return;
     }
-  }
-
-  /** The amount of an output of ours; undefined for others'. */
-  #ownAmount(summary: TxOutSummary): UnmaskedAmount | undefined {
-    decodeKeyOf(summary.publicKey, "public_key");
-    requireAmount(summary);
-    const match = wrapAmount(() => matchViewKey(summary, this.#viewPrivateKey));
-    return match.matches ? match.amount : undefined;
+    if (data.address !== undefined) {
+      throw summaryError("MissingTxPrivateKey", "the transaction private key of an output is missing");
+    }
+    if (!summary.associatedToInputRules) {
+      throw summaryError(
+        "MissingDataRequiredToVerifyTxOutRecipient",
+        "the recipient of an output is missing",
+      );
+    }
+    requireCommitment(requireMaskedAmount(summary).commitment, data.unmaskedAmount);
+    this.#balances.credit(SWAP, data.unmaskedAmount.tokenId, data.unmaskedAmount.value);
   }
 
   #requireAllOutputs(): void {
     if (this.#outputs < this.#outputCount) {
-      throw refuse("StillExpectingMoreOutputs", "fewer outputs than announced");
+      throw summaryError("StillExpectingMoreOutputs", "fewer outputs than announced");
     }
   }
 
@@ -175,8 +157,10 @@ export class TxSummaryVerifier {
 }
 
 /**
- * Verifies a whole summary.
+ * Verifies a whole summary and returns its report and signing digest.
  *
+ * @param account the signing account, usually `accountKey.viewAccountKey()`. A bare view private key is accepted but cannot prove
+ * ownership, so change is then reported as a payment to its address.
  * @throws TransactionError area `txSummary`: `BlockVersion`, `ZipExact` (as many unblinding records as outputs and
  * inputs), then as `TxSummaryVerifier`.
  */
@@ -184,16 +168,20 @@ export function verifyTxSummary(
   extendedMessageDigest: Uint8Array,
   summary: TxSummary,
   data: TxSummaryUnblindingData,
-  viewPrivateKey: Scalar,
+  account: SigningAccount | Scalar,
 ): VerifiedTxSummary {
   requireSameCount("outputs", summary.outputs.length, data.outputs.length);
   requireSameCount("inputs", summary.inputs.length, data.inputs.length);
+  const { viewPrivateKey, spendPublicKey, subaddresses }: SigningAccount =
+    "viewPrivateKey" in account ? account : { viewPrivateKey: account };
   const verifier = new TxSummaryVerifier({
     extendedMessageDigest,
     blockVersion: knownBlockVersion(data.blockVersion),
     outputCount: summary.outputs.length,
     inputCount: summary.inputs.length,
     viewPrivateKey,
+    spendPublicKey,
+    subaddresses,
   });
   for (const [index, output] of summary.outputs.entries()) verifier.addOutput(output, data.outputs[index]!);
   for (const [index, input] of summary.inputs.entries()) verifier.addInput(input, data.inputs[index]!);
@@ -203,70 +191,10 @@ export function verifyTxSummary(
 const OURSELF: TransactionEntity = { kind: "ourself" };
 const SWAP: TransactionEntity = { kind: "swap" };
 
-type SummaryCode = BuilderErrorCodes["txSummary"];
-
-function refuse(code: SummaryCode, message: string, cause?: unknown): TransactionError<"txSummary"> {
-  return new TransactionError("txSummary", code, message, { cause });
-}
-
 function knownBlockVersion(version: number): BlockVersion {
   try {
     return blockVersion(version);
   } catch (cause) {
-    throw refuse("BlockVersion", "the unblinding data is of an unknown block version", cause);
+    throw summaryError("BlockVersion", "the unblinding data is of an unknown block version", cause);
   }
-}
-
-function decodeKeyOf(bytes: Uint8Array, field: string): ReturnType<typeof decodeKey> {
-  try {
-    return decodeKey(bytes, field);
-  } catch (cause) {
-    throw refuse("Key", `${field} of an output is no point`, cause);
-  }
-}
-
-function requireAmount({ maskedAmount }: TxOutSummary): MaskedAmount {
-  if (maskedAmount === undefined) throw refuse("MissingMaskedAmount", "an output has no amount that we know");
-  return maskedAmount;
-}
-
-function wrapAmount<T>(attempt: () => T): T {
-  try {
-    return attempt();
-  } catch (cause) {
-    if (!(cause instanceof TransactionError)) throw cause;
-    throw refuse("Amount", `an amount is malformed: ${cause.message}`, cause);
-  }
-}
-
-function requireCommitment(commitment: Uint8Array, { value, blinding, tokenId }: UnmaskedAmount): void {
-  if (compareBytes(commitment, commit(value, blinding, tokenId).encode()) !== 0) {
-    throw refuse("AmountVerificationFailed", "a commitment is not to the amount stated");
-  }
-}
-
-function requireSameCount(what: string, summary: number, data: number): void {
-  if (summary === data) return;
-  throw new TransactionError("txSummary", "ZipExact", `summary and unblinding data differ in ${what}`, {
-    data: { summary, data },
-  });
-}
-
-function summariesEqual(a: TxOutSummary, b: TxOutSummary): boolean {
-  return (
-    compareBytes(a.targetKey, b.targetKey) === 0 &&
-    compareBytes(a.publicKey, b.publicKey) === 0 &&
-    a.associatedToInputRules === b.associatedToInputRules &&
-    maskedAmountsEqual(a.maskedAmount, b.maskedAmount)
-  );
-}
-
-function maskedAmountsEqual(a: MaskedAmount | undefined, b: MaskedAmount | undefined): boolean {
-  if (a === undefined || b === undefined) return a === b;
-  return (
-    a.version === b.version &&
-    a.maskedValue === b.maskedValue &&
-    compareBytes(a.commitment, b.commitment) === 0 &&
-    compareBytes(a.maskedTokenId, b.maskedTokenId) === 0
-  );
 }

@@ -35,12 +35,12 @@ export { LocalRingSigner, type RingSigner } from "../tx/ring-signer.ts";
 export {
   createSignerSecrets,
   importSignerSecrets,
-  reportOfRequest,
   signerAccount,
   signerAccountInfo,
   signTransaction,
   syncTxos,
 } from "./offline-signer.ts";
+export { type ReviewedOutput, reportOfRequest, reviewSignRequest } from "./sign-request-review.ts";
 export { acceptSignedTx, acceptSyncedTxos, txSignRequest } from "./signer-hand-over.ts";
 export {
   type AccountInfo,

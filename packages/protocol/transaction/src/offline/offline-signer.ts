@@ -6,18 +6,12 @@ import {
   mnemonicFromEntropy,
 } from "@mobilecoin-ts/account";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
-import type { TxSummaryReport } from "../builder/tx-summary-report.ts";
-import { verifyTxSummary } from "../builder/tx-summary-verifier.ts";
-import { txSummaryUnblindingData } from "../builder/unblinding-data.ts";
-import { knownBlockVersion, outputSecretsOf, signTx } from "../builder/unsigned-tx.ts";
+import { outputSecretsOf, signTx } from "../builder/unsigned-tx.ts";
 import { TransactionError } from "../error.ts";
 import { keyImageOf } from "../proofs/key-image.ts";
-import type { OutputSecret } from "../tx/input-ring.ts";
-import { makeSigningData } from "../tx/ring-ct-sign.ts";
+import type { OutputSecret, SignableInputRing } from "../tx/input-ring.ts";
 import { LocalRingSigner } from "../tx/ring-signer.ts";
-import { extendedMessageDigest } from "../tx/signing-digest.ts";
-import { type Tx, txPrefixHash } from "../tx/tx.ts";
-import { summarizeTx } from "../tx/tx-summary.ts";
+import type { Tx } from "../tx/tx.ts";
 import { decodeKey, recoverOnetimePrivateKey, recoverSharedSecret } from "../tx-out/onetime-keys.ts";
 import type {
   AccountInfo,
@@ -74,38 +68,23 @@ export function syncTxos(account: AccountKey, request: TxoSyncRequest): TxoSyncR
   };
 }
 
-/**
- * What the transaction of a request does, for its signer to look at first: nothing is believed that the transaction itself does not
- * bear out.
- *
- * @throws TransactionError area `offlineSigner`: `InvalidField` where the request does not say whom it pays, as older wallets' do not;
- * area `ringCt` as `makeSigningData`; area `txSummary` as `verifyTxSummary`
- */
-export function reportOfRequest(
-  account: AccountKey,
-  { txPrefix, rings, disclosure, blockVersion }: TxSignRequest,
-  random: RandomBytes = systemRandom,
-): TxSummaryReport {
-  if (disclosure.kind === "secrets") {
-    throw new TransactionError("offlineSigner", "InvalidField", "the request does not say whom it pays", {
-      data: { field: "tx_out_unblinding_data" },
-    });
-  }
-  const { outputs: txOutUnblindingData } = disclosure;
-  const signing = makeSigningData({
-    ...{ blockVersion: knownBlockVersion(blockVersion), prefix: txPrefix, rings, random },
-    outputSecrets: outputSecretsOf(txOutUnblindingData),
+/** Returns the rings of a request. Throws TransactionError `PresignedRing` (area `offlineSigner`) if one is presigned. */
+export function signableRings({ rings }: TxSignRequest): readonly SignableInputRing[] {
+  return rings.map((ring, index) => {
+    if (ring.kind === "signable") return ring.ring;
+    throw new TransactionError(
+      "offlineSigner",
+      "PresignedRing",
+      "the offline signer does not support presigned rings",
+      {
+        data: { field: `rings[${index}]` },
+      },
+    );
   });
-  return verifyTxSummary(
-    extendedMessageDigest(txPrefixHash(txPrefix), signing),
-    summarizeTx(txPrefix, signing.pseudoOutputCommitments),
-    txSummaryUnblindingData({ blockVersion, rings, txOutUnblindingData }, signing.pseudoOutputBlindings),
-    account.viewPrivateKey,
-  ).report;
 }
 
 /**
- * Signs a transaction.
+ * Signs a transaction without checking who it pays. Call `reviewSignRequest` or `reportOfRequest` first.
  *
  * @throws TransactionError area `offlineSigner`: `PresignedRing` (no offers of others: the reference aborts on them);
  * as `signTx`.
@@ -116,19 +95,7 @@ export function signTransaction(
   random: RandomBytes = systemRandom,
 ): TxSignResponse {
   const { accountId, txPrefix, rings, blockVersion } = request;
-  const signed = rings.map((ring, index) => {
-    if (ring.kind === "presigned") {
-      throw new TransactionError(
-        "offlineSigner",
-        "PresignedRing",
-        "the offline signer takes no presigned ring",
-        {
-          data: { field: `rings[${index}]` },
-        },
-      );
-    }
-    return ring.ring;
-  });
+  const signed = signableRings(request);
   const tx: Tx = signTx({
     txPrefix,
     rings,

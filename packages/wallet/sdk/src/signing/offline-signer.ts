@@ -1,8 +1,10 @@
+import type { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { TransactionError } from "@mobilecoin-ts/transaction";
 import {
   reportOfRequest,
+  reviewSignRequest,
   signTransaction,
   syncTxos,
   type TxoSyncRequest,
@@ -19,11 +21,14 @@ import { type AccountKeys, requireSpendKey } from "./account-keys.ts";
 import { accountIdOf } from "./signer-files.ts";
 import { formatViewKeys } from "./view-keys.ts";
 
-/** What a wallet that only watches asks of the wallet that has the keys. */
+/** A request from a view-only wallet to the wallet that has the spend key. */
 export type SignerRequest =
-  /** Which of its outputs are spent. The answer tells that, and can spend nothing. */
+  /** A request for key images. The response reveals which outputs are spent and cannot spend anything. */
   | { readonly kind: "keyImages"; readonly outputs: number }
-  /** To sign a payment, with what that does, as the payment itself bears out. */
+  /**
+   * A request to sign a payment. The report is verified against the transaction, and counts an output as the account's only if one
+   * of its subaddresses can spend it.
+   */
   | { readonly kind: "payment"; readonly report: TxSummaryReport };
 
 type Parsed =
@@ -65,11 +70,21 @@ export function readSignerRequest(keys: AccountKeys, file: string): SignerReques
 export function answerSignerRequest(keys: AccountKeys, file: string, random: RandomBytes): string {
   const account = requireSpendKey(keys);
   const parsed = parse(keys, file);
-  return reading(() =>
-    parsed.kind === "keyImages"
-      ? txoSyncResponseFile.format(syncTxos(account, parsed.request))
-      : txSignResponseFile.format(signTransaction(account, parsed.request, random)),
-  );
+  return reading(() => {
+    if (parsed.kind === "keyImages") return txoSyncResponseFile.format(syncTxos(account, parsed.request));
+    requireVerifiable(account, parsed.request);
+    return txSignResponseFile.format(signTransaction(account, parsed.request, random));
+  });
+}
+
+/**
+ * Rejects a request that misstates or omits a recipient or amount. The older `output_secrets` format has no recipients, so only its
+ * amounts are checked.
+ */
+function requireVerifiable(account: AccountKey, request: TxSignRequest): void {
+  const index = reviewSignRequest(account, request).findIndex(({ kind }) => kind === "undisclosed");
+  if (index === -1 || request.disclosure.kind === "secrets") return;
+  throw new SdkError("ForeignRequest", `the request does not prove the recipient of output ${index}`);
 }
 
 function parse(keys: AccountKeys, file: string): Parsed {

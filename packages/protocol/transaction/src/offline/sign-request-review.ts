@@ -1,0 +1,134 @@
+import type { AccountKey, PublicAddress } from "@mobilecoin-ts/account";
+import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
+import {
+  OutputVerifier,
+  requireCommitment,
+  requireMaskedAmount,
+  requireSameCount,
+  type SigningAccount,
+} from "../builder/output-verifier.ts";
+import type { TxSummaryReport } from "../builder/tx-summary-report.ts";
+import { verifyTxSummary } from "../builder/tx-summary-verifier.ts";
+import { type TxOutSummaryUnblindingData, txSummaryUnblindingData } from "../builder/unblinding-data.ts";
+import { knownBlockVersion, outputSecretsOf } from "../builder/unsigned-tx.ts";
+import { TransactionError } from "../error.ts";
+import { makeSigningData } from "../tx/ring-ct-sign.ts";
+import { extendedMessageDigest } from "../tx/signing-digest.ts";
+import { txPrefixHash } from "../tx/tx.ts";
+import { summarizeTx } from "../tx/tx-summary.ts";
+import type { Amount } from "../tx-out/amount.ts";
+import { signableRings } from "./offline-signer.ts";
+import type { OutputDisclosure, TxSignRequest } from "./signer-messages.ts";
+
+/** An output of a signing request. The amount is always verified against the transaction. */
+export type ReviewedOutput = { readonly amount: Amount } & (
+  | { readonly kind: "own"; readonly subaddress: bigint }
+  | { readonly kind: "address"; readonly address: PublicAddress }
+  /** The output is not known to be the account's, and the request does not prove a recipient. */
+  | { readonly kind: "undisclosed" }
+);
+
+/**
+ * Verifies a signing request and returns the recipient and amount of each output, in transaction order. Unlike `reportOfRequest`,
+ * it returns full addresses and accepts requests that omit recipients, such as those with `output_secrets`.
+ *
+ * @param subaddresses indices to recognize as the account's in addition to change, gift code, those of the inputs and the first 10,000
+ * @throws TransactionError area `offlineSigner`: `PresignedRing`, `InvalidField`; area `unsignedTx`: `BlockVersion`; area `txSummary`
+ * if the request contradicts its transaction
+ */
+export function reviewSignRequest(
+  account: AccountKey,
+  request: TxSignRequest,
+  subaddresses: readonly bigint[] = [],
+): readonly ReviewedOutput[] {
+  signableRings(request);
+  const disclosed = unblindingDataOf(request.disclosure);
+  requireConsistent(request, disclosed);
+  const version = knownBlockVersion(request.blockVersion);
+  const verifier = new OutputVerifier(signingAccount(account, request, subaddresses), version);
+  return request.txPrefix.outputs.map((txOut, index) => {
+    const data = disclosed[index]!;
+    const { value, tokenId } = data.unmaskedAmount;
+    return {
+      amount: { value, tokenId },
+      ...verifier.verify({ ...txOut, associatedToInputRules: false }, data),
+    };
+  });
+}
+
+/**
+ * Verifies a signing request and returns its balance changes. An output counts as the account's only if its target key belongs to
+ * the change or gift code subaddress, the subaddress of an input, or one of the first 10,000 subaddresses.
+ *
+ * @throws TransactionError area `offlineSigner`: `InvalidField` if the request has `output_secrets`, which do not name recipients,
+ * or if a ring does not match its input; area `ringCt` as `makeSigningData`; area `txSummary` as `verifyTxSummary`
+ */
+export function reportOfRequest(
+  account: AccountKey,
+  request: TxSignRequest,
+  random: RandomBytes = systemRandom,
+): TxSummaryReport {
+  const { txPrefix, rings, disclosure, blockVersion } = request;
+  if (disclosure.kind === "secrets") {
+    throw invalidField("tx_out_unblinding_data", "the request does not name its recipients");
+  }
+  const { outputs: txOutUnblindingData } = disclosure;
+  requireConsistent(request, txOutUnblindingData);
+  const signing = makeSigningData({
+    ...{ blockVersion: knownBlockVersion(blockVersion), prefix: txPrefix, rings, random },
+    outputSecrets: outputSecretsOf(txOutUnblindingData),
+  });
+  return verifyTxSummary(
+    extendedMessageDigest(txPrefixHash(txPrefix), signing),
+    summarizeTx(txPrefix, signing.pseudoOutputCommitments),
+    txSummaryUnblindingData({ blockVersion, rings, txOutUnblindingData }, signing.pseudoOutputBlindings),
+    signingAccount(account, request, []),
+  ).report;
+}
+
+function signingAccount(
+  account: AccountKey,
+  { rings }: TxSignRequest,
+  known: readonly bigint[],
+): SigningAccount {
+  const ofInputs = rings.flatMap((ring) => {
+    const source = ring.kind === "signable" ? ring.ring.inputSecret.onetimeKeyDeriveData : undefined;
+    return source?.kind === "subaddressIndex" ? [source.index] : [];
+  });
+  const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
+  return { viewPrivateKey, spendPublicKey, subaddresses: [...known, ...ofInputs] };
+}
+
+function unblindingDataOf(disclosure: OutputDisclosure): readonly TxOutSummaryUnblindingData[] {
+  if (disclosure.kind === "unblindingData") return disclosure.outputs;
+  return disclosure.outputs.map(({ amount, blinding }) => ({
+    unmaskedAmount: { ...amount, blinding },
+    address: undefined,
+    txPrivateKey: undefined,
+  }));
+}
+
+/** Checks the stated amounts and the kinds of the rings against the transaction. */
+function requireConsistent(
+  { txPrefix, rings }: TxSignRequest,
+  disclosed: readonly TxOutSummaryUnblindingData[],
+): void {
+  requireSameCount("outputs", txPrefix.outputs.length, disclosed.length);
+  requireSameCount("inputs", txPrefix.inputs.length, rings.length);
+  for (const [index, { inputRules }] of txPrefix.inputs.entries()) {
+    // Rules on one of the account's own inputs would make its money, and the outputs that the rules name, look like a swap's.
+    if ((rings[index]?.kind === "presigned") !== (inputRules !== undefined)) {
+      throw invalidField(
+        `rings[${index}]`,
+        `input ${index} must have input rules if and only if its ring is presigned`,
+      );
+    }
+  }
+  for (const [index, txOut] of txPrefix.outputs.entries()) {
+    requireCommitment(requireMaskedAmount(txOut).commitment, disclosed[index]!.unmaskedAmount);
+  }
+}
+
+function invalidField(field: string, message: string): TransactionError<"offlineSigner"> {
+  return new TransactionError("offlineSigner", "InvalidField", message, { data: { field } });
+}
