@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { SignerRequest } from "@mobilecoin-ts/sdk";
 import { Button, Code, Facts, HoldButton, Money, Notice, number, Section } from "@mobilecoin-ts/ui";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { saveFile } from "../../start/save-file.ts";
 import { useTask } from "../../start/use-task.ts";
@@ -16,16 +16,20 @@ export function AnswerRequest() {
   const [isForeign, setForeign] = useState(false);
   const [isAnswered, setAnswered] = useState(false);
   const { isBusy, run, error } = useTask();
+  const latest = useRef("");
   const read = async (next: string) => {
+    latest.current = next;
     setText(next);
     setRequest(undefined);
     setAnswered(false);
     setForeign(false);
     if (next.trim() === "") return;
+    // Ignore the result for a file that was replaced meanwhile: the summary on screen must describe the text that gets signed.
     try {
-      setRequest(await wallet.readSignerRequest(next));
+      const result = await wallet.readSignerRequest(next);
+      if (latest.current === next) setRequest(result);
     } catch {
-      setForeign(true);
+      if (latest.current === next) setForeign(true);
     }
   };
   const answer = () =>
