@@ -5,18 +5,23 @@ import {
   accountInfoFile,
   createSignerSecrets,
   importSignerSecrets,
+  reviewSignRequest,
   type SignerFile,
   signerAccount,
   signerAccountInfo,
   signerSecretsFile,
   signTransaction,
   syncTxos,
+  TransactionError,
   txoSyncRequestFile,
   txoSyncResponseFile,
   txSignRequestFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction";
 import { CliError } from "./cli-error.ts";
+import type { CommandContext } from "./command-context.ts";
+import { confirm, isInteractive } from "./confirm.ts";
+import { describeSignRequest } from "./describe-sign-request.ts";
 import { requireFreeOutput, writeOutput } from "./output-file.ts";
 
 /** What the commands of the offline signer are given. */
@@ -29,6 +34,11 @@ export interface SignerOptions {
 
 export interface SignerRequestOptions extends SignerOptions {
   readonly input: string;
+}
+
+export interface SignTxOptions extends SignerRequestOptions {
+  readonly yes?: boolean;
+  readonly subaddress?: readonly bigint[];
 }
 
 export function createSecrets(output: string): void {
@@ -49,9 +59,44 @@ export function writeKeyImages(options: SignerRequestOptions): void {
   write(syncTxos(accountOf(options), read(options.input, txoSyncRequestFile)));
 }
 
-export function writeSignedTransaction(options: SignerRequestOptions): void {
+/**
+ * Prints where the money goes, asks for confirmation on a terminal, and writes the signed transaction.
+ *
+ * @throws CliError if the request cannot be verified or the user declines
+ */
+export async function writeSignedTransaction(
+  { terminal, running }: CommandContext,
+  options: SignTxOptions,
+): Promise<void> {
   const write = resultWriter(options, txSignResponseFile);
-  write(signTransaction(accountOf(options), read(options.input, txSignRequestFile)));
+  const account = accountOf(options);
+  // The file is read once, so the transaction that is signed is the one that was shown.
+  const request = read(options.input, txSignRequestFile);
+  const outputs = verified(options.input, () => reviewSignRequest(account, request, options.subaddress));
+  terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
+  if (options.yes !== true && isInteractive(terminal)) {
+    if (running !== undefined) {
+      throw new CliError("the devnet prompt cannot ask for confirmation", {
+        advice: "check the summary above, then run the command again with --yes",
+      });
+    }
+    if (!(await confirm(terminal, "Sign this transaction?"))) {
+      throw new CliError("signing was declined", { advice: "nothing was signed" });
+    }
+  }
+  write(signTransaction(account, request));
+}
+
+function verified<T>(path: string, verify: () => T): T {
+  try {
+    return verify();
+  } catch (cause) {
+    if (!(cause instanceof TransactionError)) throw cause;
+    throw new CliError(`the request in ${path} failed verification`, {
+      cause,
+      advice: "nothing was signed; check the wallet that created the request",
+    });
+  }
 }
 
 function accountOf(options: SignerOptions) {

@@ -1,9 +1,11 @@
-import type { Writable } from "node:stream";
+import type { Readable, Writable } from "node:stream";
 
 /** Where a command writes: results to `out`, everything else to `err`. */
 export interface Terminal {
   readonly out: Writable;
   readonly err: Writable & { readonly isTTY?: boolean };
+  /** The source of answers to confirmation prompts (default: standard input). */
+  readonly input?: Readable & { readonly isTTY?: boolean };
 }
 
 /** One line of a result. */

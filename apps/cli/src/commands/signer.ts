@@ -1,14 +1,14 @@
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../command-context.ts";
 import { IdleOption } from "../idle-option.ts";
 import { addOverwriteOption } from "../output-file.ts";
 import { takeOptionsBefore } from "../overridden-options.ts";
-import type { SignerOptions, SignerRequestOptions } from "../signer-files.ts";
+import type { SignerOptions, SignerRequestOptions, SignTxOptions } from "../signer-files.ts";
 import { printLine } from "../terminal.ts";
 import { examples } from "./shared-options.ts";
 
 /** `mobilecoin signer …`: the offline signer, whose files are those of the reference (02 section 2.20). */
-export function addSignerCommands(program: Command, { terminal }: CommandContext): void {
+export function addSignerCommands(program: Command, context: CommandContext): void {
   const files = () => import("../signer-files.ts");
   const signer = program
     .command("signer")
@@ -47,14 +47,28 @@ export function addSignerCommands(program: Command, { terminal }: CommandContext
     .action(async (options: SignerRequestOptions) => (await files()).writeKeyImages(options));
 
   withSecrets(signer.command("sign-tx"))
-    .description("sign a transaction that a view-only wallet has built")
+    .description("show the recipients, amounts and fee of a view-only wallet's transaction, then sign it")
     .requiredOption("--input <file>", "unsigned transaction, .json")
-    .action(async (options: SignerRequestOptions) => {
-      (await files()).writeSignedTransaction(options);
-      printLine(terminal, `The signed transaction is in ${options.output}.`);
+    .option("-y, --yes", "sign without asking for confirmation (the default without a terminal)")
+    .option(
+      "--subaddress <indices>",
+      "also recognize these subaddresses as your own, separated by commas (the first 10,000 always are)",
+      parseSubaddresses,
+    )
+    .action(async (options: SignTxOptions) => {
+      await (await files()).writeSignedTransaction(context, options);
+      printLine(context.terminal, `The signed transaction is in ${options.output}.`);
     });
 
   takeOptionsBefore(signer, "-s, --secret-file <file>");
+}
+
+function parseSubaddresses(text: string, earlier: readonly bigint[] = []): readonly bigint[] {
+  const indices = text.split(",").map((index) => {
+    if (/^\d{1,20}$/.test(index) && BigInt(index) < 1n << 64n) return BigInt(index);
+    throw new InvalidArgumentError("Expected subaddress indices, such as 25000 or 25000,25001.");
+  });
+  return [...earlier, ...indices];
 }
 
 function withSecrets(command: Command): Command {

@@ -13,4 +13,6 @@ export const DIFFERENCES: Readonly<Record<string, string>> = {
   "sample-keys": "files that hold something else are not written over",
   "scp-play": "reads what this program's nodes write down, and plays it without pauses",
   test_client: "swaps between tokens are not tried; `--network` says whose enclaves it trusts",
+  "transaction-signer":
+    "`sign-tx` verifies the request, prints its recipients, amounts and fee on standard error, and asks for confirmation on a terminal unless `--yes` is given ([details](../../apps/cli/README.md#offline-signing))",
 };
