@@ -29,6 +29,7 @@ import { CliError, describeFailure } from "../cli-error.ts";
 import { type CommandContext, dataDirFor } from "../command-context.ts";
 import { splitWords } from "../split-words.ts";
 import { printLine, printTable, type Terminal } from "../terminal.ts";
+import { removeWalletStores } from "../wallet/wallet-stores.ts";
 import { addDevnetControlCommands } from "./devnet-control.ts";
 import {
   addSimulationOptions,
@@ -103,6 +104,7 @@ Other terminals use the same commands in full; they find the running network by 
       const simulation = simulationOf(options);
       if (options.fresh === true) {
         const kept = await removeNetwork(dataDir);
+        removeWalletStores(dataDir);
         if (kept.length > 0) {
           printLine(context.terminal, `Kept what no network made: ${kept.join(", ")}`);
         }

@@ -18,18 +18,29 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       "amount in MOB (or the token's unit), such as 12.5; a payment request may bring it",
     )
     .option("--token <id>", "token id (default: the payment request's, or 0, which is MOB)", parseTokenId)
+    .option(
+      "--idempotency-key <key>",
+      "pay at most once under this key, however often the command is repeated (default: a new random key)",
+      parseIdempotencyKey,
+    )
     .option("--no-wait", "return when the node has accepted the payment, before it is in the ledger")
     .addHelpText(
       "after",
       examples(
         "mobilecoin send --from devnet-0 --to alice --amount 12.5",
         "mobilecoin send --from alice --to mob:///b58/<code> --amount 1",
+        "mobilecoin send --from alice --to bob --amount 3 --idempotency-key invoice-1042",
       ),
     )
     .action(async (options: SendOptions) =>
       (await import("../wallet/send-payment.ts")).sendPayment(context, options),
     );
   refuseRepeatedOptions(send);
+}
+
+function parseIdempotencyKey(text: string): string {
+  if (text.trim() === "") throw new InvalidArgumentError("The key must not be empty.");
+  return text;
 }
 
 function parseTokenId(text: string): bigint {

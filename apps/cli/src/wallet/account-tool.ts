@@ -9,7 +9,7 @@ import type { FogOptions } from "../commands/shared-options.ts";
 import { printJson, printLine, printTable } from "../terminal.ts";
 import { AccountStore } from "./account-store.ts";
 import { readSecret } from "./secret-input.ts";
-import { codeOf, jsonOf, sorted, subaddressRows, textOf } from "./subaddress-rows.ts";
+import { codeOf, jsonOf, sorted, subaddressRows, textOf, unspent } from "./subaddress-rows.ts";
 import { withWallet } from "./wallet-session.ts";
 
 /** Words of the longest phrase. */
@@ -109,7 +109,7 @@ export class AccountTool {
 
   async subaddresses(name: string, options: WalletOptions): Promise<void> {
     await withWallet(this.#context, { account: name, ...options }, async (wallet, account, store) => {
-      const rows = subaddressRows(wallet, account, store.subaddressesOf(name));
+      const rows = subaddressRows(wallet.snapshot, account, store.subaddressesOf(name));
       const subaddresses = rows.map(({ received, balances, ...row }) => ({
         ...row,
         received: jsonOf(received),
@@ -137,11 +137,8 @@ export class AccountTool {
         wallet.addressAt(index);
         await wallet.sync();
       }
-      const balances =
-        index === undefined
-          ? wallet.balances()
-          : (wallet.balancesBySubaddress().get(index) ?? new Map<bigint, bigint>());
-      const { blockCount } = wallet;
+      const { snapshot, blockCount } = wallet;
+      const balances = unspent(snapshot, index);
       this.#show(options, { name, subaddressIndex: index, blockCount, balances: jsonOf(balances) }, () => {
         if (balances.size === 0) this.#print(formatTokenAmount(0n));
         for (const [tokenId, value] of sorted(balances)) this.#print(formatTokenAmount(value, tokenId));

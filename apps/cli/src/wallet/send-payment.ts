@@ -1,74 +1,136 @@
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consensus";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { formatTokenAmount, parseTokenAmount, SdkError } from "@mobilecoin-ts/sdk";
+import { systemRandom } from "@mobilecoin-ts/curve";
+import {
+  formatTokenAmount,
+  type OpenWallet,
+  type Payment,
+  parseTokenAmount,
+  SdkError,
+} from "@mobilecoin-ts/sdk";
 import { CliError } from "../cli-error.ts";
-import type { CommandContext } from "../command-context.ts";
+import { type CommandContext, dataDirFor } from "../command-context.ts";
 import type { FogOptions, SharedOptions } from "../commands/shared-options.ts";
-import { printJson, printLine } from "../terminal.ts";
+import { printJson, printLine, type Terminal } from "../terminal.ts";
+import { AccountStore } from "./account-store.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
-import { withWallet } from "./wallet-session.ts";
+import { idempotencyKeyFlag, withWallet } from "./wallet-session.ts";
 
 export interface SendOptions extends SharedOptions, FogOptions {
   readonly from: string;
   readonly to: string;
   readonly amount?: string;
   readonly token?: bigint;
+  readonly idempotencyKey?: string;
   readonly wait: boolean;
 }
 
 const MOB = 0n;
 
-/** What `mobilecoin send` does. */
+/** Error codes with which a submitted payment ends without paying anyone. */
+const DEFINITE_FAILURES: ReadonlySet<string> = new Set([
+  "TombstonePassed",
+  "SpentByAnotherPayment",
+  "Rejected",
+  "IdempotencyKeyReused",
+]);
+
+/** A payment that a node accepted or the ledger holds. */
+interface SendResult {
+  readonly payment: Payment;
+  /** Undefined if the command did not wait for confirmation. */
+  readonly blockIndex: bigint | undefined;
+  /** Whether the ledger held the payment before this command started. */
+  readonly alreadyPaid: boolean;
+}
+
+/** Runs `mobilecoin send`. */
 export async function sendPayment(context: CommandContext, options: SendOptions): Promise<void> {
   const { terminal } = context;
-  const { from: account, to } = options;
-  await withWallet(context, { ...options, account }, async (wallet, _, store, signal) => {
-    const recipient = readRecipient(to, store);
-    const { amount, tokenId } = amountToPay(options, recipient);
-    const { paymentRequestId } = recipient;
-    const told = new Set<string>();
-    const waiting = {
-      signal,
-      onRetry(reason: unknown) {
-        const text = reason instanceof Error ? reason.message : String(reason);
-        if (!told.has(text)) terminal.err.write(`still trying to pay this once: ${text}\n`);
-        told.add(text);
-      },
-    };
-    const { payment, blockIndex } = await explained(account, async () => {
-      const submitted = await wallet.send(
-        {
-          to: recipient.address,
-          amount,
-          tokenId,
-          ...(paymentRequestId === undefined ? {} : { paymentRequestId }),
-        },
-        waiting,
-      );
-      return {
-        payment: submitted,
-        blockIndex: options.wait ? await submitted.confirmed(waiting) : undefined,
-      };
-    });
-    if (options.json) {
-      return printJson(terminal, {
-        txHash: bytesToHex(payment.txHash),
-        amount,
-        tokenId,
-        fee: payment.fee,
-        tombstoneBlock: payment.tombstoneBlock,
-        outputPublicKey: bytesToHex(payment.outputPublicKey),
-        confirmationNumber: bytesToHex(payment.confirmationNumber),
-        blockIndex,
+  const { from: account, idempotencyKey = bytesToHex(systemRandom(16)) } = options;
+  // Check the arguments first, because opening the wallet resubmits pending payments.
+  const accounts = new AccountStore(dataDirFor(context, options.dataDir));
+  accounts.open(account);
+  const recipient = readRecipient(options.to, accounts);
+  const { address, paymentRequestId } = recipient;
+  const payee = {
+    to: address,
+    ...amountToPay(options, recipient),
+    ...(paymentRequestId === undefined ? {} : { paymentRequestId }),
+  };
+  const interruptAdvice = unknownOutcomeAdvice(idempotencyKey);
+
+  await withWallet(
+    context,
+    { ...options, account, sending: { idempotencyKey, interruptAdvice } },
+    async (wallet, _, __, signal) => {
+      const waiting = { signal, onRetry: retryReporter(terminal) };
+      const syncedBlocks = wallet.blockCount;
+      let payment = await wallet.pay(payee, { idempotencyKey, ...waiting }).catch((cause: unknown) => {
+        throw explain(cause, account, idempotencyKey);
       });
-    }
-    const where = blockIndex === undefined ? "accepted by the node" : `in block ${blockIndex}`;
-    printLine(
-      terminal,
-      `Paid ${formatTokenAmount(amount, tokenId)}, fee ${formatTokenAmount(payment.fee, tokenId)}: ${where}.`,
-    );
-    printLine(terminal, `Transaction ${bytesToHex(payment.txHash)}`);
-  });
+      const { status } = payment;
+      const alreadyPaid = status.state === "paid" && status.blockIndex < syncedBlocks;
+      try {
+        const blockIndex = options.wait || alreadyPaid ? await payment.confirmed(waiting) : undefined;
+        // The transaction may have been rebuilt while the command waited.
+        payment = (await wallet.payment(idempotencyKey)) ?? payment;
+        const result = { payment, blockIndex, alreadyPaid };
+        if (options.json) printJson(terminal, await resultJson(wallet, result));
+        else printResult(terminal, result);
+      } catch (cause) {
+        if (cause instanceof CliError) throw cause;
+        // A node accepted the payment, so only a definite failure means that nothing was paid.
+        const hasFailed = cause instanceof SdkError && DEFINITE_FAILURES.has(cause.code);
+        throw hasFailed ? explain(cause, account, idempotencyKey) : unknownOutcome(cause, idempotencyKey);
+      }
+    },
+  );
+}
+
+/** Returns a callback that reports each distinct reason for a retry once. */
+function retryReporter(terminal: Terminal): (reason: unknown) => void {
+  const reported = new Set<string>();
+  return (reason) => {
+    const text = reason instanceof Error ? reason.message : String(reason);
+    if (!reported.has(text)) terminal.err.write(`retrying the same payment: ${text}\n`);
+    reported.add(text);
+  };
+}
+
+/** Transaction details are omitted if the payment was found in the ledger but is not in this wallet's store. */
+async function resultJson(
+  wallet: OpenWallet,
+  { payment, blockIndex, alreadyPaid }: SendResult,
+): Promise<object> {
+  const { id, txHash, amount, tokenId, fee, tombstoneBlock } = payment;
+  const [paid] = await payment.outputs();
+  const transaction = paid === undefined ? await wallet.transaction(id) : undefined;
+  const outputPublicKey = paid?.publicKey ?? transaction?.outputPublicKey;
+  const confirmationNumber = (paid ?? transaction)?.confirmationNumber;
+  return {
+    txHash,
+    amount,
+    tokenId,
+    fee,
+    tombstoneBlock,
+    outputPublicKey: outputPublicKey && bytesToHex(outputPublicKey),
+    confirmationNumber: confirmationNumber && bytesToHex(confirmationNumber),
+    blockIndex,
+    idempotencyKey: id,
+    alreadyPaid,
+  };
+}
+
+function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: SendResult): void {
+  const { amount, tokenId, fee, txHash } = payment;
+  const cost = `${formatTokenAmount(amount, tokenId)}${fee === undefined ? "" : `, fee ${formatTokenAmount(fee, tokenId)}`}`;
+  const where = blockIndex === undefined ? "accepted by the node" : `in block ${blockIndex}`;
+  printLine(
+    terminal,
+    alreadyPaid ? `Already paid ${cost}: ${where}. No new payment was sent.` : `Paid ${cost}: ${where}.`,
+  );
+  if (txHash !== undefined) printLine(terminal, `Transaction ${txHash}`);
 }
 
 /** What options and payment request say together. @throws CliError where they contradict each other */
@@ -97,23 +159,41 @@ function amountToPay(
   return { amount, tokenId };
 }
 
-/** Says of a payment that failed whether anything was paid, and what can be done. */
-async function explained<T>(account: string, attempt: () => Promise<T>): Promise<T> {
-  try {
-    return await attempt();
-  } catch (cause) {
-    if (!(cause instanceof SdkError)) throw cause;
-    if (cause.code === "OutcomeUnknown") {
-      throw new CliError("nobody knows yet whether the payment was made", {
+/** Returns the error to show for a failed payment: whether anything was paid, and what to do next. */
+function explain(cause: unknown, account: string, key: string): unknown {
+  if (!(cause instanceof SdkError)) return cause;
+  const code: string = cause.code;
+  switch (code) {
+    case "OutcomeUnknown":
+      return unknownOutcome(cause, key);
+    case "IdempotencyKeyReused":
+      return new CliError(`the idempotency key "${key}" was already used for a different payment`, {
         cause,
-        advice: `do not pay again before you have looked: mobilecoin activity ${account}`,
+        advice:
+          "this payment was not sent; repeat the original recipient, amount and token, or use a new key",
       });
-    }
-    throw new CliError("the payment was not made", { cause, advice: adviceOn(cause, account) });
+    case "IdempotencyKeyContested":
+      return new CliError(`the ledger does not show whether the idempotency key "${key}" was paid`, {
+        cause,
+        advice: `check with the recipient and in "mobilecoin activity ${account}" before you pay under a new key`,
+      });
+    default:
+      return new CliError("the payment was not made", { cause, advice: adviceOn(cause, account, key) });
   }
 }
 
-function adviceOn({ code, data, retryable }: SdkError, account: string): string {
+function unknownOutcome(cause: unknown, key: string): CliError {
+  return new CliError("the outcome of the payment is not known yet", {
+    cause,
+    advice: unknownOutcomeAdvice(key),
+  });
+}
+
+function unknownOutcomeAdvice(key: string): string {
+  return `the payment may still complete; to finish it without paying twice, repeat the command with ${idempotencyKeyFlag(key)}`;
+}
+
+function adviceOn({ code, data, retryable }: SdkError, account: string, key: string): string {
   switch (code) {
     case "InsufficientFunds":
       return `nothing was paid; see what the account holds: mobilecoin account balance ${account}`;
@@ -129,7 +209,7 @@ function adviceOn({ code, data, retryable }: SdkError, account: string): string 
       return `nothing was paid${meaning}${retryable ? "; try again in a moment" : ""}`;
     }
     default:
-      return retryable ? "nothing was paid; the same command pays once" : "nothing was paid";
+      return retryable ? `nothing was paid; retry with ${idempotencyKeyFlag(key)}` : "nothing was paid";
   }
 }
 

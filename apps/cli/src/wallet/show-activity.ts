@@ -13,7 +13,7 @@ export async function showActivity(
   options: SharedOptions & FogOptions,
 ): Promise<void> {
   await withWallet(context, { account, ...options }, async (wallet, _, store) => {
-    const entries = wallet.activity(contactsOf(store));
+    const entries = wallet.snapshot.activity(contactsOf(store));
     if (options.json) return printJson(context.terminal, entries.map(toJson));
     if (entries.length === 0) return printLine(context.terminal, "nothing received, nothing paid");
     const subaddresses = store.subaddressesOf(account).list();

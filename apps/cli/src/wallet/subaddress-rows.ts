@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { formatTokenAmount, type Wallet } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, type Snapshot } from "@mobilecoin-ts/sdk";
 import type { NamedAccount } from "./account-store.ts";
 import type { SubaddressNotes } from "./subaddress-notes.ts";
 
@@ -28,14 +28,13 @@ const RESERVED: ReadonlyMap<bigint, string> = new Map([
 
 /** The default subaddress, all that were made, and all that were paid. */
 export function subaddressRows(
-  wallet: Wallet,
+  snapshot: Snapshot,
   { key }: NamedAccount,
   notes: SubaddressNotes,
 ): readonly SubaddressRow[] {
   const names = new Map(notes.list().map(({ index, name }) => [index, name]));
-  const holds = wallet.balancesBySubaddress();
-  const received = receivedBySubaddress(wallet);
-  const indices = new Set([0n, ...names.keys(), ...holds.keys(), ...received.keys()]);
+  const received = receivedBySubaddress(snapshot);
+  const indices = new Set([0n, ...names.keys(), ...received.keys()]);
   return [...indices].sort(ascending).map((index) => {
     const reserved = RESERVED.get(index);
     return {
@@ -43,17 +42,27 @@ export function subaddressRows(
       name: reserved ?? names.get(index),
       address: reserved === undefined ? codeOf(key.subaddress(index)) : undefined,
       received: received.get(index) ?? new Map(),
-      balances: holds.get(index) ?? new Map(),
+      balances: unspent(snapshot, index),
     };
   });
 }
 
-function receivedBySubaddress({ outputs }: Wallet): ReadonlyMap<bigint, Balances> {
+function receivedBySubaddress({ outputs }: Snapshot): ReadonlyMap<bigint, Balances> {
   const sums = new Map<bigint, Map<bigint, bigint>>();
   for (const { subaddressIndex, amount } of outputs) {
     const ofSubaddress = sums.get(subaddressIndex) ?? new Map<bigint, bigint>();
     ofSubaddress.set(amount.tokenId, (ofSubaddress.get(amount.tokenId) ?? 0n) + amount.value);
     sums.set(subaddressIndex, ofSubaddress);
+  }
+  return sums;
+}
+
+/** Returns the unspent total of each token, for one subaddress or for the whole account. */
+export function unspent({ outputs }: Snapshot, subaddress?: bigint): Balances {
+  const sums = new Map<bigint, bigint>();
+  for (const { spentIn, subaddressIndex, amount } of outputs) {
+    if (spentIn !== undefined || (subaddress !== undefined && subaddress !== subaddressIndex)) continue;
+    sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
   }
   return sums;
 }

@@ -10,7 +10,18 @@ import {
   readFogTrust,
   readNetworkPlan,
 } from "@mobilecoin-ts/devnet/access";
-import { type FogAccess, type LedgerAccess, SdkError, Wallet } from "@mobilecoin-ts/sdk";
+import {
+  type FogAccess,
+  formatTokenAmount,
+  type LedgerAccess,
+  memoryStore,
+  type OpenWallet,
+  openWallet,
+  type Payment,
+  SdkError,
+  type Store,
+} from "@mobilecoin-ts/sdk";
+import { fileStore } from "@mobilecoin-ts/sdk/files";
 import { type CommandContext, dataDirFor } from "../command-context.ts";
 import type { FogOptions } from "../commands/shared-options.ts";
 import { fogUrisOf } from "../fog/fog-uris.ts";
@@ -18,8 +29,8 @@ import { interruptible } from "../interruptible.ts";
 import { Progress } from "../progress.ts";
 import type { Terminal } from "../terminal.ts";
 import { AccountStore, type NamedAccount } from "./account-store.ts";
-
-const INTERRUPTED = "a payment the node accepted may still go through: see mobilecoin activity <account>";
+import { sessionLedger } from "./session-ledger.ts";
+import { prepareStoreDirectory, walletStoreDirectory } from "./wallet-stores.ts";
 
 /** As wallets over a whole ledger have it unasked, so that those over Fog tell the same. */
 const GAP_LIMIT = 100n;
@@ -27,31 +38,58 @@ const GAP_LIMIT = 100n;
 /** By how many blocks what is shown may lie back before that is said. */
 const MAX_LAG = 10n;
 
-export interface WalletSessionOptions extends FogOptions {
+interface WalletSessionOptions extends FogOptions {
   readonly account: string;
   readonly dataDir?: string;
+  /** Set by the command that pays. Without it, the session never submits a transaction. */
+  readonly sending?: { readonly idempotencyKey: string; readonly interruptAdvice: string };
 }
 
-/** A synced wallet of a named account, while `use` runs; over Fog where the account has it. */
+/**
+ * Opens and syncs the persistent wallet of a named account, runs `use`, and saves the wallet. The wallet syncs through Fog if the
+ * account has it. Pending payments from other calls are reported on standard error.
+ */
 export async function withWallet<T>(
   context: CommandContext,
   options: WalletSessionOptions,
-  use: (wallet: Wallet, account: NamedAccount, store: AccountStore, signal: AbortSignal) => Promise<T>,
+  use: (wallet: OpenWallet, account: NamedAccount, accounts: AccountStore, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const { terminal, running } = context;
+  const { sending } = options;
   const dataDir = dataDirFor(context, options.dataDir);
-  const store = new AccountStore(dataDir);
-  const account = store.open(options.account);
-  return interruptible(INTERRUPTED, async (signal) => {
+  const accounts = new AccountStore(dataDir);
+  const account = accounts.open(options.account);
+  return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
     await using connection =
       running?.dataDir === dataDir ? lent(running.ledger) : await connectDevnet(dataDir);
-    const { ledger } = connection;
+    await using ledger = sessionLedger(connection.ledger, sending !== undefined);
     await using fog = await fogOf(account, dataDir, options);
-    const open = async (access: LedgerAccess | FogAccess) => {
-      const subaddresses = store.subaddressesOf(account.name).indices();
-      const wallet = new Wallet({ account: account.key, ledger: access, subaddresses, gapLimit: GAP_LIMIT });
-      await sync(wallet, terminal, signal);
-      return wallet;
+    await using cleanup = new AsyncDisposableStack();
+    const store = storeIn(await walletStoreDirectory(dataDir, ledger, account.key), sending !== undefined);
+    cleanup.defer(() => store.close());
+    // A failure to save the scan must not turn a completed payment into a failed command: payments are stored before they are sent.
+    const close = (wallet: OpenWallet) =>
+      wallet.close().catch((error: unknown) => {
+        terminal.err.write(
+          `warning: the wallet state was not saved: ${error instanceof Error ? error.message : error}\n`,
+        );
+      });
+    const open = async (network: LedgerAccess | FogAccess) => {
+      const subaddresses = accounts.subaddressesOf(account.name).indices();
+      const wallet = await openWallet({
+        account: account.key,
+        network,
+        store,
+        subaddresses,
+        gapLimit: GAP_LIMIT,
+      });
+      try {
+        await sync(wallet, terminal, signal);
+      } catch (error) {
+        await close(wallet);
+        throw error;
+      }
+      return cleanup.adopt(wallet, close);
     };
     const warn = ({ message }: Error) => terminal.err.write(`Fog: ${message}\n`);
     const wallet = await (fog === undefined
@@ -61,8 +99,30 @@ export async function withWallet<T>(
           terminal.err.write("Fog is not running: the whole ledger is read instead\n");
           return open(ledger);
         }));
-    return await use(wallet, account, store, signal);
+    for (const payment of wallet.openPayments) {
+      if (payment.id !== sending?.idempotencyKey) reportPending(payment, terminal);
+    }
+    return await use(wallet, account, accounts, signal);
   });
+}
+
+/** Returns the store in a directory. Commands that only read also work in a read-only data directory, by rescanning. */
+function storeIn(directory: string | undefined, mustPersist: boolean): Store {
+  if (directory === undefined) return memoryStore();
+  return prepareStoreDirectory(directory) || mustPersist ? fileStore(directory) : memoryStore();
+}
+
+function reportPending({ id, status, amount, tokenId }: Payment, terminal: Terminal): void {
+  if (status.state === "refused") return;
+  terminal.err.write(
+    `note: an earlier payment of ${formatTokenAmount(amount, tokenId)} is pending and may still complete; ` +
+      `to finish it, repeat its send command with ${idempotencyKeyFlag(id)}\n`,
+  );
+}
+
+/** Returns the `--idempotency-key` flag for a key, quoted for a shell if necessary. */
+export function idempotencyKeyFlag(key: string): string {
+  return `--idempotency-key ${/^[\w.:/@+-]+$/.test(key) ? key : `'${key.replaceAll("'", `'"'"'`)}'`}`;
 }
 
 /** A ledger that somebody else closes. */
@@ -87,17 +147,18 @@ function isNotRunning(error: unknown): boolean {
   return cause instanceof ConnectError && cause.code === Code.Unavailable;
 }
 
-async function sync(wallet: Wallet, terminal: Terminal, signal: AbortSignal): Promise<void> {
-  const progress = new Progress();
+async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal): Promise<void> {
   let lag = 0n;
-  await wallet.sync({
-    onProgress({ blocks, of }) {
-      lag = of - blocks;
-      progress.show(`scanning block ${blocks} of ${of}`);
-    },
-    signal,
-  });
-  progress.done();
+  {
+    using progress = new Progress();
+    await wallet.sync({
+      onProgress({ blocks, of }) {
+        lag = of - blocks;
+        progress.show(`scanning block ${blocks} of ${of}`);
+      },
+      signal,
+    });
+  }
   if (lag > MAX_LAG) terminal.err.write(`Fog is ${lag} blocks behind: newer payments are not shown yet\n`);
 }
 

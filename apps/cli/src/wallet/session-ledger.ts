@@ -1,0 +1,32 @@
+import type { LedgerAccess } from "@mobilecoin-ts/sdk";
+
+/**
+ * Wraps a ledger for the duration of one command. An open wallet resubmits pending payments in the background, and a submission
+ * starts the devnet if it is stopped. This wrapper blocks submissions unless `canSubmit` is set, and waits for them when it is
+ * disposed, so that the connection is not closed while the devnet is starting.
+ */
+export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerAccess & AsyncDisposable {
+  const submissions: Promise<unknown>[] = [];
+  const submit = <T>(call: () => Promise<T>): Promise<T> => {
+    // A plain error leaves the outcome open, so the wallet keeps the payment pending.
+    if (!canSubmit) return Promise.reject(new Error("this command does not submit payments"));
+    const result = call();
+    submissions.push(result);
+    return result;
+  };
+  const fogResolver = ledger.fogResolver?.bind(ledger);
+  return {
+    scanThreads: ledger.scanThreads,
+    networkState: (options) => ledger.networkState(options),
+    blocks: (from, to) => ledger.blocks(from, to),
+    provenTxOuts: (indices, options) => ledger.provenTxOuts(indices, options),
+    propose: (tx, options) => submit(() => ledger.propose(tx, options)),
+    ...(fogResolver && { fogResolver: (...args) => submit(() => fogResolver(...args)) }),
+    ...(ledger.heights && { heights: ledger.heights.bind(ledger) }),
+    ...(ledger.spentIn && { spentIn: ledger.spentIn.bind(ledger) }),
+    ...(ledger.txOutIndex && { txOutIndex: ledger.txOutIndex.bind(ledger) }),
+    async [Symbol.asyncDispose]() {
+      await Promise.allSettled(submissions);
+    },
+  };
+}
