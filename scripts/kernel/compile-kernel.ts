@@ -2,15 +2,13 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { embedBinaries } from "./embed.ts";
 
 // The compiler takes longer to load than all else, and is seldom needed.
 const manifest = fileURLToPath(import.meta.resolve("assemblyscript/package.json"));
 const compiler: { readonly version: string } = JSON.parse(readFileSync(manifest, "utf8"));
 
 const FLAGS = ["--enable", "bulk-memory", "--runtime", "stub", "--noAssert", "-O3"];
-
-/** Hex digits of one form before those of the next: compressors of web pages look back 32 KB, and forms are mostly alike. */
-const ROW_DIGITS = 16_384;
 
 /** One form of a kernel: the same sources, compiled for other engines. */
 interface KernelForm {
@@ -32,7 +30,7 @@ interface KernelOptions {
 }
 
 /**
- * Compiles src/kernel (AssemblyScript) of a package to WebAssembly and embeds it, in hex, in a TypeScript file. Does nothing
+ * Compiles src/kernel (AssemblyScript) of a package to WebAssembly and embeds it in a TypeScript file. Does nothing
  * when neither the sources, the compiler nor this file changed.
  *
  * @returns bytes of each form, or undefined where all was up to date
@@ -52,28 +50,14 @@ export async function compileKernel(options: KernelOptions): Promise<readonly nu
   return binaries.map(({ length }) => length);
 }
 
-/** Not base64: there the same bytes look different at every third place, and nothing of the forms is found to be alike. */
 function sourceOf(hash: string, forms: readonly KernelForm[], binaries: readonly Buffer[]): string {
-  const digits = binaries.map((binary) => binary.toString("hex"));
-  const rowCount = Math.ceil(Math.max(...digits.map(({ length }) => length)) / ROW_DIGITS);
-  const rows = Array.from({ length: rowCount }, (_, i) =>
-    JSON.stringify(digits.map((hex) => hex.slice(i * ROW_DIGITS, (i + 1) * ROW_DIGITS))),
-  );
   const functions = forms.map(
     ({ name, description }, form) =>
       `/** ${description} */\nexport const ${name} = (): Uint8Array<ArrayBuffer> => codeOf(${form});\n`,
   );
   return `// Made by scripts/build-kernel.ts; do not edit.
 // input ${hash}
-const rows = [\n${rows.join(",\n")}\n];
-
-function codeOf(form: number): Uint8Array<ArrayBuffer> {
-  const hex = rows.map((row) => row[form]).join("");
-  const code = new Uint8Array(hex.length / 2);
-  for (let i = 0; i < code.length; i++) code[i] = Number.parseInt(hex.slice(2 * i, 2 * i + 2), 16);
-  return code;
-}
-
+${embedBinaries(binaries)}
 ${functions.join("\n")}`;
 }
 
@@ -82,7 +66,8 @@ function inputHash({ packageRoot, forms, flags }: KernelOptions): string {
   const hash = createHash("sha256");
   hash.update(JSON.stringify([forms, flags, FLAGS, compiler.version]));
   hash.update(readFileSync(fileURLToPath(import.meta.url)));
-  hash.update(readFileSync(fileURLToPath(new URL("in-order.ts", import.meta.url))));
+  for (const helper of ["embed.ts", "in-order.ts"])
+    hash.update(readFileSync(new URL(helper, import.meta.url)));
   const sources = join(packageRoot, "src/kernel");
   for (const name of readdirSync(sources).sort()) {
     if (!name.endsWith(".ts")) continue;
