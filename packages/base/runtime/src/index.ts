@@ -17,5 +17,6 @@ export {
 } from "./retry.ts";
 export { retryAfterOf } from "./retry-after.ts";
 export { type Sleep, sleep } from "./sleep.ts";
+export { streamChunks } from "./stream-chunks.ts";
 export { TaskQueue } from "./task-queue.ts";
 export { type TimeLimit, withTimeLimit } from "./time-limit.ts";

@@ -1,4 +1,4 @@
-import { retryAfterOf } from "@mobilecoin-ts/runtime";
+import { retryAfterOf, streamChunks } from "@mobilecoin-ts/runtime";
 import { decodePath, shownAddress } from "./archive-address.ts";
 import { archiveFault, connectionFault } from "./archive-fault.ts";
 import { LedgerError } from "./error.ts";
@@ -107,7 +107,7 @@ function passwordOf({ username, password }: URL): Record<string, string> {
 async function codeIn(response: Response): Promise<string | undefined> {
   let text = "";
   const decoder = new TextDecoder();
-  for await (const part of response.body ?? []) {
+  for await (const part of streamChunks(response.body)) {
     text += decoder.decode(part, { stream: true });
     if (text.length >= MAX_REASON_BYTES) break;
   }
