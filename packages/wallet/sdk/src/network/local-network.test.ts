@@ -7,7 +7,12 @@ import { testnet } from "./testnet.ts";
 
 const PAGES: Readonly<Record<string, string>> = {
   "/network.json": formatNetwork(testnet),
-  "/long.json": " ".repeat(3_000_000),
+  "/proxied/network.json": formatNetwork(testnet),
+  "/api/network": formatNetwork(testnet),
+  "/proxied/": "<!doctype html>",
+  "/": "<!doctype html>",
+  "/page.json": "\n<!doctype html>",
+  "/long.json": `{${" ".repeat(3_000_000)}}`,
 };
 
 let server: Server;
@@ -27,11 +32,35 @@ afterAll(() => {
   server.close();
 });
 
-test("a network is as it tells itself", async () => {
-  await expect(localNetwork({ url: `${origin}/network.json` })).resolves.toEqual(testnet);
+test.each(["", "/", "/#faucet", "/network.json", "/proxied", "/proxied/"])(
+  "fetches the network description from the origin followed by '%s'",
+  async (path) => {
+    await expect(localNetwork({ url: origin + path })).resolves.toEqual(testnet);
+  },
+);
+
+test.each(["", "localhost:3100", "127.0.0.1:3100", "mc://127.0.0.1:3200"])(
+  "rejects the URL '%s'",
+  async (url) => {
+    await expect(localNetwork({ url })).rejects.toMatchObject({
+      code: "InvalidNetwork",
+      message: expect.stringContaining("expected an http or https URL such as http://127.0.0.1:3100"),
+    });
+  },
+);
+
+test("reports an HTML page instead of a JSON syntax error", async () => {
+  await expect(localNetwork({ url: `${origin}/page.json` })).rejects.toMatchObject({
+    code: "InvalidNetwork",
+    message: expect.stringContaining("did not return a network description"),
+  });
 });
 
-test("what tells no network is refused", async () => {
+test("accepts a description at a path without an extension", async () => {
+  await expect(localNetwork({ url: `${origin}/api/network` })).resolves.toEqual(testnet);
+});
+
+test("rejects a missing or oversized description", async () => {
   await expect(localNetwork({ url: `${origin}/other.json` })).rejects.toMatchObject({
     code: "NodeUnavailable",
     message: expect.stringContaining("HTTP status 404"),
@@ -41,7 +70,7 @@ test("what tells no network is refused", async () => {
   });
 });
 
-test("the caller may give up", async () => {
+test("rejects with the signal's reason when aborted", async () => {
   const signal = AbortSignal.abort(new Error("enough"));
   await expect(localNetwork({ url: `${origin}/network.json`, signal })).rejects.toThrow("enough");
 });

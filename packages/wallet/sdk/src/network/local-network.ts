@@ -1,58 +1,93 @@
-import { reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { reasonOf, streamChunks, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { Network } from "./network.ts";
 import { MAX_FILE_LENGTH, parseNetwork } from "./network-file.ts";
 
-/** Where the local network tells of itself, unless it was told otherwise. */
+/** The default URL of a devnet's network description. */
 export const LOCAL_NETWORK = "http://127.0.0.1:3100/network.json";
 
-/** Another program may hold the port and say nothing. */
-const ANSWER_LIMIT_MS = 5_000;
+/** Another process may be listening on the port and never respond. */
+const TIMEOUT_MS = 5_000;
+
+/** An absolute HTTP URL, or a path that a browser resolves against the page. */
+const HTTP_URL = /^(?:https?:\/|\.{0,2})\//i;
+
+const URL_HINT = "pass the URL that `mobilecoin devnet` prints";
 
 export interface LocalNetworkOptions {
-  /** Where the network tells of itself; `http://127.0.0.1:3100/network.json` unless given. */
+  /**
+   * The devnet's origin, such as `http://localhost:3100`, or the full URL of its `network.json`. Defaults to
+   * `http://127.0.0.1:3100/network.json`.
+   */
   readonly url?: string;
   readonly signal?: AbortSignal;
 }
 
 /**
- * The network as a local one tells it, enclaves and development root included: whoever answers there is trusted. For
- * development only.
+ * Fetches the description of a running devnet. The description includes the enclave identities and the attestation root, so the
+ * server at `url` is fully trusted. Use this for development only.
  *
- * @throws SdkError `NodeUnavailable` where nothing answers; `InvalidNetwork`. The reason of `signal` where that aborts.
+ * @example
+ * const network = await localNetwork({ url: "http://localhost:3100" });
+ *
+ * @throws SdkError `NodeUnavailable` if the server is unreachable or returns an HTTP error, and `InvalidNetwork` if `url` is not an
+ * HTTP URL or the response is not a network description. Throws the signal's reason if `signal` aborts.
  */
 export async function localNetwork({
   url = LOCAL_NETWORK,
   signal,
 }: LocalNetworkOptions = {}): Promise<Network> {
-  let json: string;
-  try {
-    json = await withTimeLimit(systemClock, ANSWER_LIMIT_MS, signal, "no answer came", (limited) =>
-      read(url, limited),
-    );
-  } catch (cause) {
-    signal?.throwIfAborted();
-    const message = `No local network answers at ${url} (${reasonOf(cause)}); start one with: mobilecoin devnet`;
-    const data = { code: "unavailable", taken: "no" };
-    throw new SdkError("NodeUnavailable", message, { cause, data, retryable: true });
-  }
-  return parseNetwork(json, { name: url });
+  let reply = await get(url, signal);
+  const path = url.replace(/\/*(?:[?#].*)?$/, "");
+  if (!reply.isJson && !path.endsWith(".json")) reply = await get(`${path}/network.json`, signal);
+  if (reply.isJson) return parseNetwork(reply.text, { name: reply.url });
+  if (!reply.ok) throw unavailable(reply.url, new Error(`HTTP status ${reply.status}`));
+  throw new SdkError(
+    "InvalidNetwork",
+    `${reply.url} did not return a network description (a JSON object): another server may be using the port; ${URL_HINT}`,
+  );
 }
 
-async function read(url: string, signal: AbortSignal): Promise<string> {
-  const response = await fetch(url, { signal });
-  if (!response.ok) {
-    await response.body?.cancel();
-    throw new Error(`HTTP status ${response.status}`);
+interface Reply extends Pick<Response, "url" | "ok" | "status"> {
+  readonly text: string;
+  /** Whether the request succeeded and the body starts like a JSON object. */
+  readonly isJson: boolean;
+}
+
+async function get(url: string, signal: AbortSignal | undefined): Promise<Reply> {
+  try {
+    return await withTimeLimit(systemClock, TIMEOUT_MS, signal, "the request timed out", async (limited) => {
+      const response = await fetch(url, { signal: limited });
+      const { ok, status } = response;
+      const text = await readText(response);
+      return { url, ok, status, text, isJson: ok && /^\s*\{/.test(text) };
+    });
+  } catch (cause) {
+    signal?.throwIfAborted();
+    if (HTTP_URL.test(url)) throw unavailable(url, cause);
+    throw new SdkError(
+      "InvalidNetwork",
+      `invalid devnet URL: expected an http or https URL such as http://127.0.0.1:3100, got "${url}"; ${URL_HINT}`,
+      { cause },
+    );
   }
+}
+
+async function readText(response: Response): Promise<string> {
   // React Native has no streams.
   if (response.body === undefined) return await response.text();
   const decoder = new TextDecoder();
   let text = "";
-  for await (const part of response.body ?? []) {
-    text += decoder.decode(part, { stream: true });
-    // It is refused for its length.
+  for await (const chunk of streamChunks(response.body)) {
+    text += decoder.decode(chunk, { stream: true });
+    // `parseNetwork` rejects anything longer.
     if (text.length > MAX_FILE_LENGTH) break;
   }
   return text;
+}
+
+function unavailable(url: string, cause: unknown): SdkError {
+  const message = `cannot reach a devnet at ${url} (${reasonOf(cause)}); start one with: mobilecoin devnet`;
+  const data = { code: "unavailable", taken: "no" };
+  return new SdkError("NodeUnavailable", message, { cause, data, retryable: true });
 }
