@@ -8,6 +8,7 @@ import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
 import { Wallet } from "../../wallet/wallet.ts";
 import { type ConnectOptions, connectNetwork } from "./connect-network.ts";
 import type { EnclaveCheck } from "./enclave-check.ts";
+import { httpTransport } from "./http-transport.ts";
 
 const MOB = 10n ** 12n;
 /** Nodes refuse it for its fee. */
@@ -84,6 +85,26 @@ describe("a connection to a network", () => {
     second.onCall = () => {};
     expect(await connection.networkState()).toEqual(await memory.networkState());
   });
+
+  test.each([403, 451])(
+    "reports a bare HTTP %i as blocked access, not as bad credentials",
+    async (status) => {
+      const fetch = vi.fn(async (_url: unknown) => new Response("<html>", { status }));
+      const credentials = () => ({ username: "ann", password: "secret" });
+      await using connection = connect({ credentials, transport: (uri) => httpTransport(uri, { fetch }) });
+      const blocked = {
+        code: "ServiceUnavailable",
+        retryable: false,
+        message: expect.stringMatching(`HTTP status ${status}.*country.*contact the operator$`),
+        data: { taken: "no" },
+      };
+      expect(await refusal(connection.networkState())).toMatchObject(blocked);
+      // No request is repeated, with new credentials or otherwise.
+      const urls = fetch.mock.calls.map(([url]) => url);
+      expect(urls).toEqual([...new Set(urls)]);
+      expect(await refusal(connection.propose(tx))).toMatchObject(blocked);
+    },
+  );
 
   test("proposes once, to a node that has proved itself, and again to another", async () => {
     await using connection = connect();

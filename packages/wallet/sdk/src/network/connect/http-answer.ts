@@ -18,8 +18,6 @@ const statusCodec: Codec<{ readonly code: number; readonly message: string }> = 
 /** What a status of HTTP means where the service itself did not answer. */
 const CODES: ReadonlyMap<number, Code> = new Map([
   [401, Code.Unauthenticated],
-  // Whoever stands before the service does not let the app in: only the service's own refusal is about a session.
-  [403, Code.Unauthenticated],
   [404, Code.Unimplemented],
   [408, Code.DeadlineExceeded],
   [410, Code.Unimplemented],
@@ -29,6 +27,16 @@ const CODES: ReadonlyMap<number, Code> = new Map([
   [501, Code.Unimplemented],
   [504, Code.DeadlineExceeded],
 ]);
+
+/** Statuses with which a proxy or firewall blocks a client, for example because of its country. */
+const BLOCKED_STATUSES = [403, 451];
+const BLOCKED_HINT =
+  "the operator may block this country, IP address or app; try another server or contact the operator";
+
+/** Returns whether a proxy or firewall blocked the request before it reached the service. */
+export function isBlocked({ code, rawMessage }: ConnectError): boolean {
+  return code === Code.FailedPrecondition && rawMessage.endsWith(BLOCKED_HINT);
+}
 
 /** Reads an answer to its end. @throws ConnectError `ResourceExhausted` where it is longer than allowed */
 export async function readBody(response: Response, maxBytes: number): Promise<Uint8Array> {
@@ -59,9 +67,18 @@ export async function refusalOf(response: Response): Promise<ConnectError> {
   const { status } = response;
   const headers = new Headers(response.headers);
   const told = statusIn(await readBody(response, MAX_REFUSAL_BYTES).catch(() => new Uint8Array(0)));
+  // Browsers hide the status of a redirect. The server may have processed the request, so the code must not imply a rejection.
+  if (response.type === "opaqueredirect" || (status >= 300 && status < 400)) {
+    const reason = "the server responded with a redirect, which is never followed (check the service URI)";
+    return new ConnectError(reason, Code.Unavailable, headers);
+  }
   // A gateway says in the service's words that there is no such method.
   if (told !== undefined && status !== 404) {
     return new ConnectError(told.message.slice(0, MAX_REASON_LENGTH), told.code, headers);
+  }
+  // `Unauthenticated` would refresh the credentials and `PermissionDenied` would start a new attested session. Neither helps here.
+  if (BLOCKED_STATUSES.includes(status)) {
+    return new ConnectError(`HTTP status ${status}: ${BLOCKED_HINT}`, Code.FailedPrecondition, headers);
   }
   if (status === 429 && !headers.has("retry-after")) headers.set("retry-after", USUAL_RETRY_AFTER);
   const code = CODES.get(status) ?? (status < 500 ? Code.InvalidArgument : Code.Unavailable);

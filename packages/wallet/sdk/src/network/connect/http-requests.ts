@@ -10,13 +10,14 @@ export class HttpRequests {
   /** How a browser is to handle cookies, once it is known. */
   #mode: RequestCredentials | undefined;
 
-  constructor(request: typeof fetch = (...call) => fetch(...call)) {
-    this.#fetch = request;
+  constructor(request?: typeof fetch) {
+    // In browsers and workerd, `fetch` throws if it is called as a method of another object.
+    this.#fetch = (...call) => (request ?? fetch)(...call);
   }
 
   async post(url: string, init: RequestInit & { readonly headers: Headers }): Promise<Response> {
-    // Credentials must not follow to another place.
-    const request = { ...init, method: "POST", redirect: "error" } as const;
+    // Following a redirect could leak credentials. The "error" mode would also prevent that, but workerd does not support it.
+    const request = { ...init, method: "POST", redirect: "manual" } as const;
     if (!keepsCookies(url)) return this.#postWithCookies(url, request);
     if (this.#mode !== undefined) return this.#fetch(url, { ...request, credentials: this.#mode });
     try {

@@ -59,7 +59,8 @@ test.each([
     Code.PermissionDenied,
     "no session",
   ],
-  ["a refusal by who stands before it", 403, "<html>", Code.Unauthenticated, "HTTP status 403"],
+  ["a proxy's bare 403", 403, "<html>", Code.FailedPrecondition, "HTTP status 403"],
+  ["a proxy's bare 401", 401, "", Code.Unauthenticated, "HTTP status 401"],
   [
     "a gateway without the method",
     404,
@@ -128,4 +129,38 @@ test("a browser keeps the cookies, unless the server takes none", async () => {
   await second.getLastBlockInfo({});
   await second.getLastBlockInfo({});
   expect(modes).toEqual(["include", "include", "include", "omit", "omit"]);
+});
+
+test.each([301, 302, 303, 307, 308])(
+  "a %i redirect fails the call and is not followed",
+  async (httpStatus) => {
+    const modes: RequestRedirect[] = [];
+    const { client } = clientOf(({ redirect }) => {
+      modes.push(redirect);
+      // The body must not make the call look rejected: the server may have processed it.
+      const body = status(Code.Unauthenticated, "moved");
+      return new Response(body, { status: httpStatus, headers: { location: "https://other.test/" } });
+    });
+    await expect(client.getLastBlockInfo({})).rejects.toMatchObject({
+      code: Code.Unavailable,
+      rawMessage: expect.stringContaining("redirect"),
+    });
+    expect(modes).toEqual(["manual"]);
+  },
+);
+
+test("a redirect that the browser hides fails the call", async () => {
+  const { client } = clientOf(() =>
+    Object.defineProperty(Response.error(), "type", { value: "opaqueredirect" }),
+  );
+  await expect(client.getLastBlockInfo({})).rejects.toMatchObject({
+    code: Code.Unavailable,
+    rawMessage: expect.stringContaining("redirect"),
+  });
+});
+
+test("a custom fetch is called without a receiver, as the fetch of browsers and workerd requires", async () => {
+  const fetch = vi.fn(async () => new Response(ANSWER));
+  await createClient(BlockchainAPI, httpTransport(uri, { fetch })).getLastBlockInfo({});
+  expect(fetch.mock.contexts).toEqual([undefined]);
 });

@@ -2,6 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { AttestationError } from "@mobilecoin-ts/attestation";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../../error.ts";
+import { isBlocked } from "./http-answer.ts";
 
 /** The services of a network that a wallet calls. */
 export type ServiceName = "consensus" | "fogView" | "fogLedger";
@@ -32,7 +33,7 @@ const REMEDIES: ReadonlyMap<Code, Remedy> = new Map([
   [Code.PermissionDenied, "again"],
   [Code.DataLoss, "elsewhere"],
   [Code.Unimplemented, "elsewhere"],
-  // The server is of another network.
+  // The server belongs to another network, or blocks this client.
   [Code.FailedPrecondition, "elsewhere"],
 ]);
 
@@ -83,6 +84,7 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
   }
   if (!(error instanceof ConnectError)) return error;
   const { code, rawMessage: reason } = error;
+  if (isBlocked(error)) return failure("ServiceUnavailable", `denied access with ${reason}`, false);
   switch (code) {
     case Code.Unauthenticated:
       return failure("Unauthenticated", `does not take the credentials: ${reason}; sign in anew`, false);
