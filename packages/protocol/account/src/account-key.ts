@@ -1,4 +1,5 @@
 import { Point, type RandomBytes, Scalar, systemRandom } from "@mobilecoin-ts/curve";
+import { withToString } from "./address-text.ts";
 import { signFogAuthority } from "./fog-authority.ts";
 import { deriveMnemonicSeed } from "./mnemonic.ts";
 import { addressesEqual, type PublicAddress } from "./public-address.ts";
@@ -68,7 +69,7 @@ export class AccountKey {
   /** The address of subaddress `index` (u64), Fog authority signature included. Throws `IndexOutOfRange`. */
   subaddress(index: bigint): PublicAddress {
     const keys = this.subaddressPrivateKeys(index);
-    return {
+    return withToString({
       viewPublicKey: Point.multiplyBase(keys.viewPrivateKey).encode(),
       spendPublicKey: Point.multiplyBase(keys.spendPrivateKey).encode(),
       fogReportUrl: this.fog?.reportUrl ?? "",
@@ -77,7 +78,7 @@ export class AccountKey {
         this.fog === undefined || this.fog.reportUrl === ""
           ? new Uint8Array(0)
           : signFogAuthority(keys.viewPrivateKey, this.fog.authoritySpki),
-    };
+    });
   }
 
   /** The address of subaddress 0. */

@@ -1,4 +1,5 @@
 import { WireError } from "@mobilecoin-ts/wire";
+import { withToString } from "./address-text.ts";
 import { AccountError } from "./error.ts";
 import { encodePrintable, readPrintable } from "./printable.ts";
 import type { PublicAddress } from "./public-address.ts";
@@ -12,7 +13,7 @@ export function formatPubFile(address: PublicAddress): Uint8Array {
 /** Throws `Encode` for content that is no address. */
 export function parsePubFile(content: Uint8Array): PublicAddress {
   try {
-    return publicAddressCodec.decode(content);
+    return withToString(publicAddressCodec.decode(content));
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
     throw new AccountError("Encode", "the file holds no public address", { cause });

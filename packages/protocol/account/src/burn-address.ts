@@ -1,5 +1,6 @@
 import { hashToPoint } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
+import { withToString } from "./address-text.ts";
 import type { PublicAddress } from "./public-address.ts";
 
 /**
@@ -11,11 +12,11 @@ export const BURN_VIEW_PRIVATE_KEY: Scalar = Scalar.fromBytes(new Uint8Array(32)
 /** The address to which tokens are sent to be destroyed. */
 export function burnAddress(): PublicAddress {
   const spendPublicKey = hashToPoint("mc_burn_address_spend_public");
-  return {
+  return withToString({
     viewPublicKey: spendPublicKey.multiplyPublic(BURN_VIEW_PRIVATE_KEY).encode(),
     spendPublicKey: spendPublicKey.encode(),
     fogReportUrl: "",
     fogReportId: "",
     fogAuthoritySig: new Uint8Array(0),
-  };
+  });
 }

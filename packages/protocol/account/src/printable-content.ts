@@ -1,5 +1,6 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { AccountKey } from "./account-key.ts";
+import { withToString } from "./address-text.ts";
 import { compressedKeyFromApi, privateKeyFromApi, publicKeyFromApi } from "./api-key.ts";
 import { AccountError } from "./error.ts";
 import { MNEMONIC_ENTROPY_LENGTHS, mnemonicFromEntropy } from "./mnemonic.ts";
@@ -63,7 +64,7 @@ export function transferPayloadAccountKey({ entropy }: TransferPayload): Account
 
 export function paymentRequestFromApi(message: ApiPaymentRequest): PaymentRequest {
   return {
-    address: publicAddressFromApi(message.publicAddress ?? NO_ADDRESS),
+    address: withToString(publicAddressFromApi(message.publicAddress ?? NO_ADDRESS)),
     value: message.value,
     memo: message.memo,
     tokenId: message.tokenId,

@@ -1,5 +1,6 @@
 import { withoutBlanks } from "@mobilecoin-ts/documents";
 import { parseMobUri, WireError } from "@mobilecoin-ts/wire";
+import { withToString } from "./address-text.ts";
 import { decodeBase58Check, encodeBase58Check } from "./base58-check.ts";
 import { AccountError } from "./error.ts";
 import { type PrintableMessage, printableWrapperCodec } from "./printable-codec.ts";
@@ -107,7 +108,7 @@ function toMessage(content: Exclude<Printable, { kind: "unknown" }>): PrintableM
 function fromMessage(message: PrintableMessage): Printable {
   switch (message.kind) {
     case "publicAddress":
-      return { kind: "publicAddress", address: publicAddressFromApi(message) };
+      return { kind: "publicAddress", address: withToString(publicAddressFromApi(message)) };
     case "paymentRequest":
       return { kind: "paymentRequest", request: paymentRequestFromApi(message) };
     case "transferPayload":

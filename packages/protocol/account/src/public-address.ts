@@ -1,6 +1,11 @@
 import { bytesToHex, type Digestible, d, digest32, equalBytes } from "@mobilecoin-ts/crypto";
 
-/** An address of the network: where to send, and through which Fog to announce it. */
+/**
+ * A recipient's public keys and Fog details.
+ *
+ * For an address that comes from an account key, a wallet, a printable code or an address file, `String(address)` returns the
+ * printable base58 address. Copies made by spreading or cloning are plain data: encode them with `encodePrintable`.
+ */
 export interface PublicAddress {
   /** C, 32 bytes. */
   readonly viewPublicKey: Uint8Array;

@@ -1,4 +1,5 @@
 import type { Point, Scalar } from "@mobilecoin-ts/curve";
+import { withToString } from "./address-text.ts";
 import type { PublicAddress } from "./public-address.ts";
 import { type SubaddressPoints, subaddressPoints, subaddressSpendPublicKey } from "./subaddress.ts";
 import { DEFAULT_SUBADDRESS } from "./subaddress-index.ts";
@@ -34,12 +35,12 @@ export class ViewAccountKey {
    */
   subaddress(index: bigint): PublicAddress {
     const { viewPublicKey, spendPublicKey } = this.subaddressPoints(index);
-    return {
+    return withToString({
       viewPublicKey: viewPublicKey.encode(),
       spendPublicKey: spendPublicKey.encode(),
       fogReportUrl: "",
       fogReportId: "",
       fogAuthoritySig: new Uint8Array(0),
-    };
+    });
   }
 }
