@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { build } from "esbuild";
 import { type OutputChunk, type Plugin, type RolldownOutput, rolldown } from "rolldown";
+import { DISPOSE_SYMBOLS } from "../package/dispose-symbols.ts";
 import { oldestBrowsers, readManifest } from "../package/workspace.ts";
 
 /** Where bundles go in the app's folder. */
@@ -69,6 +70,9 @@ export class Bundler {
       format: "esm",
       minify: true,
       comments: false,
+      // Shared chunks run before the entry that imports them, so every chunk that uses the symbols defines them.
+      banner: ({ modules }) =>
+        Object.values(modules).some(({ code }) => /dispose/i.test(code ?? "")) ? DISPOSE_SYMBOLS : "",
       entryFileNames: names,
       chunkFileNames: names,
     });

@@ -4,35 +4,34 @@
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type BuildOptions, build, type Plugin } from "esbuild";
+import { build, type Plugin } from "esbuild";
+import { rolldown } from "rolldown";
+import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 
 /** The module that starts the worker, from the root. */
 export const WORKER_STARTER = "packages/wallet/sdk/src/worker/start-worker.ts";
 const PAGE_ENTRY = "packages/wallet/sdk/src/worker/index.ts";
 const ADDRESS = /new URL\("(\.[^"]+)", import\.meta\.url\)/;
 
-/** How the SDK is bundled for browsers. */
-const FOR_BROWSERS = {
-  bundle: true,
-  minify: true,
-  platform: "browser",
-  format: "esm",
-  legalComments: "none",
-  write: false,
-  logLevel: "silent",
-} as const satisfies BuildOptions;
+/** Bundles a worker into one minified script. Rolldown's output is about 8 KB smaller than esbuild's after gzip. */
+async function bundleWorker(entry: string, target: string | string[]): Promise<string> {
+  await using bundle = await rolldown({ input: entry, platform: "browser", transform: { target } });
+  const { output } = await bundle.generate({
+    format: "esm",
+    minify: true,
+    comments: false,
+    codeSplitting: false,
+    banner: DISPOSE_SYMBOLS,
+  });
+  return output[0].code;
+}
 
 /** The module at `path` with the program in it that it starts. */
 export async function withWorkerInside(path: string, target: string | string[]): Promise<string> {
   const source = readFileSync(path, "utf8");
   const [address, program] = ADDRESS.exec(source) ?? [];
   if (address === undefined || program === undefined) throw new Error(`${path} starts no worker`);
-  const { outputFiles } = await build({
-    ...FOR_BROWSERS,
-    target,
-    entryPoints: [join(dirname(path), program)],
-  });
-  const parts = outputFiles[0]!.text.match(PARTS) ?? [];
+  const parts = (await bundleWorker(join(dirname(path), program), target)).match(PARTS) ?? [];
   const texts = parts.map((part) => `() => ${JSON.stringify(part)}`);
   return `const PROGRAM = [${texts}];\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }
@@ -68,7 +67,14 @@ export function workerInside(target: string | string[]): Plugin {
 /** A program for pages in one file. */
 export async function bundleForPages(entry: string, target: string[]): Promise<Uint8Array> {
   const { outputFiles } = await build({
-    ...FOR_BROWSERS,
+    bundle: true,
+    minify: true,
+    platform: "browser",
+    format: "esm",
+    legalComments: "none",
+    banner: { js: DISPOSE_SYMBOLS },
+    write: false,
+    logLevel: "silent",
     target,
     entryPoints: [entry],
     plugins: [workerInside(target)],

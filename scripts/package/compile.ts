@@ -14,6 +14,8 @@ import { join, posix } from "node:path";
 import { bundleEnclave } from "@mobilecoin-ts/enclave";
 import { transform } from "esbuild";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
+import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
+import { builtPath as builtPathInPackage, pathTo } from "./published.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
 /** Files by path, `PACKAGE/PATH-IN-SRC` with forward slashes; `node-22.js` belongs to all packages. */
@@ -90,6 +92,7 @@ export async function compileWorkspace(
     const source = isStarter ? await withWorkerInside(file, target) : readFileSync(file, "utf8");
     modules.set(`${builtPath(path)}.js`, await javaScriptOf(source, file, target, commit));
   }
+  addVersionChecks(root, packages, modules);
   const verbatim = new Map<string, Uint8Array>(
     data.map((path) => [builtPath(path), readFileSync(join(root, path))]),
   );
@@ -100,6 +103,26 @@ export async function compileWorkspace(
   }
   verbatim.set(PAGE_FILE, await pageFile(root, target));
   return { modules, verbatim };
+}
+
+/** Makes every entry point check the Node.js version first. The portable base and protocol libraries are exempt. */
+function addVersionChecks(
+  root: string,
+  packages: readonly WorkspacePackage[],
+  modules: Map<string, string>,
+): void {
+  const check = versionCheck(readManifest(root).engines.node.replace(">=", ""));
+  for (const own of packages) {
+    const isLibrary = /^packages\/(?:base|protocol)\//.test(own.folder);
+    const checkPath = `${own.name}/${VERSION_CHECK_FILE}`;
+    for (const source of entriesOf(root, own).values()) {
+      if (isLibrary && !source.startsWith("src/files/")) continue;
+      const path = `${own.name}/${builtPathInPackage(source)}`;
+      const text = modules.get(path);
+      if (text === undefined) throw new Error(`the entry point ${path} was not built`);
+      modules.set(checkPath, check).set(path, `import "${pathTo(checkPath, path)}";\n${text}`);
+    }
+  }
 }
 
 /** Files that sources of the packages address, from the root. */

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 import { filesOfAll, filesOfOne } from "./published.ts";
 import type { WorkspacePackage } from "./workspace.ts";
 
@@ -53,6 +54,18 @@ test("files bring along what older engines and compilers lack; programs are foun
     /^\/\/\/ <reference lib="esnext.disposable" \/>\n\/\/\/ <reference types="node" \/>\n/,
   );
   expect(files.get("index.js")).toContain('new URL("./enclave/main.js"');
+});
+
+test("modules that use the dispose symbols define them first, for WebKit", () => {
+  const modules = new Map([
+    ["wire/index.js", "export const one = 1;\n"],
+    ["wire/resource.js", "export const resource = { [Symbol.asyncDispose]() {} };\n"],
+    ["wire/user.js", '#!/usr/bin/env node\n__knownSymbol("dispose");\n'],
+  ]);
+  const files = filesOfOne({ modules, verbatim: new Map() }, wire);
+  expect(files.get("index.js")).toBe(modules.get("wire/index.js"));
+  expect(files.get("resource.js")).toBe(`${DISPOSE_SYMBOLS}\n${modules.get("wire/resource.js")}`);
+  expect(files.get("user.js")).toBe(`#!/usr/bin/env node\n${DISPOSE_SYMBOLS}\n__knownSymbol("dispose");\n`);
 });
 
 test("programs of enclaves stay byte for byte: they are measured", () => {

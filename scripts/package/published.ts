@@ -2,6 +2,8 @@
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import type { Build } from "./compile.ts";
+import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
+import { withLateBuiltins } from "./node-version.ts";
 import { entriesOf, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
 /** What a package holds, by path from the folder of its built files. */
@@ -20,6 +22,8 @@ const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 /** Classes that `node-22.ts` has, and what it is built as. */
 const LACKING = /\b(?:AsyncDisposableStack|DisposableStack|SuppressedError)\b/g;
 const LACKING_FILE = "node-22.js";
+/** A direct use of the symbols, or the helper that esbuild generates for `using`. */
+const USES_DISPOSE_SYMBOLS = /\bSymbol\.(?:asyncDispose|dispose)\b|__knownSymbol\("dispose"\)/;
 const DISPOSABLE_LIBRARY = '/// <reference lib="esnext.disposable" />\n';
 const DISPOSABLE_TYPES = /\b(?:Async)?Disposable(?:Stack)?\b|\bSymbol\.(?:asyncDispose|dispose)\b/;
 const NODE_TYPES = '/// <reference types="node" />\n';
@@ -107,14 +111,17 @@ function publishedDeclaration(text: string): string {
 }
 
 function publishedScript(path: string, text: string): string {
-  const script = text.replace(PROGRAM, "$1.js");
-  const lacking = new Set(text.match(LACKING));
-  if (lacking.size === 0 || path === LACKING_FILE) return script;
-  const line = `import { ${[...lacking].join(", ")} } from "${pathTo(LACKING_FILE, path)}";\n`;
-  return script.replace(/^(?:#!.*\n)?/, (start) => start + line);
+  const script = withLateBuiltins(text.replace(PROGRAM, "$1.js"));
+  const lacking = new Set(path === LACKING_FILE ? [] : text.match(LACKING));
+  let prelude = "";
+  if (lacking.size > 0)
+    prelude += `import { ${[...lacking].join(", ")} } from "${pathTo(LACKING_FILE, path)}";\n`;
+  if (USES_DISPOSE_SYMBOLS.test(text)) prelude += `${DISPOSE_SYMBOLS}\n`;
+  return script.replace(/^(?:#!.*\n)?/, (start) => start + prelude);
 }
 
-function pathTo(target: string, from: string): string {
+/** Returns the relative specifier by which the module `from` imports `target`. */
+export function pathTo(target: string, from: string): string {
   const path = posix.relative(posix.dirname(from), target);
   return path.startsWith(".") ? path : `./${path}`;
 }
