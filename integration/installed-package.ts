@@ -19,18 +19,23 @@ export interface NodeVersions {
   readonly pinned: string;
 }
 
-/** The oldest comes into `.state`, once. */
+/** Returns the supported Node.js versions to test on, installing the oldest if necessary. */
 export async function nodeVersions(): Promise<NodeVersions> {
-  const version = readManifest(root).engines.node.replace(">=", "");
+  const oldest = await installNode(readManifest(root).engines.node.replace(">=", ""));
+  return { oldest, pinned: dirname(process.execPath) };
+}
+
+/** Installs a Node.js version such as "22.16" into `.state`, once, and returns the directory of its executable. */
+export async function installNode(version: string): Promise<string> {
   const folder = join(root, `.state/node-${version}`);
-  const oldest = join(folder, "node_modules/node/bin");
-  if (!existsSync(oldest)) {
+  const bin = join(folder, "node_modules/node/bin");
+  if (!existsSync(bin)) {
     mkdirSync(folder, { recursive: true });
     const manifest = { private: true, allowScripts: { node: true } };
     writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
     await run("npm", ["install", "--prefix", folder, `node@${version}.0`], { cwd: folder });
   }
-  return { oldest, pinned: dirname(process.execPath) };
+  return bin;
 }
 
 /** Builds what is published. @returns paths of the files to install: of the one package, and of the scoped ones */

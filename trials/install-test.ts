@@ -1,6 +1,6 @@
 /**
  * `npm run install-test`: the README's quick start as it is typed there, and every form of the package, installed and used on the
- * oldest Node.js that it is for and on the newest.
+ * oldest Node.js that it is for and on the newest. Also pays from Bun, Deno and workerd, and checks the error on Node.js 20.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,26 +9,30 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import {
   buildPackages,
+  type InstalledNetwork,
   installIn,
+  installNode,
   nodeVersions,
   onNode,
   payOver,
   startNetwork,
 } from "../integration/installed-package.ts";
 import { followQuickStart } from "../integration/quick-start.ts";
+import { payOnRuntime, RUNTIMES } from "../integration/runtimes/runtimes.ts";
 
 const USAGE = `usage: npm run -s install-test [-- --only FORM]
 
-Does what the README's quick start says, and tells how long each step takes. Then installs each form of the package in an empty
-folder, runs a network with its command and pays over it with the README's first program.
+Follows the README's quick start and reports how long each step takes. Then installs each form of the package in an empty
+directory, starts a devnet with its command, and pays with the README's first program. Finally, installs Bun, Deno and workerd
+(Cloudflare Workers) from npm and pays from each, and checks that Node.js 20 is rejected with a clear error.
 
-  --only FORM  quick-start, file, git (of the last commit) or scoped; all unless given
+  --only FORM  quick-start, file, git (the last commit), scoped or runtimes (default: all)
 `;
 
 const { values } = parseArgs({
   options: { only: { type: "string" }, help: { type: "boolean", short: "h", default: false } },
 });
-const FORMS = ["quick-start", "file", "git", "scoped"];
+const FORMS = ["quick-start", "file", "git", "scoped", "runtimes"];
 if (values.help || !FORMS.includes(values.only ?? "file")) {
   process.stdout.write(USAGE);
   process.exit(values.help ? 0 : 2);
@@ -55,27 +59,67 @@ const forms = [
 ];
 const wanted = forms.filter(({ name }) => name === (values.only ?? name));
 
+let passed = 0;
 let failed = 0;
-const versions = Object.entries(await nodeVersions());
+const versions = await nodeVersions();
 for (const { name, packages, ...options } of wanted) {
-  for (const [version, node] of versions) {
-    const folder = mkdtempSync(join(tmpdir(), "install-test-"));
-    const start = performance.now();
-    let result = "as it must be";
-    try {
-      await installIn(folder, packages, node);
-      await using network = await startNetwork(folder, node);
-      const said = await payOver(network, { folder, node, ...options });
-      if (said !== PAID) throw new Error(`the program said ${said}`);
-      await network.end();
-    } catch (error) {
-      failed += 1;
-      result = `FAILED: ${error instanceof Error ? error.message : error}`;
-    }
-    rmSync(folder, { recursive: true, force: true });
-    const seconds = Math.round((performance.now() - start) / 1000);
-    process.stdout.write(`${name} on the ${version} Node.js, ${seconds} s: ${result}\n`);
+  for (const [version, node] of Object.entries(versions)) {
+    await check(`${name} on the ${version} Node.js`, () =>
+      withDevnet(packages, node, async (folder, network) => {
+        expectPaid(await payOver(network, { folder, node, ...options }));
+      }),
+    );
   }
 }
-process.stdout.write(`${wanted.length * versions.length - failed} passed, ${failed} failed\n`);
+if (values.only === undefined || values.only === "runtimes") {
+  await withDevnet([whole], versions.pinned, async (folder, network) => {
+    for (const runtime of RUNTIMES) {
+      await check(runtime, async () => {
+        const { version, output } = await payOnRuntime(runtime, folder, new URL(network.url).origin);
+        expectPaid(output);
+        process.stdout.write(`${runtime} ${version} paid ${output}`);
+      });
+    }
+    await check("version error on Node.js 20", async () => {
+      const output = await payOver(network, { folder, node: await installNode("20.19") }).catch(String);
+      if (!/requires Node\.js [\d.]+ or later/.test(output)) throw new Error(`unexpected output: ${output}`);
+    });
+  });
+}
+process.stdout.write(`${passed} passed, ${failed} failed\n`);
 process.exitCode = failed > 0 ? 1 : 0;
+
+/** Runs one check and reports its result. */
+async function check(name: string, work: () => Promise<void>): Promise<void> {
+  const start = performance.now();
+  let result = "passed";
+  try {
+    await work();
+    passed += 1;
+  } catch (error) {
+    failed += 1;
+    result = `FAILED: ${error instanceof Error ? error.message : error}`;
+  }
+  process.stdout.write(`${name}, ${Math.round((performance.now() - start) / 1000)} s: ${result}\n`);
+}
+
+/** Installs `packages` in a temporary directory and runs `work` while the installed command serves a devnet. */
+async function withDevnet(
+  packages: readonly string[],
+  node: string,
+  work: (folder: string, network: InstalledNetwork) => Promise<void>,
+): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "install-test-"));
+  try {
+    await installIn(folder, packages, node);
+    await using network = await startNetwork(folder, node);
+    await work(folder, network);
+    await network.end();
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function expectPaid(output: string): void {
+  if (output !== PAID) throw new Error(`expected the program to print ${PAID.trim()}, got: ${output}`);
+}
