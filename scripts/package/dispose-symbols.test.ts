@@ -31,7 +31,9 @@ import { MemoryLedger } from ${sdk("testing/memory-ledger.ts")};
 import { openWallet } from ${sdk("wallet/open-wallet.ts")};
 finish(async () => {
   const account = "abandon ".repeat(23) + "art";
-  await using wallet = await openWallet({ network: new MemoryLedger(), account });
+  const network = new MemoryLedger();
+  await using wallet = await openWallet({ network, account });
+  network.fund(wallet.address, [1n]);
   await wallet.sync();
   for await (const { type } of wallet.events()) return type;
 });
