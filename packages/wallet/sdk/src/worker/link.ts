@@ -15,24 +15,37 @@ type AnyFunction = (...args: never[]) => unknown;
 /** What browsers copy as it is. */
 type Plain = undefined | null | boolean | number | bigint | string | ArrayBufferView | Date;
 
+interface PackedObject {
+  readonly kind: "fields";
+  readonly fields: Readonly<Record<string, Packed>>;
+  /** The result of a custom `toString` method. */
+  readonly text?: string;
+  /** The result of the `toJSON` method, if there is one. */
+  readonly json?: Packed;
+}
+
 type Packed =
   | Plain
   | { readonly kind: "list"; readonly items: readonly Packed[] }
   | { readonly kind: "map"; readonly entries: readonly (readonly [Packed, Packed])[] }
-  | { readonly kind: "fields"; readonly fields: Readonly<Record<string, Packed>> }
+  | PackedObject
   | { readonly kind: "error"; readonly error: PackedError<Packed> }
   | { readonly kind: "function"; readonly id: number }
   /** An async generator, by functions for its steps. */
   | { readonly kind: "steps"; readonly next: Packed; readonly end: Packed }
   | { readonly kind: "signal"; readonly id: number; readonly reason?: Packed };
 
+type Outcome =
+  | { readonly kind: "answer"; readonly value: Packed }
+  | { readonly kind: "failure"; readonly error: Packed }
+  /** The call failed because its signal was aborted. */
+  | { readonly kind: "aborted" };
+
 /** Ids are of the side that gives a function or signal, but for `release`, which gives a function back. */
 type Message =
   | { readonly kind: "call"; readonly call: number; readonly id: number; readonly args: readonly Packed[] }
-  | { readonly kind: "answer"; readonly call: number; readonly value: Packed }
-  | { readonly kind: "failure"; readonly call: number; readonly error: Packed }
-  /** The call failed because its signal was aborted. */
-  | { readonly kind: "aborted"; readonly call: number }
+  /** `receiver` is the state after the call of the object whose method was called, if that object has `toJSON`. */
+  | (Outcome & { readonly call: number; readonly receiver: PackedObject | undefined })
   | { readonly kind: "abort"; readonly id: number; readonly reason: Packed }
   | { readonly kind: "forget" | "release"; readonly id: number };
 
@@ -40,6 +53,8 @@ interface Call {
   readonly resolve: (value: unknown) => void;
   readonly reject: (reason: unknown) => void;
   readonly signals: readonly AbortSignal[];
+  /** The local copy of the object whose method was called. */
+  readonly copy: object | undefined;
 }
 
 /** The function by which a link begins. */
@@ -48,10 +63,13 @@ const ROOT = 0;
 /**
  * Calls functions of another thread. Arguments and results are copied; functions, the methods of objects among them, are called
  * where they are, abort signals work across, and async generators are followed step by step. Errors keep code and data.
+ *
+ * `toString` and `toJSON` must be synchronous, so their results are sent with the object. The copy of an object that has `toJSON`,
+ * such as a payment, is also updated whenever a call to one of its methods settles.
  */
 export class Link {
   readonly #end: ChannelEnd;
-  readonly #given = new Map<number, AnyFunction>();
+  readonly #given = new Map<number, { readonly work: AnyFunction; readonly receiver?: object | undefined }>();
   readonly #calls = new Map<number, Call>();
   readonly #signalIds = new WeakMap<AbortSignal, number>();
   readonly #controllers = new Map<number, AbortController>();
@@ -65,7 +83,7 @@ export class Link {
   /** @param root what the other side may call first */
   constructor(end: ChannelEnd, root?: AnyFunction) {
     this.#end = end;
-    if (root !== undefined) this.#given.set(ROOT, root);
+    if (root !== undefined) this.#given.set(ROOT, { work: root });
     // Both ends run the same version of this file.
     end.addEventListener("message", ({ data }) => this.#receive(data as Message));
     end.start();
@@ -85,14 +103,14 @@ export class Link {
     this.#calls.clear();
   }
 
-  async #call(id: number, args: readonly unknown[]): Promise<unknown> {
+  async #call(id: number, args: readonly unknown[], copy?: object): Promise<unknown> {
     if (this.#closedBy !== undefined) throw this.#closedBy.reason;
     const signals: AbortSignal[] = [];
     const packed = args.map((arg) => this.#pack(arg, signals));
     const call = ++this.#lastId;
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     this.#post({ kind: "call", call, id, args: packed });
-    this.#calls.set(call, { resolve, reject, signals });
+    this.#calls.set(call, { resolve, reject, signals, copy });
     return promise;
   }
 
@@ -106,13 +124,13 @@ export class Link {
         void this.#answer(message.call, message.id, message.args);
         return;
       case "answer":
-        this.#take(message.call)?.resolve(this.#unpack(message.value));
+        this.#take(message)?.resolve(this.#unpack(message.value));
         return;
       case "failure":
-        this.#take(message.call)?.reject(this.#unpack(message.error));
+        this.#take(message)?.reject(this.#unpack(message.error));
         return;
       case "aborted": {
-        const call = this.#take(message.call);
+        const call = this.#take(message);
         call?.reject(call.signals.find(({ aborted }) => aborted)?.reason);
         return;
       }
@@ -128,26 +146,40 @@ export class Link {
     }
   }
 
-  #take(id: number): Call | undefined {
+  /** Removes a call that has settled, and updates the object that it was made on. */
+  #take({
+    call: id,
+    receiver,
+  }: {
+    readonly call: number;
+    readonly receiver: PackedObject | undefined;
+  }): Call | undefined {
     const call = this.#calls.get(id);
     this.#calls.delete(id);
+    if (call?.copy !== undefined && receiver !== undefined) this.#unpackInto(call.copy, receiver);
     return call;
   }
 
   async #answer(call: number, id: number, args: readonly Packed[]): Promise<void> {
+    const { work, receiver } = this.#given.get(id) ?? {};
+    const reply = (outcome: Outcome) =>
+      this.#post({ ...outcome, call, receiver: receiver && this.#packState(receiver) });
     try {
-      const value = await this.#given.get(id)?.(...(args.map((arg) => this.#unpack(arg)) as never[]));
-      this.#post({ kind: "answer", call, value: this.#pack(value) });
+      const value = await work?.(...(args.map((arg) => this.#unpack(arg)) as never[]));
+      reply({ kind: "answer", value: this.#pack(value) });
     } catch (error) {
       const isReason = typeof error === "object" && error !== null && this.#reasons.has(error);
-      this.#post(isReason ? { kind: "aborted", call } : { kind: "failure", call, error: this.#pack(error) });
+      reply(isReason ? { kind: "aborted" } : { kind: "failure", error: this.#pack(error) });
     }
   }
 
-  /** @param signals where those are added that are met */
-  #pack(value: unknown, signals: AbortSignal[] = []): Packed {
+  /**
+   * @param signals collects the abort signals found in `value`
+   * @param receiver if `value` is a method, the object whose state is sent back after each call
+   */
+  #pack(value: unknown, signals: AbortSignal[] = [], receiver?: object): Packed {
     const pack = (part: unknown) => this.#pack(part, signals);
-    if (typeof value === "function") return this.#give(value as AnyFunction);
+    if (typeof value === "function") return this.#give(value as AnyFunction, receiver);
     if (typeof value !== "object" || value === null) return value as Plain;
     if (ArrayBuffer.isView(value) || value instanceof Date) return value;
     if (Array.isArray(value)) return { kind: "list", items: value.map(pack) };
@@ -162,11 +194,31 @@ export class Link {
     if (isAsyncGenerator(value)) {
       return { kind: "steps", next: pack(() => value.next()), end: pack(() => value.return(undefined)) };
     }
-    const fields = Object.entries(fieldsOf(value)).map(([name, part]) => [name, pack(part)]);
-    return { kind: "fields", fields: Object.fromEntries(fields) };
+    return this.#packObject(value, Object.entries(fieldsOf(value)), signals);
   }
 
-  #unpack(packed: Packed): unknown {
+  /** Packs an object without its methods, which the other side already has. */
+  #packState(value: object): PackedObject {
+    const data = Object.entries(fieldsOf(value)).filter(([, part]) => typeof part !== "function");
+    return this.#packObject(value, data, []);
+  }
+
+  #packObject(value: object, entries: readonly [string, unknown][], signals: AbortSignal[]): PackedObject {
+    const hasJson = hasToJson(value);
+    const hasText = typeof value.toString === "function" && value.toString !== Object.prototype.toString;
+    const fields = entries
+      .filter(([name]) => !(hasJson && name === "toJSON") && !(hasText && name === "toString"))
+      .map(([name, part]) => [name, this.#pack(part, signals, hasJson ? value : undefined)]);
+    return {
+      kind: "fields",
+      fields: Object.fromEntries(fields),
+      ...(hasText && { text: value.toString() }),
+      ...(hasJson && { json: this.#pack(value.toJSON()) }),
+    };
+  }
+
+  /** @param copy if `packed` is a method, the object that it belongs to */
+  #unpack(packed: Packed, copy?: object): unknown {
     if (typeof packed !== "object" || packed === null) return packed;
     if (!("kind" in packed)) return packed;
     const unpack = (part: Packed) => this.#unpack(part);
@@ -176,11 +228,11 @@ export class Link {
       case "map":
         return new Map(packed.entries.map(([key, part]) => [unpack(key), unpack(part)]));
       case "fields":
-        return Object.fromEntries(Object.entries(packed.fields).map(([name, part]) => [name, unpack(part)]));
+        return this.#unpackInto({}, packed);
       case "error":
         return unpackError(packed.error, unpack);
       case "function":
-        return this.#takeFunction(packed.id);
+        return this.#takeFunction(packed.id, copy);
       case "steps":
         return follow(unpack(packed.next) as Step, unpack(packed.end) as Step);
       case "signal":
@@ -188,14 +240,26 @@ export class Link {
     }
   }
 
-  #give(work: AnyFunction): Packed {
+  #unpackInto(copy: object, packed: PackedObject): object {
+    // Assignment would treat a field named `__proto__` as the prototype, and would throw if the caller has frozen the copy.
+    const define = (name: string, value: unknown, enumerable = false) =>
+      Reflect.defineProperty(copy, name, { value, enumerable, writable: true, configurable: true });
+    const { fields, text, json } = packed;
+    const live = "json" in packed ? copy : undefined;
+    for (const [name, part] of Object.entries(fields)) define(name, this.#unpack(part, live), true);
+    if (text !== undefined) define("toString", () => text);
+    if (live !== undefined) define("toJSON", () => this.#unpack(json));
+    return copy;
+  }
+
+  #give(work: AnyFunction, receiver: object | undefined): Packed {
     const id = ++this.#lastId;
-    this.#given.set(id, work);
+    this.#given.set(id, { work, receiver });
     return { kind: "function", id };
   }
 
-  #takeFunction(id: number): AnyFunction {
-    const taken = (...args: readonly unknown[]) => this.#call(id, args);
+  #takeFunction(id: number, copy: object | undefined): AnyFunction {
+    const taken = (...args: readonly unknown[]) => this.#call(id, args, copy);
     this.#takenAreGone.register(taken, id);
     return taken;
   }
@@ -227,6 +291,10 @@ export class Link {
 }
 
 type Step = () => Promise<IteratorResult<unknown>>;
+
+function hasToJson(value: object): value is { toJSON(): unknown } {
+  return "toJSON" in value && typeof value.toJSON === "function";
+}
 
 function isAsyncGenerator(value: object): value is AsyncGenerator {
   return Symbol.asyncIterator in value;

@@ -31,7 +31,7 @@ type Value = undefined | null | boolean | number | bigint | string | Uint8Array 
 /** What the page gives for an argument: of objects with methods, such as payments, those that it has got. */
 type ToWorker<T> = T extends Value | AnyFunction ? T : { [Name in keyof T]: T[Name] };
 
-/** What the page gets of something in the worker: functions and methods give promises. */
+/** The type in which a page receives a value from the worker. Functions and methods return promises, except `toJSON`. */
 export type FromWorker<T> = T extends Value
   ? T
   : T extends Snapshot
@@ -44,7 +44,7 @@ export type FromWorker<T> = T extends Value
           : Promise<FromWorker<Awaited<Result>>>
       : T extends ReadonlyMap<infer Key, infer Part>
         ? ReadonlyMap<Key, FromWorker<Part>>
-        : { readonly [Name in keyof T]: FromWorker<T[Name]> };
+        : { readonly [Name in keyof T]: Name extends "toJSON" ? T[Name] : FromWorker<T[Name]> };
 
 /** An `OpenWallet` in a worker. */
 export type PageWallet = FromWorker<Omit<OpenWallet, typeof Symbol.asyncDispose>> &

@@ -68,6 +68,15 @@ test("a page uses a wallet in a worker as if it had it", async () => {
   expect((await snapshot.outputs)[0]?.amount).toEqual({ value: 3n * MOB, tokenId: 0n });
 });
 
+test("addresses convert to base58 in the page, and remain plain data", async () => {
+  await using wallet = await open();
+  const b58 = (index: bigint) => encodePrintable({ kind: "publicAddress", address: alice.subaddress(index) });
+  expect([String(wallet.address), String(await wallet.addressAt(7n))]).toEqual([b58(0n), b58(7n)]);
+  await wallet.sync();
+  expect(`${wallet.address}`).toBe(b58(0n));
+  expect(structuredClone(wallet.address)).toStrictEqual({ ...alice.defaultSubaddress });
+});
+
 test("a page gives, merges and swaps", async () => {
   await using wallet = await open();
   const gift = await wallet.gifts.create(MOB, quickly);
