@@ -315,6 +315,37 @@ describe("a Fog account", () => {
     expect(told(await open({ ledger: { blocks, checkKeyImages } }).sync())).toEqual([5n, 5n]);
   });
 
+  test.each([
+    { name: "skips the blocks before Fog existed", missed: [0n, 2n], read: [], total: 4n },
+    {
+      name: "reads such a range from the first RNG record on",
+      missed: [0n, 3n],
+      read: [[2n, 3n]],
+      total: 4n,
+    },
+    {
+      name: "reads the blocks of a key that was lost before its first RNG record",
+      missed: [1n, 2n],
+      read: [[1n, 2n]],
+      total: 6n,
+    },
+  ])("$name", async ({ missed: [startBlock = 0n, endBlock = 0n], read, total }) => {
+    append([]);
+    view.lose();
+    append([pay(2n)]);
+    view.replace();
+    append([pay(4n)]);
+    const queryView = altered((answer) => ({
+      ...answer,
+      rngs: answer.rngs.filter((rng) => rng.startBlock > 0n),
+      missedBlocks: answer.missedBlocks.map(() => ({ startBlock, endBlock })),
+    }));
+    const blocks = vi.spyOn(ledger.client, "blocks");
+    expect(told(await open({ queryView }).sync())).toEqual([3n, total]);
+    const ranges = blocks.mock.calls.flatMap(([some]) => some);
+    expect(ranges.map((range) => [range.startBlock, range.endBlock])).toEqual(read);
+  });
+
   test("is opened again by nobody but its owner", async () => {
     append([pay(1n)]);
     const wallet = open();

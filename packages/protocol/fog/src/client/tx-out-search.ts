@@ -165,13 +165,25 @@ export class TxOutSearch {
   async #query(searchKeys: readonly Uint8Array[], options: CallOptions): Promise<ViewReply> {
     const query = { searchKeys, lastEventId: this.#lastEventId, startBlock: this.#blockCount };
     const reply = await queryView(this.#options.queryView, query, options);
-    for (const range of reply.missedBlocks) this.missedBlocks.add(range);
     for (const { invocationId, lastBlock } of reply.endedInvocations)
       this.#ended.set(invocationId, lastBlock);
     for (const record of reply.rngs) this.#follow(record);
+    for (const range of reply.missedBlocks) this.missedBlocks.add(this.#sinceFogStarted(range));
     this.#lastEventId = greater(this.#lastEventId, reply.lastEventId);
     this.#knownBlockCount = greater(this.#knownBlockCount, reply.knownBlockCount);
     return reply;
+  }
+
+  /**
+   * Drops the blocks before the first RNG record from a range that starts at the origin block. Some operators report
+   * the blocks from before their Fog existed that way, and nobody could pay a Fog address in them. Any other range is
+   * kept whole: an ingress key can be published, paid to and lost before it has an RNG record.
+   */
+  #sinceFogStarted(range: BlockRange): BlockRange {
+    const starts = [...this.#invocations.values()].map(({ record }) => record.startBlock);
+    return range.startBlock > 0n || starts.length === 0
+      ? range
+      : { ...range, startBlock: starts.reduce(lesser) };
   }
 
   #follow(record: RngRecord, positions?: ReadonlyMap<bigint, RngPosition>): void {
