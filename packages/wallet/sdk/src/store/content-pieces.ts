@@ -1,5 +1,7 @@
 /** A piece of a long content. For as long as it is the same object, it says the same. */
 export interface ContentPiece {
+  /** 32 bytes that identify the content. If present, a piece that is already stored is recognized without encoding it. */
+  readonly digest?: Uint8Array;
   encode(): Uint8Array;
 }
 
@@ -15,19 +17,18 @@ export class PiecedList<T> {
     this.#encode = encode;
   }
 
-  /** The pieces of a list, which may change later: it is copied. */
+  /** Returns pieces that hold the items in any order. Removing an item changes only the piece that held it. */
   piecesOf(list: readonly T[]): readonly ContentPiece[] {
-    const count = Math.ceil(list.length / PIECE_SIZE);
-    this.#pieces = Array.from({ length: count }, (_, i) => {
-      const from = i * PIECE_SIZE;
-      const known = this.#pieces[i];
-      const length = Math.min(PIECE_SIZE, list.length - from);
-      const isSame =
-        known?.items.length === length && known.items.every((item, j) => item === list[from + j]);
-      if (isSame) return known;
-      const items = list.slice(from, from + length);
-      return { items, encode: () => this.#encode(items) };
-    });
-    return this.#pieces;
+    const loose = new Set(list);
+    const pieces = this.#pieces.filter(
+      ({ items }) => items.length === PIECE_SIZE && items.every((item) => loose.has(item)),
+    );
+    for (const { items } of pieces) for (const item of items) loose.delete(item);
+    for (const rest = [...loose]; rest.length > 0; ) {
+      const items = rest.splice(0, PIECE_SIZE);
+      pieces.push({ items, encode: () => this.#encode(items) });
+    }
+    this.#pieces = pieces;
+    return pieces;
   }
 }

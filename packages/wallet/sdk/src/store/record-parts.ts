@@ -1,4 +1,4 @@
-import { bytesToHex, concat } from "@mobilecoin-ts/crypto";
+import { bytesToHex, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { sha256 } from "@noble/hashes/sha2.js";
 import type { ContentPiece } from "./content-pieces.ts";
@@ -9,7 +9,7 @@ import { unshared } from "./unshared.ts";
 /** Longer contents are stored in parts of this length: no step holds up a page, and only what changed is written anew. */
 const PART_LENGTH = 512 * 1024;
 
-/** What an opened record begins with. The content follows, or its parts, each as `id 16 ‖ SHA-256 of the part 32`. */
+/** What an opened record begins with. The content follows, or its parts, each as `id 16 ‖ digest of the part 32`. */
 const WHOLE = 0;
 const IN_PARTS = 1;
 /** There is no content yet, and parts are about to be written. */
@@ -76,7 +76,7 @@ export class RecordParts {
     const known = new Map(partsOf(earlier).map((part) => [bytesToHex(part.subarray(ID_LENGTH)), part]));
     const parts: Part[] = [];
     for (const piece of content instanceof Uint8Array ? cut(content) : content) {
-      const stored = this.#digests.get(piece);
+      const stored = piece.digest ?? this.#digests.get(piece);
       const same = stored && known.get(bytesToHex(stored));
       parts.push(same ?? (await this.#addNew(name, piece, known)));
     }
@@ -85,7 +85,7 @@ export class RecordParts {
 
   async #addNew(name: string, piece: ContentPiece, known: ReadonlyMap<string, Part>): Promise<Part> {
     const bytes = piece.encode();
-    const digest = await digestOf(bytes);
+    const digest = piece.digest ?? (await digestOf(bytes));
     this.#digests.set(piece, digest);
     return known.get(bytesToHex(digest)) ?? this.#add(name, bytes, digest);
   }
@@ -98,18 +98,49 @@ export class RecordParts {
     return part;
   }
 
-  /** Names of all parts that are stored for a record, also of those that it no longer has, or does not have yet. */
-  stored(name: string): Promise<readonly string[]> {
-    return this.#store.names(prefixOf(name));
+  /**
+   * Marks the start of a write that adds or removes parts. Listing a store's names can take long, so orphaned parts are
+   * looked for only if the marker of an interrupted, failed or concurrent write is still there.
+   *
+   * @param earlier the opened record that the write replaces
+   * @returns a function to call with the new opened record once it is stored; it removes the unused parts
+   */
+  async begin(
+    name: string,
+    earlier: Uint8Array | undefined,
+  ): Promise<(opened: Uint8Array | undefined) => Promise<void>> {
+    const marker = `writing-${name}`;
+    const token = systemRandom(ID_LENGTH);
+    let mayHaveOrphans = false;
+    await this.#store.update(marker, (current) => {
+      mayHaveOrphans = current !== undefined;
+      return token;
+    });
+    const stored =
+      mayHaveOrphans || earlier?.[0] !== IN_PARTS
+        ? await this.#store.names(prefixOf(name))
+        : namesOf(name, earlier);
+    return async (opened) => {
+      await this.#remove(stored, namesOf(name, opened));
+      await this.#store.update(marker, (current) =>
+        current && equalBytes(current, token) ? undefined : current,
+      );
+    };
   }
 
-  /** Removes those of `stored` that an opened record does not have. */
-  async remove(name: string, stored: readonly string[], opened: Uint8Array | undefined): Promise<void> {
-    const kept = new Set(partsOf(opened).map((part) => nameOf(name, part)));
-    for (const partName of stored) {
-      if (!kept.has(partName)) await this.#store.update(partName, () => undefined);
-    }
+  /** Removes the parts that `write` added for a record that lost against another writer. */
+  discard(name: string, opened: Uint8Array | undefined, earlier: Uint8Array | undefined): Promise<void> {
+    return this.#remove(namesOf(name, opened), namesOf(name, earlier));
   }
+
+  async #remove(names: readonly string[], except: readonly string[]): Promise<void> {
+    const kept = new Set(except);
+    for (const name of names) if (!kept.has(name)) await this.#store.update(name, () => undefined);
+  }
+}
+
+function namesOf(name: string, opened: Uint8Array | undefined): readonly string[] {
+  return partsOf(opened).map((part) => nameOf(name, part));
 }
 
 function* cut(content: Uint8Array): Generator<ContentPiece> {

@@ -106,13 +106,17 @@ export class SealedStore {
       await this.#replace(name, undefined, await this.#cipher.seal(name, RESERVATION));
       return false;
     }
-    const stored = isLong(next) || hasParts(found?.opened) ? await this.#parts.stored(name) : [];
+    const finish =
+      isLong(next) || hasParts(found?.opened) ? await this.#parts.begin(name, found?.opened) : undefined;
     const opened = next && (await this.#parts.write(name, next, found?.opened));
     const sealed = opened && (await this.#cipher.seal(name, opened));
-    if (!(await this.#replace(name, found?.sealed, sealed))) return false;
+    if (!(await this.#replace(name, found?.sealed, sealed))) {
+      await this.#parts.discard(name, opened, found?.opened);
+      return false;
+    }
     // Whoever else was about to use one of these parts has found an earlier record than this one, and fails by it: a record that
     // was once replaced never comes back. What cannot be removed now is removed by a later update.
-    await this.#parts.remove(name, stored, opened).catch(() => {});
+    await finish?.(opened).catch(() => {});
     return true;
   }
 
