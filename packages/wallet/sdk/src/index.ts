@@ -76,6 +76,7 @@ export type { SwapTerms } from "./swaps/swap-terms.ts";
 export type { OfferOptions, SwapOffer, SwapStatus, Swaps } from "./swaps/swaps.ts";
 export type { AccountSource, AccountSourceOptions, SyncOptions } from "./sync/account-source.ts";
 export { type ActivityEntry, activityOf, type Counterparty, returnMemoOf } from "./sync/activity.ts";
+export type { Coverage } from "./sync/coverage.ts";
 export type { IndexRange } from "./sync/index-ranges.ts";
 export type { AccountOutput } from "./sync/owned-outputs.ts";
 export type { Balance, Freshness, Snapshot } from "./sync/snapshot.ts";

@@ -6,6 +6,7 @@ import {
   recordOfTxOut,
   SubaddressTable,
   scanTxOuts,
+  type TxOutRecord,
   USUAL_SUBADDRESSES,
 } from "@mobilecoin-ts/transaction";
 import { FogError } from "../error.ts";
@@ -44,8 +45,19 @@ export interface FogAccountOptions {
   readonly onPaid?: (subaddressIndices: ReadonlySet<bigint>) => boolean;
   /** Selects outputs that are not money. They are reported as `markers`, and their key images are never queried. */
   readonly isMarker?: MarkerTest;
+  /** Returns true for outputs that the caller has kept since `prune`, so that they are not added a second time. */
+  readonly isPruned?: (publicKey: Uint8Array) => boolean;
   /** Told of what is wrong with servers or records, and does not end a call. */
   readonly onProblem?: (problem: FogError) => void;
+}
+
+/** The result of scanning blocks with the view key. */
+export interface RecoveredOutputs {
+  readonly records: readonly TxOutRecord[];
+  /** The indices of the subaddresses that received them. */
+  readonly subaddresses: Iterable<bigint>;
+  /** The block count that the scan reached. */
+  readonly blockCount: BlockCount;
 }
 
 /** What an account has, true at one number of blocks. */
@@ -60,6 +72,8 @@ export interface FogSnapshot {
   readonly markers: readonly Pick<ReceivedTxOut, "publicKey" | "blockIndex">[];
   /** The outputs in these blocks that the view key opens and that belong to no known subaddress. */
   readonly unclaimed: readonly UnclaimedTxOut[];
+  /** The block count of the last scan whose outputs are included; 0 if none was passed to `adopt`. */
+  readonly recoveredBlockCount: BlockCount;
   /** How many blocks any server was heard to have: where these are many more, one of them does not keep up. */
   readonly knownBlockCount: BlockCount;
   /** How far each service is, as of its last answer. */
@@ -96,7 +110,11 @@ export class FogAccount {
   readonly #search: TxOutSearch;
   readonly #txOuts: ReceivedTxOuts;
   readonly #subaddresses: SubaddressTable;
+  readonly #recognised = new Set<bigint>();
   readonly #syncs = new TaskQueue();
+  /** The subaddresses of pruned and adopted outputs. */
+  readonly #paid: Set<bigint>;
+  #recoveredBlockCount: BlockCount;
   #knownBlockCount = 0n;
   #ledgerBlockCount = 0n;
   #snapshot: FogSnapshot = {
@@ -104,6 +122,7 @@ export class FogAccount {
     txOuts: [],
     markers: [],
     unclaimed: [],
+    recoveredBlockCount: 0n,
     knownBlockCount: 0n,
     heights: { view: 0n, ledger: 0n },
   };
@@ -118,7 +137,9 @@ export class FogAccount {
       options.subaddresses ??
       SubaddressTable.ofAccount(this.#view, [...USUAL_SUBADDRESSES, FORMER_CHANGE_SUBADDRESS]);
     this.#search = new TxOutSearch({ account, queryView, onProblem }, known?.search);
-    for (const subaddressIndex of known?.search.subaddresses ?? []) this.#recognise(subaddressIndex);
+    this.#paid = new Set(known?.paid);
+    this.#recoveredBlockCount = known?.recoveredBlockCount ?? 0n;
+    for (const index of [...(known?.search.subaddresses ?? []), ...this.#paid]) this.#recognise(index);
     this.#txOuts = new ReceivedTxOuts(
       account,
       this.#subaddresses,
@@ -143,7 +164,40 @@ export class FogAccount {
     this.#search.searchFor(subaddressIndex);
   }
 
+  /**
+   * Adds outputs that Fog has no records of. Snapshots include them once `sync` has learned which of them are spent.
+   * Their subaddresses are recognized from now on, but not searched for.
+   */
+  adopt({ records, subaddresses, blockCount }: RecoveredOutputs): void {
+    for (const index of subaddresses) {
+      this.#paid.add(index);
+      this.#recognise(index);
+    }
+    this.#txOuts.claim();
+    for (const record of records) this.#add(record);
+    this.#recoveredBlockCount = blockCount;
+  }
+
+  /**
+   * Removes the current snapshot's spent outputs and markers from the snapshot and from the stored state. The caller
+   * keeps them instead, and must provide `isPruned`.
+   */
+  prune(): void {
+    const { blockCount, txOuts, markers } = this.#snapshot;
+    const isSpent = ({ spent }: ReceivedTxOut) => spent !== undefined && spent.blockIndex < blockCount;
+    const spent = txOuts.filter(isSpent);
+    for (const { subaddressIndex } of spent) this.#paid.add(subaddressIndex);
+    for (const { publicKey } of [...spent, ...markers]) this.#txOuts.remove(publicKey);
+    this.#snapshot = { ...this.#snapshot, txOuts: txOuts.filter((txOut) => !isSpent(txOut)), markers: [] };
+  }
+
+  #add(record: TxOutRecord): void {
+    if (this.#options.isPruned?.(record.publicKey) !== true) this.#txOuts.add(record);
+  }
+
   #recognise(subaddressIndex: bigint): void {
+    if (this.#recognised.has(subaddressIndex)) return;
+    this.#recognised.add(subaddressIndex);
     const spendPublicKey = this.#view.subaddressSpendPublicKey(subaddressIndex).encode();
     this.#subaddresses.add(spendPublicKey, subaddressIndex);
   }
@@ -161,10 +215,10 @@ export class FogAccount {
     do {
       this.#txOuts.claim();
       for await (const records of this.#search.poll(options)) {
-        for (const record of records) this.#txOuts.add(record);
+        for (const record of records) this.#add(record);
       }
       await this.#readMissedBlocks(options);
-    } while (this.#options.onPaid?.(this.#txOuts.paidSubaddresses) === true);
+    } while (this.#options.onPaid?.(new Set([...this.#paid, ...this.#txOuts.paidSubaddresses])) === true);
     await this.#checkKeyImages(options);
     this.#settle();
     return this.#snapshot;
@@ -172,7 +226,12 @@ export class FogAccount {
 
   /** All that is known, to go on from in another process. It holds no key, but tells what the account received: keep it safe. */
   store(): Uint8Array {
-    const stored = { search: this.#search.state, txOuts: this.#txOuts.records };
+    const stored = {
+      search: this.#search.state,
+      txOuts: this.#txOuts.records,
+      paid: [...this.#paid],
+      recoveredBlockCount: this.#recoveredBlockCount,
+    };
     return encodeStoredAccount(this.#options.account, stored);
   }
 
@@ -203,7 +262,7 @@ export class FogAccount {
   #scan({ index: blockIndex, firstTxOutIndex, outputs, timestamp }: BlockOutputs): void {
     for (const { position } of scanTxOuts(this.#view, outputs, this.#subaddresses, { orphans: true })) {
       const globalIndex = firstTxOutIndex + BigInt(position);
-      this.#txOuts.add(recordOfTxOut(outputs[position]!, { globalIndex, blockIndex, timestamp }));
+      this.#add(recordOfTxOut(outputs[position]!, { globalIndex, blockIndex, timestamp }));
     }
   }
 
@@ -241,6 +300,7 @@ export class FogAccount {
         ? { ...this.#snapshot, ...standing }
         : {
             blockCount,
+            recoveredBlockCount: this.#recoveredBlockCount,
             txOuts: this.#txOuts.before(blockCount),
             ...this.#txOuts.othersBefore(blockCount),
             ...standing,

@@ -7,7 +7,13 @@ export {
   viewQuery,
 } from "./connect-fog.ts";
 export type { CallOptions, EnclaveCall } from "./enclave-call.ts";
-export { balancesOf, FogAccount, type FogAccountOptions, type FogSnapshot } from "./fog-account.ts";
+export {
+  balancesOf,
+  FogAccount,
+  type FogAccountOptions,
+  type FogSnapshot,
+  type RecoveredOutputs,
+} from "./fog-account.ts";
 export {
   type BlockOutputs,
   type KeyImageReply,

@@ -83,7 +83,7 @@ export class ReceivedTxOuts {
   readonly #unclaimed = new Set<Entry>();
   /** All others, by key image, in hex. */
   readonly #owned = new Map<string, OwnedEntry>();
-  readonly #markers: TxOutRecord[] = [];
+  readonly #markers = new Set<TxOutRecord>();
   readonly #isMarker: MarkerTest | undefined;
 
   constructor(
@@ -110,7 +110,17 @@ export class ReceivedTxOuts {
     const entry = { record, opened, unspentBefore, spent };
     this.#entries.set(publicKey, entry);
     this.#unclaimed.add(entry);
-    this.claim();
+    this.#claim(entry);
+  }
+
+  /** Removes an owned output or a marker. */
+  remove(publicKey: Uint8Array): void {
+    const key = bytesToHex(publicKey);
+    const entry = this.#entries.get(key);
+    if (entry === undefined) return;
+    this.#entries.delete(key);
+    this.#markers.delete(entry.record);
+    this.#owned.delete(bytesToHex(entry.opened.keyImage));
   }
 
   #open(record: TxOutRecord): OpenedTxOut | undefined {
@@ -132,18 +142,20 @@ export class ReceivedTxOuts {
 
   /** Finds the outputs of subaddresses that have come into the table. */
   claim(): void {
-    for (const entry of this.#unclaimed) {
-      const subaddressIndex = this.#subaddresses.find(entry.opened.spendPublicKey);
-      if (subaddressIndex === undefined) continue;
-      this.#unclaimed.delete(entry);
-      if (this.#isMarker?.(recoveredTxOut(entry.record, entry.opened), subaddressIndex) === true) {
-        this.#markers.push(entry.record);
-        continue;
-      }
-      const keyImage = this.#keyImageOf(entry.opened, subaddressIndex);
-      entry.opened = { ...entry.opened, keyImage };
-      this.#owned.set(bytesToHex(keyImage), { entry, subaddressIndex, keyImage });
+    for (const entry of this.#unclaimed) this.#claim(entry);
+  }
+
+  #claim(entry: Entry): void {
+    const subaddressIndex = this.#subaddresses.find(entry.opened.spendPublicKey);
+    if (subaddressIndex === undefined) return;
+    this.#unclaimed.delete(entry);
+    if (this.#isMarker?.(recoveredTxOut(entry.record, entry.opened), subaddressIndex) === true) {
+      this.#markers.add(entry.record);
+      return;
     }
+    const keyImage = this.#keyImageOf(entry.opened, subaddressIndex);
+    entry.opened = { ...entry.opened, keyImage };
+    this.#owned.set(bytesToHex(keyImage), { entry, subaddressIndex, keyImage });
   }
 
   #keyImageOf({ keyImage, sharedSecret }: OpenedTxOut, subaddressIndex: bigint): Uint8Array {
@@ -217,7 +229,7 @@ export class ReceivedTxOuts {
     unclaimed: readonly UnclaimedTxOut[];
   } {
     return {
-      markers: this.#markers.filter(({ blockIndex }) => blockIndex < blockCount),
+      markers: [...this.#markers].filter(({ blockIndex }) => blockIndex < blockCount),
       unclaimed: [...this.#unclaimed]
         .filter(({ record }) => record.blockIndex < blockCount)
         .map(({ record, opened }) => ({

@@ -13,6 +13,9 @@ import type { KnownInvocation, SearchState } from "./tx-out-search.ts";
 export interface StoredAccount {
   readonly search: SearchState;
   readonly txOuts: readonly RecordedTxOut[];
+  /** The subaddresses of pruned and adopted outputs. */
+  readonly paid: readonly bigint[];
+  readonly recoveredBlockCount: bigint;
 }
 
 interface Envelope extends StoredAccount {
@@ -69,6 +72,8 @@ const envelopeCodec: Codec<Envelope> = message("StoredAccount", {
   search: f.message(3, searchCodec),
   txOuts: f.repeated(4, txOutCodec),
   opened: f.bytes(5),
+  paid: f.packedUint64(6),
+  recoveredBlockCount: f.uint64(7),
 });
 
 /** In the order of the records. */
@@ -143,10 +148,10 @@ export function decodeStoredAccount(account: AccountKey, bytes: Uint8Array): Sto
   try {
     const { version } = versionCodec.decode(bytes);
     if (version !== VERSION) throw refusal(`it has format ${version}, and this program knows ${VERSION}`);
-    const { addressHash, search, txOuts, opened } = envelopeCodec.decode(bytes);
+    const { addressHash, txOuts, opened, ...rest } = envelopeCodec.decode(bytes);
     if (compareBytes(addressHash, addressHashOf(account)) !== 0) throw refusal("it is of another account");
     const openings = unseal(account, opened, txOuts.length);
-    return { search, txOuts: txOuts.map((txOut, i) => ({ ...txOut, opened: openings[i] })) };
+    return { ...rest, txOuts: txOuts.map((txOut, i) => ({ ...txOut, opened: openings[i] })) };
   } catch (cause) {
     if (cause instanceof WireError) throw refusal(`it is damaged: ${cause.message}`, cause);
     throw cause;

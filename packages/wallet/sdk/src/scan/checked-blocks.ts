@@ -13,7 +13,7 @@ export interface CheckedBlock {
  * are held than the checker works on.
  */
 export async function* checkedBlocks(
-  blocks: AsyncIterable<ScannedBlock>,
+  blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,
   checker: OutputChecker,
 ): AsyncGenerator<readonly CheckedBlock[]> {
   const underWay: Promise<readonly CheckedBlock[]>[] = [];
@@ -28,7 +28,7 @@ export async function* checkedBlocks(
 }
 
 async function* batchesOf(
-  blocks: AsyncIterable<ScannedBlock>,
+  blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,
   batchSize: number,
 ): AsyncGenerator<readonly ScannedBlock[]> {
   let batch: ScannedBlock[] = [];

@@ -15,7 +15,7 @@ export interface AccountSourceOptions {
   readonly subaddresses: Iterable<Subaddresses>;
   readonly gapLimit: bigint | undefined;
   readonly stored: Uint8Array | undefined;
-  /** The first block that can hold anything of the account; sources that read no blocks need not know. */
+  /** The first block that can contain the account's outputs. Over Fog, only the recovery scan uses it. */
   readonly firstBlock?: bigint | undefined;
 }
 
@@ -37,6 +37,11 @@ export interface AccountSource {
   readonly pollInterval: number;
   /** Learns what is new. Calls come one after another. */
   sync(options: SyncOptions): Promise<void>;
+  /**
+   * Scans blocks for outputs that `sync` cannot find, and returns the block count that it reached. The next `sync`
+   * reports those outputs. It can run at the same time as `sync`. Sources that read all blocks do not have it.
+   */
+  recover?(options: SyncOptions): Promise<BlockCount>;
   /** Asks what is spent of outputs whose key images were told since the last `sync`, where the source does not know by itself. */
   learnSpent?(): Promise<void>;
   /** @throws RangeError for an index that is no u64, and for more subaddresses than can be looked at */

@@ -3,6 +3,7 @@ import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource, SyncOptions } from "./account-source.ts";
+import { recoveryIsBehind } from "./recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
 
 /** The kind of the record that holds the account's synced state. */
@@ -30,6 +31,7 @@ export class AccountSync {
   readonly source: AccountSource;
   readonly #options: AccountSyncOptions;
   readonly #syncs = new TaskQueue();
+  readonly #recoveries = new TaskQueue();
   readonly #saves = new TaskQueue();
   readonly #listeners = new Set<(event: SyncEvent) => void>();
   #signerFailure: SdkError | undefined;
@@ -64,26 +66,53 @@ export class AccountSync {
     return this.#syncs.run(async () => {
       const { source, clock } = this.#options;
       const { known } = source.heights;
-      const { blockCount } = source.outputs;
-      const startedAt = clock.now();
-      const onProgress: SyncOptions["onProgress"] = (progress) => {
-        options.onProgress?.(progress);
-        if (clock.now() - Math.max(startedAt, this.#savedAt) < SAVE_INTERVAL_MS) return;
-        this.#isSaved = false;
-        this.#savedAt = clock.now();
-        this.#saveInBackground();
-      };
-      let hasNewKeyImages = false;
+      const { blockCount, revision } = source.outputs;
+      const onProgress = this.#savingProgress(options);
       try {
         await source.sync({ ...options, onProgress });
-        hasNewKeyImages = await this.#fetchKeyImages(options.signal);
+        await this.#fetchKeyImages(options.signal);
       } finally {
         // An interrupted sync keeps the blocks that it has already read.
-        if (source.outputs.blockCount !== blockCount || hasNewKeyImages) this.markChanged();
+        if (source.outputs.blockCount !== blockCount || source.outputs.revision !== revision)
+          this.markChanged();
         else if (source.heights.known !== known) this.#emit({ type: "changed" });
       }
       if (!this.#isSaved && clock.now() - this.#savedAt >= SAVE_INTERVAL_MS) this.#saveInBackground();
     });
+  }
+
+  /**
+   * Scans the blocks that no earlier call has scanned for outputs that Fog cannot find, then syncs and saves. Syncs and
+   * payments continue during the scan. For a source that reads all blocks, this only syncs.
+   *
+   * @throws SdkError `FogUnavailable`, or the signal's reason. The next call continues from the last scanned block.
+   */
+  recover(options: SyncOptions = {}): Promise<void> {
+    const { source } = this;
+    return this.#recoveries.run(async () => {
+      const scanned = await source.recover?.({ ...options, onProgress: this.#savingProgress(options, true) });
+      if (scanned === undefined) return this.sync(options);
+      await this.sync({ ...options, onProgress: () => {} });
+      this.markUnsaved();
+      await this.save();
+      const { coverage } = source.outputs;
+      if ((coverage.kind === "recovered" ? coverage.blockCount : 0n) < scanned) throw recoveryIsBehind();
+    });
+  }
+
+  /** Returns a progress callback that also saves the state periodically. */
+  #savingProgress({ onProgress }: SyncOptions, isRecovery = false): NonNullable<SyncOptions["onProgress"]> {
+    const { clock } = this.#options;
+    const startedAt = clock.now();
+    return (progress) => {
+      // A sync detects its own changes when it ends, but a recovery scan does not change the outputs.
+      if (isRecovery) this.#isSaved = false;
+      onProgress?.(progress);
+      if (clock.now() - Math.max(startedAt, this.#savedAt) < SAVE_INTERVAL_MS) return;
+      this.#isSaved = false;
+      this.#savedAt = clock.now();
+      this.#saveInBackground();
+    };
   }
 
   /** Records that the state must be saved again. */
@@ -103,16 +132,15 @@ export class AccountSync {
     this.#savedAt = Number.NEGATIVE_INFINITY;
   }
 
-  /** Returns whether the signer supplied any key images. A signer failure does not fail the sync. */
-  async #fetchKeyImages(signal: AbortSignal | undefined): Promise<boolean> {
+  /** Requests missing key images from the signer. A signer failure does not fail the sync. */
+  async #fetchKeyImages(signal: AbortSignal | undefined): Promise<void> {
     this.#signerFailure = undefined;
     try {
-      return await askKeyImages(this.#options.signer, this.source.outputs, signal);
+      await askKeyImages(this.#options.signer, this.source.outputs, signal);
     } catch (error) {
       if (!(error instanceof SdkError)) throw error;
       this.#signerFailure = error;
       this.#emit({ type: "signerFailed", error });
-      return false;
     }
   }
 

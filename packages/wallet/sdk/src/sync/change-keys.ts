@@ -6,14 +6,26 @@ import { readMemo } from "./wallet-tx-out.ts";
 /** Any sender can leave the memo unused, so only the first subaddresses with such an output are listed. */
 const MAX_WITH_UNUSED_MEMO = 100;
 
+export interface StoredChangeKeys {
+  /** 32 bytes each. */
+  readonly keys: readonly Uint8Array[];
+  /** How many of the keys are listed because of an unused memo. */
+  readonly withUnusedMemo: number;
+}
+
 /** The spend public keys of the subaddresses that may have received change from release 9ddaf5b. */
 export class ChangeKeys {
   /** In hex. */
-  readonly #keys = new Set<string>();
-  #withUnusedMemo = 0;
+  readonly #keys: Set<string>;
+  #withUnusedMemo: number;
 
-  get list(): readonly Uint8Array[] {
-    return [...this.#keys].map((key) => hexToBytes(key));
+  constructor({ keys, withUnusedMemo }: StoredChangeKeys) {
+    this.#keys = new Set(keys.map((key) => bytesToHex(key)));
+    this.#withUnusedMemo = withUnusedMemo;
+  }
+
+  get stored(): StoredChangeKeys {
+    return { keys: [...this.#keys].map((key) => hexToBytes(key)), withUnusedMemo: this.#withUnusedMemo };
   }
 
   /** Records an output that was paid to any subaddress other than the change subaddress. */

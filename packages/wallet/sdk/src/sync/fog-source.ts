@@ -1,84 +1,53 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import {
-  FogAccount,
-  type FogAccountOptions,
-  type FogServices,
-  type FogSnapshot,
-  type ReceivedTxOut,
-} from "@mobilecoin-ts/fog/client";
-import { type BlockCount, decryptMemo, ENCRYPTED_FOG_HINT_LENGTH } from "@mobilecoin-ts/transaction";
+import type { ViewAccountKey } from "@mobilecoin-ts/account";
+import { FogAccount, type FogAccountOptions, type FogServices } from "@mobilecoin-ts/fog/client";
+import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
+import type { ContentPiece } from "../store/content-pieces.ts";
 import type { AccountSource, AccountSourceOptions, ServiceHeights, SyncOptions } from "./account-source.ts";
+import { FogOutputs } from "./fog-outputs.ts";
 import { isLockOutput } from "./lock-output.ts";
-import { OwnedOutputs } from "./owned-outputs.ts";
-import { SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
-import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
+import { unusableState } from "./output-record.ts";
+import { findingsOf, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts";
+import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
+import { GAP_LIMIT, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
+import { WalletState } from "./wallet-state.ts";
 
-/** Subaddresses that can be asked for together: each costs two search keys whenever there are new blocks. */
+/** The most subaddresses that one `lookAt` call can add. Each costs two search keys whenever there are new blocks. */
 const MAX_SUBADDRESSES = 1000n;
 
-/** Fog keeps no hints; rings take the ledger's copy of an output. */
-const NO_HINT = new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH);
+/** A recovery scan counts as complete if the server lacks no more than this many of the newest blocks. */
+const MAX_RECOVERY_LAG = 10n;
 
-/** What an account owns, as Fog tells it. */
-class FogOutputs extends OwnedOutputs {
-  #blockCount = 0n;
-  /** Key images, in hex, of what is unspent at `blockCount` and was spent since. */
-  #spentSince: ReadonlySet<string> = new Set();
-
-  override get blockCount(): BlockCount {
-    return this.#blockCount;
-  }
-
-  override spendable(tokenId?: bigint): WalletTxOut[] {
-    return this.unspent(tokenId).filter(({ keyImage }) => !this.#spentSince.has(bytesToHex(keyImage)));
-  }
-
-  take({ blockCount, txOuts, markers, unclaimed }: FogSnapshot): void {
-    for (const { publicKey, blockIndex } of markers) this.putLock(publicKey, blockIndex);
-    for (const txOut of unclaimed) {
-      if (this.blockOf(txOut.publicKey) === undefined)
-        this.putUnclaimed(foundTxOut(txOut), txOut.spendPublicKey);
-    }
-    const spentSince = new Set<string>();
-    for (const txOut of txOuts) {
-      const { keyImage, spent, subaddressIndex } = txOut;
-      const isSpent = spent !== undefined && spent.blockIndex < blockCount;
-      if (spent !== undefined && !isSpent) spentSince.add(bytesToHex(keyImage));
-      const known = this.find(keyImage);
-      if (known !== undefined && (known.spentIn !== undefined || !isSpent)) continue;
-      const output = known ?? readTxOut(foundTxOut(txOut), { subaddressIndex, keyImage });
-      this.put(isSpent ? { ...output, spentIn: spent.blockIndex, spentAt: spent.time } : output);
-    }
-    this.#spentSince = spentSince;
-    this.#blockCount = blockCount;
-  }
-}
-
-function foundTxOut(txOut: Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent">): FoundTxOut {
-  const { maskedAmount, targetKey, publicKey, eMemo, globalIndex, blockIndex, time, amount, sharedSecret } =
-    txOut;
-  return {
-    txOut: { maskedAmount, targetKey, publicKey, eFogHint: NO_HINT, eMemo },
-    ...{ globalIndex, blockIndex, receivedAt: time, amount, sharedSecret },
-  };
-}
-
-/** Asks Fog for what an account owns. */
+/** Queries Fog for an account's outputs. */
 export class FogSource implements AccountSource {
   readonly outputs: FogOutputs;
   readonly pollInterval = 500;
+  readonly #view: ViewAccountKey;
+  readonly #ledger: FogServices["fogLedger"];
   readonly #fog: FogAccount;
   readonly #subaddresses: SubaddressBook;
+  readonly #encoder: StateEncoder;
+  /** Undefined for the default of a ledger scan, which a smaller limit for Fog does not reduce. */
+  readonly #recoveryGapLimit: bigint | undefined;
+  /** The state of the recovery scan. Its findings are not used or queried until the scan completes. */
+  #scan: WalletState | undefined;
+  #isScanComplete = false;
 
-  /** @throws FogError `StoredState`; RangeError as `lookAt` */
+  /** @throws SdkError or FogError `StoredState`; RangeError as `lookAt` */
   constructor(
     { queryView, fogLedger, onProblem }: FogServices & Pick<FogAccountOptions, "onProblem">,
     options: AccountSourceOptions,
   ) {
-    const { account, subaddresses, gapLimit = 0n, stored } = options;
-    this.outputs = new FogOutputs(account.viewAccountKey());
-    this.#subaddresses = new SubaddressBook(account.viewAccountKey(), gapLimit);
+    const { account, subaddresses, gapLimit = 0n, stored, firstBlock = 0n } = options;
+    this.#view = account.viewAccountKey();
+    const known = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
+    if (stored !== undefined && known.fog === undefined) throw unusableState("it was not synced over Fog");
+    this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock);
+    this.#ledger = fogLedger;
+    this.#encoder = new StateEncoder(this.#view, known);
+    this.#subaddresses = new SubaddressBook(this.#view, gapLimit);
+    this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
+    if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
     this.#fog = new FogAccount({
       account,
       queryView,
@@ -86,12 +55,13 @@ export class FogSource implements AccountSource {
       isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
         amount.value === 0n &&
         isLockOutput({ amount, subaddressIndex, memoPayload: decryptMemo(eMemo, sharedSecret) }),
+      isPruned: (publicKey) => this.outputs.has(publicKey),
       onPaid: (indices) => this.#bringIntoView(indices),
-      ...(stored === undefined ? {} : { stored }),
+      ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
     });
     for (const one of subaddresses) this.lookAt(one);
-    this.outputs.take(this.#fog.snapshot);
+    this.#takeSnapshot();
   }
 
   get heights(): ServiceHeights {
@@ -100,6 +70,7 @@ export class FogSource implements AccountSource {
   }
 
   async sync({ signal, onProgress }: SyncOptions): Promise<void> {
+    this.#adoptFindings();
     try {
       this.#searchForAll();
       await this.#fog.sync({ signal });
@@ -107,9 +78,48 @@ export class FogSource implements AccountSource {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
     }
-    const { snapshot } = this.#fog;
-    this.outputs.take(snapshot);
-    onProgress?.({ blocks: snapshot.blockCount, of: snapshot.knownBlockCount });
+    this.#takeSnapshot();
+    onProgress?.({ blocks: this.outputs.blockCount, of: this.heights.known });
+  }
+
+  async recover(options: SyncOptions): Promise<BlockCount> {
+    const { signal } = options;
+    this.#isScanComplete = false;
+    const scan = this.#scan ?? this.#openScan();
+    this.#scan = scan;
+    for (const range of this.#subaddresses.ranges) scan.lookAt(range);
+    let end: BlockCount;
+    try {
+      const { blockCount } = await this.#ledger.checkKeyImages([], { signal });
+      end = blockCount;
+      for (const seen of [this.heights.known, this.outputs.blockCount]) if (seen > end) end = seen;
+      await scanFogBlocks(this.#ledger, this.#view, scan, end, options);
+    } catch (error) {
+      signal?.throwIfAborted();
+      throw fogUnavailable(error);
+    }
+    if (scan.blockCount + MAX_RECOVERY_LAG < end) throw recoveryIsBehind();
+    this.#isScanComplete = true;
+    return scan.blockCount;
+  }
+
+  #openScan(stored?: Uint8Array): WalletState {
+    return new WalletState(this.#view, [], this.#recoveryGapLimit, stored, this.outputs.firstBlock);
+  }
+
+  /** Passes the findings of a completed scan to the Fog client, which reports them once it knows which are spent. */
+  #adoptFindings(): void {
+    if (!this.#isScanComplete || this.#scan === undefined) return;
+    const findings = findingsOf(this.#view, this.#scan);
+    this.#fog.adopt(findings);
+    this.outputs.takeLocks(findings.locks);
+    this.#scan = this.#openScan(findings.remainder);
+    this.#isScanComplete = false;
+  }
+
+  /** Moves spent outputs and locks from the Fog client to `outputs`, so that later syncs do not process them. */
+  #takeSnapshot(): void {
+    if (this.outputs.take(this.#fog.snapshot)) this.#fog.prune();
   }
 
   #searchForAll(): void {
@@ -135,6 +145,15 @@ export class FogSource implements AccountSource {
   }
 
   store(): Uint8Array {
-    return this.#fog.store();
+    return joinPieces(this.storedPieces());
+  }
+
+  storedPieces(): readonly ContentPiece[] {
+    return this.#encoder.piecesOf({
+      ...this.outputs.state,
+      fog: this.#fog.store(),
+      firstBlock: this.#scan && this.outputs.firstBlock,
+      recovery: this.#scan?.storedPieces() ?? [],
+    });
   }
 }

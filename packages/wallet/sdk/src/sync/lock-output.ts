@@ -27,3 +27,10 @@ export function isLockOutput({
     hasPaymentTag(memoPayload)
   );
 }
+
+/** The fields of a lock output that a wallet stores. */
+export interface Lock {
+  /** 32 bytes. */
+  readonly publicKey: Uint8Array;
+  readonly blockIndex: bigint;
+}

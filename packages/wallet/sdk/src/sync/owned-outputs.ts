@@ -2,80 +2,122 @@ import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import { ChangeKeys } from "./change-keys.ts";
-import { SortedOutputs } from "./sorted-outputs.ts";
-import type { FoundTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
+import { ChangeKeys, type StoredChangeKeys } from "./change-keys.ts";
+import type { Coverage } from "./coverage.ts";
+import { isLockOutput, type Lock } from "./lock-output.ts";
+import { entriesOf, SpentHistory, type StoredHistory } from "./spent-history.ts";
+import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
-/** An output of an account, as it stands. */
+/** An account's output in its current state. */
 export type AccountOutput =
   | { readonly state: "owned"; readonly output: WalletTxOut }
-  /** Its key image is not known, so it may be spent. */
+  /** Its key image is unknown, so it may have been spent. */
   | { readonly state: "unverified"; readonly output: UnverifiedTxOut }
-  /** It is for a subaddress that the wallet does not look at, or not yet. */
+  /** It belongs to a subaddress that the wallet does not track. */
   | { readonly state: "unclaimed"; readonly output: FoundTxOut };
 
-/** What an account owns, as of a number of blocks. */
+/** The part of the stored state that all sources share. */
+export interface StoredOutputs {
+  /** The unspent outputs. In states from release 9ddaf5b, this also has spent outputs and locks. */
+  readonly outputs: readonly WalletTxOut[];
+  readonly unclaimed: readonly UnclaimedTxOut[];
+  readonly history: StoredHistory;
+  readonly tokenIds: readonly bigint[];
+  readonly changeKeys: StoredChangeKeys;
+}
+
+/** An account's outputs at a block count. Only `outputs`, `balancesBySubaddress` and `watch` decode its spent history. */
 export abstract class OwnedOutputs {
-  /** By key image, in hex. */
-  readonly #owned = new Map<string, WalletTxOut>();
-  /** Key images in hex, by public key in hex. */
-  readonly #keyImages = new Map<string, string>();
-  readonly #sorted = new SortedOutputs();
-  /** Those that are not spent, by token id. */
-  readonly #unspent = new Map<bigint, SortedOutputs>();
-  readonly #watchers = new Set<(output: AccountOutput) => void>();
   readonly #view: ViewAccountKey;
-  /** The blocks of locks and of outputs without a known key image, by public key in hex. */
-  readonly #otherBlocks = new Map<string, BlockIndex>();
-  /** The blocks of outputs with a nonzero value and no known key image, by public key in hex. */
+  /** By key image, in hex. */
+  readonly #unspent = new Map<string, WalletTxOut>();
+  /** The unspent outputs by public key, in hex. */
+  readonly #unspentByPublicKey = new Map<string, WalletTxOut>();
+  /** By public key, in hex. */
+  readonly #unclaimed = new Map<string, UnclaimedTxOut>();
+  /** The blocks of outputs with a nonzero value and an unknown key image, by public key in hex. */
   readonly #untracked = new Map<string, BlockIndex>();
   /** The lowest block in `#untracked`; undefined if it must be recomputed. */
   #firstUntracked: BlockIndex | undefined;
-  readonly #spentBlocks = new Set<BlockIndex>();
-  readonly #changeKeys = new ChangeKeys();
+  readonly #history: SpentHistory;
+  readonly #tokenIds: Set<bigint>;
+  readonly #changeKeys: ChangeKeys;
+  /** A cache of subaddress spend public keys, by index. */
   readonly #spendKeys = new Map<bigint, Uint8Array>();
+  readonly #watchers = new Set<(output: AccountOutput) => void>();
+  #revision = 0;
+  #captured: (() => readonly WalletTxOut[]) | undefined;
 
-  constructor(view: ViewAccountKey) {
+  /** Restores everything in `stored` except `unclaimed`, which the subclass adds. */
+  constructor(view: ViewAccountKey, { outputs, history, tokenIds, changeKeys }: StoredOutputs) {
     this.#view = view;
+    this.#history = new SpentHistory(history.chunks);
+    this.#tokenIds = new Set(tokenIds);
+    this.#changeKeys = new ChangeKeys(changeKeys);
+    for (const lock of history.locks) this.putLock(lock);
+    for (const output of [...history.spent, ...outputs]) if (!this.takeLock(output)) this.put(output);
   }
 
-  /** What is told here was true at block `blockCount - 1`. */
+  /** The number of blocks that this state reflects. */
   abstract get blockCount(): BlockCount;
 
-  /** Outputs whose key images nobody has told yet, oldest first: they may be spent, and count nowhere else. */
+  /** Which payments to the account this state can include. */
+  abstract get coverage(): Coverage;
+
+  /** A counter that increases whenever the owned outputs, the unverified outputs or the coverage change. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** The tokens of all owned outputs, spent or not. */
+  get tokenIds(): readonly bigint[] {
+    return [...this.#tokenIds];
+  }
+
+  /** Outputs whose key images are unknown, oldest first. They may have been spent, and are not part of `outputs`. */
   get unverified(): readonly UnverifiedTxOut[] {
     return [];
   }
 
-  /** Takes key images of those. @throws SdkError `ForeignAnswer` for some that cannot be true */
+  /** Accepts the key images of unverified outputs. @throws SdkError `ForeignAnswer` if they cannot be correct */
   verify(_keyImages: readonly SyncedTxo[]): void {}
 
   /** All outputs ever received, oldest first. */
   get outputs(): readonly WalletTxOut[] {
-    return this.#sorted.list;
+    return this.captureOutputs()();
   }
 
-  /** Outputs not spent yet, oldest first; of one token where one is named. */
+  /** Returns a function that lists `outputs` as they are now. The spent history is decoded when it is first called. */
+  captureOutputs(): () => readonly WalletTxOut[] {
+    if (this.#captured === undefined) {
+      const history = this.#history.stored;
+      const unspent = [...this.#unspent.values()];
+      let all: readonly WalletTxOut[] | undefined;
+      this.#captured = () => {
+        all ??= oldestFirst([...entriesOf(history).flatMap(({ spent }) => spent), ...unspent]);
+        return all;
+      };
+    }
+    return this.#captured;
+  }
+
+  /** Returns the unspent outputs, oldest first, optionally of one token only. */
   unspent(tokenId?: bigint): WalletTxOut[] {
-    if (tokenId !== undefined) return [...(this.#unspent.get(tokenId)?.list ?? [])];
-    const unspent = [...this.#unspent.values()].flatMap(({ list }) => list);
-    // A single token's are in order.
-    return this.#unspent.size < 2
-      ? unspent
-      : unspent.sort((a, b) => (a.globalIndex < b.globalIndex ? -1 : 1));
+    const unspent = [...this.#unspent.values()];
+    return oldestFirst(unspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId));
   }
 
-  /** Those of them that can still be spent, as far as is known by now. */
+  /** Returns the unspent outputs that are not known to have been spent after `blockCount`. */
   spendable(tokenId?: bigint): WalletTxOut[] {
     return this.unspent(tokenId);
   }
 
-  /** Sum of unspent outputs by token id, in smallest units. */
+  /** Returns the sum of the unspent outputs by token id, in smallest units. */
   balances(): ReadonlyMap<bigint, bigint> {
     return sumByToken(this.unspent());
   }
 
-  /** The same for each subaddress that ever received something, by its index. */
+  /** Returns the balances of each subaddress that ever received an output, by subaddress index. */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, bigint>> {
     const outputs = Map.groupBy(this.outputs, ({ subaddressIndex }) => subaddressIndex);
     return new Map(
@@ -85,26 +127,41 @@ export abstract class OwnedOutputs {
     );
   }
 
-  /** The account's output that this key image (32 bytes) spends. */
+  /** Returns the account's output with this key image (32 bytes). */
   find(keyImage: Uint8Array): WalletTxOut | undefined {
-    return this.#owned.get(bytesToHex(keyImage));
+    return this.findUnspent(keyImage) ?? this.#history.findSpent(keyImage, (output) => output.keyImage);
   }
 
-  /** The account's output with this public key (32 bytes). */
+  /** Returns the account's output with this public key (32 bytes). */
   findByPublicKey(publicKey: Uint8Array): WalletTxOut | undefined {
-    const keyImage = this.#keyImages.get(bytesToHex(publicKey));
-    return keyImage === undefined ? undefined : this.#owned.get(keyImage);
+    return (
+      this.#unspentByPublicKey.get(bytesToHex(publicKey)) ??
+      this.#history.findSpent(publicKey, ({ txOut }) => txOut.publicKey)
+    );
   }
 
-  /** The same, also where nobody has told its key image yet. */
+  /** Returns the owned or unverified output with this public key. */
   received(publicKey: Uint8Array): UnverifiedTxOut | undefined {
     return this.findByPublicKey(publicKey);
   }
 
   /** Returns the block that contains the output with this public key, if the account's view key opens that output. */
   blockOf(publicKey: Uint8Array): BlockIndex | undefined {
-    const block = this.findByPublicKey(publicKey)?.blockIndex ?? this.#otherBlocks.get(bytesToHex(publicKey));
+    const block = this.#lookUp(publicKey)?.blockIndex;
     return block !== undefined && block < this.blockCount ? block : undefined;
+  }
+
+  /** Returns whether an output with this public key is recorded, in any state and any block. */
+  has(publicKey: Uint8Array): boolean {
+    return this.#lookUp(publicKey) !== undefined;
+  }
+
+  #lookUp(publicKey: Uint8Array): { readonly blockIndex: BlockIndex } | undefined {
+    return (
+      this.received(publicKey) ??
+      this.#unclaimed.get(bytesToHex(publicKey)) ??
+      this.#history.findLock(publicKey)
+    );
   }
 
   /**
@@ -112,7 +169,7 @@ export abstract class OwnedOutputs {
    * image may have been spent there.
    */
   maySpendIn(blockIndex: BlockIndex): boolean {
-    if (this.#spentBlocks.has(blockIndex)) return true;
+    if (this.#history.hasSpendIn(blockIndex)) return true;
     if (this.#untracked.size === 0) return false;
     this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
     return this.#firstUntracked < blockIndex;
@@ -120,41 +177,86 @@ export abstract class OwnedOutputs {
 
   /** Returns the spend public keys of the subaddresses, other than the change subaddress, that may have received change. */
   changeSpendKeys(): Iterable<Uint8Array> {
-    return this.#changeKeys.list;
+    return this.#changeKeys.stored.keys;
   }
 
-  /** Tells the watcher of all outputs, and then of each change at once; gives what ends that. */
+  /** Replays all outputs to `watcher`, then reports each change synchronously. Returns an unsubscribe function. */
   watch(watcher: (output: AccountOutput) => void): () => void {
-    for (const output of this.all()) watcher(output);
+    for (const output of this.outputs) watcher({ state: "owned", output });
+    for (const output of this.unverified) watcher({ state: "unverified", output });
+    for (const output of this.#unclaimed.values()) watcher({ state: "unclaimed", output });
     this.#watchers.add(watcher);
     return () => this.#watchers.delete(watcher);
   }
 
-  protected *all(): Generator<AccountOutput> {
-    for (const output of this.outputs) yield { state: "owned", output };
+  protected get storedOutputs(): StoredOutputs {
+    return {
+      outputs: [...this.#unspent.values()],
+      unclaimed: [...this.#unclaimed.values()],
+      history: this.#history.stored,
+      tokenIds: this.tokenIds,
+      changeKeys: this.#changeKeys.stored,
+    };
+  }
+
+  protected findUnspent(keyImage: Uint8Array): WalletTxOut | undefined {
+    return this.#unspent.get(bytesToHex(keyImage));
+  }
+
+  protected revise(): void {
+    this.#revision++;
   }
 
   /** Records a lock output, which only `blockOf` reports. */
-  protected putLock(publicKey: Uint8Array, blockIndex: BlockIndex): void {
-    this.#otherBlocks.set(bytesToHex(publicKey), blockIndex);
+  protected putLock({ publicKey, blockIndex }: Lock): void {
+    this.#history.addLock({ publicKey: publicKey.slice(), blockIndex });
+  }
+
+  /** Records the output and returns true if it is a lock. */
+  protected takeLock(output: UnverifiedTxOut): boolean {
+    const isLock = isLockOutput(output);
+    if (isLock) this.putLock({ publicKey: output.txOut.publicKey, blockIndex: output.blockIndex });
+    return isLock;
   }
 
   protected putUnverified(output: UnverifiedTxOut): void {
+    this.#unclaimed.delete(bytesToHex(output.txOut.publicKey));
     this.#noteChange(output);
+    this.revise();
     this.#putUntracked({ state: "unverified", output });
   }
 
-  protected putUnclaimed(output: FoundTxOut, spendPublicKey: Uint8Array): void {
-    this.#changeKeys.note(decryptMemo(output.txOut.eMemo, output.sharedSecret), () => spendPublicKey);
+  protected putUnclaimed(output: UnclaimedTxOut): void {
+    this.#unclaimed.set(bytesToHex(output.txOut.publicKey), output);
+    this.#changeKeys.note(decryptMemo(output.txOut.eMemo, output.sharedSecret), () => output.spendPublicKey);
     this.#putUntracked({ state: "unclaimed", output });
+  }
+
+  /** Adds an owned output, or replaces an unspent output with its spent form. */
+  protected put(output: WalletTxOut): void {
+    const keyImage = bytesToHex(output.keyImage);
+    const publicKey = bytesToHex(output.txOut.publicKey);
+    this.#unclaimed.delete(publicKey);
+    if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
+    this.#tokenIds.add(output.amount.tokenId);
+    this.#noteChange(output);
+    if (output.spentIn === undefined) {
+      this.#unspent.set(keyImage, output);
+      this.#unspentByPublicKey.set(publicKey, output);
+    } else {
+      this.#unspent.delete(keyImage);
+      this.#unspentByPublicKey.delete(publicKey);
+      this.#history.addSpent(output, output.spentIn);
+    }
+    this.#captured = undefined;
+    this.revise();
+    this.#notify({ state: "owned", output });
   }
 
   #putUntracked(known: AccountOutput): void {
     const { txOut, blockIndex, amount } = known.output;
-    const publicKey = bytesToHex(txOut.publicKey);
-    this.#otherBlocks.set(publicKey, blockIndex);
     if (amount.value > 0n) {
-      this.#untracked.set(publicKey, blockIndex);
+      this.#untracked.set(bytesToHex(txOut.publicKey), blockIndex);
       if (blockIndex < (this.#firstUntracked ?? 0n)) this.#firstUntracked = blockIndex;
     }
     this.#notify(known);
@@ -172,39 +274,15 @@ export abstract class OwnedOutputs {
   #notify(output: AccountOutput): void {
     for (const watcher of this.#watchers) watcher(output);
   }
-
-  /** Adds an output, or what has become of it. */
-  protected put(output: WalletTxOut): void {
-    const keyImage = bytesToHex(output.keyImage);
-    const before = this.#owned.get(keyImage);
-    this.#owned.set(keyImage, output);
-    const publicKey = bytesToHex(output.txOut.publicKey);
-    this.#keyImages.set(publicKey, keyImage);
-    this.#otherBlocks.delete(publicKey);
-    if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
-    if (output.spentIn !== undefined) this.#spentBlocks.add(output.spentIn);
-    if (before === undefined) this.#noteChange(output);
-    this.#sort(output, before);
-    this.#notify({ state: "owned", output });
-  }
-
-  #sort(output: WalletTxOut, before: WalletTxOut | undefined): void {
-    if (before === undefined) this.#sorted.add(output);
-    else this.#sorted.replace(output);
-    const { tokenId } = output.amount;
-    const unspent = this.#unspent.get(tokenId) ?? new SortedOutputs();
-    const wasUnspent = before !== undefined && before.spentIn === undefined;
-    if (output.spentIn === undefined) {
-      if (wasUnspent) unspent.replace(output);
-      else unspent.add(output);
-    } else if (wasUnspent) unspent.remove(output);
-    if (unspent.size > 0) this.#unspent.set(tokenId, unspent);
-    else this.#unspent.delete(tokenId);
-  }
 }
 
 function earlier(a: BlockIndex, b: BlockIndex): BlockIndex {
   return a < b ? a : b;
+}
+
+/** Sorts in place. The lists are nearly sorted already, so this takes linear time. */
+function oldestFirst(outputs: WalletTxOut[]): WalletTxOut[] {
+  return outputs.sort((a, b) => (a.globalIndex < b.globalIndex ? -1 : 1));
 }
 
 function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {

@@ -5,7 +5,7 @@ import type { OwnedOutputs } from "./owned-outputs.ts";
 import { questionsFor } from "./unverified-outputs.ts";
 
 /**
- * Has a signer tell the key images that the wallet lacks; gives whether there were any.
+ * Requests the key images of unverified outputs from a signer.
  *
  * @throws SdkError `SignerUnavailable`, `ForeignAnswer`; the signal's reason
  */
@@ -13,9 +13,9 @@ export async function askKeyImages(
   signer: TransactionSigner | undefined,
   outputs: OwnedOutputs,
   signal: AbortSignal | undefined,
-): Promise<boolean> {
+): Promise<void> {
   const asked = questionsFor(outputs.unverified);
-  if (signer?.keyImages === undefined || asked.length === 0) return false;
+  if (signer?.keyImages === undefined || asked.length === 0) return;
   let keyImages: readonly Uint8Array[];
   try {
     keyImages = await abortable(signer.keyImages(asked, { signal }), signal);
@@ -34,5 +34,4 @@ export async function askKeyImages(
     throw new SdkError("ForeignAnswer", "the signer has not given one key image of 32 bytes for each output");
   }
   outputs.verify(asked.map(({ txOutPublicKey }, i) => ({ txOutPublicKey, keyImage: keyImages[i]! })));
-  return true;
 }

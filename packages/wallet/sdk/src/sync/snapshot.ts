@@ -3,6 +3,7 @@ import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
+import type { Coverage } from "./coverage.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
 /** How many blocks a service may be behind the others before a wallet says so. */
@@ -13,6 +14,8 @@ export interface Freshness extends ServiceHeights {
   /** By how many blocks what the snapshot tells is behind the most that any server was heard to have. */
   readonly behind: bigint;
   readonly isLagging: boolean;
+  /** The kind of `Snapshot.coverage`. With `fogOnly`, the account may have more funds even if `behind` is 0. */
+  readonly coverage: Coverage["kind"];
 }
 
 /** What an account has of one token, in smallest units. */
@@ -28,9 +31,14 @@ export interface Balance {
   readonly unverified: bigint;
 }
 
-export interface SnapshotOptions {
+interface SnapshotOptions {
   readonly blockCount: BlockCount;
-  readonly outputs: readonly WalletTxOut[];
+  readonly coverage: Coverage;
+  /** Lists spent outputs too, so it is called only on demand. */
+  readonly outputs: () => readonly WalletTxOut[];
+  readonly unspent: readonly WalletTxOut[];
+  /** The tokens of `outputs`. */
+  readonly tokenIds: readonly bigint[];
   readonly unverified: readonly UnverifiedTxOut[];
   readonly heights: ServiceHeights;
   /** Those of the outputs that payments can take. */
@@ -47,8 +55,8 @@ export class Snapshot {
   /** All that is told here was true when the ledger had so many blocks, the last of them block `blockCount - 1`. */
   readonly blockCount: BlockCount;
   readonly freshness: Freshness;
-  /** All that was ever received in these blocks, oldest first. */
-  readonly outputs: readonly WalletTxOut[];
+  /** Which payments to the account this snapshot can include. Check it before presenting a zero balance as final. */
+  readonly coverage: Coverage;
   /** What was received beside that and may have been spent since, oldest first: see `Balance.unverified`. */
   readonly unverified: readonly UnverifiedTxOut[];
   /** By token id. */
@@ -56,14 +64,22 @@ export class Snapshot {
   readonly #options: SnapshotOptions;
 
   constructor(options: SnapshotOptions) {
-    const { blockCount, outputs, unverified, heights } = options;
+    const { blockCount, coverage, unspent, unverified, heights } = options;
     this.#options = options;
     this.blockCount = blockCount;
-    this.outputs = outputs;
+    this.coverage =
+      coverage.kind === "recovered" && coverage.blockCount > blockCount
+        ? { ...coverage, blockCount }
+        : coverage;
     this.unverified = unverified;
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
-    this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT };
-    this.balances = balancesOf(sharesOf(options));
+    this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };
+    this.balances = balancesOf(sharesOf(unspent, options), options.tokenIds);
+  }
+
+  /** All outputs received in these blocks, oldest first. The first access decodes the account's spent history. */
+  get outputs(): readonly WalletTxOut[] {
+    return this.#options.outputs();
   }
 
   /** What there is of a token; nothing where none was ever received. */
@@ -73,7 +89,10 @@ export class Snapshot {
 
   /** Balances of each subaddress that ever received something, by its index, then by token id. */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, Balance>> {
-    const bySubaddress = Map.groupBy(sharesOf(this.#options), ([{ subaddressIndex }]) => subaddressIndex);
+    const bySubaddress = Map.groupBy(
+      sharesOf(this.outputs, this.#options),
+      ([{ subaddressIndex }]) => subaddressIndex,
+    );
     return new Map(
       [...bySubaddress]
         .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -109,7 +128,12 @@ export class Snapshot {
           : { ...output, spentIn: undefined, spentAt: undefined },
       );
     const unverified = this.unverified.filter((output) => output.blockIndex < blockCount);
-    return new Snapshot({ ...this.#options, blockCount, outputs, unverified });
+    return new Snapshot({
+      ...this.#options,
+      ...{ blockCount, unverified, outputs: () => outputs },
+      unspent: outputs.filter(({ spentIn }) => spentIn === undefined),
+      tokenIds: outputs.map(({ amount }) => amount.tokenId),
+    });
   }
 }
 
@@ -119,9 +143,11 @@ export function takeSnapshot(
   source: AccountSource,
   isReserved: (output: WalletTxOut) => boolean,
 ): Snapshot {
-  const { blockCount, outputs, unverified } = source.outputs;
+  const { blockCount, coverage, tokenIds, unverified } = source.outputs;
   return new Snapshot({
-    ...{ blockCount, outputs, unverified, heights: source.heights },
+    ...{ blockCount, coverage, tokenIds, unverified, heights: source.heights },
+    outputs: source.outputs.captureOutputs(),
+    unspent: source.outputs.unspent(),
     spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),
     activity: (some, others, contacts) => activityOf(account, some, contacts, others),
   });
@@ -133,11 +159,10 @@ export const NO_BALANCE: Balance = { total: 0n, spendable: 0n, unverified: 0n };
 /** An output, and what its token's balance has of it. */
 type Share = readonly [output: UnverifiedTxOut, balance: Balance];
 
-function sharesOf({
-  outputs,
-  unverified,
-  spendable,
-}: Pick<SnapshotOptions, "outputs" | "unverified" | "spendable">): readonly Share[] {
+function sharesOf(
+  outputs: readonly WalletTxOut[],
+  { unverified, spendable }: SnapshotOptions,
+): readonly Share[] {
   return [
     ...outputs.map((output): Share => {
       const { value } = output.amount;
@@ -148,8 +173,11 @@ function sharesOf({
   ];
 }
 
-function balancesOf(shares: readonly Share[]): ReadonlyMap<bigint, Balance> {
-  const balances = new Map<bigint, Balance>();
+function balancesOf(
+  shares: readonly Share[],
+  tokenIds: readonly bigint[] = [],
+): ReadonlyMap<bigint, Balance> {
+  const balances = new Map(tokenIds.map((tokenId) => [tokenId, NO_BALANCE]));
   for (const [{ amount }, share] of shares) {
     const sum = balances.get(amount.tokenId) ?? NO_BALANCE;
     balances.set(amount.tokenId, {

@@ -1,8 +1,11 @@
+import { readFileSync } from "node:fs";
 import { AccountKey } from "@mobilecoin-ts/account";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { Wallet } from "../wallet/wallet.ts";
+import { openSource } from "./open-source.ts";
 import { WalletState } from "./wallet-state.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
@@ -65,4 +68,34 @@ describe("what is stored of a wallet", () => {
     }
     expect(() => new WalletState(stranger, [], undefined, stored)).toThrow(refusal);
   });
+});
+
+// Release 9ddaf5b stored these after five blocks: 1 and 2 paid to subaddress 0, a lock, 4 paid to the untracked
+// subaddress 5000, and the spending of the first output.
+const released: Record<string, string> = JSON.parse(
+  readFileSync(new URL("../testing/states-9ddaf5b.json", import.meta.url), "utf8"),
+);
+const releasedBytes = (name: string) => new Uint8Array(Buffer.from(released[name] ?? "", "base64"));
+
+test.each(["ledger", "viewOnly", "fog"])("the %s state of release 9ddaf5b is migrated", async (name) => {
+  const network = await MemoryFogNetwork.create();
+  const open = (stored: Uint8Array | undefined) =>
+    openSource(name === "fog" ? network.fog : network, {
+      account,
+      subaddresses: [],
+      gapLimit: undefined,
+      stored,
+    });
+  const migrated = open(releasedBytes(name));
+  for (const { outputs } of [migrated, open(migrated.store())]) {
+    expect(outputs.blockCount).toBe(5n);
+    expect(outputs.coverage.kind).toBe(name === "fog" ? "fogOnly" : "allBlocks");
+    expect(outputs.outputs.map(({ amount, spentIn }) => [amount.value, spentIn])).toEqual([
+      [1n, 4n],
+      [2n, undefined],
+    ]);
+    expect(outputs.blockOf(releasedBytes("lock"))).toBe(2n);
+    expect([3n, 4n, 5n].map((block) => outputs.maySpendIn(block))).toEqual([false, true, true]);
+    expect([...outputs.changeSpendKeys()]).toHaveLength(2);
+  }
 });

@@ -1,131 +1,101 @@
 import { shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { compareBytes } from "@mobilecoin-ts/crypto";
-import { CurveError, Scalar } from "@mobilecoin-ts/curve";
-import { type BlockCount, type TxOut, txOutCodec, type UnmaskedAmount } from "@mobilecoin-ts/transaction";
-import { type Codec, type FieldsOf, f, message, WireError } from "@mobilecoin-ts/wire";
-import { SdkError } from "../error.ts";
+import { concat, equalBytes } from "@mobilecoin-ts/crypto";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { type FieldsOf, f, message } from "@mobilecoin-ts/wire";
 import { type ContentPiece, PiecedList } from "../store/content-pieces.ts";
+import type { StoredChangeKeys } from "./change-keys.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import type { LoggedBlock } from "./key-image-log.ts";
+import type { Lock } from "./lock-output.ts";
+import {
+  decoding,
+  foundOf,
+  lockCodec,
+  type OutputRecord,
+  type OwnedRecord,
+  outputCodec,
+  ownedCodec,
+  ownedOf,
+  ownedRecordOf,
+  recordOf,
+  unusableState,
+} from "./output-record.ts";
+import type { StoredOutputs } from "./owned-outputs.ts";
+import { type HistoryChunk, NO_HISTORY } from "./spent-history.ts";
 import type { SubaddressTxOut } from "./unverified-outputs.ts";
-import { type FoundTxOut, readMemo, type WalletTxOut } from "./wallet-tx-out.ts";
+import type { UnclaimedTxOut } from "./wallet-tx-out.ts";
 
-/** An output for a subaddress that is not looked at, or not yet. */
-export interface UnclaimedTxOut extends FoundTxOut {
-  /** 32 bytes: of that subaddress. */
-  readonly spendPublicKey: Uint8Array;
-}
-
-/** All that is stored of a lock output. */
-export interface Lock {
-  /** 32 bytes. */
-  readonly publicKey: Uint8Array;
-  readonly blockIndex: bigint;
-}
-
-/** What a wallet that has read a ledger knows, without any key. */
-export interface StoredState {
+/** An account's synced state. It contains no private keys. */
+export interface StoredState extends StoredOutputs {
   readonly blockCount: BlockCount;
   readonly txOutCount: bigint;
-  /** Of the ledger's first output, 32 bytes; empty where it was not read. */
+  /** The block at which scanning started. Release 9ddaf5b did not store it. */
+  readonly firstBlock: BlockIndex | undefined;
+  /** The public key of the ledger's first output, 32 bytes; empty if block 0 was not read. */
   readonly firstPublicKey: Uint8Array;
-  /** Those looked at. */
+  /** The tracked subaddresses. */
   readonly subaddresses: readonly IndexRange[];
-  readonly outputs: readonly WalletTxOut[];
-  readonly locks: readonly Lock[];
-  readonly unclaimed: readonly UnclaimedTxOut[];
-  /** Those whose key images are not known, as the spend key is elsewhere. */
+  /** Outputs whose key images are unknown because the spend key is elsewhere. */
   readonly unverified: readonly SubaddressTxOut[];
-  /** Of the blocks since the first of `unclaimed` and `unverified`. */
+  /** The key images of the blocks since the first unclaimed or unverified output. */
   readonly keyImages: readonly LoggedBlock[];
+  /** The state of the Fog client; undefined for a wallet that reads blocks. */
+  readonly fog: Uint8Array | undefined;
+  /** Over Fog, the number of blocks whose recovered outputs are included. */
+  readonly recoveredBlockCount: BlockCount;
+  /** Over Fog, the state of the recovery scan, which is a stored state itself; empty if no scan has started. */
+  readonly recovery: readonly ContentPiece[];
 }
 
-/**
- * A later version that older programs cannot read has a higher number. Those below are of what wallets over Fog store, which wallets
- * over a ledger have always left aside.
- */
-const VERSION = 16;
+export const EMPTY_STATE: StoredState = {
+  ...{ blockCount: 0n, txOutCount: 0n, firstBlock: undefined, firstPublicKey: new Uint8Array(0) },
+  ...{ subaddresses: [], outputs: [], unclaimed: [], unverified: [], keyImages: [], tokenIds: [] },
+  ...{ history: NO_HISTORY, changeKeys: { keys: [], withUnusedMemo: 0 } },
+  ...{ fog: undefined, recoveredBlockCount: 0n, recovery: [] },
+};
 
-/** Where there are outputs without key images, which programs that know only the version before would take for nobody's. */
-const UNVERIFIED_VERSION = 17;
+/** Versions below 16 belong to wallets over Fog. Version 1 is the Fog client's own format, without this envelope. */
+const FOG_CLIENT_VERSION = 1;
+const FOG_VERSION = 2;
+/** Versions 16 and 17 have no history chunks: they list spent outputs together with unspent ones. */
+const FIRST_LEDGER_VERSION = 16;
+const LEDGER_VERSION = 18;
 
-/** An output as it is stored, found or owned. */
-interface OutputRecord {
-  readonly txOut: TxOut;
-  readonly globalIndex: bigint;
-  readonly blockIndex: bigint;
-  readonly receivedAt: bigint | undefined;
-  readonly value: bigint;
-  readonly tokenId: bigint;
-  /** 32 bytes. */
-  readonly blinding: Uint8Array;
-}
-
-interface OwnedRecord extends Pick<WalletTxOut, "subaddressIndex" | "keyImage" | "memoPayload" | "spentIn"> {
-  readonly output: OutputRecord;
-  readonly spentAt: bigint | undefined;
-}
-
-interface UnclaimedRecord extends Pick<UnclaimedTxOut, "sharedSecret" | "spendPublicKey"> {
-  readonly output: OutputRecord;
-}
-
-interface UnverifiedRecord {
-  readonly output: OutputRecord;
-  readonly subaddressIndex: bigint;
-  /** 32 bytes. */
-  readonly sharedSecret: Uint8Array;
-}
-
-interface Head extends Pick<StoredState, "blockCount" | "txOutCount" | "firstPublicKey"> {
+interface Head
+  extends Pick<
+    StoredState,
+    "blockCount" | "txOutCount" | "firstBlock" | "firstPublicKey" | "tokenIds" | "recoveredBlockCount"
+  > {
   readonly version: number;
-  /** Short hash of the default address without its Fog, 16 bytes: whose it is. */
+  /** The short hash of the default address without Fog, 16 bytes. It identifies the account. */
   readonly addressHash: Uint8Array;
   readonly subaddresses: readonly { readonly first: bigint; readonly last: bigint }[];
+  readonly changeKeys: StoredChangeKeys;
+  readonly spent: readonly OwnedRecord[];
+  readonly locks: readonly Lock[];
+  readonly fog: Uint8Array;
 }
 
 interface Lists {
-  readonly locks: readonly Lock[];
   readonly owned: readonly OwnedRecord[];
-  readonly unclaimed: readonly UnclaimedRecord[];
+  readonly unclaimed: readonly {
+    readonly output: OutputRecord;
+    readonly sharedSecret: Uint8Array;
+    readonly spendPublicKey: Uint8Array;
+  }[];
   readonly keyImages: readonly {
     readonly blockIndex: bigint;
     readonly signedAt: bigint | undefined;
     readonly packed: Uint8Array;
   }[];
-  readonly unverified: readonly UnverifiedRecord[];
+  readonly unverified: readonly {
+    readonly output: OutputRecord;
+    readonly subaddressIndex: bigint;
+    readonly sharedSecret: Uint8Array;
+  }[];
+  readonly chunks: readonly HistoryChunk[];
+  readonly recovery: readonly Uint8Array[];
 }
-
-const outputCodec: Codec<OutputRecord> = message("Output", {
-  txOut: f.message(1, txOutCodec),
-  globalIndex: f.uint64(2),
-  blockIndex: f.uint64(3),
-  receivedAt: f.uint64(4, { optional: true }),
-  value: f.uint64(5),
-  tokenId: f.uint64(6),
-  blinding: f.bytes(7),
-});
-
-const ownedCodec: Codec<OwnedRecord> = message("OwnedOutput", {
-  output: f.message(1, outputCodec),
-  subaddressIndex: f.uint64(2),
-  keyImage: f.bytes(3),
-  memoPayload: f.bytes(4),
-  spentIn: f.uint64(5, { optional: true }),
-  spentAt: f.uint64(6, { optional: true }),
-});
-
-const unclaimedCodec: Codec<UnclaimedRecord> = message("UnclaimedOutput", {
-  output: f.message(1, outputCodec),
-  sharedSecret: f.bytes(2),
-  spendPublicKey: f.bytes(3),
-});
-
-const unverifiedCodec: Codec<UnverifiedRecord> = message("UnverifiedOutput", {
-  output: f.message(1, outputCodec),
-  subaddressIndex: f.uint64(2),
-  sharedSecret: f.bytes(3),
-});
 
 const headFields: FieldsOf<Head> = {
   version: f.uint32(1),
@@ -134,11 +104,23 @@ const headFields: FieldsOf<Head> = {
   txOutCount: f.uint64(4),
   subaddresses: f.repeated(5, message("Subaddresses", { first: f.uint64(1), last: f.uint64(2) })),
   firstPublicKey: f.bytes(10),
+  locks: f.repeated(11, lockCodec),
+  spent: f.repeated(12, ownedCodec),
+  tokenIds: f.packedUint64(13),
+  changeKeys: f.message(14, message("ChangeKeys", { keys: f.repeatedBytes(1), withUnusedMemo: f.uint32(2) })),
+  firstBlock: f.uint64(15, { optional: true }),
+  fog: f.bytes(16),
+  recoveredBlockCount: f.uint64(17),
 };
+
+const output = f.message(1, outputCodec);
 
 const listFields: FieldsOf<Lists> = {
   owned: f.repeated(6, ownedCodec),
-  unclaimed: f.repeated(7, unclaimedCodec),
+  unclaimed: f.repeated(
+    7,
+    message("UnclaimedOutput", { output, sharedSecret: f.bytes(2), spendPublicKey: f.bytes(3) }),
+  ),
   keyImages: f.repeated(
     8,
     message("KeyImages", {
@@ -147,98 +129,115 @@ const listFields: FieldsOf<Lists> = {
       packed: f.bytes(3),
     }),
   ),
-  unverified: f.repeated(9, unverifiedCodec),
-  locks: f.repeated(11, message("Lock", { publicKey: f.bytes(1), blockIndex: f.uint64(2) })),
+  unverified: f.repeated(
+    9,
+    message("UnverifiedOutput", { output, subaddressIndex: f.uint64(2), sharedSecret: f.bytes(3) }),
+  ),
+  chunks: f.repeated(
+    18,
+    message("HistoryChunk", { digest: f.bytes(1), fingerprints: f.bytes(2), body: f.bytes(3) }),
+  ),
+  recovery: f.repeatedBytes(19),
 };
 
 const headCodec = message<Head>("StoredState", headFields);
 const listsCodec = message<Lists>("StoredState", listFields);
 const envelopeCodec = message<Head & Lists>("StoredState", { ...headFields, ...listFields });
-
-const NO_LISTS: Lists = { owned: [], unclaimed: [], keyImages: [], unverified: [], locks: [] };
-
 const versionCodec = message<Pick<Head, "version">>("StoredState", { version: f.uint32(1) });
 
-function listEncoder<Name extends keyof Lists, T>(name: Name, recordOf: (item: T) => Lists[Name][number]) {
-  return (items: readonly T[]): Uint8Array =>
-    listsCodec.encode({ ...NO_LISTS, [name]: items.map((item) => recordOf(item)) });
+function encodeLists(lists: Partial<Lists>): Uint8Array {
+  return listsCodec.encode({ ...listsCodec.defaultValue(), ...lists });
 }
 
-/** Encodes what a wallet knows, piece by piece: one after the other they are a single message. */
+/** Encodes a state in pieces whose concatenation is a single protobuf message. */
 export class StateEncoder {
   readonly #addressHash: Uint8Array;
-  readonly #outputs = new PiecedList(
-    listEncoder("owned", (own: WalletTxOut) => {
-      const { subaddressIndex, keyImage, memoPayload, spentIn, spentAt, ...found } = own;
-      return { output: recordOf(found), subaddressIndex, keyImage, memoPayload, spentIn, spentAt };
+  readonly #outputs = new PiecedList((outputs: StoredState["outputs"]) =>
+    encodeLists({ owned: outputs.map(ownedRecordOf) }),
+  );
+  readonly #unclaimed = new PiecedList((outputs: readonly UnclaimedTxOut[]) =>
+    encodeLists({ unclaimed: outputs.map((found) => ({ ...found, output: recordOf(found) })) }),
+  );
+  readonly #keyImages = new PiecedList((blocks: readonly LoggedBlock[]) =>
+    encodeLists({
+      keyImages: blocks.map(({ spending, packed }) => ({
+        blockIndex: spending.spentIn,
+        signedAt: spending.spentAt,
+        packed,
+      })),
     }),
   );
-  readonly #locks = new PiecedList(listEncoder("locks", (lock: Lock) => lock));
-  readonly #unclaimed = new PiecedList(
-    listEncoder("unclaimed", ({ sharedSecret, spendPublicKey, ...found }: UnclaimedTxOut) => {
-      return { output: recordOf(found), sharedSecret, spendPublicKey };
+  readonly #unverified = new PiecedList((outputs: readonly SubaddressTxOut[]) =>
+    encodeLists({
+      unverified: outputs.map(({ found, subaddressIndex }) => ({
+        ...found,
+        output: recordOf(found),
+        subaddressIndex,
+      })),
     }),
   );
-  readonly #keyImages = new PiecedList(
-    listEncoder("keyImages", ({ spending: { spentIn, spentAt }, packed }: LoggedBlock) => {
-      return { blockIndex: spentIn, signedAt: spentAt, packed };
-    }),
-  );
-  readonly #unverified = new PiecedList(
-    listEncoder("unverified", ({ found: { sharedSecret, ...found }, subaddressIndex }: SubaddressTxOut) => {
-      return { output: recordOf(found), subaddressIndex, sharedSecret };
-    }),
-  );
+  readonly #recovery = new WeakMap<ContentPiece, ContentPiece>();
 
-  constructor(account: ViewAccountKey) {
+  /** @param loaded the state that is in the store, so that its unspent outputs stay in the same pieces */
+  constructor(account: ViewAccountKey, loaded = EMPTY_STATE) {
     this.#addressHash = addressHashOf(account);
+    this.#outputs.piecesOf(loaded.outputs);
   }
 
-  /** Those whose items are still the same objects are, too. */
+  /** Returns the pieces of a state. A piece that has not changed is the same object, or has the same digest. */
   piecesOf(state: StoredState): readonly ContentPiece[] {
-    const { blockCount, txOutCount, firstPublicKey, subaddresses } = state;
+    const { fog, history } = state;
     const head = headCodec.encode({
-      version: state.unverified.length === 0 ? VERSION : UNVERIFIED_VERSION,
+      ...state,
+      version: fog === undefined ? LEDGER_VERSION : FOG_VERSION,
       addressHash: this.#addressHash,
-      ...{ blockCount, txOutCount, firstPublicKey },
-      subaddresses: subaddresses.map(({ from, to }) => ({ first: from, last: to - 1n })),
+      subaddresses: state.subaddresses.map(({ from, to }) => ({ first: from, last: to - 1n })),
+      spent: history.spent.map(ownedRecordOf),
+      locks: history.locks,
+      fog: fog ?? new Uint8Array(0),
     });
     return [
       { encode: () => head },
+      ...history.chunks.map((chunk) => ({
+        digest: chunk.digest,
+        encode: () => encodeLists({ chunks: [chunk] }),
+      })),
       ...this.#outputs.piecesOf(state.outputs),
       ...this.#unclaimed.piecesOf(state.unclaimed),
       ...this.#keyImages.piecesOf(state.keyImages),
       ...this.#unverified.piecesOf(state.unverified),
-      ...this.#locks.piecesOf(state.locks),
+      ...state.recovery.map((piece) => {
+        const nested = this.#recovery.get(piece) ?? {
+          encode: () => encodeLists({ recovery: [piece.encode()] }),
+        };
+        this.#recovery.set(piece, nested);
+        return nested;
+      }),
     ];
   }
 }
 
-/** Undefined for what a wallet over Fog stored. @throws SdkError `StoredState` */
-export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): StoredState | undefined {
-  const refusal = (reason: string, cause?: unknown) =>
-    new SdkError("StoredState", `what is stored of the account cannot be used: ${reason}`, { cause });
-  try {
+export function joinPieces(pieces: readonly ContentPiece[]): Uint8Array {
+  return concat(...pieces.map((piece) => piece.encode()));
+}
+
+/** Decodes a state of any supported version, without decoding its history chunks. @throws SdkError `StoredState` */
+export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): StoredState {
+  return decoding(() => {
     const { version } = versionCodec.decode(bytes);
-    if (version > 0 && version < VERSION) return undefined;
-    if (version !== VERSION && version !== UNVERIFIED_VERSION) {
-      throw refusal(`it has format ${version}, and this program knows ${UNVERIFIED_VERSION}`);
+    if (version === FOG_CLIENT_VERSION) return { ...EMPTY_STATE, fog: bytes };
+    if (version !== FOG_VERSION && (version < FIRST_LEDGER_VERSION || version > LEDGER_VERSION)) {
+      throw unusableState(`its format version ${version} is not supported`);
     }
-    const stored = envelopeCodec.decode(bytes);
-    if (compareBytes(stored.addressHash, addressHashOf(account)) !== 0)
-      throw refusal("it is of another account");
+    const { owned, chunks, spent, locks, ...stored } = envelopeCodec.decode(bytes);
+    if (!equalBytes(stored.addressHash, addressHashOf(account))) {
+      throw unusableState("it belongs to another account");
+    }
     return {
-      blockCount: stored.blockCount,
-      txOutCount: stored.txOutCount,
-      locks: stored.locks,
-      firstPublicKey: stored.firstPublicKey,
+      ...stored,
       subaddresses: stored.subaddresses.map(({ first, last }) => ({ from: first, to: last + 1n })),
-      outputs: stored.owned.map(({ output, spentAt, ...own }) => ({
-        ...foundOf(output),
-        ...own,
-        memo: readMemo(own.memoPayload, own.subaddressIndex),
-        spentAt,
-      })),
+      outputs: owned.map(ownedOf),
+      history: { chunks, spent: spent.map(ownedOf), locks },
       unclaimed: stored.unclaimed.map(({ output, ...own }) => ({ ...foundOf(output), ...own })),
       keyImages: stored.keyImages.map(({ blockIndex, signedAt, packed }) => ({
         spending: { spentIn: blockIndex, spentAt: signedAt },
@@ -248,23 +247,10 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
         found: { ...foundOf(output), sharedSecret },
         subaddressIndex,
       })),
+      fog: version === FOG_VERSION ? stored.fog : undefined,
+      recovery: stored.recovery.map((piece) => ({ encode: () => piece })),
     };
-  } catch (cause) {
-    if (!(cause instanceof WireError || cause instanceof CurveError)) throw cause;
-    throw refusal(`it is damaged: ${cause.message}`, cause);
-  }
-}
-
-type Found = Omit<FoundTxOut, "sharedSecret">;
-
-function recordOf({ txOut, globalIndex, blockIndex, receivedAt, amount }: Found): OutputRecord {
-  const { value, tokenId, blinding } = amount;
-  return { txOut, globalIndex, blockIndex, receivedAt, value, tokenId, blinding: blinding.toBytes() };
-}
-
-function foundOf({ value, tokenId, blinding, ...found }: OutputRecord): Found {
-  const amount: UnmaskedAmount = { value, tokenId, blinding: Scalar.fromBytes(blinding) };
-  return { ...found, amount };
+  });
 }
 
 function addressHashOf(account: ViewAccountKey): Uint8Array {

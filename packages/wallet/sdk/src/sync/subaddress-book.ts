@@ -8,7 +8,7 @@ import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 export type Subaddresses = bigint | IndexRange;
 
 /** How many subaddresses are looked at unasked, unless told: the first ones, and as many after each that was ever paid. */
-const GAP_LIMIT = 100n;
+export const GAP_LIMIT = 100n;
 
 /** How many can be asked for together. Each takes some hundred bytes and, once, some twenty microseconds. */
 const MAX_ASKED_FOR = 10_000_000n;

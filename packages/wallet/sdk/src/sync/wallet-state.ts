@@ -1,5 +1,5 @@
 import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex, concat, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { ScannedBlock } from "../network/ledger-access.ts";
@@ -7,10 +7,10 @@ import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
+import type { Coverage } from "./coverage.ts";
 import { KeyImageLog, type Spending } from "./key-image-log.ts";
-import { isLockOutput } from "./lock-output.ts";
-import { type AccountOutput, OwnedOutputs } from "./owned-outputs.ts";
-import { decodeStoredState, type Lock, StateEncoder, type UnclaimedTxOut } from "./stored-state.ts";
+import { OwnedOutputs } from "./owned-outputs.ts";
+import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
 import { SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { type SubaddressTxOut, UnverifiedOutputs } from "./unverified-outputs.ts";
 import {
@@ -18,6 +18,7 @@ import {
   openTxOut,
   ownedTxOut,
   readTxOut,
+  type UnclaimedTxOut,
   type UnverifiedTxOut,
   type WalletTxOut,
 } from "./wallet-tx-out.ts";
@@ -39,7 +40,7 @@ export class WalletState extends OwnedOutputs {
   readonly #unverified = new UnverifiedOutputs();
   /** Of the blocks since the first of either: they may turn out to be spent. */
   readonly #keyImages: KeyImageLog;
-  readonly #locks: Lock[] = [];
+  readonly #firstBlock: bigint;
   #blockCount: BlockCount;
   #txOutCount: bigint;
   /** Public key of the ledger's first output, 32 bytes, by which ledgers are told apart; empty where it was not read. */
@@ -59,25 +60,27 @@ export class WalletState extends OwnedOutputs {
     stored?: Uint8Array,
     firstBlock = 0n,
   ) {
-    super(viewKeyOf(account));
+    const view = viewKeyOf(account);
+    const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
+    // A state from a wallet over Fog may lack outputs, so scanning starts over.
+    const known =
+      decoded === undefined || decoded.fog !== undefined
+        ? { ...EMPTY_STATE, blockCount: firstBlock }
+        : decoded;
+    super(view, known);
     this.#account = account instanceof AccountKey ? account : undefined;
-    this.#view = viewKeyOf(account);
-    this.#encoder = new StateEncoder(this.#view);
-    const known = stored === undefined ? undefined : decodeStoredState(this.#view, stored);
-    this.#subaddresses = new SubaddressBook(this.#view, gapLimit, known?.subaddresses);
-    this.#keyImages = new KeyImageLog(known?.keyImages);
-    this.#blockCount = known?.blockCount ?? firstBlock;
-    this.#txOutCount = known?.txOutCount ?? 0n;
-    this.#firstPublicKey = known?.firstPublicKey ?? new Uint8Array(0);
-    for (const lock of known?.locks ?? []) this.#addLock(lock);
-    // Release 9ddaf5b stores locks as ordinary outputs.
-    for (const output of known?.outputs ?? []) if (!this.#takeLock(output)) this.put(output);
-    for (const output of known?.unclaimed ?? []) this.#putAside(output);
-    // Where the spend key has come since, they are verified at once.
+    this.#view = view;
+    this.#encoder = new StateEncoder(view, known);
+    this.#subaddresses = new SubaddressBook(view, gapLimit, known.subaddresses);
+    this.#keyImages = new KeyImageLog(known.keyImages);
+    this.#blockCount = known.blockCount;
+    this.#txOutCount = known.txOutCount;
+    this.#firstPublicKey = known.firstPublicKey;
+    this.#firstBlock = known.firstBlock ?? (known.firstPublicKey.length > 0 ? 0n : firstBlock);
+    for (const output of known.unclaimed) this.#putAside(output);
+    // If the spend key is available now, these are verified immediately. Release 9ddaf5b lists locks among them.
     this.#ownAll(
-      known?.unverified.filter(
-        ({ found, subaddressIndex }) => !this.#takeLock(openTxOut(found, subaddressIndex)),
-      ) ?? [],
+      known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
     for (const one of subaddresses) this.lookAt(one);
   }
@@ -85,6 +88,12 @@ export class WalletState extends OwnedOutputs {
   /** Number of blocks applied: what is told here was true at block `blockCount - 1`. */
   override get blockCount(): BlockCount {
     return this.#blockCount;
+  }
+
+  override get coverage(): Coverage {
+    return this.#firstBlock === 0n
+      ? { kind: "allBlocks" }
+      : { kind: "fromBlock", firstBlock: this.#firstBlock };
   }
 
   /** Number of outputs in the blocks applied, whosoever they are. */
@@ -101,20 +110,20 @@ export class WalletState extends OwnedOutputs {
    * safe.
    */
   store(): Uint8Array {
-    return concat(...this.storedPieces().map((piece) => piece.encode()));
+    return joinPieces(this.storedPieces());
   }
 
   /** The same in pieces. Those that are the same objects as another time say the same. */
   storedPieces(): readonly ContentPiece[] {
     return this.#encoder.piecesOf({
+      ...EMPTY_STATE,
+      ...this.storedOutputs,
       blockCount: this.#blockCount,
       txOutCount: this.#txOutCount,
+      firstBlock: this.#firstBlock,
       firstPublicKey: this.#firstPublicKey,
       subaddresses: this.#subaddresses.ranges,
-      outputs: this.outputs,
-      locks: this.#locks,
       unverified: this.#unverified.found,
-      unclaimed: [...this.#unclaimed.values()].flat(),
       keyImages: this.#keyImages.blocks,
     });
   }
@@ -182,14 +191,6 @@ export class WalletState extends OwnedOutputs {
     }
   }
 
-  protected override *all(): Generator<AccountOutput> {
-    yield* super.all();
-    for (const output of this.#unverified.outputs) yield { state: "unverified", output };
-    for (const found of this.#unclaimed.values()) {
-      for (const output of found) yield { state: "unclaimed", output };
-    }
-  }
-
   override received(publicKey: Uint8Array): UnverifiedTxOut | undefined {
     return this.findByPublicKey(publicKey) ?? this.#unverified.find(publicKey);
   }
@@ -206,22 +207,15 @@ export class WalletState extends OwnedOutputs {
   }
 
   #own(found: FoundTxOut, subaddressIndex: bigint): void {
-    if (found.amount.value === 0n && this.#takeLock(openTxOut(found, subaddressIndex))) return;
+    if (this.#takeIfLock(found, subaddressIndex)) return;
     if (this.#account === undefined) this.#addUnverified({ found, subaddressIndex });
     else this.put(ownedTxOut(this.#account, found, subaddressIndex));
     if (this.#subaddresses.noteUse(subaddressIndex)) this.#claim();
   }
 
   /** Records the output and returns true if it is a lock. */
-  #takeLock(output: UnverifiedTxOut): boolean {
-    if (!isLockOutput(output)) return false;
-    this.#addLock({ publicKey: output.txOut.publicKey.slice(), blockIndex: output.blockIndex });
-    return true;
-  }
-
-  #addLock(lock: Lock): void {
-    this.#locks.push(lock);
-    this.putLock(lock.publicKey, lock.blockIndex);
+  #takeIfLock(found: FoundTxOut, subaddressIndex: bigint): boolean {
+    return found.amount.value === 0n && this.takeLock(openTxOut(found, subaddressIndex));
   }
 
   #addUnverified(output: SubaddressTxOut): void {
@@ -229,7 +223,7 @@ export class WalletState extends OwnedOutputs {
   }
 
   #putAside(output: UnclaimedTxOut): void {
-    this.putUnclaimed(output, output.spendPublicKey);
+    this.putUnclaimed(output);
     const spendPublicKey = bytesToHex(output.spendPublicKey);
     const others = this.#unclaimed.get(spendPublicKey);
     if (others === undefined) this.#unclaimed.set(spendPublicKey, [output]);
@@ -273,7 +267,7 @@ export class WalletState extends OwnedOutputs {
   }
 
   #spend(keyImage: Uint8Array, spending: Spending): void {
-    const output = this.find(keyImage);
+    const output = this.findUnspent(keyImage);
     if (output !== undefined) this.put({ ...output, ...spending });
   }
 }

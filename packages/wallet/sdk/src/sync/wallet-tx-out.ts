@@ -44,6 +44,12 @@ export interface FoundTxOut
   readonly sharedSecret: Uint8Array;
 }
 
+/** An output for a subaddress that the wallet does not track. */
+export interface UnclaimedTxOut extends FoundTxOut {
+  /** The spend public key of that subaddress, 32 bytes. */
+  readonly spendPublicKey: Uint8Array;
+}
+
 /** What the keys of the subaddress it was made for tell of an output. */
 export function ownedTxOut(account: AccountKey, found: FoundTxOut, subaddressIndex: bigint): WalletTxOut {
   const spendPrivateKey = account.subaddressSpendPrivateKey(subaddressIndex);

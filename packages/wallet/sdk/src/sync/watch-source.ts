@@ -1,17 +1,14 @@
-import { Code, ConnectError } from "@connectrpc/connect";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import type { BlockOutputs, LedgerClient } from "@mobilecoin-ts/fog/client";
+import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
+import { fogBlocks } from "./fog-blocks.ts";
 import type { Spending } from "./key-image-log.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /** Key images that servers look up at once. */
 const MAX_KEY_IMAGES = 2000;
-const MAX_BLOCKS = 100n;
-/** What Fog says where it knows no time. */
-const NO_TIME = 0xffff_ffff_ffff_ffffn;
 
 /**
  * Watches an account by its view keys on a network with Fog. Fog finds nothing for those, for it files outputs under keys from which the
@@ -36,17 +33,15 @@ export class WatchSource implements AccountSource {
   async sync({ signal, onProgress }: SyncOptions): Promise<void> {
     try {
       const spent = await this.#askSpent(signal);
-      const blockCount = this.#blockCount;
-      for (let count = MAX_BLOCKS; this.outputs.blockCount < blockCount; ) {
-        const blocks = await this.#read(count, signal);
-        if (blocks === undefined) {
-          count = count / 2n || 1n;
-          continue;
+      const of = this.#blockCount;
+      for await (const blocks of fogBlocks(this.#ledger, this.outputs.blockCount, of, signal)) {
+        for (const block of blocks) {
+          const keyImages = [...spent].flatMap(([keyImage, { spentIn }]) =>
+            spentIn === block.index ? [hexToBytes(keyImage)] : [],
+          );
+          this.outputs.apply({ ...block, keyImages });
         }
-        // Another server may not have them yet.
-        if (blocks.length === 0) return;
-        for (const block of blocks) if (block.index < blockCount) this.#apply(block, spent);
-        onProgress?.({ blocks: this.outputs.blockCount, of: blockCount });
+        onProgress?.({ blocks: this.outputs.blockCount, of });
       }
     } catch (error) {
       signal?.throwIfAborted();
@@ -78,33 +73,6 @@ export class WatchSource implements AccountSource {
       }
     }
     return later;
-  }
-
-  /** The next blocks, as far as the server has them; undefined where there are too many for one answer. */
-  async #read(count: bigint, signal: AbortSignal | undefined): Promise<readonly BlockOutputs[] | undefined> {
-    const startBlock = this.outputs.blockCount;
-    const endBlock = startBlock + count;
-    try {
-      const blocks = await this.#ledger.blocks([{ startBlock, endBlock }], { signal });
-      const inOrder = blocks.toSorted((a, b) => (a.index < b.index ? -1 : 1));
-      const gap = inOrder.findIndex(({ index }, i) => index !== startBlock + BigInt(i));
-      return gap < 0 ? inOrder : inOrder.slice(0, gap);
-    } catch (error) {
-      const isTooMuch = error instanceof ConnectError && error.code === Code.ResourceExhausted;
-      if (isTooMuch && count > 1n) return undefined;
-      throw error;
-    }
-  }
-
-  #apply(
-    { index, firstTxOutIndex, outputs, timestamp }: BlockOutputs,
-    spent: ReadonlyMap<string, Spending>,
-  ): void {
-    const keyImages = [...spent].flatMap(([keyImage, { spentIn }]) =>
-      spentIn === index ? [hexToBytes(keyImage)] : [],
-    );
-    const signedAt = timestamp === NO_TIME || timestamp === 0n ? undefined : timestamp;
-    this.outputs.apply({ index, firstTxOutIndex, outputs, keyImages, signedAt });
   }
 
   lookAt(subaddresses: Parameters<AccountSource["lookAt"]>[0]): void {

@@ -211,6 +211,21 @@ export class OpenWallet implements AsyncDisposable {
     return this.snapshot;
   }
 
+  /**
+   * Scans all blocks for funds that Fog cannot find, such as those that the same recovery phrase received in a wallet
+   * without Fog, and returns a snapshot in which they are spendable. Progress is saved, so the next call continues where
+   * this one stopped, also after a restart. If the wallet reads the ledger itself, this is the same as `sync`.
+   *
+   * @throws SdkError as `sync`; the signal's reason; an `AbortError` if the wallet is closed
+   * @example
+   * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
+   */
+  async recover(options: SyncOptions = {}): Promise<Snapshot> {
+    const signal = AbortSignal.any([this.#closing.signal, options.signal ?? this.#closing.signal]);
+    await this.#sync.recover({ ...options, signal });
+    return this.sync({ signal });
+  }
+
   /** As `sync`, for programs that `watch`: adds nothing up. Gives the number of blocks. */
   async catchUp(options: SyncOptions = {}): Promise<BlockCount> {
     await this.#syncAndSettle(options);

@@ -60,6 +60,10 @@ async function walletBehind(
       await methods.sync(...how);
       return state.snapshot;
     },
+    recover: async (...how: Parameters<PageWallet["recover"]>) => {
+      await methods.recover(...how);
+      return state.snapshot;
+    },
     merge: async function* (...how: Parameters<PageWallet["merge"]>) {
       yield* await methods.merge(...how);
     },

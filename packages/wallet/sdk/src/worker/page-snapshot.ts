@@ -6,12 +6,14 @@ import type { PageTxOut, ToldSnapshot } from "./served-wallet.ts";
 export class PageSnapshot {
   readonly blockCount: Snapshot["blockCount"];
   readonly freshness: Freshness;
+  readonly coverage: Snapshot["coverage"];
   readonly balances: Snapshot["balances"];
   readonly #told: ToldSnapshot;
 
   constructor(told: ToldSnapshot) {
     this.blockCount = told.blockCount;
     this.freshness = told.freshness;
+    this.coverage = told.coverage;
     this.balances = told.balances;
     this.#told = told;
   }

@@ -97,6 +97,9 @@ async function serveWallet(
         await wallet.sync(how);
         warmUp();
       }),
+      recover: telling(async (how: Parameters<OpenWallet["recover"]>[0]) => {
+        await wallet.recover(how);
+      }),
       events: (how: Parameters<OpenWallet["events"]>[0]) => {
         warmUp();
         return sentEvents(wallet.events(how));
@@ -118,9 +121,9 @@ function stateOf({ address, openPayments, rebuilt, snapshot }: OpenWallet): Fiel
 }
 
 function sentSnapshot(snapshot: Snapshot): SentSnapshot {
-  const { blockCount, freshness, balances } = snapshot;
+  const { blockCount, freshness, coverage, balances } = snapshot;
   return {
-    ...{ blockCount, freshness, balances },
+    ...{ blockCount, freshness, coverage, balances },
     outputs: () =>
       snapshot.outputs.map(({ amount: { value, tokenId }, ...output }) => ({
         ...output,

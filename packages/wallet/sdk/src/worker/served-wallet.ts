@@ -12,7 +12,7 @@ export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
 }
 
 /** A snapshot as it is sent: what is long is asked for. */
-export interface SentSnapshot extends Pick<Snapshot, "blockCount" | "freshness" | "balances"> {
+export interface SentSnapshot extends Pick<Snapshot, "blockCount" | "freshness" | "coverage" | "balances"> {
   readonly outputs: () => readonly PageTxOut[];
   readonly balancesBySubaddress: Snapshot["balancesBySubaddress"];
   readonly activity: Snapshot["activity"];
@@ -36,10 +36,11 @@ export type ToldEvent = Told<FromWorker<WalletEvent>>;
 export interface ServedWallet {
   readonly methods: Omit<
     PageWallet,
-    keyof ToldState | "events" | "merge" | "sync" | typeof Symbol.asyncDispose
+    keyof ToldState | "events" | "merge" | "recover" | "sync" | typeof Symbol.asyncDispose
   > & {
     readonly merge: (...how: Parameters<PageWallet["merge"]>) => Promise<ReturnType<PageWallet["merge"]>>;
     readonly sync: (...how: Parameters<PageWallet["sync"]>) => Promise<void>;
+    readonly recover: (...how: Parameters<PageWallet["recover"]>) => Promise<void>;
     readonly events: (...how: Parameters<PageWallet["events"]>) => Promise<AsyncGenerator<ToldEvent>>;
   };
   readonly state: ToldState;

@@ -1,0 +1,43 @@
+import { Code, ConnectError } from "@connectrpc/connect";
+import type { LedgerClient } from "@mobilecoin-ts/fog/client";
+import type { ScannedBlock } from "../network/ledger-access.ts";
+
+const MAX_BLOCKS = 100n;
+/** The timestamp that Fog reports if it does not know one. */
+const NO_TIME = 0xffff_ffff_ffff_ffffn;
+
+/**
+ * Downloads blocks `from` to `to - 1` from Fog ledger and yields them in order, one response at a time. It stops early
+ * if the server does not have the next block. Fog does not serve the key images of blocks, so `keyImages` is empty.
+ */
+export async function* fogBlocks(
+  ledger: Pick<LedgerClient, "blocks">,
+  from: bigint,
+  to: bigint,
+  signal: AbortSignal | undefined,
+): AsyncGenerator<readonly ScannedBlock[]> {
+  for (let next = from, count = MAX_BLOCKS; next < to; ) {
+    signal?.throwIfAborted();
+    const range = { startBlock: next, endBlock: next + count < to ? next + count : to };
+    const response = await ledger.blocks([range], { signal }).catch((error: unknown) => {
+      if (error instanceof ConnectError && error.code === Code.ResourceExhausted && count > 1n)
+        return undefined;
+      throw error;
+    });
+    if (response === undefined) {
+      count /= 2n;
+      continue;
+    }
+    const blocks: ScannedBlock[] = [];
+    for (const { timestamp, ...block } of response.toSorted((a, b) => Number(a.index - b.index))) {
+      if (block.index !== next || next === to) break;
+      const signedAt = timestamp === NO_TIME || timestamp === 0n ? undefined : timestamp;
+      blocks.push({ ...block, keyImages: [], signedAt });
+      next++;
+    }
+    if (blocks.length === 0) return;
+    yield blocks;
+    // A few large blocks must not slow down the rest of the chain.
+    if (count < MAX_BLOCKS) count++;
+  }
+}

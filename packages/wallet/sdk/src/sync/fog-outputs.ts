@@ -1,0 +1,92 @@
+import type { ViewAccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { FogSnapshot, ReceivedTxOut } from "@mobilecoin-ts/fog/client";
+import { type BlockCount, type BlockIndex, ENCRYPTED_FOG_HINT_LENGTH } from "@mobilecoin-ts/transaction";
+import type { Coverage } from "./coverage.ts";
+import type { Lock } from "./lock-output.ts";
+import { OwnedOutputs } from "./owned-outputs.ts";
+import { EMPTY_STATE, type StoredState } from "./stored-state.ts";
+import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
+
+/** Fog does not store hints. Rings use the ledger's copy of an output. */
+const NO_HINT = new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH);
+
+/** An account's outputs, as Fog and recovery scans report them. */
+export class FogOutputs extends OwnedOutputs {
+  /** The block at which recovery scans start. */
+  readonly firstBlock: BlockIndex;
+  #blockCount: BlockCount;
+  #recoveredBlockCount: BlockCount;
+  /** The key images, in hex, of outputs that are unspent at `blockCount` and were spent in a later block. */
+  #spentSince: ReadonlySet<string> = new Set();
+
+  constructor(view: ViewAccountKey, stored: StoredState, firstBlock: BlockIndex) {
+    super(view, stored);
+    this.firstBlock = firstBlock;
+    this.#blockCount = stored.blockCount;
+    this.#recoveredBlockCount = stored.recoveredBlockCount;
+    for (const output of stored.unclaimed) this.putUnclaimed(output);
+  }
+
+  override get blockCount(): BlockCount {
+    return this.#blockCount;
+  }
+
+  override get coverage(): Coverage {
+    const blockCount = this.#recoveredBlockCount;
+    return blockCount === 0n
+      ? { kind: "fogOnly" }
+      : { kind: "recovered", firstBlock: this.firstBlock, blockCount };
+  }
+
+  get state(): StoredState {
+    return {
+      ...EMPTY_STATE,
+      ...this.storedOutputs,
+      blockCount: this.#blockCount,
+      recoveredBlockCount: this.#recoveredBlockCount,
+    };
+  }
+
+  override spendable(tokenId?: bigint): WalletTxOut[] {
+    return this.unspent(tokenId).filter(({ keyImage }) => !this.#spentSince.has(bytesToHex(keyImage)));
+  }
+
+  takeLocks(locks: readonly Lock[]): void {
+    for (const lock of locks) if (!this.has(lock.publicKey)) this.putLock(lock);
+  }
+
+  /** Applies a snapshot and returns true, unless the snapshot is older than this state. */
+  take({ blockCount, recoveredBlockCount, txOuts, markers, unclaimed }: FogSnapshot): boolean {
+    if (blockCount < this.#blockCount) return false;
+    this.takeLocks(markers);
+    for (const txOut of unclaimed) {
+      if (!this.has(txOut.publicKey))
+        this.putUnclaimed({ ...foundTxOut(txOut), spendPublicKey: txOut.spendPublicKey });
+    }
+    const spentSince = new Set<string>();
+    for (const txOut of txOuts) {
+      const { keyImage, spent, subaddressIndex } = txOut;
+      const isSpent = spent !== undefined && spent.blockIndex < blockCount;
+      if (spent !== undefined && !isSpent) spentSince.add(bytesToHex(keyImage));
+      const known = this.find(keyImage);
+      if (known !== undefined && (known.spentIn !== undefined || !isSpent)) continue;
+      const output = known ?? readTxOut(foundTxOut(txOut), { subaddressIndex, keyImage });
+      this.put(isSpent ? { ...output, spentIn: spent.blockIndex, spentAt: spent.time } : output);
+    }
+    if (recoveredBlockCount !== this.#recoveredBlockCount) this.revise();
+    this.#spentSince = spentSince;
+    this.#blockCount = blockCount;
+    this.#recoveredBlockCount = recoveredBlockCount;
+    return true;
+  }
+}
+
+function foundTxOut(txOut: Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent">): FoundTxOut {
+  const { maskedAmount, targetKey, publicKey, eMemo, globalIndex, blockIndex, time, amount, sharedSecret } =
+    txOut;
+  return {
+    txOut: { maskedAmount, targetKey, publicKey, eFogHint: NO_HINT, eMemo },
+    ...{ globalIndex, blockIndex, receivedAt: time, amount, sharedSecret },
+  };
+}

@@ -1,0 +1,34 @@
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { systemRandom } from "@mobilecoin-ts/curve";
+import type { Lock } from "../sync/lock-output.ts";
+import { SpentHistory, type StoredHistory } from "../sync/spent-history.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+
+/** Synthetic payments are placed after this block and output index, so that they do not collide with real ones. */
+const OFFSET = 1_000_000n;
+
+/**
+ * Returns what `count` payments leave behind, without the cost of real cryptography: each has a lock and a spent change
+ * output, which is a copy of `template` with random keys.
+ */
+export function syntheticHistory(template: WalletTxOut, count: number) {
+  const history = new SpentHistory([]);
+  const spent: WalletTxOut[] = [];
+  const locks: Lock[] = [];
+  for (let index = OFFSET; index < OFFSET + BigInt(count); index++) {
+    const keys = systemRandom(96);
+    const output = {
+      ...template,
+      txOut: { ...template.txOut, publicKey: keys.slice(0, 32) },
+      keyImage: keys.slice(32, 64),
+      ...{ subaddressIndex: CHANGE_SUBADDRESS, globalIndex: index, blockIndex: index, spentIn: index + 1n },
+    };
+    const lock = { publicKey: keys.slice(64), blockIndex: index };
+    history.addSpent(output, output.spentIn);
+    history.addLock(lock);
+    spent.push(output);
+    locks.push(lock);
+  }
+  const stored: StoredHistory = history.stored;
+  return { stored, spent, locks };
+}
