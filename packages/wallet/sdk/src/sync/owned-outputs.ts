@@ -182,11 +182,15 @@ export abstract class OwnedOutputs {
 
   /** Replays all outputs to `watcher`, then reports each change synchronously. Returns an unsubscribe function. */
   watch(watcher: (output: AccountOutput) => void): () => void {
-    for (const output of this.outputs) watcher({ state: "owned", output });
-    for (const output of this.unverified) watcher({ state: "unverified", output });
-    for (const output of this.#unclaimed.values()) watcher({ state: "unclaimed", output });
+    for (const output of this.all()) watcher(output);
     this.#watchers.add(watcher);
     return () => this.#watchers.delete(watcher);
+  }
+
+  protected *all(): Generator<AccountOutput> {
+    for (const output of this.outputs) yield { state: "owned", output };
+    for (const output of this.unverified) yield { state: "unverified", output };
+    for (const output of this.#unclaimed.values()) yield { state: "unclaimed", output };
   }
 
   protected get storedOutputs(): StoredOutputs {

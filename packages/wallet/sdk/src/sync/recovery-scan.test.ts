@@ -98,6 +98,7 @@ test("an aborted recovery shows nothing, and continues after a restart", async (
   payWithoutHint(0n, 2n);
   const reads = vi.spyOn(network.ledgerService.client, "blocks");
   const polls = vi.spyOn(network.ledgerService.client, "checkKeyImages");
+  let stoppedAt = 0n;
   {
     await using wallet = await open();
     await wallet.sync();
@@ -105,7 +106,10 @@ test("an aborted recovery shows nothing, and continues after a restart", async (
     const stop = new AbortController();
     const recovery = wallet.recover({
       signal: stop.signal,
-      onProgress: () => stop.abort(new Error("stopped")),
+      onProgress: ({ blocks }) => {
+        stoppedAt = blocks;
+        stop.abort(new Error("stopped"));
+      },
     });
     await expect(recovery).rejects.toThrow("stopped");
     expect(await wallet.sync()).toMatchObject({ coverage: { kind: "fogOnly" }, outputs: [] });
@@ -115,7 +119,7 @@ test("an aborted recovery shows nothing, and continues after a restart", async (
   const onProgress = vi.fn();
   expect((await wallet.recover({ onProgress })).balance().total).toBe(3n);
   expect(onProgress).toHaveBeenLastCalledWith({ blocks: 253n, of: 253n });
-  expect(reads.mock.calls.map(([[range]]) => range?.startBlock)).toEqual([0n, 100n, 200n]);
+  expect(reads.mock.calls.map(([[range]]) => range?.startBlock)).toEqual([0n, stoppedAt, stoppedAt + 100n]);
 });
 
 test("a later recovery reads only new blocks, and claims earlier outputs that come within the gap limit", async () => {
