@@ -75,7 +75,10 @@ async function install(runtime: Runtime, directory: string): Promise<NodeJS.Proc
     DENO_DIR: join(directory, "cache"),
   };
   mkdirSync(directory);
-  writeFileSync(join(directory, "package.json"), JSON.stringify({ private: true, allowScripts: { [runtime]: true } }));
+  writeFileSync(
+    join(directory, "package.json"),
+    JSON.stringify({ private: true, allowScripts: { [runtime]: true } }),
+  );
   await run("npm", ["install", "--prefix", directory, "--no-audit", runtime], { cwd: directory, env });
   return env;
 }

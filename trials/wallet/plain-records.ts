@@ -11,6 +11,7 @@ export class PlainRecords {
   }
 
   usedBy(program: MortalProcess): WalletRecords {
+    const records = this.#records;
     return {
       get: (kind, id) => program.step(async () => this.peek(kind, id)),
       update: (kind, id, change) =>
@@ -24,10 +25,11 @@ export class PlainRecords {
         program.step(async () => {
           this.#records.set(`${kind} ${id}`, concat(...pieces.map((piece) => piece.encode())));
         }),
-      all: (kind) =>
-        program.step(async () =>
-          [...this.#records].filter(([name]) => name.startsWith(`${kind} `)).map(([, record]) => record),
-        ),
+      async *each(kind) {
+        yield* await program.step(async () =>
+          [...records].filter(([name]) => name.startsWith(`${kind} `)).map(([, record]) => record),
+        );
+      },
     };
   }
 }

@@ -1,8 +1,6 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
-import { decodePaymentRecord } from "../../packages/wallet/sdk/src/payments/payment-record.ts";
 import { WalletState } from "../../packages/wallet/sdk/src/sync/wallet-state.ts";
 import { MemoryLedger } from "../../packages/wallet/sdk/src/testing/memory-ledger.ts";
 import type { OpenWallet } from "../../packages/wallet/sdk/src/wallet/opened-wallet.ts";
@@ -102,7 +100,7 @@ export async function simulateWallet(seed: number): Promise<WalletSimulation> {
         damaged: new Set(),
         disconnect: async () => undefined,
       });
-      const work = restored.then((wallet) => payAll(wallet, own, clock, log, records));
+      const work = restored.then((wallet) => payAll(wallet, own, clock, log));
       isDone = await Promise.race([death.promise, work]);
       if (!isDone) {
         log.crashes++;
@@ -124,13 +122,7 @@ export async function simulateWallet(seed: number): Promise<WalletSimulation> {
 }
 
 /** Pays until every invoice is said to be paid; gives true. */
-async function payAll(
-  wallet: OpenWallet,
-  random: FuzzRandom,
-  clock: VirtualClock,
-  log: Told,
-  records: PlainRecords,
-): Promise<true> {
+async function payAll(wallet: OpenWallet, random: FuzzRandom, clock: VirtualClock, log: Told): Promise<true> {
   const open = new Set(Array.from({ length: INVOICES }, (_, invoice) => `invoice-${invoice}`));
   const look = () => {
     const { blockCount } = wallet.snapshot;
@@ -154,20 +146,15 @@ async function payAll(
     } catch (error) {
       if (!(error instanceof SdkError) && !(error instanceof Error && /no answer|lost/.test(error.message)))
         throw error;
-      noteVoid(id, records, log);
+      const known = await wallet.payment(id);
+      if (known?.status.state === "void" && known.txHash !== undefined)
+        log.void.push({ id, txHash: known.txHash });
     }
     look();
     await clock.sleep(PAUSE_MS);
   }
   await wallet.close();
   return true;
-}
-
-function noteVoid(id: string, records: PlainRecords, log: Told): void {
-  const bytes = records.peek("payment", id);
-  const record = bytes && decodePaymentRecord(bytes);
-  if (record?.end?.kind !== "void") return;
-  for (const { txHash } of record.attempts) log.void.push({ id, txHash: bytesToHex(txHash) });
 }
 
 /** Compares what was told with an honest reading of all blocks. */

@@ -38,11 +38,18 @@ export interface SdkErrorData {
    */
   readonly UnknownToken: ErrorData;
   /**
-   * The account does not hold amount and fee.
-   * @remedy Pay less, or receive money first; `maxSpendable` tells the most.
+   * The outputs that the payment may spend are worth `available`, which does not cover `required`, the amount plus the fee. All
+   * amounts are in smallest units of `tokenId`.
+   * @remedy Pay less, or receive funds first. `maxSpendable` returns the largest possible amount.
    * @retryable no
    */
-  readonly InsufficientFunds: ErrorData;
+  readonly InsufficientFunds: {
+    readonly tokenId: bigint;
+    readonly amount: bigint;
+    readonly fee: bigint;
+    readonly required: bigint;
+    readonly available: bigint;
+  };
   /**
    * The account holds enough, in more outputs than one payment can spend: `merges` payments to oneself have to come first, the
    * first of `mergeAmount`, each for `mergeFee`.
@@ -66,6 +73,13 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly IdempotencyKeyReused: ErrorData;
+  /**
+   * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot tell whether
+   * the account created it or a holder of its view key forged it. Nothing was paid by this call.
+   * @remedy Check the account's activity on the device that has all of its outputs. If the payment was not made, use a new key.
+   * @retryable no
+   */
+  readonly IdempotencyKeyContested: ErrorData;
   /**
    * No payment is stored under this id, or it was discarded.
    * @remedy Look whether the wallet has the store that it had.
@@ -265,7 +279,7 @@ export type SdkErrorCode = keyof SdkErrorData;
 
 /**
  * A failure of the wallet: what happened (`message`), which kind (`code`), and whether trying again can help
- * (`retryable`: it pays nobody twice). `data` never hold an address, and amounts only where they are the advice.
+ * (`retryable`: it pays nobody twice). `data` never hold an address, and hold amounts only if the caller needs them to recover.
  */
 export class SdkError extends CodedError<SdkErrorCode, SdkErrorData> {
   constructor(code: SdkErrorCode, message: string, options?: CodedErrorOptions) {

@@ -49,11 +49,12 @@ export {
   updatedNetwork,
 } from "./network/signed-network.ts";
 export { testnet } from "./network/testnet.ts";
+export type { AmountInput } from "./payments/arguments.ts";
 export type { MergeGoal, MergeStep } from "./payments/merge.ts";
 export { chooseMixins } from "./payments/mixins.ts";
+export type { PaymentOutput } from "./payments/outputs.ts";
 export type { MemoOptions, Payee, PayOptions } from "./payments/payee.ts";
 export type { Payment, PaymentStatus } from "./payments/payment.ts";
-export type { PaymentPurpose, PaymentTerms } from "./payments/payment-record.ts";
 export type { PaymentRequestOptions, RequestedPayment } from "./payments/payment-request.ts";
 export type {
   PaymentOptions,
@@ -63,6 +64,7 @@ export type {
 } from "./payments/prepared-payment.ts";
 export type { MaxSpendable, Quote } from "./payments/quote.ts";
 export type { PaidOutput, PaymentReceipt, ReceiptStatus } from "./payments/receipts.ts";
+export type { PaymentPurpose, PaymentTerms } from "./payments/terms.ts";
 export type { UnsignedPayment } from "./payments/unsigned-payment.ts";
 export type { SignerRequest } from "./signing/offline-signer.ts";
 export type { SignerCallOptions, TransactionSigner } from "./signing/transaction-signer.ts";
@@ -86,6 +88,12 @@ export type { FoundTxOut, UnverifiedTxOut, WalletTxOut } from "./sync/wallet-tx-
 export type { WalletAccount } from "./wallet/account.ts";
 export type { EventOptions } from "./wallet/event-stream.ts";
 export { type OpenWalletOptions, openWallet } from "./wallet/open-wallet.ts";
-export type { OpenWallet, UnsignedOptions, WalletWatcher } from "./wallet/opened-wallet.ts";
+export type {
+  OpenWallet,
+  PaymentPage,
+  PaymentPageOptions,
+  UnsignedOptions,
+  WalletWatcher,
+} from "./wallet/opened-wallet.ts";
 export { Wallet, type WalletOptions } from "./wallet/wallet.ts";
 export type { WalletEvent } from "./wallet/wallet-events.ts";

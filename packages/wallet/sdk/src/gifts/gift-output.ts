@@ -15,15 +15,15 @@ import {
   type TxOutGiftCode,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import type { GiftOutput } from "../payments/payment-input.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import type { GiftOutput } from "../payments/inputs.ts";
 
 /**
  * The output that a code gives, once the ledger has it. Errors tell nothing of the code.
  *
  * @throws SdkError `InvalidGift`; AccountError for a code that cannot be read
  */
-export async function findGift(core: WalletCore, text: string): Promise<GiftOutput | undefined> {
+export async function findGift(core: PaymentContext, text: string): Promise<GiftOutput | undefined> {
   const giftCode = await readGiftCode(core, text);
   if (giftCode === undefined) return undefined;
   const { globalIndex, onetimePrivateKey, sharedSecret } = giftCode;
@@ -40,7 +40,7 @@ export async function findGift(core: WalletCore, text: string): Promise<GiftOutp
   }
 }
 
-async function readGiftCode(core: WalletCore, text: string): Promise<TxOutGiftCode | undefined> {
+async function readGiftCode(core: PaymentContext, text: string): Promise<TxOutGiftCode | undefined> {
   const content = readPrintable(text);
   if (content.kind === "txOutGiftCode") return content.giftCode;
   if (content.kind === "transferPayload") return giftCodeOfTransfer(core, content.payload);
@@ -49,12 +49,12 @@ async function readGiftCode(core: WalletCore, text: string): Promise<TxOutGiftCo
 
 /** Gifts used to be accounts of their own, with one output. Undefined while the ledger does not have it. */
 async function giftCodeOfTransfer(
-  { lookup }: WalletCore,
+  { pipeline }: PaymentContext,
   payload: TransferPayload,
 ): Promise<TxOutGiftCode | undefined> {
   const publicKey = Point.tryDecode(payload.txOutPublicKey);
   if (publicKey === undefined) throw notOpened();
-  const globalIndex = await lookup.txOutIndex(payload.txOutPublicKey);
+  const globalIndex = await pipeline.ledger.lookup.txOutIndex(payload.txOutPublicKey);
   if (globalIndex === undefined) return undefined;
   const account = transferPayloadAccountKey(payload);
   const sharedSecret = recoverSharedSecret(account.viewPrivateKey, publicKey);

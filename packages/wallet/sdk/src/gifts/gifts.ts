@@ -1,16 +1,18 @@
-import { GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { Point } from "@mobilecoin-ts/curve";
 import { pause } from "@mobilecoin-ts/runtime";
-import type { Amount } from "@mobilecoin-ts/transaction";
+import {
+  type Amount,
+  GiftCodeCancellationMemoBuilder,
+  GiftCodeFundingMemoBuilder,
+  GiftCodeSenderMemoBuilder,
+} from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import { OutputKeys } from "../payments/output-keys.ts";
+import { type AmountInput, idempotencyKeyOf, positiveAmount } from "../payments/arguments.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { WaitOptions } from "../payments/prepared-payment.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
 import { Gift, giftStateOf, isGift } from "./gift.ts";
-import { cancellationOrder, claimOrder, fundingOrder } from "./gift-orders.ts";
 import { findGift } from "./gift-output.ts";
 
 export interface GiftOptions extends WaitOptions {
@@ -36,9 +38,9 @@ export type GiftStatus =
 
 /** Money that whoever has a code may take. */
 export class Gifts {
-  readonly #core: WalletCore;
+  readonly #core: PaymentContext;
 
-  constructor(core: WalletCore) {
+  constructor(core: PaymentContext) {
     this.#core = core;
   }
 
@@ -47,26 +49,32 @@ export class Gifts {
    *
    * @throws SdkError as `OpenWallet.pay` and `Payment.confirmed`; TransactionError for a note that is too long
    */
-  async create(value: bigint, options: GiftOptions = {}): Promise<Gift> {
-    const { tokenId = 0n, note = "", idempotencyKey, ...waiting } = options;
-    if (value <= 0n) throw new SdkError("InvalidPayment", "a gift is worth more than nothing");
+  async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
+    const { tokenId: token, note = "", idempotencyKey, ...waiting } = options;
+    const { value, tokenId } = positiveAmount(amount, token);
     const { random, pay, source, sync, clock } = this.#core;
-    // Without it the gift would have no code.
+    // The gift's code is derived from the spend key.
     const account = requireSpendKey(this.#core.account);
-    const id = idempotencyKey ?? bytesToHex(random(16));
-    const payment = await pay(fundingOrder(account, { value, tokenId }, { id, note }), waiting);
-    await payment.confirmed(waiting);
-    const address = account.subaddress(GIFT_CODE_SUBADDRESS);
-    const keys = new OutputKeys(account.viewPrivateKey, id);
-    const spendPublicKey = Point.decode(address.spendPublicKey);
-    const publicKey = spendPublicKey.multiply(keys.of(address, { value, tokenId })).encode();
-    // The store may know of the payment before the wallet has read its block.
-    for (let isSynced = false; ; isSynced = true) {
-      const output = source.outputs.findByPublicKey(publicKey);
-      if (output !== undefined) return new Gift(account, source.outputs, output);
-      if (isSynced) await pause(clock, source.pollInterval, waiting.signal);
+    const intent: Intent = {
+      id: idempotencyKeyOf(idempotencyKey, random),
+      terms: { purpose: "fundGift", tokenId, amount: value, recipients: [], detail: note },
+      memoBuilder: () => new GiftCodeFundingMemoBuilder(note),
+    };
+    const payment = await pay(intent, waiting);
+    const blockIndex = await payment.confirmed(waiting);
+    const gift = payment.transactionOutputs.find(({ role }) => role === "gift");
+    // The journal may know the outcome before this process has synced the block.
+    for (let hasSynced = false; source.outputs.blockCount <= blockIndex; hasSynced = true) {
+      if (hasSynced) await pause(clock, source.pollInterval, waiting.signal);
+      waiting.signal?.throwIfAborted();
       await sync();
     }
+    const output = gift && source.outputs.findByPublicKey(gift.publicKey);
+    if (output !== undefined) return new Gift(account, source.outputs, output);
+    throw new SdkError(
+      "InvalidGift",
+      `the gift was funded in block ${blockIndex}, but this wallet has not found its output; call recover, and then retry with the same idempotency key`,
+    );
   }
 
   /** All gifts that the account ever made, as the ledger tells them, and what became of each. Throws as `OpenWallet.sync`. */
@@ -84,12 +92,12 @@ export class Gifts {
   async inspect(code: string): Promise<GiftStatus> {
     const gift = await findGift(this.#core, code);
     if (gift === undefined) return { state: "pending" };
-    const { source, lookup, sync } = this.#core;
+    const { source, pipeline, sync } = this.#core;
     await sync();
     const { value, tokenId } = gift.amount;
     const own = source.outputs.find(gift.keyImage);
     if (own !== undefined) return { state: giftStateOf(source.outputs, own), value, tokenId };
-    const isSpent = (await lookup.spentIn(gift.keyImage)) !== undefined;
+    const isSpent = (await pipeline.ledger.lookup.spentIn(gift.keyImage)) !== undefined;
     return { state: isSpent ? "claimed" : "claimable", value, tokenId };
   }
 
@@ -101,7 +109,8 @@ export class Gifts {
   async claim(code: string, { note = "", ...waiting }: ClaimOptions = {}): Promise<Payment> {
     const gift = await findGift(this.#core, code);
     if (gift === undefined) throw unavailable("pending");
-    return this.#take(() => this.#core.pay(claimOrder(gift, note), waiting), code);
+    const intent = sweepIntent("claimGift", gift, () => new GiftCodeSenderMemoBuilder(note));
+    return this.#take(intent, code, waiting);
   }
 
   /** Takes back a gift that the account made and nobody has taken. Throws as `claim`. */
@@ -117,12 +126,13 @@ export class Gifts {
         "this gift is not of this account; it can be claimed, not taken back",
       );
     }
-    return this.#take(() => this.#core.pay(cancellationOrder(own), waiting), code);
+    const intent = sweepIntent("cancelGift", own, () => new GiftCodeCancellationMemoBuilder(own.globalIndex));
+    return this.#take(intent, code, waiting);
   }
 
-  async #take(take: () => Promise<Payment>, code: string): Promise<Payment> {
+  async #take(intent: Intent, code: string, waiting: WaitOptions): Promise<Payment> {
     try {
-      return await take();
+      return await this.#core.pay(intent, waiting);
     } catch (error) {
       if (!(error instanceof SdkError && error.code === "SpentByAnotherPayment")) throw error;
       const { state } = await this.inspect(code);

@@ -2,7 +2,8 @@ import { MAX_INPUTS, RING_SIZE, selectInputs } from "@mobilecoin-ts/transaction"
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import type { PaymentInput } from "./payment-input.ts";
+import { insufficientFunds } from "./errors.ts";
+import type { PaymentInput } from "./inputs.ts";
 
 /**
  * Outputs of a token that an account keeps: as many as one transaction can spend, so that all it holds can be paid at
@@ -60,7 +61,12 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
   }
   const data = { tokenId, outputs: candidates.length };
   if (merging === undefined || merging === false) {
-    throw new SdkError("InsufficientFunds", "the account does not hold the amount and the fee", { data });
+    const spendable = [...fixed.map((input) => input.amount.value), ...values];
+    throw insufficientFunds(
+      "the spendable balance does not cover the amount and the fee",
+      options,
+      spendable,
+    );
   }
   const { merges, mergeAmount } = merging;
   const again = merges === 1 ? "" : `; that has to be done ${merges} times`;

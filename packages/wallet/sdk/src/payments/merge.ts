@@ -1,17 +1,18 @@
 import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
-import { DefragmentationMemoBuilder, MAX_INPUTS, reservedSubaddresses } from "@mobilecoin-ts/transaction";
-import { SdkError } from "../error.ts";
+import { DefragmentationMemoBuilder, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
+import { type AmountInput, amountWithToken } from "./arguments.ts";
 import { mergingFor, mostInputs } from "./coin-selection.ts";
-import type { IdentifiedOrder } from "./outbox.ts";
+import type { PaymentContext } from "./context.ts";
+import { insufficientFunds } from "./errors.ts";
+import type { Intent } from "./intent.ts";
 import type { Payment } from "./payment.ts";
-import { minimumFeeOf } from "./payments.ts";
+import { minimumFeeOf } from "./planner.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 
 export interface MergeGoal {
   /** What is to be paid, in smallest units. A fee is set aside for it. */
-  readonly amount: bigint;
+  readonly amount: AmountInput;
   /** Token 0 unless given. */
   readonly tokenId?: bigint;
   /** In how many outputs it may lie: as many as one payment can spend unless given. An offer to swap takes one. */
@@ -35,7 +36,7 @@ export interface MergeStep {
 
 /** As `OpenWallet.merge`. */
 export async function* mergeSteps(
-  core: WalletCore,
+  core: PaymentContext,
   goal: MergeGoal,
   waiting: WaitOptions,
 ): AsyncGenerator<MergeStep, void> {
@@ -47,7 +48,7 @@ export async function* mergeSteps(
     const { inputs, ...step } = plan;
     let approved: Promise<Payment> | undefined;
     const approve = () => {
-      approved ??= core.pay(mergeOrder(core, plan, defragId), waiting);
+      approved ??= core.pay(mergeIntent(core, plan, defragId), waiting);
       return approved;
     };
     yield { ...step, outputs: inputs.length, approve };
@@ -60,22 +61,21 @@ interface MergePlan extends Pick<MergeStep, "stepsLeft" | "tokenId" | "amount" |
   readonly inputs: readonly WalletTxOut[];
 }
 
-/** Waits for merges that were approved, by another process too. One that could not be made is planned anew. */
-async function openMergesEnd({ outbox }: WalletCore, waiting: WaitOptions): Promise<void> {
-  await outbox.resume();
-  for (const { id, terms, isSent } of outbox.open) {
-    if (terms.purpose !== "merge" || !isSent) continue;
-    try {
-      await outbox.ended(id, waiting);
-    } catch (error) {
-      if (!(error instanceof SdkError && error.retryable)) throw error;
-    }
+/** Waits for pending merges, including those of other processes. One that fails is planned again. */
+async function openMergesEnd({ pipeline }: PaymentContext, waiting: WaitOptions): Promise<void> {
+  await pipeline.resume();
+  for (const { id, terms, state } of [...pipeline.journal.open.values()]) {
+    if (terms.purpose === "merge" && state.kind === "pending") await pipeline.ended(id, waiting);
   }
 }
 
-/** @throws SdkError `InsufficientFunds`, also where merging costs more than it brings; `UnknownToken` */
-function planMerge(core: WalletCore, { amount, tokenId = 0n, outputs = MAX_INPUTS }: MergeGoal) {
-  return core.payments.choose(tokenId, async (free): Promise<MergePlan | undefined> => {
+/** @throws SdkError `UnknownToken`, or `InsufficientFunds`, also if merging costs more than it gains. */
+function planMerge(core: PaymentContext, goal: MergeGoal) {
+  const { value: amount, tokenId } = amountWithToken(goal.amount, goal.tokenId);
+  const { outputs = MAX_INPUTS } = goal;
+  const { drafter, planner } = core.pipeline;
+  return drafter.exclusively(async (): Promise<MergePlan | undefined> => {
+    const free = planner.available(tokenId);
     const network = await core.network.networkState();
     const fee = minimumFeeOf(network, tokenId);
     const limit = mostInputs(network.txOutCount);
@@ -88,10 +88,10 @@ function planMerge(core: WalletCore, { amount, tokenId = 0n, outputs = MAX_INPUT
     const values = largest.map(({ amount: { value } }) => value);
     const merging = mergingFor(values, target, fee, limit, kept);
     if (merging === undefined) {
-      throw new SdkError(
-        "InsufficientFunds",
-        "the account does not hold the amount and the fees, however much is merged",
-        { data: { tokenId, outputs: free.length } },
+      throw insufficientFunds(
+        "no amount of merging covers the amount and the fees",
+        { tokenId, amount, fee },
+        values,
       );
     }
     const inputs = largest.slice(0, limit);
@@ -99,27 +99,18 @@ function planMerge(core: WalletCore, { amount, tokenId = 0n, outputs = MAX_INPUT
   });
 }
 
-/** The outputs and their decoy, an empty one, both lie where such memos are believed (MCIP 61). */
-function mergeOrder(
-  { account, random }: WalletCore,
+/** The merged output and an empty decoy both go to the change subaddress, where such memos are trusted (MCIP 61). */
+function mergeIntent(
+  { random }: PaymentContext,
   { inputs, tokenId, amount, fee }: MergePlan,
   defragId: bigint,
-): IdentifiedOrder {
-  const { changeSubaddress, primaryAddress } = reservedSubaddresses(account);
-  const merged = { value: amount - fee, tokenId };
+): Intent {
   return {
     id: `merge ${bytesToHex(random(16))}`,
     terms: { purpose: "merge", tokenId, amount, recipients: [], detail: "" },
-    order: (keys) => ({
-      ...{ tokenId, outlay: merged.value, fee, inputs, recipients: [], keys },
-      memoBuilder: () => new DefragmentationMemoBuilder(defragId),
-      addOutputs: (builder) => [
-        builder.addOutput(merged, changeSubaddress, {
-          txPrivateKey: keys.of(changeSubaddress, merged),
-          fogHintAddress: primaryAddress,
-        }),
-      ],
-    }),
+    fee,
+    inputs: () => inputs,
+    memoBuilder: () => new DefragmentationMemoBuilder(defragId),
   };
 }
 

@@ -33,13 +33,11 @@ test("a payment from one subaddress leaves what the others hold, and brings its 
   await expect(wallet.pay(order, { ...how, idempotencyKey: "again" })).rejects.toMatchObject({
     code: "InsufficientFunds",
   });
-  // Another device finds by the change that it was paid, and a payment from elsewhere is another one.
+  // Another device finds that the key was paid, whichever subaddress it would have paid from.
   await using device = await walletOf(alice, ledger);
   await device.sync();
   expect((await device.pay(order, how)).status.state).toBe("paid");
-  await expect(device.pay(order, { ...how, from: 3n })).rejects.toMatchObject({
-    code: "IdempotencyKeyReused",
-  });
+  expect((await device.pay(order, { ...how, from: 3n })).status.state).toBe("paid");
 });
 
 test("a payment spends the outputs that it names, none that is too large, and ends with its tombstone", async () => {

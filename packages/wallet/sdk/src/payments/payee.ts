@@ -9,51 +9,53 @@ import {
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import type { IdentifiedOrder } from "./outbox.ts";
-import { historyMemos, type PaymentOrder } from "./payment-order.ts";
-import type { PaymentTerms } from "./payment-record.ts";
+import { type AmountInput, optionalU64, positiveAmount } from "./arguments.ts";
+import { historyMemos, type Intent } from "./intent.ts";
 
-/** Who is paid, and what. */
+/** A recipient and an amount. */
 export interface Payee {
-  /** An address, or the code or `mob:` URI of an address or a payment request, as people give it. */
+  /** An address, or the code or `mob:` URI of an address or of a payment request. */
   readonly to: PublicAddress | string;
-  /** In smallest units. What a payment request asks for, unless given. */
-  readonly amount?: bigint;
-  /** Token 0, or that of the payment request, unless given. */
+  /** A number of smallest units, or a value with its token. Defaults to the amount of the payment request. */
+  readonly amount?: AmountInput;
+  /** Defaults to the token of `amount` or of the payment request, and otherwise to 0. */
   readonly tokenId?: bigint;
-  /** Told to the recipient; that of the payment request unless given. */
+  /** Sent to the recipient in a memo. Defaults to the id of the payment request. */
   readonly paymentRequestId?: bigint;
 }
 
 export interface PayOptions {
-  /** Names the payment: whatever happens, it is made once. Another payment takes another key; random unless given. */
+  /**
+   * Identifies the payment, which is made at most once however often it is retried, on any device. It must not be empty.
+   * Defaults to a random key.
+   */
   readonly idempotencyKey?: string;
-  /** In smallest units; the network's minimum unless given. */
+  /** In smallest units. Defaults to the network's minimum. */
   readonly fee?: bigint;
-  /** Where the network asks for more, nothing is paid. */
+  /** If the fee would be higher than this, nothing is paid. */
   readonly maxFee?: bigint;
   /**
-   * Whether memos tell the recipient who paid, and the account whom it paid, also when it is restored from its phrase. They do
-   * unless told `none`.
+   * By default, memos identify the sender to the recipient and record the recipient for the account's own history, which
+   * then survives a restore from the recovery phrase. `none` omits both.
    */
   readonly memos?: "history" | "none" | MemoOptions;
-  /** Spends only what this subaddress received, and brings the change back to it, so that it holds what is left. */
+  /** Spends only outputs of this subaddress, and returns the change to it. */
   readonly from?: bigint;
-  /** Brings the change to this subaddress instead. */
+  /** Sends the change to this subaddress. */
   readonly changeTo?: bigint;
-  /** Spends these outputs and no others, by their public keys of 32 bytes. */
+  /** Spends exactly the outputs that have these 32-byte public keys. */
   readonly inputs?: readonly Uint8Array[];
-  /** Spends no output that is worth more. */
+  /** Excludes outputs that are worth more than this from coin selection. */
   readonly maxInputValue?: bigint;
-  /** The first block that cannot hold the payment any more; some fifty blocks ahead unless given. */
+  /** The first block that can no longer contain the payment. Defaults to 50 blocks ahead. */
   readonly tombstoneBlock?: BlockIndex;
 }
 
-/** What memos tell beside the payment itself. */
+/** Additional contents of a payment's memos. */
 export type MemoOptions =
-  /** `sender`: index of the subaddress that recipients see as the sender's; `from`, or else 0, unless given. */
+  /** `sender` is the subaddress that recipients see as the sender. It defaults to `from`, and otherwise to 0. */
   | { readonly sender?: bigint; readonly paymentIntentId?: bigint }
-  /** 64 bytes for whoever gives something for what is burned. The one payee has to be the burn address. */
+  /** 64 bytes for the party that redeems a burn. The only payee must be the burn address. */
   | { readonly redemption: Uint8Array };
 
 /** The payment's change is an output, too. */
@@ -67,62 +69,47 @@ interface ResolvedPayee {
 }
 
 /**
- * The payment of one or several payees by one transaction.
+ * Returns the intent to pay one or more payees in one transaction.
  *
- * @throws SdkError `InvalidPayment`; AccountError for a code that cannot be read
+ * @throws SdkError `InvalidPayment` or `AmountTooLarge`; AccountError if a code cannot be decoded.
  */
-export function payeesOrder(
+export function payIntent(
   account: AccountKeys,
   payees: readonly Payee[],
   id: string,
   options: PayOptions,
   find: (publicKey: Uint8Array) => WalletTxOut | undefined,
-): IdentifiedOrder {
-  const {
-    fee,
-    maxFee,
-    from,
-    changeTo: changeSubaddress = from,
-    inputs,
-    maxInputValue,
-    tombstoneBlock,
-  } = options;
+): Intent {
+  const { from, changeTo: changeSubaddress = from, inputs, maxInputValue, memos } = options;
   const resolved = payees.map(resolvePayee);
   const [first] = resolved;
-  if (first === undefined) throw new SdkError("InvalidPayment", "nobody is to be paid");
-  if (resolved.length > MAX_PAYEES) {
-    throw new SdkError(
-      "InvalidPayment",
-      `one payment has ${MAX_PAYEES} payees at most; pay the others by another`,
-    );
+  if (first === undefined || resolved.length > MAX_PAYEES) {
+    const message = `expected 1 to ${MAX_PAYEES} payees, got ${resolved.length}; split larger batches into several payments`;
+    throw new SdkError("InvalidPayment", message);
   }
   const { tokenId, paymentRequestId } = first;
   if (resolved.some((payee) => payee.tokenId !== tokenId)) {
     throw new SdkError(
       "InvalidPayment",
-      "one payment is of one token; pay the others by payments of their own",
+      "all payees of a payment must receive the same token; make one payment per token",
     );
   }
-  const outlay = resolved.reduce((sum, { amount }) => sum + amount, 0n);
+  const { value: amount } = positiveAmount(resolved.reduce((sum, payee) => sum + payee.amount, 0n));
   const recipients = resolved.map(({ to }) => to);
-  const detail = resolved.length === 1 ? "" : resolved.map(({ amount }) => amount).join(" ");
+  const detail = resolved.length === 1 ? "" : resolved.map((payee) => payee.amount).join(" ");
+  const sender = (typeof memos === "object" && "sender" in memos ? memos.sender : undefined) ?? from;
   return {
     id,
-    terms: { purpose: "pay", tokenId, amount: outlay, recipients, detail, changeSubaddress },
-    order: (keys): PaymentOrder => ({
-      ...{ tokenId, outlay, fee, maxFee, recipients, keys, tombstoneBlock, changeSubaddress },
-      inputs: inputs && inputsAmong(inputs.map(find), tokenId),
-      isChoosable: ({ subaddressIndex, amount: { value } }) =>
-        (from === undefined || subaddressIndex === from) &&
-        (maxInputValue === undefined || value <= maxInputValue),
-      memoBuilder: () => memosOf(account, options, paymentRequestId),
-      addOutputs: (builder) =>
-        resolved.map(({ to, amount: value }, position) =>
-          builder.addOutput({ value, tokenId }, to, {
-            txPrivateKey: keys.of(to, { value, tokenId }, position),
-          }),
-        ),
-    }),
+    terms: { purpose: "pay", tokenId, amount, recipients, detail, changeSubaddress },
+    fee: optionalU64(options.fee, "fee"),
+    maxFee: optionalU64(options.maxFee, "maxFee"),
+    tombstoneBlock: optionalU64(options.tombstoneBlock, "tombstoneBlock"),
+    inputs: inputs && (() => inputsAmong(inputs.map(find), tokenId)),
+    isSelectable: ({ subaddressIndex, amount: { value } }) =>
+      (from === undefined || subaddressIndex === from) &&
+      (maxInputValue === undefined || value <= maxInputValue),
+    sender,
+    memoBuilder: () => memosOf(account, options, paymentRequestId),
   };
 }
 
@@ -155,21 +142,13 @@ function inputsAmong(found: readonly (WalletTxOut | undefined)[], tokenId: bigin
   return inputs;
 }
 
-/** What each recipient of a payment gets, in smallest units. */
-export function amountsOf({ recipients, amount, detail }: PaymentTerms): readonly bigint[] {
-  return recipients.length === 1 ? [amount] : detail.split(" ").map(BigInt);
-}
-
 function resolvePayee({ to, amount, tokenId, paymentRequestId }: Payee): ResolvedPayee {
   const asked = typeof to === "string" ? readTarget(to) : { address: to };
-  const value = amount ?? asked.value;
-  if (value === undefined || value <= 0n) {
-    throw new SdkError("InvalidPayment", "there is no amount to pay; it has to be more than nothing");
-  }
+  const resolved = positiveAmount(amount ?? asked.value, tokenId, asked.tokenId);
   return {
     to: asked.address,
-    amount: value,
-    tokenId: tokenId ?? asked.tokenId ?? 0n,
+    amount: resolved.value,
+    tokenId: resolved.tokenId,
     paymentRequestId: paymentRequestId ?? asked.paymentId,
   };
 }

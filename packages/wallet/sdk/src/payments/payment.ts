@@ -1,25 +1,45 @@
+import { encodePrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { BlockIndex } from "@mobilecoin-ts/transaction";
-import type { Outbox } from "./outbox.ts";
-import type { PaymentRecord, PaymentTerms, VoidReason } from "./payment-record.ts";
+import { type BlockIndex, keyImagesOf } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import { signingRequestOf } from "../signing/signer-files.ts";
+import type { PaymentOutput } from "./outputs.ts";
+import { blockIndexOf, type Pipeline } from "./pipeline.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
-import type { PaidOutput, PaymentReceipt } from "./receipts.ts";
+import { type PaidOutput, type PaymentReceipt, paidOutputsOf, receiptsOf } from "./receipts.ts";
+import { outputsOf, type PaymentRecord, requireSameTerms, type VoidReason } from "./state.ts";
+import type { PaymentTerms } from "./terms.ts";
 
-/** What became of a payment. `paid` and `void` are final. */
+/** The status of a payment. `paid` is final, and `void` is final unless a caller pays again with the same key. */
 export type PaymentStatus =
-  /** Stored; nothing of it has left. */
+  /** The transaction is stored and has not been submitted. */
   | { readonly state: "prepared" }
-  /** Stored, and its signature is awaited: see `signingRequest`. */
+  /** The transaction is stored and needs a signature: see `signingRequest`. */
   | { readonly state: "unsigned" }
-  /** It may be in the ledger soon, or is there and the wallet has yet to see it. */
+  /** The payment is pending: it may enter the ledger soon, or may be in a block that the wallet has not synced yet. */
   | { readonly state: "underWay" }
-  /** A node would not take it. It can be paid again under the same idempotency key at once. */
+  /** A node rejected the transaction. The payment can be retried immediately, but only with the same idempotency key. */
   | { readonly state: "refused"; readonly result: string }
+  /**
+   * The payment was discarded and its inputs are free, but a copy of its transaction had left the wallet. Anyone who has
+   * that copy can submit it until it expires, so the status later becomes `void` or `paid`.
+   */
+  | { readonly state: "abandoned" }
+  /** The ledger does not show what this idempotency key has paid: see the error `IdempotencyKeyContested`. */
+  | { readonly state: "undecided" }
+  /** The ledger contains an output for every payee, with the right amount, in this block. */
   | { readonly state: "paid"; readonly blockIndex: BlockIndex }
-  /** It never can be made, and may be paid again. */
+  /** None of the payment's transactions can ever enter the ledger. */
   | { readonly state: "void"; readonly reason: VoidReason };
 
-/** A payment that the wallet keeps until it has ended. */
+/** The parts of a wallet that a payment's methods use. */
+export interface PaymentOwner {
+  readonly account: AccountKeys;
+  readonly pipeline: Pipeline;
+}
+
+/** An entry of the payment journal. Its fields are a snapshot, which `confirmed` updates. */
 export class Payment implements PaymentTerms {
   /** The idempotency key. */
   readonly id: string;
@@ -29,21 +49,22 @@ export class Payment implements PaymentTerms {
   readonly recipients: PaymentTerms["recipients"];
   readonly detail: string;
   readonly changeSubaddress: bigint | undefined;
-  /** As of the moment in which this was given. */
-  readonly status: PaymentStatus;
-  /** Undefined where another device built the transaction. */
-  readonly fee: bigint | undefined;
-  /** Of the transaction built last, in hex. */
-  readonly txHash: string | undefined;
-  /** From this block on a transaction that is not in the ledger can never get there. */
-  readonly tombstoneBlock: BlockIndex | undefined;
   readonly createdAt: Date;
-  readonly #outbox: Outbox;
+  declare readonly status: PaymentStatus;
+  /** Undefined if another device built the transaction. */
+  declare readonly fee: bigint | undefined;
+  /** The hash, in hex, of the transaction that landed, or otherwise of the newest one. */
+  declare readonly txHash: string | undefined;
+  /** The first block that can no longer contain the transaction. */
+  declare readonly tombstoneBlock: BlockIndex | undefined;
+  /** The key images that the transaction spends, 32 bytes each. Empty if it is unsigned or another device built it. */
+  declare readonly keyImages: readonly Uint8Array[];
+  /** The transaction's outputs with their purposes. If another device built it, its change and its lock are omitted. */
+  declare readonly transactionOutputs: readonly PaymentOutput[];
+  readonly #owner: PaymentOwner;
 
-  constructor(record: PaymentRecord, outbox: Outbox) {
+  constructor(record: PaymentRecord, owner: PaymentOwner) {
     const { id, terms, createdAt } = record;
-    const signed = record.attempts.at(-1);
-    const attempt = record.unsigned ?? signed;
     this.id = id;
     this.purpose = terms.purpose;
     this.tokenId = terms.tokenId;
@@ -51,49 +72,101 @@ export class Payment implements PaymentTerms {
     this.recipients = terms.recipients;
     this.detail = terms.detail;
     this.changeSubaddress = terms.changeSubaddress;
-    this.status = statusOf(record);
-    this.fee = attempt?.fee;
-    this.txHash = signed && bytesToHex(signed.txHash);
-    this.tombstoneBlock = attempt?.tombstoneBlock;
     this.createdAt = new Date(Number(createdAt));
-    this.#outbox = outbox;
+    this.#owner = owner;
+    Object.assign(this, progressOf(record));
   }
 
-  /** What to hand each recipient, in their order, so that they know the payment when it comes. Nothing where nobody else is paid. */
-  receipts(): Promise<readonly PaymentReceipt[]> {
-    return this.#outbox.receipts(this.id);
+  /** Returns a receipt for each recipient, in the order of `recipients`, with which they can recognize the payment. */
+  async receipts(): Promise<readonly PaymentReceipt[]> {
+    return receiptsOf(await this.#owner.pipeline.journal.read(this.id), this);
   }
 
-  /** What it makes for its recipients, in their order. Nothing where nobody else is paid. */
-  outputs(): Promise<readonly PaidOutput[]> {
-    return this.#outbox.paidOutputs(this.id);
-  }
-
-  /**
-   * The file that an offline signer takes to sign the payment, as JSON, for as long as it is unsigned: `mobilecoin signer sign-tx` and
-   * full-service's signer read it. Its answer is for `OpenWallet.acceptSigned`.
-   *
-   * @throws SdkError `InvalidPayment` where there is nothing to be signed
-   */
-  signingRequest(): Promise<string> {
-    return this.#outbox.signingRequest(this.id);
+  /** Returns the output of each recipient, in the order of `recipients`. */
+  async outputs(): Promise<readonly PaidOutput[]> {
+    return paidOutputsOf(await this.#owner.pipeline.journal.read(this.id), this);
   }
 
   /**
-   * Waits until the ledger holds the payment; gives the index of its block.
+   * Returns the JSON file that `mobilecoin signer sign-tx` and full-service's signer take to sign an unsigned payment.
+   * Pass their response to `OpenWallet.acceptSigned`.
    *
-   * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`: it can never be made, and may be paid again. `OutcomeUnknown` when
-   * the wallet is closed before. The signal's reason when that is aborted.
+   * @throws SdkError `InvalidPayment` if the payment does not need a signature.
    */
-  confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
-    return this.#outbox.ended(this.id, options);
+  async signingRequest(): Promise<string> {
+    const { account, pipeline } = this.#owner;
+    const { state, attempts } = await pipeline.journal.apply(this.id, { type: "exported" });
+    const built = attempts.at(-1)?.built;
+    if (state.kind === "unsigned" && built !== undefined && "unsigned" in built)
+      return signingRequestOf(account, built);
+    throw new SdkError("InvalidPayment", "this payment does not need a signature; check its status");
+  }
+
+  /**
+   * Waits until the payment is in the ledger, updates this object, and returns the index of the block.
+   *
+   * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void and
+   * can be retried; `IdempotencyKeyReused` or `IdempotencyKeyContested`; `OutcomeUnknown` if the wallet is closed first.
+   * Throws the signal's reason if it is aborted.
+   */
+  async confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
+    const record = await this.#owner.pipeline.ended(this.id, options);
+    requireSameTerms(record, this);
+    Object.assign(this, progressOf(record));
+    return blockIndexOf(record);
+  }
+
+  /** Returns the fields as JSON values: integers as decimal strings, bytes as hex, and addresses as printable codes. */
+  toJSON(): unknown {
+    return Object.fromEntries(Object.entries(this).map(([name, value]) => [name, jsonOf(value)]));
   }
 }
 
-function statusOf({ end, isSent, refusal, unsigned }: PaymentRecord): PaymentStatus {
-  if (end?.kind === "paid") return { state: "paid", blockIndex: end.blockIndex };
-  if (end?.kind === "void") return { state: "void", reason: end.reason };
-  if (refusal !== undefined) return { state: "refused", result: refusal };
-  if (unsigned !== undefined && !isSent) return { state: "unsigned" };
-  return { state: isSent ? "underWay" : "prepared" };
+function progressOf(record: PaymentRecord) {
+  const built = record.attempts.at(-1)?.built;
+  const signed = built !== undefined && "tx" in built ? built : undefined;
+  return {
+    status: statusOf(record),
+    fee: built?.fee,
+    txHash: signed && bytesToHex(signed.txHash),
+    tombstoneBlock: built?.tombstoneBlock,
+    keyImages: signed === undefined ? [] : keyImagesOf(signed.tx.signature),
+    transactionOutputs: outputsOf(record).map(({ role, publicKey, amount, recipient }) => ({
+      role,
+      publicKey,
+      amount,
+      recipient,
+    })),
+  };
+}
+
+function statusOf({ state }: PaymentRecord): PaymentStatus {
+  switch (state.kind) {
+    case "paid":
+      return { state: "paid", blockIndex: state.blockIndex };
+    case "void":
+      return { state: "void", reason: state.reason };
+    case "refused":
+      return { state: "refused", result: state.result };
+    case "pending":
+      return { state: "underWay" };
+    case "new":
+      throw new Error("a payment that is not stored has no status");
+    default:
+      return { state: state.kind };
+  }
+}
+
+function jsonOf(value: unknown): unknown {
+  if (typeof value === "bigint") return String(value);
+  if (typeof value !== "object" || value === null) return value;
+  if (value instanceof Uint8Array) return bytesToHex(value);
+  if (value instanceof Date) return value.toISOString();
+  if (Array.isArray(value)) return value.map(jsonOf);
+  if (isAddress(value)) return encodePrintable({ kind: "publicAddress", address: value });
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, jsonOf(part)]));
+}
+
+function isAddress(value: object): value is PaymentTerms["recipients"][number] {
+  return "spendPublicKey" in value;
 }

@@ -1,10 +1,11 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Tx } from "@mobilecoin-ts/transaction";
+import type { AmountInput } from "./arguments.ts";
 
 export interface PaymentOptions {
   readonly to: PublicAddress;
-  /** In smallest units of the token. */
-  readonly amount: bigint;
+  /** A number of smallest units, or a value with its token. */
+  readonly amount: AmountInput;
   readonly tokenId?: bigint;
   /** Of the payment request being answered; told to the recipient. */
   readonly paymentRequestId?: bigint;

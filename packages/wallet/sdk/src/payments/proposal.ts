@@ -1,41 +1,37 @@
 import { AttestationError } from "@mobilecoin-ts/attestation";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentAccess, ProposeOptions } from "../network/ledger-access.ts";
-import type { PreparedPayment } from "./prepared-payment.ts";
 
-/** What is known after a transaction was proposed. */
-export type Answer =
-  | { readonly kind: "accepted" }
-  /** An input is spent or an output is there already: by another payment, or by this one, which came through before. */
-  | { readonly kind: "perhapsInLedger" }
-  | { readonly kind: "refused"; readonly result: string; readonly message: string }
-  /** It reached nobody. */
-  | { readonly kind: "notTaken"; readonly error: unknown }
-  /** Somebody may have taken it. */
-  | { readonly kind: "lost"; readonly error: unknown };
-
-const PERHAPS_IN_LEDGER: ReadonlySet<string> = new Set([
-  "ContainsSpentKeyImage",
-  "ContainsExistingOutputPublicKey",
-]);
-
-/** Proposes a payment's transaction. */
-export async function propose(
-  ledger: PaymentAccess,
-  { tx }: PreparedPayment,
-  options: ProposeOptions,
-): Promise<Answer> {
-  try {
-    const outcome = await ledger.propose(tx, options);
-    if (outcome.accepted) return { kind: "accepted" };
-    const { result, message } = outcome;
-    return PERHAPS_IN_LEDGER.has(result) ? { kind: "perhapsInLedger" } : { kind: "refused", result, message };
-  } catch (error) {
-    return { kind: isNotTaken(error) ? "notTaken" : "lost", error };
-  }
+export interface Rejection {
+  readonly kind: "rejected";
+  readonly result: string;
+  readonly message: string;
 }
 
-function isNotTaken(error: unknown): boolean {
-  // An enclave that does not prove itself is sent nothing.
-  return error instanceof AttestationError || (error instanceof SdkError && error.data.taken === "no");
+/** What the wallet knows after it has proposed a transaction. */
+export type Response =
+  | { readonly kind: "accepted" }
+  /** The ledger already has one of its inputs or outputs, possibly because this very transaction has landed. */
+  | { readonly kind: "inputSpent" | "outputExists" }
+  | Rejection
+  /** `unreached`: no node received it. `lost`: a node may have accepted it. */
+  | { readonly kind: "unreached" | "lost"; readonly error: unknown };
+
+/** Proposes a transaction and classifies the result. Never throws. */
+export async function propose(network: PaymentAccess, tx: Tx, options: ProposeOptions): Promise<Response> {
+  try {
+    const outcome = await network.propose(tx, options);
+    if (outcome.accepted) return { kind: "accepted" };
+    const { result, message } = outcome;
+    if (result === "ContainsSpentKeyImage") return { kind: "inputSpent" };
+    return result === "ContainsExistingOutputPublicKey"
+      ? { kind: "outputExists" }
+      : { kind: "rejected", result, message };
+  } catch (error) {
+    // Nothing is sent to an enclave that fails attestation.
+    const isUnreached =
+      error instanceof AttestationError || (error instanceof SdkError && error.data.taken === "no");
+    return { kind: isUnreached ? "unreached" : "lost", error };
+  }
 }

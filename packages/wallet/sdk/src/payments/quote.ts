@@ -1,7 +1,7 @@
 import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import type { PaymentOrder } from "./payment-order.ts";
-import type { Payments } from "./payments.ts";
+import type { Intent } from "./intent.ts";
+import type { Pipeline } from "./pipeline.ts";
 
 /** What a payment costs and takes, as things stand. All amounts are in smallest units of its token. */
 export interface Quote {
@@ -19,13 +19,14 @@ export interface Quote {
 }
 
 /** @throws SdkError as `Wallet.prepare`, but for `WouldNeedDefragmentation` */
-export async function quoteOf(payments: Payments, order: PaymentOrder): Promise<Quote> {
-  const { tokenId, outlay: amount } = order;
+export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): Promise<Quote> {
+  const { tokenId, amount } = intent.terms;
   const quote = (fee: bigint, merges: number): Quote => {
     return { tokenId, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
   };
   try {
-    return quote((await payments.quote(order)).fee, 0);
+    await drafter.refresh();
+    return quote((await planner.plan(intent)).fee, 0);
   } catch (error) {
     if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
     return quote(error.data.mergeFee, error.data.merges);

@@ -1,23 +1,28 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { Point } from "@mobilecoin-ts/curve";
 import {
   type Amount,
   type BlockIndex,
   checkReceipt,
   confirmationNumber,
-  createOnetimeKeys,
   MAX_TOMBSTONE_BLOCKS,
   maskAmount,
   type Receipt,
   receiptCodec,
   TransactionError,
-  type TxOut,
 } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
-import type { WalletCore } from "../wallet/wallet-core.ts";
-import type { OutputKeys } from "./output-keys.ts";
-import { amountsOf } from "./payee.ts";
-import type { PaymentRecord } from "./payment-record.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { AccountSource } from "../sync/account-source.ts";
+import { prefixOf } from "./attempt.ts";
+import { outputsOf, type PaymentRecord } from "./state.ts";
+import { canonicalLeg, type PaymentTerms, payeesOf } from "./terms.ts";
+
+/** The parts of a wallet that verifying a receipt uses. */
+interface Recipient {
+  readonly account: AccountKeys;
+  readonly source: AccountSource;
+  readonly sync: () => Promise<void>;
+}
 
 /** Longest receipt that is read, bytes; real ones have some 150. */
 const MAX_RECEIPT_LENGTH = 1024;
@@ -61,44 +66,34 @@ export type ReceiptStatus =
       readonly why: "encoding" | "confirmation" | "amount" | "tombstone";
     };
 
-/** The outputs of a payment for its recipients, in their order, whichever device built it. */
-export function paidOutputsOf({ terms }: PaymentRecord, keys: OutputKeys): readonly PaidOutput[] {
-  if (terms.recipients.length === 0) return [];
-  const { tokenId } = terms;
-  const amounts = amountsOf(terms);
-  return terms.recipients.map((recipient, position) => {
-    const amount = { value: amounts[position]!, tokenId };
-    const points = {
-      viewPublicKey: Point.decode(recipient.viewPublicKey),
-      spendPublicKey: Point.decode(recipient.spendPublicKey),
-    };
-    const { publicKey, sharedSecret } = createOnetimeKeys(points, keys.of(recipient, amount, position));
-    return {
-      ...amount,
-      recipient,
-      publicKey,
-      sharedSecret,
-      confirmationNumber: confirmationNumber(sharedSecret),
-    };
+/** Returns the outputs that a payment creates for its recipients, in the order of `terms`. */
+export function paidOutputsOf(record: PaymentRecord, terms: PaymentTerms): readonly PaidOutput[] {
+  const remaining = new Set(outputsOf(record));
+  return payeesOf(terms).flatMap((payee) => {
+    for (const output of remaining) {
+      const { publicKey, sharedSecret, amount, recipient } = output;
+      if (sharedSecret === undefined || amount === undefined || recipient === undefined) continue;
+      if (canonicalLeg({ amount, recipient }) !== canonicalLeg(payee)) continue;
+      remaining.delete(output);
+      return {
+        ...amount,
+        recipient: payee.recipient,
+        publicKey,
+        sharedSecret,
+        confirmationNumber: confirmationNumber(sharedSecret),
+      };
+    }
+    return [];
   });
 }
 
-/**
- * Receipts of a payment, from the keys of its outputs.
- *
- * @param change of the payment, where the ledger has it
- */
-export function receiptsOf(
-  record: PaymentRecord,
-  keys: OutputKeys,
-  change: TxOut | undefined,
-): readonly PaymentReceipt[] {
-  const { attempts, end } = record;
-  const attempt = attempts.at(-1);
-  const version = (change ?? attempt?.tx.prefix.outputs[0])?.maskedAmount?.version ?? 2;
-  const madeBefore = end?.kind === "paid" ? end.blockIndex + 1n : 0n;
-  const tombstoneBlock = attempt?.tombstoneBlock ?? madeBefore;
-  return paidOutputsOf(record, keys).map((output) => {
+/** Returns a receipt for each output of `paidOutputsOf`. */
+export function receiptsOf(record: PaymentRecord, terms: PaymentTerms): readonly PaymentReceipt[] {
+  const { attempts, state } = record;
+  const built = attempts.at(-1)?.built;
+  const version = (built && prefixOf(built).outputs[0]?.maskedAmount?.version) ?? 2;
+  const tombstoneBlock = built?.tombstoneBlock ?? (state.kind === "paid" ? state.blockIndex + 1n : 0n);
+  return paidOutputsOf(record, terms).map((output) => {
     const { recipient, publicKey, sharedSecret, confirmationNumber: confirmation, value, tokenId } = output;
     const { maskedAmount } = maskAmount(version, output, sharedSecret);
     const bytes = receiptCodec.encode({ publicKey, confirmation, tombstoneBlock, maskedAmount }, "wire");
@@ -107,7 +102,7 @@ export function receiptsOf(
 }
 
 /** As `OpenWallet.verifyReceipt`. */
-export async function verifyReceipt(core: WalletCore, bytes: Uint8Array): Promise<ReceiptStatus> {
+export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise<ReceiptStatus> {
   const claim = readReceipt(core, bytes);
   if ("why" in claim) return { state: "invalid", why: claim.why };
   await core.sync();
@@ -126,7 +121,7 @@ export async function verifyReceipt(core: WalletCore, bytes: Uint8Array): Promis
 }
 
 function readReceipt(
-  { account }: WalletCore,
+  { account }: Recipient,
   bytes: Uint8Array,
 ):
   | { readonly receipt: Receipt; readonly amount: Amount }

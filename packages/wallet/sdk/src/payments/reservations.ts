@@ -1,38 +1,56 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type BlockIndex, keyImagesOf } from "@mobilecoin-ts/transaction";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import type { PreparedPayment } from "./prepared-payment.ts";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { OwnedOutputs } from "../sync/owned-outputs.ts";
+import { spentKeyImages } from "./attempt.ts";
+import type { PaymentInput } from "./inputs.ts";
+import type { Journal } from "./journal.ts";
+import { liveAttempts, type PaymentRecord } from "./state.ts";
 
-/** Which outputs payments under way spend, so that no other payment takes them. */
-export class Reservations<Holder> {
-  readonly #held = new Map<string, { readonly holder: Holder; readonly tombstoneBlock: bigint }>();
+interface Holders {
+  readonly blockCount: BlockCount;
+  /** By key image in hex. */
+  readonly records: ReadonlyMap<string, PaymentRecord>;
+  /** The first bytes of those key images, so that few outputs of a large account have to be converted to hex. */
+  readonly prefixes: ReadonlySet<number>;
+}
 
-  /** First bytes of key images that were ever held: few outputs of a large account have to be looked up. */
-  readonly #beginnings = new Set<number>();
+/** Derives from the journal which outputs are reserved. Pending and unsigned payments reserve their inputs. */
+export class Reservations {
+  readonly #journal: Journal;
+  readonly #outputs: OwnedOutputs;
+  #holders: Holders | undefined;
 
-  /** Holds what a payment spends until it is released, or expires. */
-  hold(holder: Holder, { tx, tombstoneBlock }: PreparedPayment): void {
-    for (const keyImage of keyImagesOf(tx.signature)) {
-      this.#held.set(bytesToHex(keyImage), { holder, tombstoneBlock });
-      this.#beginnings.add(beginningOf(keyImage));
+  constructor(journal: Journal, outputs: OwnedOutputs) {
+    this.#journal = journal;
+    this.#outputs = outputs;
+    journal.subscribe(() => {
+      this.#holders = undefined;
+    });
+  }
+
+  /** Returns the payment that has reserved an output. */
+  holderOf({ keyImage }: Pick<PaymentInput, "keyImage">): PaymentRecord | undefined {
+    if (this.#holders?.blockCount !== this.#outputs.blockCount) this.#holders = this.#collect();
+    const { records, prefixes } = this.#holders;
+    return prefixes.has(prefixOf(keyImage)) ? records.get(bytesToHex(keyImage)) : undefined;
+  }
+
+  #collect(): Holders {
+    const { blockCount } = this.#outputs;
+    const records = new Map<string, PaymentRecord>();
+    const prefixes = new Set<number>();
+    for (const record of this.#journal.open.values()) {
+      if (record.state.kind !== "pending" && record.state.kind !== "unsigned") continue;
+      const unexpired = liveAttempts(record).filter(({ built }) => built.tombstoneBlock > blockCount);
+      for (const keyImage of unexpired.flatMap(({ built }) => spentKeyImages(built, this.#outputs))) {
+        records.set(bytesToHex(keyImage), record);
+        prefixes.add(prefixOf(keyImage));
+      }
     }
-  }
-
-  release(holder: Holder): void {
-    for (const [keyImage, held] of this.#held) if (held.holder === holder) this.#held.delete(keyImage);
-  }
-
-  /** Who holds an output, of those whose payments can still get into the block of this index. */
-  holderOf({ keyImage }: Pick<WalletTxOut, "keyImage">, blockIndex: BlockIndex): Holder | undefined {
-    if (!this.#beginnings.has(beginningOf(keyImage))) return undefined;
-    const key = bytesToHex(keyImage);
-    const held = this.#held.get(key);
-    if (held === undefined || held.tombstoneBlock > blockIndex) return held?.holder;
-    this.#held.delete(key);
-    return undefined;
+    return { blockCount, records, prefixes };
   }
 }
 
-function beginningOf(keyImage: Uint8Array): number {
-  return keyImage[0]! | (keyImage[1]! << 8) | (keyImage[2]! << 16) | (keyImage[3]! << 24);
+function prefixOf(keyImage: Uint8Array): number {
+  return keyImage[0]! | (keyImage[1]! << 8) | (keyImage[2]! << 16);
 }

@@ -1,30 +1,34 @@
 import { MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import type { IdentifiedOrder } from "../payments/outbox.ts";
-import type { PaymentRecord } from "../payments/payment-record.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import type { Intent } from "../payments/intent.ts";
+import type { PaymentRecord } from "../payments/state.ts";
 import { keyImageRequestOf, readKeyImages, readSignedPayment } from "./signer-files.ts";
 
 /** Blocks that a payment may take, unless told, which somebody carries to its signer and back: about half of what nodes allow. */
 const CARRIED_TOMBSTONE_DISTANCE = 10_000n;
 
 /** As `OpenWallet.keyImageRequest`. */
-export async function requestKeyImages({ account, source, sync }: WalletCore): Promise<string | undefined> {
+export async function requestKeyImages({
+  account,
+  source,
+  sync,
+}: PaymentContext): Promise<string | undefined> {
   await sync();
   const { unverified } = source.outputs;
   return unverified.length === 0 ? undefined : keyImageRequestOf(account, unverified);
 }
 
 /** As `OpenWallet.acceptKeyImages`. */
-export async function acceptKeyImages({ account, source }: WalletCore, file: string): Promise<void> {
+export async function acceptKeyImages({ account, source }: PaymentContext, file: string): Promise<void> {
   source.outputs.verify(readKeyImages(account, source.outputs, file));
   await source.learnSpent?.();
 }
 
 /** As `OpenWallet.prepareUnsigned`. */
 export async function prepareUnsigned(
-  { outbox, source }: WalletCore,
-  order: IdentifiedOrder,
+  { pipeline, source }: PaymentContext,
+  intent: Intent,
   tombstoneDistance = CARRIED_TOMBSTONE_DISTANCE,
 ): Promise<PaymentRecord> {
   if (tombstoneDistance < 1n || tombstoneDistance > MAX_TOMBSTONE_BLOCKS) {
@@ -34,10 +38,10 @@ export async function prepareUnsigned(
     );
   }
   try {
-    return await outbox.prepareUnsigned(order, tombstoneDistance);
+    return await pipeline.prepare(intent, { tombstoneDistance });
   } catch (error) {
     const isShort = error instanceof SdkError && error.code === "InsufficientFunds";
-    const { tokenId } = order.terms;
+    const { tokenId } = intent.terms;
     if (!isShort || !source.outputs.unverified.some(({ amount }) => amount.tokenId === tokenId)) throw error;
     throw new SdkError(
       "SpendKeyNeeded",
@@ -50,15 +54,15 @@ export async function prepareUnsigned(
 
 /** As `OpenWallet.acceptSigned`. */
 export async function acceptSigned(
-  { account, network, outbox, source }: WalletCore,
+  { account, network, pipeline, source }: PaymentContext,
   file: string,
 ): Promise<PaymentRecord> {
   // Another process may have asked.
-  await outbox.resume();
-  const { payment, attempt } = readSignedPayment(file, outbox.open, {
+  await pipeline.resume();
+  const { payment, event } = readSignedPayment(file, pipeline.journal.open.values(), {
     keys: account,
     outputs: source.outputs,
     network: await network.networkState(),
   });
-  return attempt === undefined ? payment : outbox.addSigned(payment, attempt);
+  return event === undefined ? payment : pipeline.journal.apply(payment.id, event);
 }

@@ -13,9 +13,9 @@ import {
 } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
-import { signedPayment } from "../payments/build-payment.ts";
-import type { PaymentRecord } from "../payments/payment-record.ts";
-import type { PreparedPayment } from "../payments/prepared-payment.ts";
+import { newAttempt, prefixOf } from "../payments/attempt.ts";
+import { signedPayment } from "../payments/build.ts";
+import type { PaymentEvent, PaymentRecord } from "../payments/state.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import { questionsFor } from "../sync/unverified-outputs.ts";
@@ -51,38 +51,40 @@ export interface SigningContext {
   readonly network: NetworkState;
 }
 
-/** A payment, and the signed transaction that an answer holds for it; undefined where the payment has it already. */
+/** A payment, and the event that stores its signature. The event is undefined if the payment is already signed. */
 export interface SignedAnswer {
   readonly payment: PaymentRecord;
-  readonly attempt: PreparedPayment | undefined;
+  readonly event: PaymentEvent | undefined;
 }
 
 /**
- * Finds the payment whose signature an answer holds, and checks that.
+ * Finds the payment that a signer's response belongs to, and verifies the signature.
  *
- * @param open payments that it can be for
- * @throws SdkError `ForeignAnswer`
+ * @throws SdkError `ForeignAnswer`.
  */
 export function readSignedPayment(
   file: string,
-  open: readonly PaymentRecord[],
+  open: Iterable<PaymentRecord>,
   { keys, outputs, network }: SigningContext,
 ): SignedAnswer {
   return reading(() => {
     const answer = txSignResponseFile.parse(file);
     requireKnownKeyImages(answer.txos, outputs);
     const hash = txPrefixHash(answer.tx.prefix);
-    const isOf = (prefix: Parameters<typeof txPrefixHash>[0]) => equalBytes(txPrefixHash(prefix), hash);
     for (const payment of open) {
-      const { unsigned, attempts } = payment;
-      if (attempts.some(({ tx }) => isOf(tx.prefix))) return { payment, attempt: undefined };
-      if (unsigned === undefined || !isOf(unsigned.unsigned.txPrefix)) continue;
-      const request = txSignRequest(unsigned.unsigned, accountIdOf(keys));
-      return { payment, attempt: signedPayment(unsigned, acceptSignedTx(request, answer), network) };
+      const attempt = payment.attempts.find(({ built }) => equalBytes(txPrefixHash(prefixOf(built)), hash));
+      if (attempt === undefined || payment.state.kind === "abandoned") continue;
+      const { id: unsignedId, built } = attempt;
+      if ("tx" in built) return { payment, event: undefined };
+      if (payment.state.kind !== "unsigned" || attempt !== payment.attempts.at(-1)) continue;
+      const signed = acceptSignedTx(txSignRequest(built.unsigned, accountIdOf(keys)), answer);
+      // The signer's file is a complete transaction.
+      const signedAttempt = newAttempt(signedPayment(built, signed, network), attempt.outputs, true);
+      return { payment, event: { type: "signed", unsignedId, attempt: signedAttempt } };
     }
     throw new SdkError(
       "ForeignAnswer",
-      "no payment awaits this signature: it is of another wallet, or its payment was made, has expired or was discarded",
+      "no payment is waiting for this signature: it belongs to another wallet, or its payment was made, expired or was discarded",
     );
   });
 }

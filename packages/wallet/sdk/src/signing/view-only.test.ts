@@ -261,7 +261,8 @@ describe("a signer out of reach", () => {
     const given = await wallet.prepareUnsigned(all);
     const signed = answerSigned(await given.signingRequest());
     await expect(wallet.prepareUnsigned(toBob)).rejects.toMatchObject({ code: "InsufficientFunds" });
-    expect((await wallet.discard(given)).status).toEqual({ state: "void", reason: "discarded" });
+    // The signer's response is a complete transaction, so this payment can still land.
+    expect((await wallet.discard(given)).status).toEqual({ state: "abandoned" });
     await expect(wallet.acceptSigned(signed)).rejects.toMatchObject({ code: "ForeignAnswer" });
     const expiring = await wallet.prepareUnsigned(all, { tombstoneDistance: 2n });
     for (let block = 0; block < 2; block++) ledger.append([]);

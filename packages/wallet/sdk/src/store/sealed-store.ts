@@ -127,6 +127,14 @@ export class SealedStore {
     return records.flatMap((record) => (record?.content === undefined ? [] : [record.content]));
   }
 
+  /** Yields the same contents as `all`, but holds only one record in memory at a time. */
+  async *each(kind: string): AsyncGenerator<Uint8Array> {
+    for (const name of await this.#store.names(this.#cipher.prefix(kind))) {
+      const content = (await this.#read(kind, name))?.content;
+      if (content !== undefined) yield content;
+    }
+  }
+
   async #read(kind: string, name: string): Promise<FoundRecord | undefined> {
     for (;;) {
       const sealed = await this.#store.get(name);

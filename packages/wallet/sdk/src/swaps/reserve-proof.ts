@@ -12,9 +12,9 @@ import {
 import { SdkError } from "../error.ts";
 import type { LedgerAccess, PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
-import { credentialsOf } from "../payments/payment-input.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import { credentialsOf } from "../payments/inputs.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
 import { readOffer } from "./swap-terms.ts";
 
 /** More of a token than there can be, so that nobody can take the offer that the proof is. */
@@ -36,7 +36,7 @@ export type ReserveStatus =
 
 /** As `OpenWallet.proveReserve`. */
 export async function proveReserve(
-  { account: keys, network, source, sync, random }: WalletCore,
+  { account: keys, network, source, sync, random }: PaymentContext,
   publicKey: Uint8Array,
 ): Promise<Uint8Array> {
   const account = requireSpendKey(keys);

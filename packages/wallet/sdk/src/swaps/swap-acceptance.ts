@@ -1,45 +1,27 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import {
-  EmptyMemoBuilder,
-  reservedSubaddresses,
-  type SignedContingentInput,
-  sciKeyImage,
-} from "@mobilecoin-ts/transaction";
+import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import type { IdentifiedOrder } from "../payments/outbox.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import type { Intent } from "../payments/intent.ts";
+import { idOfSpending } from "../payments/terms.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
 import type { SwapTerms } from "./swap-terms.ts";
 
-/** The payment that takes an offer, or a part of it: what it gives comes to the account, less the fee. */
-export function acceptanceOrder(
-  { account }: WalletCore,
+/** Returns the intent to take all or part of an offer. The account receives what the offer gives, less the fee. */
+export function acceptanceIntent(
   offer: SignedContingentInput,
   { gives, wants, partial }: SwapTerms,
-  fill = partial?.maxFill,
-): IdentifiedOrder {
-  const reserved = reservedSubaddresses(account);
+  fill: bigint | undefined,
+): Intent {
   const { tokenId } = gives;
-  const change = partial && { value: partial.maxFill - fill!, tokenId };
+  const change = partial && { value: partial.maxFill - (fill ?? partial.maxFill), tokenId };
   const detail = `${gives.value} ${tokenId}`;
   return {
-    id: `swap ${bytesToHex(sciKeyImage(offer))} ${gives.value}`,
+    id: `${idOfSpending("swap", sciKeyImage(offer))} ${gives.value}`,
     terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value, recipients: [], detail },
-    order: (keys) => ({
-      ...{ tokenId: wants.tokenId, outlay: wants.value, recipients: [], keys },
-      taken: { offer, change, tokenId },
-      isChoosable: (output) => !isInRing(output, offer),
-      // No memo can speak of two tokens.
-      memoBuilder: () => new EmptyMemoBuilder(),
-      addOutputs: (builder, fee) => {
-        const received = { value: gives.value - fee, tokenId };
-        if (received.value < 0n) {
-          throw new SdkError("InsufficientFunds", "the offer gives less than the fee of taking it");
-        }
-        const txPrivateKey = keys.of(reserved.changeSubaddress, received);
-        return [builder.addChangeOutput(received, reserved, { txPrivateKey })];
-      },
-    }),
+    taken: { offer, change, tokenId },
+    isSelectable: (output) => !isInRing(output, offer),
+    // No memo can describe two tokens.
+    memoBuilder: () => new EmptyMemoBuilder(),
   };
 }
 
@@ -51,7 +33,7 @@ function isInRing({ globalIndex }: WalletTxOut, offer: SignedContingentInput): b
 /** What to tell in place of `InsufficientFunds` where the account has the money, and the offer's ring keeps it from being spent. */
 export function shortByRing(
   error: unknown,
-  { source }: WalletCore,
+  { source }: PaymentContext,
   offer: SignedContingentInput,
   { wants }: SwapTerms,
 ): SdkError | undefined {

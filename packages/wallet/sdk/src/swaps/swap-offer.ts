@@ -9,13 +9,14 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
-import { ringsOf } from "../payments/build-payment.ts";
 import { mergingFor, mostInputs } from "../payments/coin-selection.ts";
-import { credentialsOf } from "../payments/payment-input.ts";
-import { minimumFeeOf } from "../payments/payments.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import { insufficientFunds } from "../payments/errors.ts";
+import { credentialsOf } from "../payments/inputs.ts";
+import { minimumFeeOf } from "../payments/planner.ts";
+import { ringsOf } from "../payments/rings.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
 
 export interface OfferTerms {
   readonly give: Amount;
@@ -29,7 +30,7 @@ export interface OfferTerms {
 
 /** Signs an offer of one of these outputs; what it is worth beyond the offer comes back as change. */
 export async function signOffer(
-  { account: keys, network, random }: WalletCore,
+  { account: keys, network, random }: PaymentContext,
   free: readonly WalletTxOut[],
   { give, want, payTo, minFill, tombstoneDistance }: OfferTerms,
 ): Promise<SignedContingentInput> {
@@ -75,7 +76,11 @@ function noSingleOutput(
   const merging = mergingFor(values, value, fee, mostInputs(txOutCount), 1);
   const data = { tokenId, outputs: free.length };
   if (merging === undefined) {
-    return new SdkError("InsufficientFunds", "the account does not hold what it is to offer", { data });
+    return insufficientFunds(
+      "the spendable balance does not cover the offer",
+      { tokenId, amount: value, fee: 0n },
+      values,
+    );
   }
   return new SdkError(
     "WouldNeedDefragmentation",

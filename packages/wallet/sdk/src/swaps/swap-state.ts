@@ -1,6 +1,12 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type SignedContingentInput, sciKeyImage, txOutEquals } from "@mobilecoin-ts/transaction";
-import type { WalletCore } from "../wallet/wallet-core.ts";
+import {
+  EmptyMemoBuilder,
+  type SignedContingentInput,
+  sciKeyImage,
+  txOutEquals,
+} from "@mobilecoin-ts/transaction";
+import type { PaymentContext } from "../payments/context.ts";
+import { requiredOutputsOf } from "../payments/inputs.ts";
+import { sweepIntent } from "../payments/intent.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**
@@ -9,7 +15,7 @@ import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
  * @throws SdkError `InvalidOffer` for one that is not of this ledger, or made for another block version
  */
 export async function offerStateOf(
-  { source, network, lookup, outbox }: WalletCore,
+  { source, network, pipeline }: PaymentContext,
   offer: SignedContingentInput,
   { tombstoneBlock }: SwapTerms,
 ): Promise<"open" | "taken" | "cancelled" | "expired"> {
@@ -22,11 +28,17 @@ export async function offerStateOf(
   }
   const keyImage = sciKeyImage(offer);
   const own = source.outputs.find(keyImage);
-  const spentIn = own === undefined ? await lookup.spentIn(keyImage) : own.spentIn;
-  if (spentIn !== undefined) {
-    return outbox.changeOf(`cancelSwap ${bytesToHex(keyImage)}`) !== undefined ? "cancelled" : "taken";
+  if (own?.spentIn !== undefined) {
+    const isCancelled = await pipeline.isPaid(sweepIntent("cancelSwap", own, () => new EmptyMemoBuilder()));
+    return isCancelled ? "cancelled" : "taken";
   }
+  // Taking the offer creates these outputs, so they are checked before its key image.
+  const isBlocked = requiredOutputsOf(offer).some(
+    ({ publicKey }) => source.outputs.blockOf(publicKey) !== undefined,
+  );
+  if (own === undefined && (await pipeline.ledger.lookup.spentIn(keyImage)) !== undefined) return "taken";
   if (tombstoneBlock !== undefined && tombstoneBlock <= blockCount) return "expired";
+  if (isBlocked) throw invalidOffer("the ledger already contains one of the outputs that it requires");
   if (offer.blockVersion === blockVersion) return "open";
-  throw invalidOffer("the network has changed its block version since; it has to be made anew");
+  throw invalidOffer("the network's block version has changed since it was made; ask for a new offer");
 }

@@ -58,7 +58,7 @@ test("a taker whose money is in the offer's ring is told so, and can pay it to t
   const bytes = await offerHidingAmong((await ledger.networkState()).txOutCount - 1n);
   const shortOf = (words: string) => ({ code: "InsufficientFunds", message: expect.stringContaining(words) });
   await using poor = await walletOf(AccountKey.random(), ledger);
-  await expect(poor.swaps.accept(bytes)).rejects.toMatchObject(shortOf("does not hold"));
+  await expect(poor.swaps.accept(bytes)).rejects.toMatchObject(shortOf("does not cover"));
   await using taker = await walletOf(bob, ledger);
   await expect(taker.swaps.accept(bytes)).rejects.toMatchObject(shortOf("in the offer's ring"));
   await (await taker.pay({ to: taker.address, amount: want.value, tokenId: 1n })).confirmed(QUICKLY);

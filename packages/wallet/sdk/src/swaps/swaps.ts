@@ -1,19 +1,18 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import {
-  type Amount,
   type SignedContingentInput,
   sciKeyImage,
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import { type AmountInput, optionalU64, positiveAmount } from "../payments/arguments.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import { historyMemos, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
-import { historyMemos } from "../payments/payment-order.ts";
+import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { WaitOptions } from "../payments/prepared-payment.ts";
-import { takingOrder } from "../payments/taking-order.ts";
-import { TOMBSTONE_DISTANCE } from "../wallet/wallet.ts";
-import type { WalletCore } from "../wallet/wallet-core.ts";
-import type { GiftsAndOffers } from "./set-aside.ts";
-import { acceptanceOrder, shortByRing } from "./swap-acceptance.ts";
+import type { GiftsAndOffers } from "./earmarks.ts";
+import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
 import { signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
@@ -44,19 +43,19 @@ export type SwapStatus =
 
 /** Swaps of one token for another, between people who need not trust each other. */
 export class Swaps {
-  readonly #core: WalletCore;
-  readonly #setAside: GiftsAndOffers;
+  readonly #core: PaymentContext;
+  readonly #earmarks: GiftsAndOffers;
 
-  constructor(core: WalletCore, setAside: GiftsAndOffers) {
+  constructor(core: PaymentContext, earmarks: GiftsAndOffers) {
     this.#core = core;
-    this.#setAside = setAside;
+    this.#earmarks = earmarks;
   }
 
   /** Offers of the account that stand. What they give is set aside until they are taken, cancelled or over. Throws as `OpenWallet.sync`. */
   async list(): Promise<readonly SwapOffer[]> {
     await this.#core.sync();
-    await this.#setAside.refresh();
-    return this.#setAside.offers.map(offerOf);
+    await this.#earmarks.refresh();
+    return this.#earmarks.offers.map(offerOf);
   }
 
   /**
@@ -65,12 +64,13 @@ export class Swaps {
    * @throws SdkError `InvalidPayment`, `InsufficientFunds`, and `WouldNeedDefragmentation` where no single output holds
    * what is to be given
    */
-  async offer(give: Amount, want: Amount, options: OfferOptions = {}): Promise<SwapOffer> {
+  async offer(giving: AmountInput, wanting: AmountInput, options: OfferOptions = {}): Promise<SwapOffer> {
+    const [give, want] = [positiveAmount(giving), positiveAmount(wanting)];
     const { partial, payTo = this.#core.account.defaultSubaddress } = options;
     const { tombstoneDistance = TOMBSTONE_DISTANCE } = options;
-    const minFill = partial?.minFill;
-    if (give.value <= 0n || want.value <= 0n || give.tokenId === want.tokenId) {
-      throw new SdkError("InvalidPayment", "a swap gives something of one token for something of another");
+    const minFill = optionalU64(partial?.minFill, "minFill");
+    if (give.tokenId === want.tokenId) {
+      throw new SdkError("InvalidPayment", "a swap must exchange two different tokens");
     }
     if (minFill !== undefined && (minFill <= 0n || minFill > give.value)) {
       throw new SdkError(
@@ -78,9 +78,12 @@ export class Swaps {
         "the least that can be taken lies between 1 and all that is given",
       );
     }
-    return this.#core.payments.choose(give.tokenId, async (free) => {
+    const { pipeline } = this.#core;
+    await pipeline.resume();
+    return pipeline.drafter.exclusively(async () => {
+      const free = pipeline.planner.available(give.tokenId);
       const offer = await signOffer(this.#core, free, { give, want, payTo, minFill, tombstoneDistance });
-      await this.#setAside.add(offer);
+      await this.#earmarks.add(offer);
       return offerOf(offer);
     });
   }
@@ -115,19 +118,15 @@ export class Swaps {
     { fill, ...waiting }: WaitOptions & { readonly fill?: bigint } = {},
   ): Promise<Payment> {
     const taken = readOffer(bytesOf(offer));
-    const terms = termsOf(taken, fill);
-    const { sync, pay, outbox } = this.#core;
+    const terms = termsOf(taken, optionalU64(fill, "fill"));
+    const { sync, pay, pipeline } = this.#core;
     await sync();
-    const order = acceptanceOrder(this.#core, taken, terms, fill);
-    // One that this account has taken is no longer open, and its payment is given again.
-    const isOurs = () => outbox.changeOf(order.id) !== undefined;
-    const state = isOurs() ? "open" : await offerStateOf(this.#core, taken, terms);
-    if (state !== "open") {
-      // Another device of the account may have taken it in a block since.
-      await sync();
-      if (!isOurs()) throw unavailable(state);
-    }
-    return this.#telling(taken, terms, () => pay(order, waiting)).catch((error: unknown) => {
+    const intent = acceptanceIntent(taken, terms, fill);
+    const state = await offerStateOf(this.#core, taken, terms);
+    // If this account took the offer, on any device, the pipeline returns that payment.
+    if (state === "cancelled" || (state === "expired" && !pipeline.journal.open.has(intent.id)))
+      throw unavailable(state);
+    return this.#telling(taken, terms, () => pay(intent, waiting)).catch((error: unknown) => {
       throw shortByRing(error, this.#core, taken, terms) ?? error;
     });
   }
@@ -145,8 +144,8 @@ export class Swaps {
     if (own === undefined) {
       throw new SdkError("InvalidOffer", "only the account that made an offer can withdraw it");
     }
-    const order = takingOrder("cancelSwap", own, () => historyMemos(account));
-    return this.#telling(withdrawn, termsOf(withdrawn), () => pay(order, waiting));
+    const intent = sweepIntent("cancelSwap", own, () => historyMemos(account));
+    return this.#telling(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
   }
 
   async #requireOpen(offer: SignedContingentInput, terms: SwapTerms): Promise<void> {

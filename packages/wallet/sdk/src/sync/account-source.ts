@@ -1,7 +1,8 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
-import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
+import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 
 export interface SyncOptions {
@@ -42,6 +43,8 @@ export interface AccountSource {
    * reports those outputs. It can run at the same time as `sync`. Sources that read all blocks do not have it.
    */
   recover?(options: SyncOptions): Promise<BlockCount>;
+  /** Returns all outputs of a synced block, with which a wallet checks that a payment reached its payees. */
+  readBlock?(index: BlockIndex): Promise<BlockOutputs>;
   /** Asks what is spent of outputs whose key images were told since the last `sync`, where the source does not know by itself. */
   learnSpent?(): Promise<void>;
   /** @throws RangeError for an index that is no u64, and for more subaddresses than can be looked at */

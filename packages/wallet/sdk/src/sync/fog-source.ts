@@ -7,6 +7,7 @@ import type { AccountSource, AccountSourceOptions, ServiceHeights, SyncOptions }
 import { FogOutputs } from "./fog-outputs.ts";
 import { isLockOutput } from "./lock-output.ts";
 import { unusableState } from "./output-record.ts";
+import { type BlockOutputs, readFogBlock } from "./read-block.ts";
 import { findingsOf, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts";
 import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
 import { GAP_LIMIT, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
@@ -133,6 +134,10 @@ export class FogSource implements AccountSource {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;
     if (isGrown) this.#searchForAll();
     return isGrown;
+  }
+
+  readBlock(index: bigint): Promise<BlockOutputs> {
+    return readFogBlock(this.#ledger, index);
   }
 
   lookAt(subaddresses: Subaddresses): void {

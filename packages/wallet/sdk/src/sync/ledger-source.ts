@@ -7,6 +7,7 @@ import { InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
 import { ThreadChecker } from "../scan/thread-checker.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
+import { type BlockOutputs, missingBlock } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 
@@ -75,6 +76,11 @@ export class LedgerSource implements AccountSource {
     return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > WORTH_THREADS
       ? new ThreadChecker(options, scanThreads)
       : new InlineChecker(options);
+  }
+
+  async readBlock(index: bigint): Promise<BlockOutputs> {
+    for await (const block of this.#ledger.blocks(index, index + 1n)) if (block.index === index) return block;
+    throw missingBlock("NodeUnavailable", index);
   }
 
   lookAt(subaddresses: Subaddresses): void {

@@ -5,6 +5,7 @@ import { fogUnavailable } from "../network/call-failure.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { Spending } from "./key-image-log.ts";
+import { type BlockOutputs, readFogBlock } from "./read-block.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /** Key images that servers look up at once. */
@@ -73,6 +74,10 @@ export class WatchSource implements AccountSource {
       }
     }
     return later;
+  }
+
+  readBlock(index: bigint): Promise<BlockOutputs> {
+    return readFogBlock(this.#ledger, index);
   }
 
   lookAt(subaddresses: Parameters<AccountSource["lookAt"]>[0]): void {

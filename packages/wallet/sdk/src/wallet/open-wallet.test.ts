@@ -220,10 +220,12 @@ test("a store that fails once a payment has left is no reason to pay again", asy
     },
   };
   await using wallet = await open(failing);
-  const unknown = { code: "OutcomeUnknown", retryable: false };
-  await expect(wallet.pay(invoice)).rejects.toMatchObject(unknown);
+  const payment = await wallet.pay(invoice);
+  expect(payment.status).toEqual({ state: "underWay" });
   expect(await paidToBob()).toEqual([MOB]);
   isGone = false;
+  await wallet.sync();
+  expect(await payment.confirmed()).toBe(2n);
 });
 
 test("a damaged store pays nothing twice, is made anew from the ledger, and says so", async () => {
@@ -233,9 +235,8 @@ test("a damaged store pays nothing twice, is made anew from the ledger, and says
   await before.close();
   for (const name of await store.names("")) await store.update(name, (bytes) => bytes?.fill(7, 40, 60));
   await using after = await open();
-  expect(after.rebuilt).toEqual(["account"]);
+  expect(after.rebuilt).toEqual(["account", "offers", "payment-index", "payment"]);
   expect((await after.pay(invoice, order)).status).toEqual({ state: "paid", blockIndex: 2n });
-  expect(after.rebuilt).toContain("payment");
   expect(await paidToBob()).toEqual([MOB]);
 });
 

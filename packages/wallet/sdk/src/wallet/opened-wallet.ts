@@ -1,28 +1,28 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
+import type { Clock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { Gifts } from "../gifts/gifts.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
-import { OutputLookup } from "../network/output-lookup.ts";
-import { adoptedPayment, adoptedTerms } from "../payments/adopted-payment.ts";
+import { idempotencyKeyOf } from "../payments/arguments.ts";
+import { preparedPaymentOf } from "../payments/attempt.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import type { Intent } from "../payments/intent.ts";
 import { type MergeGoal, type MergeStep, mergeSteps } from "../payments/merge.ts";
-import { type IdentifiedOrder, Outbox } from "../payments/outbox.ts";
-import { OutputKeys } from "../payments/output-keys.ts";
-import { type Payee, type PayOptions, payeesOrder } from "../payments/payee.ts";
+import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
-import type { PaymentRecord } from "../payments/payment-record.ts";
 import {
   type PaymentRequestOptions,
   type RequestedPayment,
   requestPayment,
 } from "../payments/payment-request.ts";
-import { minimumFeeOf, Payments } from "../payments/payments.ts";
+import { Pipeline } from "../payments/pipeline.ts";
+import { minimumFeeOf } from "../payments/planner.ts";
 import type { PreparedPayment, WaitOptions } from "../payments/prepared-payment.ts";
 import { type MaxSpendable, maxSpendableOf, type Quote, quoteOf } from "../payments/quote.ts";
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
+import type { PaymentRecord } from "../payments/state.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import {
@@ -39,8 +39,8 @@ import {
 } from "../signing/offline-signing.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { GiftsAndOffers } from "../swaps/earmarks.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
-import { GiftsAndOffers } from "../swaps/set-aside.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
 import { AccountSync } from "../sync/account-sync.ts";
@@ -48,8 +48,6 @@ import type { AccountOutput } from "../sync/owned-outputs.ts";
 import { type Snapshot, takeSnapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
 import { type EventOptions, eventStream } from "./event-stream.ts";
-import { TOMBSTONE_DISTANCE } from "./wallet.ts";
-import type { WalletCore } from "./wallet-core.ts";
 import type { EventHub, WalletEvent } from "./wallet-events.ts";
 import { warmUp } from "./warm-up.ts";
 
@@ -74,6 +72,20 @@ export interface UnsignedOptions extends PayOptions {
   readonly tombstoneDistance?: bigint;
 }
 
+export interface PaymentPageOptions {
+  /** The `cursor` of the previous page. Defaults to the start of the journal. */
+  readonly after?: number;
+  /** The maximum number of payments to return. Defaults to 100. */
+  readonly limit?: number;
+}
+
+export interface PaymentPage {
+  /** Empty at the end of the journal. */
+  readonly payments: readonly Payment[];
+  /** The position after this page. */
+  readonly cursor: number;
+}
+
 /** Is told at once, so it must neither throw nor take long. */
 export interface WalletWatcher {
   /** An output of the account, as it is now. */
@@ -88,16 +100,14 @@ export interface WalletWatcher {
  */
 export class OpenWallet implements AsyncDisposable {
   readonly #options: OpenedWalletOptions;
-  readonly #payments: Payments;
-  readonly #outbox: Outbox;
-  readonly #core: WalletCore;
-  readonly #setAside: GiftsAndOffers;
+  readonly #pipeline: Pipeline;
+  readonly #core: PaymentContext;
+  readonly #earmarks: GiftsAndOffers;
   /** Money that whoever has a code may take. */
   readonly gifts: Gifts;
   /** One token for another. */
   readonly swaps: Swaps;
   readonly #sync: AccountSync;
-  readonly #closing = new AbortController();
   #snapshot: Snapshot | undefined;
   readonly #watchers = new Set<WalletWatcher>();
   #isClosed = false;
@@ -110,43 +120,37 @@ export class OpenWallet implements AsyncDisposable {
       if (event.type === "changed") this.#publishSnapshot();
       else events.emit({ type: "unreachable", error: event.error });
     });
-    const sync = () => this.#syncAndSettle({});
-    this.#setAside = new GiftsAndOffers(records, source, () => this.#publishSnapshot());
-    this.#payments = new Payments({
-      ...{ account, signer, ledger: access, source, random, clock },
-      setAside: {
-        has: (output) => this.#setAside.has(output) || this.#outbox.isAwaited(output),
-        refresh: () => this.#setAside.refresh(),
-      },
-      sync,
-      tombstoneDistance: options.tombstoneDistance ?? TOMBSTONE_DISTANCE,
-    });
-    this.#outbox = new Outbox({
-      ...{ account, payments: this.#payments, source, records, clock },
-      now: wallClock.now,
-      sync,
-      onChange: (record) => {
-        const payment = new Payment(record, this.#outbox);
-        for (const watcher of this.#watchers)
-          watcher.payment(payment, record.unsigned ?? record.attempts.at(-1));
-        events.emit({ type: "payment", payment });
-        this.#publishSnapshot();
+    const earmarks = new GiftsAndOffers(records, source, () => this.#publishSnapshot());
+    const { tombstoneDistance } = options;
+    const pipeline = new Pipeline({
+      ...{
+        account,
+        signer,
+        network: access,
+        sync: this.#sync,
+        records,
+        earmarks,
+        random,
+        clock,
+        tombstoneDistance,
       },
     });
+    pipeline.journal.subscribe((record, previous) => this.#publishPayment(record, previous));
+    this.#earmarks = earmarks;
+    this.#pipeline = pipeline;
     this.#core = {
-      ...{ account, network: access, source, random, clock, payments: this.#payments, outbox: this.#outbox },
-      lookup: new OutputLookup(access),
-      sync: (how = {}) => this.#syncAndSettle(how),
-      pay: (order, waiting = {}) => this.#withSigner(() => this.#outbox.pay(order, waiting)),
+      ...{ account, network: access, source, random, clock, pipeline },
+      sync: () => pipeline.sync(),
+      pay: (intent, waiting) => this.#withSigner(pipeline.pay(intent, waiting)),
     };
     this.gifts = new Gifts(this.#core);
-    this.swaps = new Swaps(this.#core, this.#setAside);
+    this.swaps = new Swaps(this.#core, this.#earmarks);
   }
 
   /** Follows payments that were left under way; `openWallet` does it. */
   async resume(): Promise<void> {
-    await this.#setAside.refresh();
-    await this.#outbox.resume();
+    await this.#earmarks.load();
+    await this.#pipeline.resume();
   }
 
   /** The address to be paid at. */
@@ -170,7 +174,7 @@ export class OpenWallet implements AsyncDisposable {
   /** What was known at the end of the last `sync`, at once. */
   get snapshot(): Snapshot {
     const { account, source } = this.#options;
-    this.#snapshot ??= takeSnapshot(account, source, (output) => this.#payments.isHeld(output));
+    this.#snapshot ??= takeSnapshot(account, source, (output) => this.#pipeline.planner.isReserved(output));
     return this.#snapshot;
   }
 
@@ -185,9 +189,8 @@ export class OpenWallet implements AsyncDisposable {
    */
   watch(watcher: WalletWatcher): () => void {
     const end = this.#options.source.outputs.watch((output) => watcher.output(output));
-    for (const record of this.#outbox.open) {
-      watcher.payment(new Payment(record, this.#outbox), record.unsigned ?? record.attempts.at(-1));
-    }
+    for (const record of this.#openRecords)
+      watcher.payment(this.#paymentOf(record), this.#exposeToWatchers(record));
     this.#watchers.add(watcher);
     return () => {
       end();
@@ -228,7 +231,7 @@ export class OpenWallet implements AsyncDisposable {
 
   /** As `sync`, for programs that `watch`: adds nothing up. Gives the number of blocks. */
   async catchUp(options: SyncOptions = {}): Promise<BlockCount> {
-    await this.#syncAndSettle(options);
+    await this.#pipeline.sync(options);
     const failure = this.#sync.signerFailure ?? this.#sync.takeSaveFailure();
     if (failure !== undefined) throw failure;
     return this.blockCount;
@@ -242,8 +245,8 @@ export class OpenWallet implements AsyncDisposable {
     const { events, clock } = this.#options;
     return eventStream(
       {
-        ...{ events, clock, closing: this.#closing.signal },
-        sync: (how) => this.#syncAndSettle(how),
+        ...{ events, clock, closing: this.#pipeline.tracker.closing },
+        sync: (how) => this.#pipeline.sync(how),
         firstEvent: () => (this.blockCount > 0n ? { type: "snapshot", snapshot: this.snapshot } : undefined),
       },
       options,
@@ -257,23 +260,19 @@ export class OpenWallet implements AsyncDisposable {
    * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `FeeTooHigh`, and as `Wallet.send`
    */
   async pay(to: Payee | readonly Payee[], options: PayOptions & WaitOptions = {}): Promise<Payment> {
-    return this.#core.pay(this.#orderOf(to, options), options);
+    return this.#core.pay(this.#intentOf(to, options), options);
   }
 
-  /** What a payment would cost as things stand. Throws as `pay`. */
-  quote(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Quote> {
-    const { order, id } = this.#orderOf(to, options);
-    return quoteOf(this.#payments, order(new OutputKeys(this.#options.account.viewPrivateKey, id)));
+  /** Returns what a payment would cost now. Throws like `pay`. */
+  async quote(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Quote> {
+    return quoteOf(this.#pipeline, this.#intentOf(to, options));
   }
 
   /** The most that can be paid of a token, fees set aside. @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable` */
   async maxSpendable(tokenId = 0n): Promise<MaxSpendable> {
-    await this.#syncAndSettle({});
+    await this.#pipeline.sync({});
     const fee = minimumFeeOf(await this.#options.access.networkState(), tokenId);
-    const spendable = this.#options.source.outputs.spendable(tokenId);
-    const values = spendable
-      .filter((output) => !this.#payments.isHeld(output))
-      .map(({ amount }) => amount.value);
+    const values = this.#pipeline.planner.available(tokenId).map(({ amount }) => amount.value);
     return maxSpendableOf(values, fee);
   }
 
@@ -316,7 +315,7 @@ export class OpenWallet implements AsyncDisposable {
 
   /** Builds a payment and stores it, to be looked at before `submit`. Nothing of it leaves. Throws as `pay`. */
   async prepare(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Payment> {
-    return this.#withSigner(() => this.#outbox.prepare(this.#orderOf(to, options)));
+    return this.#withSigner(this.#pipeline.prepare(this.#intentOf(to, options)));
   }
 
   /**
@@ -326,8 +325,8 @@ export class OpenWallet implements AsyncDisposable {
    * @throws SdkError `SpendKeyNeeded` where too little is known to be unspent (see `keyImageRequest`), and as `pay`
    */
   async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
-    const record = await prepareUnsigned(this.#core, this.#orderOf(to, options), options.tombstoneDistance);
-    return new Payment(record, this.#outbox);
+    const record = await prepareUnsigned(this.#core, this.#intentOf(to, options), options.tombstoneDistance);
+    return this.#paymentOf(record);
   }
 
   /**
@@ -336,7 +335,7 @@ export class OpenWallet implements AsyncDisposable {
    * @throws SdkError `ForeignAnswer`
    */
   async acceptSigned(file: string): Promise<Payment> {
-    return new Payment(await acceptSigned(this.#core, file), this.#outbox);
+    return this.#paymentOf(await acceptSigned(this.#core, file));
   }
 
   /**
@@ -380,47 +379,80 @@ export class OpenWallet implements AsyncDisposable {
     return answerSignerRequest(this.#options.account, file, this.#options.random);
   }
 
-  /** Gives up a payment that was prepared and not submitted. @throws SdkError `InvalidPayment` where it may have left */
+  /**
+   * Discards a payment that was prepared but not submitted, and releases its inputs. It becomes `void` immediately, or
+   * `abandoned` if its transaction has left the wallet through `transaction`, `signingRequest`, a watcher or a node.
+   *
+   * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`.
+   */
   async discard(payment: Payment | string): Promise<Payment> {
-    const id = typeof payment === "string" ? payment : payment.id;
-    return new Payment(await this.#outbox.discard(id), this.#outbox);
+    return this.#paymentOf(await this.#pipeline.journal.apply(idOf(payment), { type: "discarded" }));
   }
 
-  /** Makes a prepared payment; as often as one likes, it is made once. Throws as `pay`. */
+  /** Submits a prepared payment. It is made once, however often this is called. Throws like `pay`. */
   async submit(payment: Payment | string, options: WaitOptions = {}): Promise<Payment> {
-    const id = typeof payment === "string" ? payment : payment.id;
-    return new Payment(await this.#outbox.submit(id, options), this.#outbox);
+    return this.#paymentOf(await this.#pipeline.submit(idOf(payment), options));
   }
 
   /**
-   * Takes over a transaction that another program built for this account: what it spends is held, and it is proposed until the ledger has
-   * it or never can. The same id twice is one payment.
+   * Adds a transaction that other software built for this account to the journal. Once it is submitted, its inputs are
+   * reserved and it is proposed until it lands or never can. Adopting it again under the same id has no effect.
    *
-   * @param isSent whether it may have left; otherwise `submit` sends it
+   * @param isSent Whether it may already have been submitted. If not, `submit` sends it.
+   * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
    */
   async adopt(id: string, tx: Tx, { isSent }: { readonly isSent: boolean }): Promise<Payment> {
-    const record = await this.#outbox.adopt({ id, terms: adoptedTerms(tx) }, adoptedPayment(tx), isSent);
-    return new Payment(record, this.#outbox);
+    const key = idempotencyKeyOf(id, this.#options.random);
+    return this.#paymentOf(await this.#pipeline.adopt(key, preparedPaymentOf(tx), isSent));
   }
 
-  /** What became of a payment, by its idempotency key. */
+  /** Returns the journal's entry for an idempotency key, or undefined if this store has none. */
   async payment(id: string): Promise<Payment | undefined> {
-    const record = await this.#outbox.find(id);
-    return record && new Payment(record, this.#outbox);
+    const record = await this.#pipeline.journal.find(id);
+    return record && this.#paymentOf(record);
   }
 
   /**
-   * The transaction of a payment that was built last, or awaits its signature; undefined where another device built it.
+   * Reads a page of the payment journal, oldest first. The journal has every payment, gift, swap and merge that was made
+   * through this store.
    *
-   * @throws SdkError `UnknownPayment`
+   * @example
+   * for (let page = await wallet.payments(); page.payments.length > 0; page = await wallet.payments({ after: page.cursor })) {
+   *   for (const payment of page.payments) console.log(payment.id, payment.status.state);
+   * }
+   * @throws RangeError if `after` or `limit` is not a non-negative integer.
    */
-  transaction(id: string): Promise<PreparedPayment | UnsignedPayment | undefined> {
-    return this.#outbox.transaction(id);
+  async payments({ after = 0, limit = 100 }: PaymentPageOptions = {}): Promise<PaymentPage> {
+    if (![after, limit].every((value) => Number.isSafeInteger(value) && value >= 0)) {
+      throw new RangeError(`expected after and limit to be non-negative integers, got ${after} and ${limit}`);
+    }
+    const { records, next } = await this.#pipeline.journal.list(after, limit);
+    return { payments: records.map((record) => this.#paymentOf(record)), cursor: next };
   }
 
-  /** Payments that have not ended. */
+  /**
+   * Calls `listener` synchronously whenever a payment's status or transaction changes. Changes made by other processes are
+   * reported when this one next reads the payment. The listener must not throw. Returns an unsubscribe function.
+   */
+  onPayment(listener: (payment: Payment) => void): () => void {
+    return this.#options.events.watch((event) => {
+      if (event.type === "payment") listener(event.payment);
+    });
+  }
+
+  /**
+   * Returns the transaction of a payment: the one that landed, or otherwise the newest. Returns undefined if another
+   * device built it or if `discard` deleted it.
+   *
+   * @throws SdkError `UnknownPayment`.
+   */
+  async transaction(id: string): Promise<PreparedPayment | UnsignedPayment | undefined> {
+    return (await this.#pipeline.journal.apply(id, { type: "exported" })).attempts.at(-1)?.built;
+  }
+
+  /** The payments that are prepared, unsigned, pending or refused. */
   get openPayments(): readonly Payment[] {
-    return this.#outbox.open.map((record) => new Payment(record, this.#outbox));
+    return this.#openRecords.map((record) => this.#paymentOf(record));
   }
 
   /** Does beforehand what takes the first payment longest, as while the user still types. Nothing hangs on it. Throws as `quote`. */
@@ -441,9 +473,8 @@ export class OpenWallet implements AsyncDisposable {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#closing.abort();
     try {
-      await this.#outbox.close();
+      await this.#pipeline.tracker.close();
       await this.#sync.save();
     } finally {
       await this.#options.disconnect();
@@ -454,9 +485,36 @@ export class OpenWallet implements AsyncDisposable {
     return this.close();
   }
 
-  async #syncAndSettle(options: SyncOptions): Promise<void> {
-    await this.#sync.sync(options);
-    await this.#outbox.settle();
+  get #openRecords(): readonly PaymentRecord[] {
+    return [...this.#pipeline.journal.open.values()].filter(({ state }) => state.kind !== "abandoned");
+  }
+
+  #paymentOf(record: PaymentRecord): Payment {
+    return new Payment(record, this.#core);
+  }
+
+  #publishPayment(record: PaymentRecord, previous: PaymentRecord | undefined): void {
+    const { changeSubaddress } = record.terms;
+    // Another process may have chosen a subaddress that this one does not track yet.
+    if (changeSubaddress !== undefined) this.lookAt(changeSubaddress);
+    const isSame =
+      previous?.state.kind === record.state.kind &&
+      previous.attempts.at(-1)?.id === record.attempts.at(-1)?.id;
+    if (!isSame) {
+      const payment = this.#paymentOf(record);
+      for (const watcher of this.#watchers) watcher.payment(payment, this.#exposeToWatchers(record));
+      this.#options.events.emit({ type: "payment", payment });
+    }
+    this.#publishSnapshot();
+  }
+
+  /** Returns a payment's newest transaction. The journal records the exposure before it handles any later `discard`. */
+  #exposeToWatchers({ id, state, attempts }: PaymentRecord): PreparedPayment | UnsignedPayment | undefined {
+    const attempt = attempts.at(-1);
+    if (attempt?.isExposed === false && (state.kind === "prepared" || state.kind === "unsigned")) {
+      this.#pipeline.journal.apply(id, { type: "exported" }).catch(() => {});
+    }
+    return attempt?.built;
   }
 
   #publishSnapshot(): void {
@@ -465,26 +523,28 @@ export class OpenWallet implements AsyncDisposable {
     if (events.isHeard) events.emit({ type: "snapshot", snapshot: this.snapshot });
   }
 
-  #orderOf(to: Payee | readonly Payee[], options: PayOptions): IdentifiedOrder {
-    const id = options.idempotencyKey ?? bytesToHex(this.#options.random(16));
+  #intentOf(to: Payee | readonly Payee[], options: PayOptions): Intent {
+    const id = idempotencyKeyOf(options.idempotencyKey, this.#options.random);
     const { account, source } = this.#options;
     for (const index of [options.from, options.changeTo]) {
       if (index !== undefined) this.addressAt(index);
     }
-    return payeesOrder(account, [to].flat(), id, options, (publicKey) =>
+    return payIntent(account, [to].flat(), id, options, (publicKey) =>
       source.outputs.findByPublicKey(publicKey),
     );
   }
 
-  /** Makes what has to be signed. */
-  async #withSigner(make: () => Promise<PaymentRecord>): Promise<Payment> {
-    this.#payments.requireSigner();
+  async #withSigner(record: Promise<PaymentRecord>): Promise<Payment> {
     try {
-      return new Payment(await make(), this.#outbox);
+      return this.#paymentOf(await record);
     } catch (error) {
-      // Money that the signer does not speak of is not there.
+      // Without the signer, outputs cannot be verified as unspent, so report the signer failure instead.
       const isShort = error instanceof SdkError && error.code === "InsufficientFunds";
       throw (isShort && this.#sync.signerFailure) || error;
     }
   }
+}
+
+function idOf(payment: Payment | string): string {
+  return typeof payment === "string" ? payment : payment.id;
 }

@@ -1,25 +1,26 @@
 import type { AccountKey, PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
-import { type Clock, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
-import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
+import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
-import { paymentOrder } from "../payments/payment-order.ts";
-import { Payments } from "../payments/payments.ts";
+import { amountWithToken, optionalU64 } from "../payments/arguments.ts";
+import { historyMemos, type Intent } from "../payments/intent.ts";
+import { blockIndexOf, outcomeOf, Pipeline } from "../payments/pipeline.ts";
 import type {
   PaymentOptions,
   PreparedPayment,
   SubmittedPayment,
   WaitOptions,
 } from "../payments/prepared-payment.ts";
+import type { Submission } from "../payments/submission.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
+import { AccountSync } from "../sync/account-sync.ts";
 import { type ActivityEntry, activityOf } from "../sync/activity.ts";
 import { openSource } from "../sync/open-source.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-
-/** How many blocks a payment may take before it expires, unless told. */
-export const TOMBSTONE_DISTANCE = 50n;
 
 export interface WalletOptions {
   readonly account: AccountKey;
@@ -49,8 +50,9 @@ export interface WalletOptions {
 export class Wallet {
   readonly #account: AccountKey;
   readonly #source: AccountSource;
-  readonly #payments: Payments;
-  readonly #syncs = new TaskQueue();
+  readonly #pipeline: Pipeline;
+  readonly #submitted = new WeakMap<Tx, Submission>();
+  #paymentCount = 0;
 
   /** @throws RangeError as `addressAt`; SdkError or, over Fog, FogError `StoredState`. */
   constructor(options: WalletOptions) {
@@ -58,15 +60,17 @@ export class Wallet {
     this.#account = account;
     this.#source = openSource(ledger, { account, subaddresses, gapLimit, stored });
     const random = options.random ?? systemRandom;
-    this.#payments = new Payments({
+    const { clock = systemClock, tombstoneDistance } = options;
+    const signer = localSigner(account, random);
+    const sync = new AccountSync({ source: this.#source, signer, records: undefined, clock });
+    this.#pipeline = new Pipeline({
       account,
-      signer: localSigner(account, random),
-      ledger,
-      source: this.#source,
-      sync: () => this.sync(),
+      signer,
+      network: ledger,
+      sync,
       random,
-      clock: options.clock ?? systemClock,
-      tombstoneDistance: options.tombstoneDistance ?? TOMBSTONE_DISTANCE,
+      clock,
+      tombstoneDistance,
     });
   }
 
@@ -102,7 +106,7 @@ export class Wallet {
    * @throws SdkError `FogUnavailable`; what is known stays as it was.
    */
   sync(options: SyncOptions = {}): Promise<void> {
-    return this.#syncs.run(() => this.#source.sync(options));
+    return this.#pipeline.sync(options);
   }
 
   /**
@@ -138,8 +142,8 @@ export class Wallet {
    * @throws SdkError `UnknownToken`, `InsufficientFunds`, `WouldNeedDefragmentation`, `NotEnoughMixins`, `FogKeyUnavailable`,
    * `FogUnavailable`.
    */
-  prepare(payment: PaymentOptions): Promise<PreparedPayment> {
-    return this.#payments.prepare(paymentOrder(this.#account, payment));
+  async prepare(payment: PaymentOptions): Promise<PreparedPayment> {
+    return this.#pipeline.drafter.buildDetached(this.#intentOf(payment));
   }
 
   /**
@@ -150,8 +154,14 @@ export class Wallet {
    * @throws SdkError `Rejected` with the node's `result` in `data`; `NodeUnavailable` where no node was reached; and as
    * `SubmittedPayment.confirmed`.
    */
-  submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
-    return this.#payments.submit(payment, options);
+  async submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
+    let submission = this.#submitted.get(payment.tx);
+    if (submission?.record?.state.kind !== "paid") {
+      const { id } = await this.#pipeline.adopt(bytesToHex(payment.txHash), payment, false);
+      submission = this.#pipeline.tracker.submission(id, "submit");
+      this.#submitted.set(payment.tx, submission);
+    }
+    return this.#accepted(submission, options);
   }
 
   /**
@@ -159,7 +169,39 @@ export class Wallet {
    * fee or another payment was quicker to use the money. Calls at the same time take different outputs, or wait for
    * change. Another call is another payment. Throws as `prepare` and `submit`.
    */
-  send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
-    return this.#payments.send(paymentOrder(this.#account, payment)).accepted(options);
+  async send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
+    const intent = this.#intentOf(payment);
+    return this.#accepted(this.#pipeline.tracker.submission(intent.id, intent), options);
+  }
+
+  #intentOf({ to, amount, tokenId: token, fee, paymentRequestId }: PaymentOptions): Intent {
+    const { value, tokenId } = amountWithToken(amount, token);
+    return {
+      id: String(this.#paymentCount++),
+      terms: { purpose: "pay", tokenId, amount: value, recipients: [to], detail: "" },
+      isUnkeyed: true,
+      fee: optionalU64(fee, "fee"),
+      memoBuilder: () => historyMemos(this.#account, { paymentRequestId }),
+    };
+  }
+
+  async #accepted(submission: Submission, options: WaitOptions): Promise<SubmittedPayment> {
+    const { tracker } = this.#pipeline;
+    // A rebuild replaces the transaction, and a paid record keeps only the one that landed.
+    const transaction = () => {
+      const built = outcomeOf(submission).attempts.at(-1)?.built;
+      if (built !== undefined && "tx" in built) return built;
+      throw new Error("a submitted payment must have a signed transaction");
+    };
+    await tracker.accepted(submission, options);
+    const payment: SubmittedPayment = {
+      ...transaction(),
+      confirmed: async (waiting = {}) => {
+        await tracker.ended(submission, waiting);
+        Object.assign(payment, transaction());
+        return blockIndexOf(outcomeOf(submission));
+      },
+    };
+    return payment;
   }
 }

@@ -3,7 +3,7 @@ import { type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import { proveRange } from "@mobilecoin-ts/transaction/proofs";
 import { fogKeysFor } from "../network/fog-keys.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
-import { TOMBSTONE_DISTANCE } from "./wallet.ts";
+import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 
 /** Amounts that the range proof of a simple payment covers. */
 const AMOUNTS = 8;

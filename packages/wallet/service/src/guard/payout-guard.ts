@@ -72,13 +72,19 @@ export class PayoutGuard {
 
   /** The same for what failed while the service was not there to see it. */
   async voidFailed(): Promise<void> {
-    await this.#decisions.run(async () => {
-      for (const one of this.#log.payouts.allCounted) {
-        const logs = this.#logsOf(one.payout);
-        // Without a log, the program may have ended while it was built, or its account may be gone.
-        if (logs.length > 0 && logs.every(({ status }) => status === "failed")) await this.#discount(one);
-      }
+    await this.#decisions.run(() => this.#discountFailed());
+  }
+
+  /** Stops counting payouts whose transactions have all failed. Returns whether there were any. */
+  async #discountFailed(): Promise<boolean> {
+    const failed = [...this.#log.payouts.allCounted].filter(({ payout }) => {
+      const logs = this.#logsOf(payout);
+      // Without a log, the service may have stopped while building it, or its account may have been removed.
+      const hasFailed = logs.length > 0 && logs.every(({ status }) => status === "failed");
+      return hasFailed && !this.#underWay.has(nameOf(payout));
     });
+    for (const one of failed) await this.#discount(one);
+    return failed.length > 0;
   }
 
   /**
@@ -128,6 +134,9 @@ export class PayoutGuard {
       requireWithinLimits(key, payout, (tokenId) => this.#log.spentToday(key.id, tokenId));
     } catch (error) {
       if (!(error instanceof WalletServiceError)) throw error;
+      // A log shows a failure shortly before the event that frees its amount arrives.
+      if (error.code === "LimitExceeded" && (await this.#discountFailed()))
+        return this.#requireRules(key, payout);
       await this.#log.add({ by: key.id, action: "payout_refused", refusal: error.code, payout });
       throw error;
     }

@@ -42,7 +42,7 @@ export interface BuiltOutputs {
   readonly change: readonly BuiltOutput[];
 }
 
-/** The outputs of a payment, with what its account knows of them. Outputs of swaps that others made are left out. */
+/** The outputs of a payment, with what its account knows of them. The lock, and outputs of swaps that others made, are omitted. */
 export function builtOutputsOf(
   account: PayingAccount,
   payment: Payment,
@@ -52,7 +52,9 @@ export function builtOutputsOf(
   const outputs: BuiltOutput[] = [];
   const change: BuiltOutput[] = [];
   const changeAddress = addressOf(account, payment.changeSubaddress ?? CHANGE_SUBADDRESS);
+  const lock = payment.transactionOutputs.find(({ role }) => role === "lock");
   for (const txOut of txOutsOf(built)) {
+    if (lock !== undefined && equalBytes(lock.publicKey, txOut.publicKey)) continue;
     const output = paid.find(({ publicKey }) => equalBytes(publicKey, txOut.publicKey));
     if (output !== undefined) {
       const { recipient, value, tokenId, sharedSecret, confirmationNumber } = output;
@@ -123,8 +125,10 @@ function statusOf({ status }: Payment): TransactionStatus {
       return "built";
     case "prepared":
     case "refused":
+    case "abandoned":
       return "signed";
     case "underWay":
+    case "undecided":
       return "pending";
     case "paid":
       return "succeeded";

@@ -56,7 +56,8 @@ test("what is prepared again after it expired, or was refused, waits to be submi
   await using restarted = await walletOf(alice, ledger, store);
   await (await restarted.pay({ ...invoice, amount: 1n })).confirmed(QUICKLY);
   expect(ledger.proposed).toHaveLength(3);
-  expect((await wallet.discard(again)).status.state).toBe("void");
+  // The node that rejected the earlier transaction still has it.
+  expect((await wallet.discard(again)).status.state).toBe("abandoned");
   // The other process learns it before it pays.
   await restarted.pay({ ...invoice, amount: 2n });
   expect(restarted.openPayments.map(({ id }) => id)).not.toContain("order-42");

@@ -4,6 +4,7 @@ import {
   type InputCredentials,
   inputCredentials,
   type SignedContingentInput,
+  type TxOut,
   type TxOutGiftCode,
 } from "@mobilecoin-ts/transaction";
 import type { ProvenTxOut } from "../network/ledger-access.ts";
@@ -27,6 +28,14 @@ export interface TakenOffer {
   readonly change: Amount | undefined;
   /** Pays the fee. */
   readonly tokenId: bigint;
+}
+
+/** Returns the outputs that a transaction must create to take an offer. Partial fills change only their amounts. */
+export function requiredOutputsOf({ txIn: { inputRules } }: SignedContingentInput): readonly TxOut[] {
+  if (inputRules === undefined) return [];
+  const { requiredOutputs, partialFillOutputs, partialFillChange } = inputRules;
+  const partial = [...partialFillOutputs, ...(partialFillChange === undefined ? [] : [partialFillChange])];
+  return [...requiredOutputs, ...partial.map(({ txOut }) => txOut)];
 }
 
 /** What it takes to spend an output, the first of its ring. */

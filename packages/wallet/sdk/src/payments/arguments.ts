@@ -1,0 +1,66 @@
+/** Validates what callers pass to payments, gifts and swaps. JavaScript callers have no compiler to do it for them. */
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+
+/** An amount: a number of smallest units, as `parseTokenAmount` returns it, or such a number together with its token. */
+export type AmountInput = bigint | Amount;
+
+const U64_LIMIT = 1n << 64n;
+
+/**
+ * Returns an amount, which may be zero, with its token.
+ *
+ * @param tokenId The token that the caller specified separately, if any.
+ * @throws SdkError `InvalidPayment` or `AmountTooLarge`.
+ */
+export function amountWithToken(
+  input: AmountInput | undefined,
+  tokenId?: bigint,
+  defaultTokenId = 0n,
+): Amount {
+  const amount = typeof input === "object" && input !== null ? input : { value: input, tokenId };
+  if (typeof amount.value === "bigint" && amount.value >= U64_LIMIT) {
+    throw new SdkError(
+      "AmountTooLarge",
+      "the amount exceeds the maximum of an output, 2^64 - 1 smallest units",
+    );
+  }
+  const value = u64(amount.value, "the amount", ' in smallest units, such as parseTokenAmount("12.5")');
+  const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
+  if (token === (tokenId ?? token)) return { value, tokenId: token };
+  throw new SdkError(
+    "InvalidPayment",
+    `the amount is in token ${token}, but tokenId is ${tokenId}; specify only one`,
+  );
+}
+
+/** Works like `amountWithToken`, but also rejects zero. */
+export function positiveAmount(...input: Parameters<typeof amountWithToken>): Amount {
+  const amount = amountWithToken(...input);
+  if (amount.value === 0n) throw new SdkError("InvalidPayment", "the amount must be greater than 0");
+  return amount;
+}
+
+/** @throws SdkError `InvalidPayment` unless the value is undefined or an unsigned 64-bit integer. */
+export function optionalU64(value: bigint | undefined, name: string): bigint | undefined {
+  return value === undefined || value === null ? undefined : u64(value, name);
+}
+
+function u64(value: unknown, name: string, hint = ""): bigint {
+  if (typeof value === "bigint" && value >= 0n && value < U64_LIMIT) return value;
+  const got = typeof value === "bigint" ? "a value out of range" : typeof value;
+  throw new SdkError("InvalidPayment", `expected ${name} to be a non-negative bigint${hint}, got ${got}`);
+}
+
+/** Returns the caller's idempotency key, or a random one. @throws SdkError `InvalidPayment`. */
+export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): string {
+  if (key === undefined || key === null) return bytesToHex(random(16));
+  // Lone surrogates have no UTF-8 encoding, so two such keys could derive the same lock.
+  if (typeof key === "string" && key !== "" && !/\p{Surrogate}/u.test(key)) return key;
+  throw new SdkError(
+    "InvalidPayment",
+    "the idempotency key must be a non-empty string; omit it to get a random key",
+  );
+}

@@ -1,0 +1,50 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { type BlockIndex, maskedAmountEquals, type TxOut } from "@mobilecoin-ts/transaction";
+import { type Attempt, type AttemptFailure, prefixOf, spentKeyImages } from "./attempt.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
+
+/**
+ * Determines what became of a transaction. It is in the ledger only if one block contains all of its outputs: a spent
+ * input or a familiar public key may be the work of another transaction.
+ *
+ * @param probes Whether to ask the network about output keys that the account's sync has not found.
+ * @returns The index of its block, the reason why it can never land, or undefined if it still can.
+ */
+export async function examineAttempt(
+  ledger: LedgerReader,
+  { built }: Attempt,
+  probes: boolean,
+): Promise<BlockIndex | AttemptFailure | undefined> {
+  const { owned } = ledger;
+  // A concurrent sync must not make the transaction look expired in blocks that were not examined.
+  const { blockCount } = owned;
+  const txOuts = prefixOf(built).outputs;
+  const keyImages = spentKeyImages(built, owned);
+  let spentIn: BlockIndex | undefined;
+  for (const keyImage of keyImages) spentIn ??= await ledger.spentIn(keyImage);
+  let createdIn: BlockIndex | undefined;
+  for (const { publicKey } of txOuts) createdIn ??= owned.blockOf(publicKey);
+  if (probes && spentIn === undefined) {
+    for (const { publicKey } of txOuts) createdIn ??= await ledger.locate(publicKey);
+  }
+  const blockIndex = spentIn ?? createdIn;
+  if (blockIndex === undefined) return blockCount >= built.tombstoneBlock ? "expired" : undefined;
+
+  const contents = await ledger.contentsOf(blockIndex);
+  let hasLanded = keyImages.every((keyImage) => {
+    const input = owned.find(keyImage);
+    return input === undefined || input.spentIn === blockIndex;
+  });
+  for (const txOut of txOuts) hasLanded &&= isSameOutput(await contents(txOut.publicKey), txOut);
+  if (hasLanded) return blockIndex;
+  return spentIn === undefined ? "outputTaken" : "inputSpent";
+}
+
+/** Fog hints are not compared, because they differ between builds and do not affect who can spend the output. */
+function isSameOutput(found: TxOut | undefined, expected: TxOut): boolean {
+  if (found === undefined) return false;
+  return (
+    equalBytes(found.targetKey, expected.targetKey) &&
+    maskedAmountEquals(found.maskedAmount, expected.maskedAmount)
+  );
+}

@@ -1,0 +1,56 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { keyImagesOf, type Tx, type TxPrefix, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
+import type { OwnedOutputs } from "../sync/owned-outputs.ts";
+import { otherOutput, type RecordedOutput } from "./outputs.ts";
+import type { PreparedPayment } from "./prepared-payment.ts";
+import type { UnsignedPayment } from "./unsigned-payment.ts";
+
+export type BuiltTransaction = PreparedPayment | UnsignedPayment;
+
+/** The reason why a transaction can never enter the ledger. */
+export type AttemptFailure = "expired" | "inputSpent" | "outputTaken";
+
+/** One transaction that was built for a payment. The ledger accepts at most one attempt of a payment. */
+export interface Attempt {
+  /** The transaction hash in hex, or the prefix hash if the transaction is unsigned. */
+  readonly id: string;
+  readonly built: BuiltTransaction;
+  /** The legs in the order of the terms, followed by the other outputs. */
+  readonly outputs: readonly RecordedOutput[];
+  /** Whether a copy has left the wallet, apart from the proposals of a payment that is still pending. */
+  readonly isExposed: boolean;
+  readonly failure: AttemptFailure | undefined;
+}
+
+export function newAttempt(
+  built: BuiltTransaction,
+  outputs: readonly RecordedOutput[],
+  isExposed = false,
+): Attempt {
+  const id = bytesToHex("tx" in built ? built.txHash : txPrefixHash(built.unsigned.txPrefix));
+  return { id, built, outputs, isExposed, failure: undefined };
+}
+
+/** Returns the attempt for a transaction that was built outside the pipeline. */
+export function externalAttempt(built: PreparedPayment): Attempt {
+  const outputs = built.tx.prefix.outputs.map(({ publicKey }) => otherOutput("unknown", publicKey));
+  return newAttempt(built, outputs, true);
+}
+
+/** Describes a bare transaction. Only its builder knows the confirmation number, so that is left as zeros. */
+export function preparedPaymentOf(tx: Tx): PreparedPayment {
+  const { fee, tombstoneBlock, outputs } = tx.prefix;
+  const none = new Uint8Array(32);
+  const outputPublicKey = outputs[0]?.publicKey ?? none;
+  return { tx, txHash: txHash(tx), fee, tombstoneBlock, outputPublicKey, confirmationNumber: none };
+}
+
+export function prefixOf(built: BuiltTransaction): TxPrefix {
+  return "tx" in built ? built.tx.prefix : built.unsigned.txPrefix;
+}
+
+/** Returns the key images that a transaction spends. Those of an unsigned transaction are looked up in `outputs`. */
+export function spentKeyImages(built: BuiltTransaction, outputs: OwnedOutputs): readonly Uint8Array[] {
+  if ("tx" in built) return keyImagesOf(built.tx.signature);
+  return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);
+}

@@ -1,0 +1,154 @@
+import { AccountKey, CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import {
+  blockVersion,
+  feeMapDigest,
+  MAX_OUTPUTS,
+  reservedSubaddresses,
+  TransactionBuilder,
+  type Tx,
+  type TxOutMembershipProof,
+  txHash,
+  withMembershipProofs,
+} from "@mobilecoin-ts/transaction";
+import { authenticateMemos } from "@mobilecoin-ts/transaction/offline";
+import { fogKeysFor } from "../network/fog-keys.ts";
+import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import { insufficientFunds } from "./errors.ts";
+import { credentialsOf, requiredOutputsOf, type TakenOffer } from "./inputs.ts";
+import { type LockChoice, lockLayoutOf, redirectOutput } from "./lock-layout.ts";
+import { otherOutput, type RecordedOutput } from "./outputs.ts";
+import type { PaymentPlan } from "./planner.ts";
+import type { PreparedPayment } from "./prepared-payment.ts";
+import { ringsOf } from "./rings.ts";
+import { legsOf } from "./terms.ts";
+import { inputsOf, type UnsignedPayment } from "./unsigned-payment.ts";
+
+export interface BuildContext {
+  readonly account: AccountKeys;
+  /** Undefined if the spend key is not available. */
+  readonly signer: TransactionSigner | undefined;
+  readonly network: PaymentAccess;
+  readonly random: RandomBytes;
+}
+
+/**
+ * Builds the transaction of a plan, with rings from the whole ledger, and describes its outputs.
+ *
+ * @param choice Undefined for a payment without a lock, whose output keys are all random.
+ * @throws SdkError `NotEnoughMixins`, `FogKeyUnavailable`, or `InsufficientFunds` if the fee exceeds the proceeds.
+ */
+export async function buildUnsigned(
+  context: BuildContext,
+  plan: PaymentPlan,
+  choice: LockChoice | undefined,
+): Promise<{ readonly payment: UnsignedPayment; readonly outputs: readonly RecordedOutput[] }> {
+  const { account, network, random, signer } = context;
+  const { intent, fee, inputs, tombstoneBlock } = plan;
+  const { terms, taken } = intent;
+  const feeAmount = { value: fee, tokenId: taken?.tokenId ?? terms.tokenId };
+  const legs = legsOf(account, terms, fee);
+  for (const { amount } of legs) {
+    const cost = { tokenId: amount.tokenId, amount: 0n, fee };
+    if (amount.value < 0n)
+      throw insufficientFunds("the proceeds do not cover the fee", cost, [amount.value + fee]);
+  }
+  // The account's own Fog finds its change.
+  const hinted = [...terms.recipients, account.defaultSubaddress];
+  const fogResolver = await fogKeysFor(hinted, network, plan.network.blockCount, tombstoneBlock);
+  const { rings, offerProofs } = await ringsOf(inputs, taken, plan.network, network, random);
+
+  const offeredCount = taken === undefined ? 0 : requiredOutputsOf(taken.offer).length;
+  const hasRoomForLock = legs.length + offeredCount + 2 <= MAX_OUTPUTS;
+  const lock = choice && lockLayoutOf(context, plan, legs, choice, hasRoomForLock);
+  const builder = new TransactionBuilder({
+    blockVersion: blockVersion(plan.network.blockVersion),
+    memoBuilder: lock?.memoBuilder ?? intent.memoBuilder(),
+    ...{ fee: feeAmount, fogResolver, random },
+  });
+  for (const [i, input] of inputs.entries()) builder.addInput(credentialsOf(account, input, rings[i]!));
+  if (taken !== undefined) takeOffer(builder, taken, offerProofs);
+
+  const own = reservedSubaddresses(account);
+  const builtLegs = legs.map(({ role, amount, recipient }, i) => {
+    const txPrivateKey = lock?.legKeys[i];
+    if (role === "proceeds" || role === "swapLeg")
+      return builder.addChangeOutput(amount, own, { txPrivateKey });
+    const fogHintAddress = role === "gift" || role === "merged" ? own.primaryAddress : recipient;
+    return builder.addOutput(amount, recipient, { txPrivateKey, fogHintAddress });
+  });
+  const outputs: RecordedOutput[] = legs.map((leg, i) => {
+    const { txOut, sharedSecret } = builtLegs[i]!;
+    return { ...leg, publicKey: txOut.publicKey, sharedSecret };
+  });
+  const { changeSubaddress = CHANGE_SUBADDRESS } = terms;
+  const isChangeLock = lock !== undefined && !hasRoomForLock;
+  if (plan.change !== undefined) {
+    const amount = { value: plan.change, tokenId: terms.tokenId };
+    const target = isChangeLock ? own : { ...own, changeSubaddress: account.subaddress(changeSubaddress) };
+    const txPrivateKey = isChangeLock ? lock.privateKey : undefined;
+    outputs.push(
+      otherOutput(
+        "change",
+        builder.addChangeOutput(amount, target, { txPrivateKey }).txOut.publicKey,
+        amount,
+      ),
+    );
+  }
+  if (lock !== undefined && hasRoomForLock) {
+    // The fee's token is public, so a mask that repeats between attempts hides the same known amount each time.
+    const amount = { ...feeAmount, value: 0n };
+    builder.addChangeOutput(amount, own, { txPrivateKey: lock.privateKey });
+    outputs.push(otherOutput("lock", lock.publicKey, amount));
+  }
+
+  const tombstone = builder.setTombstoneBlock(tombstoneBlock);
+  let unsigned = builder.buildUnsigned();
+  if (!(account instanceof AccountKey)) {
+    const sender = intent.sender ?? DEFAULT_SUBADDRESS;
+    unsigned = await authenticateMemos(unsigned, sender, async (memo) => signer?.memoMac?.(memo));
+  }
+  if (isChangeLock && changeSubaddress !== CHANGE_SUBADDRESS) {
+    unsigned = redirectOutput(
+      unsigned,
+      lock.publicKey,
+      own.changeSubaddress,
+      account.subaddress(changeSubaddress),
+    );
+  }
+  const offered = unsigned.txPrefix.outputs
+    .filter(({ publicKey }) => !outputs.some((output) => equalBytes(output.publicKey, publicKey)))
+    .map(({ publicKey }) => otherOutput("swapLeg", publicKey));
+  // Every intent has at least one leg.
+  const { txOut, confirmationNumber } = builtLegs[0]!;
+  return {
+    outputs: [...outputs, ...offered],
+    payment: {
+      ...{ unsigned, inputs: inputsOf(unsigned), fee, tombstoneBlock: tombstone },
+      ...{ outputPublicKey: txOut.publicKey, confirmationNumber },
+    },
+  };
+}
+
+/** Combines an unsigned payment with its signed transaction, for a network that has these fees. */
+export function signedPayment(
+  { fee, tombstoneBlock, outputPublicKey, confirmationNumber }: UnsignedPayment,
+  signed: Tx,
+  { minimumFees }: Pick<NetworkState, "minimumFees">,
+): PreparedPayment {
+  const tx = { ...signed, feeMapDigest: feeMapDigest(minimumFees) };
+  return { tx, txHash: txHash(tx), fee, tombstoneBlock, outputPublicKey, confirmationNumber };
+}
+
+function takeOffer(
+  builder: TransactionBuilder,
+  { offer, change }: TakenOffer,
+  proofs: readonly TxOutMembershipProof[],
+): void {
+  const proven = withMembershipProofs(offer, proofs);
+  if (change === undefined) builder.addPresignedInput(proven);
+  else builder.addPresignedPartialFillInput(proven, change);
+}

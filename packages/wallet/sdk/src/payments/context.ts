@@ -1,0 +1,18 @@
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import type { Clock } from "@mobilecoin-ts/runtime";
+import type { PaymentAccess } from "../network/ledger-access.ts";
+import type { AccountSource } from "../sync/account-source.ts";
+import type { Intent } from "./intent.ts";
+import type { Payment, PaymentOwner } from "./payment.ts";
+import type { WaitOptions } from "./prepared-payment.ts";
+
+/** The parts of an open wallet that merges, gifts, swaps and offline signing use. */
+export interface PaymentContext extends PaymentOwner {
+  readonly network: PaymentAccess;
+  readonly source: AccountSource;
+  readonly random: RandomBytes;
+  readonly clock: Clock;
+  readonly sync: () => Promise<void>;
+  /** Sends an intent through the pipeline, like `OpenWallet.pay`. */
+  readonly pay: (intent: Intent, waiting: WaitOptions) => Promise<Payment>;
+}

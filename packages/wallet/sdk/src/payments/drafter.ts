@@ -1,0 +1,171 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { NetworkState } from "../network/ledger-access.ts";
+import { signerNeeded } from "../signing/account-keys.ts";
+import type { AccountSync } from "../sync/account-sync.ts";
+import { type Attempt, newAttempt, spentKeyImages } from "./attempt.ts";
+import { type BuildContext, buildUnsigned, signedPayment } from "./build.ts";
+import { keyContested, keyReused } from "./errors.ts";
+import type { PaymentInput } from "./inputs.ts";
+import type { Intent } from "./intent.ts";
+import type { Journal } from "./journal.ts";
+import { PaymentKeys } from "./lock.ts";
+import type { LockChoice } from "./lock-layout.ts";
+import type { Earmarks, PaymentPlan, Planner } from "./planner.ts";
+import type { PreparedPayment } from "./prepared-payment.ts";
+import type { Settler } from "./settler.ts";
+import { liveAttempts, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
+import type { UnsignedPayment } from "./unsigned-payment.ts";
+
+export interface DrafterOptions extends BuildContext {
+  readonly sync: AccountSync;
+  readonly journal: Journal;
+  readonly settler: Settler;
+  readonly planner: Planner;
+  readonly earmarks: Earmarks | undefined;
+}
+
+/** Specifies the event with which a new transaction is stored. */
+export type DraftRequest =
+  | { readonly type: "prepared"; readonly unsigned?: { readonly tombstoneDistance: bigint } }
+  | { readonly type: "started" | "rebuilt"; readonly sender: string };
+
+export type Draft =
+  /** `network` is the state that the transaction was built for, and is undefined if none had to be built. */
+  | { readonly record: PaymentRecord; readonly network?: NetworkState }
+  /** The id of a pending payment that has to finish first. */
+  | { readonly blocker: string };
+
+/** Turns intents into stored transactions: selects inputs, builds, signs and journals them, one payment at a time. */
+export class Drafter {
+  readonly #options: DrafterOptions;
+  readonly #queue = new TaskQueue();
+
+  constructor(options: DrafterOptions) {
+    this.#options = options;
+  }
+
+  /** Runs a task with up-to-date outputs and reservations, while no other task or payment selects inputs. */
+  exclusively<T>(task: () => Promise<T>): Promise<T> {
+    return this.#queue.run(async () => {
+      await this.refresh();
+      return task();
+    });
+  }
+
+  /** Syncs the account and brings the reservations up to date. */
+  async refresh(): Promise<void> {
+    const { sync, settler, earmarks } = this.#options;
+    await sync.sync();
+    // If another payment cannot be settled now, its inputs simply stay reserved.
+    await settler.settleAll(() => true).catch(() => {});
+    await earmarks?.refresh();
+  }
+
+  /** Builds and signs a transaction without storing it or reserving its inputs. */
+  buildDetached(intent: Intent): Promise<PreparedPayment> {
+    return this.exclusively(async () => {
+      const plan = await this.#options.planner.plan(intent);
+      return this.#sign(plan, (await buildUnsigned(this.#options, plan, undefined)).payment);
+    });
+  }
+
+  /**
+   * Stores a new transaction for an intent, unless the ledger or the journal shows that none is needed.
+   *
+   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and the errors of planning and building.
+   */
+  draft(intent: Intent, request: DraftRequest): Promise<Draft> {
+    const { planner, sync } = this.#options;
+    return this.exclusively(async () => {
+      for (;;) {
+        const { blockCount } = sync.source.outputs;
+        const { record, choice } = await this.#checkKey(intent);
+        if (!isWanted(record, request)) return { record };
+        // Two payments that both hold inputs must not wait for each other.
+        const mayWait =
+          request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
+        try {
+          const blocker = mayWait ? planner.pendingHolderOf(intent.inputs?.() ?? [], intent.id) : undefined;
+          const draft =
+            blocker === undefined ? await this.#store(intent, request, record, choice) : { blocker };
+          if (draft !== undefined) return draft;
+        } catch (error) {
+          if (!isAboutFunds(error)) throw error;
+          // A concurrent sync may have found that another device spent the funds on this very payment.
+          if (sync.source.outputs.blockCount !== blockCount) continue;
+          const blocker = mayWait && intent.inputs === undefined ? planner.blockerOf(intent) : undefined;
+          if (blocker === undefined) throw error;
+          return { blocker };
+        }
+      }
+    });
+  }
+
+  /** Checks the journal and the ledger for earlier uses of the intent's idempotency key, and selects a free lock. */
+  async #checkKey(intent: Intent): Promise<{ record: PaymentRecord; choice: LockChoice | undefined }> {
+    const { journal, settler } = this.#options;
+    const known = await journal.findOrNew(intent);
+    requireSameTerms(known, intent.terms);
+    if (intent.isUnkeyed || known.state.kind === "paid") return { record: known, choice: undefined };
+    const { record, verdict } = await settler.settle(
+      { ...known, terms: intent.terms, generation: known.generation ?? 0 },
+      { canRebuild: true, isThorough: true },
+    );
+    if (verdict.key !== undefined) throw verdict.key === "reused" ? keyReused() : keyContested();
+    return { record, choice: { generation: verdict.generation ?? 0, hasCollided: record.hasCollided } };
+  }
+
+  /** Returns undefined if another process reserved one of the inputs while the transaction was being built. */
+  async #store(
+    intent: Intent,
+    request: DraftRequest,
+    record: PaymentRecord,
+    choice: LockChoice | undefined,
+  ): Promise<Draft | undefined> {
+    const { journal, planner } = this.#options;
+    const unsigned = request.type === "prepared" ? request.unsigned : undefined;
+    const fixed = this.#inputsToRespend(record, choice);
+    const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
+    const plan = await planner.plan(intent, { fixed, isContested, ...unsigned });
+    const { payment, outputs } = await buildUnsigned(this.#options, plan, choice);
+    const attempt = newAttempt(unsigned === undefined ? await this.#sign(plan, payment) : payment, outputs);
+
+    await journal.refresh((id) => journal.open.has(id));
+    const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
+    if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
+    const event = { ...request, terms: intent.terms, attempt, generation: choice?.generation };
+    return { record: await journal.apply(intent, event), network: plan.network };
+  }
+
+  /** A new transaction must conflict with every live attempt. It spends the inputs of those that do not have its lock. */
+  #inputsToRespend(record: PaymentRecord, choice: LockChoice | undefined): readonly PaymentInput[] {
+    const { account, sync } = this.#options;
+    const { outputs } = sync.source;
+    const hasLock = (attempt: Attempt) => {
+      const lock = choice && new PaymentKeys(account, record).lockPublicKey(choice.generation);
+      return lock !== undefined && attempt.outputs.some(({ publicKey }) => equalBytes(publicKey, lock));
+    };
+    const keyImages = liveAttempts(record).flatMap((attempt) =>
+      hasLock(attempt) ? [] : spentKeyImages(attempt.built, outputs),
+    );
+    return [...new Set(keyImages.flatMap((keyImage) => outputs.find(keyImage) ?? []))];
+  }
+
+  async #sign(plan: PaymentPlan, payment: UnsignedPayment): Promise<PreparedPayment> {
+    const { signer } = this.#options;
+    if (signer === undefined) throw signerNeeded();
+    return signedPayment(payment, await signer.sign(payment.unsigned), plan.network);
+  }
+}
+
+function isWanted(record: PaymentRecord, { type }: DraftRequest): boolean {
+  if (type === "prepared") return needsTransaction(record);
+  return type === "started" ? record.state.kind !== "paid" : record.state.kind === "pending";
+}
+
+function isAboutFunds(error: unknown): boolean {
+  const codes: readonly string[] = ["InsufficientFunds", "WouldNeedDefragmentation", "SpentByAnotherPayment"];
+  return error instanceof SdkError && codes.includes(error.code);
+}

@@ -1,0 +1,72 @@
+import { SdkError } from "../error.ts";
+
+/** Rejections that a payment built a moment later will not get again. */
+const TRANSIENT_REJECTIONS: ReadonlySet<string> = new Set([
+  "LedgerTxOutIndexOutOfBounds",
+  "TombstoneBlockExceeded",
+  "FeeMapDigestMismatch",
+  "ContainsExistingOutputPublicKey",
+]);
+
+export function rejected(result: string, message = result): SdkError {
+  return new SdkError("Rejected", `the node rejected the payment: ${message}`, {
+    data: { result },
+    retryable: TRANSIENT_REJECTIONS.has(result),
+  });
+}
+
+export function spentByAnother(): SdkError {
+  return new SdkError(
+    "SpentByAnotherPayment",
+    "another payment, possibly from another device, spent these funds; this payment was not made and can be retried",
+    { retryable: true },
+  );
+}
+
+export function expired(): SdkError {
+  const message = "the payment expired without entering the ledger; it can be retried";
+  return new SdkError("TombstonePassed", message, { retryable: true });
+}
+
+export function outputTaken(): SdkError {
+  return rejected(
+    "ContainsExistingOutputPublicKey",
+    "another transaction used the public key of one of its outputs; the payment was not made and can be retried",
+  );
+}
+
+export function discarded(): SdkError {
+  const message = "the payment was discarded; pay again with the same idempotency key to make it";
+  return new SdkError("UnknownPayment", message, { retryable: true });
+}
+
+export function keyReused(): SdkError {
+  return new SdkError(
+    "IdempotencyKeyReused",
+    "the idempotency key was already used for a payment with different payees or amounts; use a new key for each payment",
+  );
+}
+
+export function keyContested(): SdkError {
+  return new SdkError(
+    "IdempotencyKeyContested",
+    "the ledger contains an output for this idempotency key, but does not show whether the account created it, so " +
+      "nothing was paid now; check the account's activity before you pay with a new key",
+  );
+}
+
+export function outcomeUnknown(reason: string, cause?: unknown): SdkError {
+  const advice = "so the payment may or may not be made; retry only with the same idempotency key";
+  return new SdkError("OutcomeUnknown", `${reason}, ${advice}`, { cause });
+}
+
+export function insufficientFunds(
+  problem: string,
+  { tokenId, amount, fee }: { readonly tokenId: bigint; readonly amount: bigint; readonly fee: bigint },
+  values: readonly bigint[],
+): SdkError {
+  const available = values.reduce((sum, value) => sum + value, 0n);
+  return new SdkError("InsufficientFunds", `insufficient funds: ${problem}`, {
+    data: { tokenId, amount, fee, required: amount + fee, available, outputs: values.length },
+  });
+}

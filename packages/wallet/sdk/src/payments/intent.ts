@@ -1,0 +1,64 @@
+import { AccountKey, DEFAULT_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
+import { type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/transaction";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { PaymentInput, TakenOffer } from "./inputs.ts";
+import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
+
+/** A request to move money. The terms determine the outputs, and the other fields only affect how they are paid for. */
+export interface Intent extends NamedTerms {
+  /** Returns a new memo builder for each transaction. */
+  readonly memoBuilder: () => MemoBuilder;
+  /** The subaddress that sender memos name. Defaults to 0. */
+  readonly sender?: bigint | undefined;
+  /** Omits the lock output, for a caller that can never retry under the same id. */
+  readonly isUnkeyed?: boolean;
+  /** Defaults to the network's minimum. */
+  readonly fee?: bigint | undefined;
+  readonly maxFee?: bigint | undefined;
+  /** Returns the exact outputs to spend. It is called after a sync. */
+  readonly inputs?: (() => readonly PaymentInput[]) | undefined;
+  /** Restricts coin selection. */
+  readonly isSelectable?: ((output: WalletTxOut) => boolean) | undefined;
+  readonly tombstoneBlock?: bigint | undefined;
+  /** The offer that a swap takes. */
+  readonly taken?: TakenOffer | undefined;
+}
+
+/** Returns the intent to move one particular output, less the fee, to the account's change subaddress. */
+export function sweepIntent(
+  purpose: PaymentPurpose,
+  input: PaymentInput,
+  memoBuilder: () => MemoBuilder,
+): Intent {
+  const { tokenId, value } = input.amount;
+  return {
+    id: idOfSpending(purpose, input.keyImage),
+    terms: { purpose, tokenId, amount: value, recipients: [], detail: "" },
+    inputs: () => [input],
+    memoBuilder,
+  };
+}
+
+export interface HistoryMemoOptions {
+  readonly paymentRequestId?: bigint | undefined;
+  readonly paymentIntentId?: bigint | undefined;
+  /** The subaddress that recipients see as the sender. Defaults to 0. */
+  readonly sender?: bigint | undefined;
+}
+
+/** Returns a builder of sender and destination memos. For a view-only account, the signer adds the MACs later. */
+export function historyMemos(
+  account: AccountKeys,
+  { sender = DEFAULT_SUBADDRESS, ...ids }: HistoryMemoOptions = {},
+): MemoBuilder {
+  return new RthMemoBuilder({
+    senderCredential: {
+      addressHash: shortAddressHash(account.subaddress(sender)),
+      subaddressSpendPrivateKey:
+        account instanceof AccountKey ? account.subaddressSpendPrivateKey(sender) : undefined,
+    },
+    ...ids,
+    destinationMemo: true,
+  });
+}

@@ -1,0 +1,146 @@
+import { f, message } from "@mobilecoin-ts/wire";
+import { SdkError } from "../error.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { decodeSummary } from "./record-codec.ts";
+
+/** Record kinds: payments by id, and this index. The index has a head with the empty id, and numbered pages. */
+export const PAYMENT = "payment";
+const INDEX = "payment-index";
+
+const PAGE_SIZE = 64;
+
+/** A process that crashes between indexing a payment and storing it leaves an entry behind for this long. */
+const ORPHAN_LIFETIME_MS = 24n * 60n * 60n * 1000n;
+
+interface OpenEntry {
+  readonly id: string;
+  /** The revision that opened the payment. An older final revision must not remove the entry. */
+  readonly revision: number;
+  /** Milliseconds since the Unix epoch. */
+  readonly since: bigint;
+}
+
+interface Listed {
+  readonly id: string;
+}
+
+interface Head {
+  /** The number of full pages. */
+  readonly pages: number;
+  /** The payments after the last full page. */
+  readonly recent: readonly Listed[];
+  readonly open: readonly OpenEntry[];
+}
+
+const listedCodec = message<Listed>("ListedPayment", { id: f.string(1) });
+const headCodec = message<Head>("PaymentIndex", {
+  pages: f.uint32(1),
+  recent: f.repeated(2, listedCodec),
+  open: f.repeated(
+    3,
+    message<OpenEntry>("OpenPayment", { id: f.string(1), revision: f.uint32(2), since: f.uint64(3) }),
+  ),
+});
+const EMPTY: Head = { pages: 0, recent: [], open: [] };
+
+/**
+ * Lists a wallet's payments in order of creation, and those that are open, at a cost that does not grow with its
+ * history. An entry is written before its payment, so a crash can leave an extra entry but never a missing one.
+ */
+export class JournalIndex {
+  readonly #records: WalletRecords;
+  readonly #now: () => bigint;
+
+  constructor(records: WalletRecords, now: () => bigint) {
+    this.#records = records;
+    this.#now = now;
+  }
+
+  async openIds(): Promise<readonly string[]> {
+    return (await this.#head()).open.map(({ id }) => id);
+  }
+
+  /** Returns the ids at the positions from `start` on: at most `limit`, and no more than one page. */
+  async ids(start: number, limit: number): Promise<readonly string[]> {
+    const head = await this.#head();
+    const page = Math.min(Math.floor(start / PAGE_SIZE), head.pages);
+    const bytes = page < head.pages ? await this.#records.get(INDEX, String(page)) : headCodec.encode(head);
+    if (bytes === undefined) {
+      throw new SdkError(
+        "StoreDamaged",
+        "part of the payment list is missing; restore the store from a backup",
+      );
+    }
+    const offset = start - page * PAGE_SIZE;
+    const listed = headCodec.decode(bytes).recent;
+    return listed.slice(offset, offset + limit).map(({ id }) => id);
+  }
+
+  /** Marks a payment as open before that revision is stored, and lists it if it is new. */
+  async add(id: string, revision: number, isNew: boolean): Promise<void> {
+    await this.#flush(await this.#head());
+    await this.#update((head) => {
+      const known = head.open.find((entry) => entry.id === id);
+      const isListed = !isNew || known !== undefined || head.recent.some((entry) => entry.id === id);
+      const entry = { id, revision: Math.max(revision, known?.revision ?? 0), since: this.#now() };
+      return {
+        ...head,
+        recent: isListed ? head.recent : [...head.recent, { id }],
+        open: [...head.open.filter((other) => other !== known), entry],
+      };
+    });
+  }
+
+  /** Removes the entries of payments that are not open at the given revisions, unless they are being reopened. */
+  async close(revisions: ReadonlyMap<string, number>): Promise<void> {
+    const isClosed = ({ id, revision, since }: OpenEntry) => {
+      const closedAt = revisions.get(id);
+      return closedAt !== undefined && (closedAt >= revision || since + ORPHAN_LIFETIME_MS < this.#now());
+    };
+    if (revisions.size === 0 || !(await this.#head()).open.some(isClosed)) return;
+    await this.#update((head) => ({ ...head, open: head.open.filter((entry) => !isClosed(entry)) }));
+  }
+
+  async #head(): Promise<Head> {
+    const bytes = await this.#records.get(INDEX, "");
+    return bytes === undefined ? this.#rebuild() : headCodec.decode(bytes);
+  }
+
+  /** Indexes a store that release 9ddaf5b wrote, or whose index was damaged, by reading each payment once. */
+  async #rebuild(): Promise<Head> {
+    const payments: ReturnType<typeof decodeSummary>[] = [];
+    for await (const bytes of this.#records.each(PAYMENT)) payments.push(decodeSummary(bytes));
+    if (payments.length === 0) return EMPTY;
+    payments.sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));
+    const pages = Math.floor(payments.length / PAGE_SIZE);
+    for (let page = 0; page < pages; page++) {
+      await this.#writePage(page, payments.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE));
+    }
+    const open = payments
+      .filter(({ isOpen }) => isOpen)
+      .map((payment) => ({ ...payment, since: this.#now() }));
+    const rebuilt = headCodec.encode({ pages, recent: payments.slice(pages * PAGE_SIZE), open });
+    return headCodec.decode(
+      (await this.#records.update(INDEX, "", (current) => current ?? rebuilt)) ?? rebuilt,
+    );
+  }
+
+  /** Moves a full page out of the head. */
+  async #flush({ pages, recent }: Head): Promise<void> {
+    if (recent.length < PAGE_SIZE) return;
+    await this.#writePage(pages, recent.slice(0, PAGE_SIZE));
+    await this.#update((head) =>
+      head.pages === pages ? { ...head, pages: pages + 1, recent: head.recent.slice(PAGE_SIZE) } : head,
+    );
+  }
+
+  async #writePage(page: number, recent: readonly Listed[]): Promise<void> {
+    await this.#records.update(INDEX, String(page), () => headCodec.encode({ ...EMPTY, recent }));
+  }
+
+  async #update(change: (head: Head) => Head): Promise<void> {
+    await this.#records.update(INDEX, "", (bytes) =>
+      headCodec.encode(change(bytes === undefined ? EMPTY : headCodec.decode(bytes))),
+    );
+  }
+}

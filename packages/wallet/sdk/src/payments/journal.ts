@@ -1,0 +1,132 @@
+import { TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { JournalStore } from "./journal-store.ts";
+import { isOpen, newRecord, type PaymentEvent, type PaymentRecord, transition } from "./state.ts";
+import type { NamedTerms } from "./terms.ts";
+
+/** `previous` is undefined unless the payment was open. A listener must not throw. */
+export type JournalListener = (record: PaymentRecord, previous: PaymentRecord | undefined) => void;
+
+const now = () => BigInt(Math.floor(wallClock.now()));
+
+/**
+ * The single record of an account's payments. It applies events to them, keeps the open ones in memory and notifies
+ * subscribers. Asynchronous methods throw the store's errors.
+ */
+export class Journal {
+  readonly #store: JournalStore | undefined;
+  readonly #open = new Map<string, PaymentRecord>();
+  readonly #listeners = new Set<JournalListener>();
+  /** Keeps a slow read from overwriting the result of a later write in `#open`. */
+  readonly #queue = new TaskQueue();
+
+  /** Without `records`, open payments exist only in memory and finished ones are forgotten. */
+  constructor(account: AccountKeys, records: WalletRecords | undefined) {
+    this.#store = records && new JournalStore(account, records, now);
+  }
+
+  /** The open payments by id, as this process last saw them. */
+  get open(): ReadonlyMap<string, PaymentRecord> {
+    return this.#open;
+  }
+
+  /** Calls `listener` for each change that this process makes or discovers. Returns an unsubscribe function. */
+  subscribe(listener: JournalListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  find(id: string): Promise<PaymentRecord | undefined> {
+    return this.#queue.run(() => this.#load(id));
+  }
+
+  /** @throws SdkError `UnknownPayment`. */
+  async read(id: string): Promise<PaymentRecord> {
+    return (await this.find(id)) ?? unknownPayment();
+  }
+
+  /** Returns the stored record, or one in the state `new`. */
+  async findOrNew(payment: NamedTerms): Promise<PaymentRecord> {
+    return (await this.find(payment.id)) ?? newRecord(payment, now());
+  }
+
+  /** Loads the payments that other processes have opened or changed, except those that `skip` selects. */
+  refresh(skip: (id: string) => boolean): Promise<void> {
+    return this.#queue.run(async () => {
+      const index = this.#store?.index;
+      if (index === undefined) return;
+      const ids = new Set([...(await index.openIds()), ...this.#open.keys()].filter((id) => !skip(id)));
+      const closed = new Map<string, number>();
+      const load = async (id: string) => {
+        const record = await this.#load(id);
+        if (record === undefined || !isOpen(record)) closed.set(id, record?.revision ?? -1);
+      };
+      await Promise.all([...ids].map(load));
+      // A store that is full or read-only must still open.
+      await index.close(closed).catch(() => {});
+    });
+  }
+
+  /** Returns up to `limit` payments from position `start` on, oldest first, and the position after them. */
+  async list(start: number, limit: number): Promise<{ records: readonly PaymentRecord[]; next: number }> {
+    const records: PaymentRecord[] = [];
+    for (let next = start; ; ) {
+      const ids = records.length < limit ? await this.#store?.index.ids(next, limit - records.length) : [];
+      if (ids === undefined || ids.length === 0) return { records, next };
+      next += ids.length;
+      const found = await this.#queue.run(() => Promise.all(ids.map((id) => this.#load(id))));
+      records.push(...found.filter((record) => record !== undefined));
+    }
+  }
+
+  /**
+   * Applies an event atomically across processes, and returns the resulting record.
+   *
+   * @param payment The id of a stored payment, or the id and terms of one that may not be stored yet.
+   * @throws SdkError `UnknownPayment`, and the errors of `transition`.
+   */
+  apply(payment: string | NamedTerms, event: PaymentEvent): Promise<PaymentRecord> {
+    const id = typeof payment === "string" ? payment : payment.id;
+    const change = (current: PaymentRecord | undefined) =>
+      transition(
+        current ??
+          this.#open.get(id) ??
+          (typeof payment === "string" ? unknownPayment() : newRecord(payment, now())),
+        event,
+      );
+    return this.#queue.run(async () => {
+      const previous = this.#open.get(id);
+      let stored: PaymentRecord | undefined;
+      const record =
+        (await this.#store?.update(id, (current) => {
+          stored = current;
+          return change(current);
+        })) ?? change(undefined);
+      this.#remember(record, record !== stored && record !== previous && record.state.kind !== "new");
+      return record;
+    });
+  }
+
+  async #load(id: string): Promise<PaymentRecord | undefined> {
+    const record = this.#store === undefined ? this.#open.get(id) : await this.#store.read(id);
+    // If the stored record was damaged, the copy in memory is all that is left of an open payment.
+    if (record === undefined) return this.#open.get(id);
+    this.#remember(record, false);
+    return record;
+  }
+
+  #remember(record: PaymentRecord, isWritten: boolean): void {
+    const previous = this.#open.get(record.id);
+    const isNews = previous === undefined ? isOpen(record) : previous.revision !== record.revision;
+    if (!isWritten && !isNews) return;
+    if (isOpen(record)) this.#open.set(record.id, record);
+    else this.#open.delete(record.id);
+    for (const listener of this.#listeners) listener(record, previous);
+  }
+}
+
+function unknownPayment(): never {
+  throw new SdkError("UnknownPayment", "no payment is stored under this id");
+}

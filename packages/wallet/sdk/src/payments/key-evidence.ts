@@ -1,0 +1,178 @@
+/** Determines from the ledger alone what an idempotency key has paid. docs/adr/0009 explains each rule. */
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
+import { type Amount, type BlockIndex, decryptMemo, type Memo } from "@mobilecoin-ts/transaction";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import { readMemo } from "../sync/wallet-tx-out.ts";
+import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
+import { PaymentKeys, type Stamp } from "./lock.ts";
+import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "./outputs.ts";
+import type { Verdict } from "./state.ts";
+import { dependsOnKey, keyImageInId, type Leg, legsOf, type NamedTerms } from "./terms.ts";
+
+/** How many later generations are checked for a sign that a lock was taken by an output that the sync cannot see. */
+const LOOKAHEAD = 2;
+
+export type KeyVerdict = Omit<Verdict, "failures">;
+
+export interface KeyQuery {
+  /** The first generation that is not known to be taken. */
+  readonly generation: number;
+  /** Whether to ask the network about locks that the account's sync has not found. */
+  readonly probes: boolean;
+  /** Whether to check every subaddress to which release 9ddaf5b may have sent the change. */
+  readonly isThorough: boolean;
+}
+
+/** An output that has the public key of a lock and that the account's view key opens. */
+interface Occupant {
+  readonly publicKey: Uint8Array;
+  readonly blockIndex: BlockIndex;
+  readonly contents: BlockContents;
+  readonly amount: Amount;
+  readonly memo: Memo | undefined;
+  readonly stamp: Stamp | undefined;
+}
+
+type Finding = NonNullable<Verdict["paid"]> | "reused" | "contested" | "foreign";
+
+/** Examines the locks of one payment. */
+export class KeyEvidence {
+  readonly #account: AccountKeys;
+  readonly #ledger: LedgerReader;
+  readonly #payment: NamedTerms;
+  readonly #keys: PaymentKeys;
+
+  constructor(account: AccountKeys, ledger: LedgerReader, payment: NamedTerms) {
+    this.#account = account;
+    this.#ledger = ledger;
+    this.#payment = payment;
+    this.#keys = new PaymentKeys(account, payment);
+  }
+
+  async verdict({ generation: first, probes, isThorough }: KeyQuery): Promise<KeyVerdict> {
+    let key: Verdict["key"];
+    for (const publicKey of this.#legacyLocks(isThorough)) {
+      const blockIndex = this.#ledger.owned.blockOf(publicKey);
+      const finding = blockIndex === undefined ? "foreign" : await this.#examine(publicKey, blockIndex);
+      if (typeof finding === "object") return { paid: finding };
+      if (finding !== "foreign") key ??= finding;
+    }
+    // The search continues past a lock that blocks this wallet, because a better-informed device may have paid later.
+    for (let generation = first, next = first; ; generation++) {
+      const publicKey = this.#keys.lockPublicKey(generation);
+      let blockIndex = this.#ledger.owned.blockOf(publicKey);
+      if (blockIndex === undefined && (probes || this.#hasLaterLock(generation))) {
+        blockIndex = await this.#ledger.locate(publicKey);
+      }
+      if (blockIndex === undefined) return { generation: next, ...(key && { key }) };
+      const finding = await this.#examine(publicKey, blockIndex);
+      if (typeof finding === "object") return { paid: finding };
+      if (finding !== "foreign") key ??= finding;
+      if (key === undefined) next = generation + 1;
+    }
+  }
+
+  /** Returns the public keys that release 9ddaf5b would have given change sent to other subaddresses. */
+  #legacyLocks(isThorough: boolean): readonly Uint8Array[] {
+    const { purpose, changeSubaddress = CHANGE_SUBADDRESS } = this.#payment.terms;
+    if (purpose !== "pay") return [];
+    const spendKeys = isThorough ? [...this.#ledger.owned.changeSpendKeys()] : [];
+    if (changeSubaddress !== CHANGE_SUBADDRESS)
+      spendKeys.push(this.#account.subaddress(changeSubaddress).spendPublicKey);
+    const privateKey = this.#keys.lockKey(0);
+    return Point.encodeBatch(spendKeys.map((spendKey) => Point.decode(spendKey).multiply(privateKey)));
+  }
+
+  #hasLaterLock(generation: number): boolean {
+    const later = Array.from({ length: LOOKAHEAD }, (_, i) => this.#keys.lockPublicKey(generation + 1 + i));
+    return later.some((publicKey) => this.#ledger.owned.blockOf(publicKey) !== undefined);
+  }
+
+  async #examine(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<Finding> {
+    const contents = await this.#ledger.contentsOf(blockIndex);
+    const txOut = await contents(publicKey);
+    // The block is known to contain this output, so the server's response is incomplete.
+    if (txOut === undefined) return "contested";
+    const opened = openOutput(txOut, this.#account.viewPrivateKey);
+    if (opened === undefined) return "foreign";
+    const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
+    const memo = readMemo(payload, CHANGE_SUBADDRESS);
+    const hasRoomForStamp = memo?.kind === "unused" || (memo !== undefined && "recipientHash" in memo);
+    const stamp = hasRoomForStamp ? this.#keys.readStamp(payload) : undefined;
+    const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
+
+    const outputs = await this.#paidLegs(occupant);
+    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined };
+    const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
+    if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return "foreign";
+
+    // The legs are missing. Either the account used this key for other terms, or a view-key holder forged the lock.
+    const { owned } = this.#ledger;
+    if (stamp?.hasSameTerms) return owned.maySpendIn(blockIndex) ? "contested" : "foreign";
+    if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
+    // A device whose change this wallet cannot see may also have spent outputs that this wallet cannot see.
+    return owned.blockOf(publicKey) === undefined ? "contested" : "foreign";
+  }
+
+  /** Returns the payment's legs if the occupant's block contains all of them. */
+  async #paidLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
+    const { stamp, blockIndex } = occupant;
+    const { terms } = this.#payment;
+    const keyImage = keyImageInId(this.#payment);
+    if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage)) !== blockIndex) return undefined;
+    if (stamp === undefined) return this.#legacyLegs(occupant);
+    // The fee comes out of some legs, so a forged fee would make any amount look right.
+    if (!stamp.hasSameTerms || !(dependsOnKey(terms) || stamp.isAuthentic)) return undefined;
+    const legs = legsOf(this.#account, terms, stamp.fee);
+    const keys = this.#keys.legKeys(legs, stamp.variant);
+    const found = await Promise.all(legs.map((leg, i) => findLeg(occupant, leg, keys[i]!)));
+    return found.every((leg) => leg !== undefined) ? found : undefined;
+  }
+
+  /** Release 9ddaf5b derived a leg's key from its position, and recorded neither the order nor the fee. */
+  async #legacyLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
+    const { memo, amount, publicKey } = occupant;
+    const { terms } = this.#payment;
+    if (memo !== undefined && "recipientHash" in memo && terms.purpose === "pay") {
+      if (memo.totalOutlay - memo.fee !== terms.amount) return undefined;
+    }
+    const [first] = legsOf(this.#account, terms, 0n);
+    const fee = dependsOnKey(terms) ? 0n : await this.#ledger.minimumFee(first?.amount.tokenId ?? 0n);
+    const legs = legsOf(this.#account, terms, fee);
+    const [only] = legs;
+    if (
+      only?.role === "proceeds" &&
+      only.amount.tokenId === amount.tokenId &&
+      only.amount.value <= amount.value
+    ) {
+      return [otherOutput("proceeds", publicKey, amount)];
+    }
+    const positions = new Set(legs.keys());
+    const found: RecordedOutput[] = [];
+    for (const leg of legs) {
+      for (const position of positions) {
+        const output = await findLeg(occupant, leg, this.#keys.legacyLegKey(leg, position));
+        if (output === undefined) continue;
+        found.push(output);
+        positions.delete(position);
+        break;
+      }
+    }
+    return positions.size === 0 ? found : undefined;
+  }
+}
+
+/** Returns a leg's output if the block has one that the recipient can spend, with the right amount. */
+async function findLeg(
+  { contents }: Occupant,
+  leg: Leg,
+  txPrivateKey: Scalar,
+): Promise<RecordedOutput | undefined> {
+  const keyed = keyedLeg(leg, txPrivateKey);
+  const txOut = await contents(keyed.publicKey);
+  if (txOut === undefined || !equalBytes(txOut.targetKey, keyed.targetKey)) return undefined;
+  const amount = amountOf(txOut, keyed.sharedSecret);
+  return amount?.value === leg.amount.value && amount.tokenId === leg.amount.tokenId ? keyed : undefined;
+}

@@ -1,0 +1,85 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { LruMap } from "@mobilecoin-ts/runtime";
+import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+import type { PaymentAccess } from "../network/ledger-access.ts";
+import { OutputLookup } from "../network/output-lookup.ts";
+import type { AccountSource } from "../sync/account-source.ts";
+import type { OwnedOutputs } from "../sync/owned-outputs.ts";
+import type { BlockOutputs } from "../sync/read-block.ts";
+
+/** Payments that land together share one download of their block. */
+const CACHED_BLOCKS = 4;
+
+/** Returns the output of one block that has this public key. */
+export type BlockContents = (publicKey: Uint8Array) => Promise<TxOut | undefined>;
+
+/** Answers questions about any output or key image, as of the blocks to which the account is synced. */
+export class LedgerReader {
+  readonly lookup: OutputLookup;
+  readonly #source: AccountSource;
+  readonly #network: PaymentAccess;
+  readonly #blocks = new LruMap<BlockOutputs>(CACHED_BLOCKS);
+
+  constructor(source: AccountSource, network: PaymentAccess) {
+    this.lookup = new OutputLookup(network);
+    this.#source = source;
+    this.#network = network;
+  }
+
+  get owned(): OwnedOutputs {
+    return this.#source.outputs;
+  }
+
+  /** Returns the synced block that spent a key image. The network is queried only for other accounts' key images. */
+  async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
+    const own = this.owned.find(keyImage);
+    const blockIndex = own === undefined ? await this.lookup.spentIn(keyImage) : own.spentIn;
+    return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
+  }
+
+  async minimumFee(tokenId: bigint): Promise<bigint> {
+    return (await this.#network.networkState()).minimumFees.get(tokenId) ?? 0n;
+  }
+
+  /** Reads a block. Over Fog, the server learns which block was requested. */
+  async contentsOf(blockIndex: BlockIndex): Promise<BlockContents> {
+    const block = await this.#block(blockIndex);
+    if (block === undefined) return (publicKey) => this.#fetch(publicKey);
+    const byKey = new Map(block.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
+    return async (publicKey) => byKey.get(bytesToHex(publicKey));
+  }
+
+  /** Returns the synced block that contains an output of any account. Over Fog, the server learns the public key. */
+  async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
+    const known = this.owned.blockOf(publicKey);
+    if (known !== undefined) return known;
+    const globalIndex = await this.lookup.txOutIndex(publicKey);
+    if (globalIndex === undefined) return undefined;
+    // The output is usually recent, so the search starts at the newest block and takes growing steps back.
+    let low = 0n;
+    let high = this.owned.blockCount;
+    for (let step = 1n; low < high; step *= 2n) {
+      const middle = high - step > (low + high) / 2n ? high - step : (low + high) / 2n;
+      const block = await this.#block(middle);
+      if (block === undefined) return undefined;
+      if (globalIndex < block.firstTxOutIndex) high = middle;
+      else if (globalIndex < block.firstTxOutIndex + BigInt(block.outputs.length)) return middle;
+      else low = middle + 1n;
+    }
+    return undefined;
+  }
+
+  /** Returns undefined for a custom source that cannot read blocks. */
+  async #block(blockIndex: BlockIndex): Promise<BlockOutputs | undefined> {
+    const block = this.#blocks.get(String(blockIndex)) ?? (await this.#source.readBlock?.(blockIndex));
+    if (block !== undefined) this.#blocks.set(String(blockIndex), block);
+    return block;
+  }
+
+  async #fetch(publicKey: Uint8Array): Promise<TxOut | undefined> {
+    const globalIndex = await this.lookup.txOutIndex(publicKey);
+    return globalIndex === undefined
+      ? undefined
+      : (await this.#network.provenTxOuts([globalIndex]))[0]?.txOut;
+  }
+}

@@ -1,0 +1,107 @@
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { Point, type RandomBytes, type Scalar } from "@mobilecoin-ts/curve";
+import { blockVersion, type MemoBuilder, supports } from "@mobilecoin-ts/transaction";
+import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import { PaymentKeys, TAG_LENGTH } from "./lock.ts";
+import type { PaymentPlan } from "./planner.ts";
+import { canonicalLeg, type Leg } from "./terms.ts";
+
+export interface LockChoice {
+  readonly generation: number;
+  /** Whether the legs need random keys because a third party has used their usual ones. */
+  readonly hasCollided: boolean;
+}
+
+/** The keys and memos of a transaction that has a lock. */
+export interface LockLayout {
+  readonly privateKey: Scalar;
+  readonly publicKey: Uint8Array;
+  readonly legKeys: readonly Scalar[];
+  /** Writes the intent's memos, and the stamp into the memo of the lock. */
+  readonly memoBuilder: MemoBuilder;
+}
+
+interface Payer {
+  readonly account: AccountKeys;
+  readonly signer: TransactionSigner | undefined;
+  readonly random: RandomBytes;
+}
+
+/** @param isSeparate False if the transaction has no room for another output, so that its change serves as the lock. */
+export function lockLayoutOf(
+  payer: Payer,
+  plan: PaymentPlan,
+  legs: readonly Leg[],
+  { generation, hasCollided }: LockChoice,
+  isSeparate: boolean,
+): LockLayout {
+  const { intent, fee, network } = plan;
+  const keys = new PaymentKeys(payer.account, intent);
+  const publicKey = keys.lockPublicKey(generation);
+  // Payees keep the same outputs when a payment is rebuilt, so that receipts that were handed out stay valid.
+  const isStable = intent.terms.purpose === "pay" && !hasCollided;
+  const variant = isStable ? keys.variantOf(memoFingerprint(payer, plan, legs)) : payer.random(TAG_LENGTH);
+  const canStateVariant = supports(blockVersion(network.blockVersion), "encryptedMemos");
+  const memos = intent.memoBuilder();
+  return {
+    privateKey: keys.lockKey(generation),
+    publicKey,
+    legKeys:
+      canStateVariant || hasCollided
+        ? keys.legKeys(legs, variant)
+        : legs.map((leg, i) => keys.legacyLegKey(leg, i)),
+    memoBuilder: {
+      setFee: (amount) => memos.setFee(amount),
+      memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
+      memoForChange(amount, addresses, context) {
+        const isLock = equalBytes(context.txPublicKey, publicKey);
+        if (isLock && isSeparate) return keys.lockMemo(variant, fee);
+        const memo = memos.memoForChange(amount, addresses, context);
+        return isLock ? keys.stamp(memo, variant) : memo;
+      },
+    },
+  };
+}
+
+/** Returns a string that differs whenever the payees' memos would differ. It is a sample memo for one of them. */
+function memoFingerprint(
+  { account, signer }: Payer,
+  { intent, fee }: PaymentPlan,
+  legs: readonly Leg[],
+): string {
+  const { amount, recipient } = legs.reduce((a, b) => (canonicalLeg(a) <= canonicalLeg(b) ? a : b));
+  const memos = intent.memoBuilder();
+  memos.setFee({ value: fee, tokenId: amount.tokenId });
+  const sample = memos.memoForOutput(amount, recipient, { txPublicKey: new Uint8Array(32) });
+  // A view-only wallet blanks its sender memos unless a signer can authenticate them.
+  return `${bytesToHex(sample)} ${account instanceof AccountKey || signer?.memoMac !== undefined}`;
+}
+
+/**
+ * Moves an output from one of the account's subaddresses to another without changing its public key. The shared secret
+ * depends only on that key and the account's view key, so the amount and the memo stay readable.
+ */
+export function redirectOutput(
+  unsigned: UnsignedTx,
+  publicKey: Uint8Array,
+  from: PublicAddress,
+  to: PublicAddress,
+): UnsignedTx {
+  const { txPrefix, txOutUnblindingData } = unsigned;
+  const at = txPrefix.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
+  const txOut = txPrefix.outputs[at]!;
+  const offset = Point.decode(to.spendPublicKey).subtract(Point.decode(from.spendPublicKey));
+  const targetKey = Point.decode(txOut.targetKey).add(offset).encode();
+  return {
+    ...unsigned,
+    txPrefix: { ...txPrefix, outputs: txPrefix.outputs.with(at, { ...txOut, targetKey }) },
+    txOutUnblindingData: txOutUnblindingData.with(at, {
+      ...txOutUnblindingData[at]!,
+      address: to,
+      txPrivateKey: undefined,
+    }),
+  };
+}

@@ -1,0 +1,96 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
+import {
+  type Amount,
+  createOnetimeKeys,
+  recoverAmount,
+  recoverSharedSecret,
+  TransactionError,
+  type TxOut,
+} from "@mobilecoin-ts/transaction";
+import type { Leg } from "./terms.ts";
+
+export const ROLES = [
+  "payee",
+  "burn",
+  "gift",
+  "merged",
+  "proceeds",
+  "swapLeg",
+  "change",
+  "lock",
+  "unknown",
+] as const satisfies readonly PaymentOutput["role"][];
+
+/** An output of a payment's transaction, with its purpose. */
+export interface PaymentOutput {
+  /**
+   * `merged` is the result of a merge. `proceeds` is what a claimed gift, a cancelled gift or a cancelled offer brings to
+   * the account. `swapLeg` is either side of a swap. `lock` has no value and enforces the idempotency key. `unknown` is
+   * used for adopted transactions.
+   */
+  readonly role:
+    | "payee"
+    | "burn"
+    | "gift"
+    | "merged"
+    | "proceeds"
+    | "swapLeg"
+    | "change"
+    | "lock"
+    | "unknown";
+  /** 32 bytes. */
+  readonly publicKey: Uint8Array;
+  /** Undefined if another party created the output, as is the case for the maker's side of a swap. */
+  readonly amount: Amount | undefined;
+  /** Undefined for locks, for change, and if another party created the output. */
+  readonly recipient: PublicAddress | undefined;
+}
+
+/** An output as the journal stores it. */
+export interface RecordedOutput extends PaymentOutput {
+  /** 32 bytes. Present for legs, whose receipts require it. */
+  readonly sharedSecret: Uint8Array | undefined;
+}
+
+/** A leg with the keys of the output that pays it. */
+export interface KeyedLeg extends Leg {
+  readonly publicKey: Uint8Array;
+  readonly targetKey: Uint8Array;
+  readonly sharedSecret: Uint8Array;
+}
+
+/** Computes the output keys of a leg from its transaction private key. */
+export function keyedLeg(leg: Leg, txPrivateKey: Scalar): KeyedLeg {
+  const viewPublicKey = Point.decode(leg.recipient.viewPublicKey);
+  const spendPublicKey = Point.decode(leg.recipient.spendPublicKey);
+  return { ...leg, ...createOnetimeKeys({ viewPublicKey, spendPublicKey }, txPrivateKey) };
+}
+
+/** Describes an output that is not a leg. */
+export function otherOutput(
+  role: PaymentOutput["role"],
+  publicKey: Uint8Array,
+  amount?: Amount,
+): RecordedOutput {
+  return { role, publicKey, amount, recipient: undefined, sharedSecret: undefined };
+}
+
+/** Returns the amount of an output, or undefined if the shared secret does not open its commitment. */
+export function amountOf({ maskedAmount }: TxOut, sharedSecret: Uint8Array): Amount | undefined {
+  if (maskedAmount === undefined) return undefined;
+  try {
+    const { value, tokenId } = recoverAmount(maskedAmount, sharedSecret);
+    return { value, tokenId };
+  } catch (error) {
+    if (error instanceof TransactionError) return undefined;
+    throw error;
+  }
+}
+
+/** Opens an output with an account's view key. Returns undefined if the output was not made for that key. */
+export function openOutput(txOut: TxOut, viewPrivateKey: Scalar) {
+  const sharedSecret = recoverSharedSecret(viewPrivateKey, Point.decode(txOut.publicKey));
+  const amount = amountOf(txOut, sharedSecret);
+  return amount && { amount, sharedSecret };
+}

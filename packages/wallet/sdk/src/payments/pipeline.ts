@@ -1,0 +1,224 @@
+import { type Clock, pause } from "@mobilecoin-ts/runtime";
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import { signerNeeded } from "../signing/account-keys.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import type { SyncOptions } from "../sync/account-source.ts";
+import type { AccountSync } from "../sync/account-sync.ts";
+import { externalAttempt } from "./attempt.ts";
+import type { BuildContext } from "./build.ts";
+import { Drafter } from "./drafter.ts";
+import { discarded, keyReused, outcomeUnknown, rejected } from "./errors.ts";
+import type { Intent } from "./intent.ts";
+import { Journal } from "./journal.ts";
+import { KeyEvidence } from "./key-evidence.ts";
+import { LedgerReader } from "./ledger-reader.ts";
+import { type Earmarks, Planner } from "./planner.ts";
+import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
+import { Reservations } from "./reservations.ts";
+import { Settler } from "./settler.ts";
+import { failureOf, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
+import type { Submission } from "./submission.ts";
+import { canonicalTerms, type NamedTerms } from "./terms.ts";
+import { Tracker } from "./tracker.ts";
+
+/** The default number of blocks after which a transaction expires. */
+export const TOMBSTONE_DISTANCE = 50n;
+
+export interface PipelineOptions extends BuildContext {
+  readonly sync: AccountSync;
+  /** Without records, payments are kept in memory and advance only while a caller waits for them. */
+  readonly records?: WalletRecords;
+  readonly earmarks?: Earmarks;
+  readonly clock: Clock;
+  readonly tombstoneDistance: bigint | undefined;
+}
+
+/**
+ * The one path by which an account's money moves:
+ *
+ *     intent → Planner → build and sign (Drafter) → Journal → Submission (Tracker) → Settler → Journal
+ */
+export class Pipeline {
+  readonly journal: Journal;
+  readonly ledger: LedgerReader;
+  readonly planner: Planner;
+  readonly drafter: Drafter;
+  readonly settler: Settler;
+  readonly tracker: Tracker;
+  readonly #options: PipelineOptions;
+
+  constructor(options: PipelineOptions) {
+    const { account, network, sync, records, earmarks, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
+    this.#options = options;
+    const journal = new Journal(account, records);
+    const ledger = new LedgerReader(sync.source, network);
+    const reservations = new Reservations(journal, ledger.owned);
+    const planner = new Planner({ ...options, ledger, reservations, earmarks, tombstoneDistance });
+    const settler = new Settler(account, ledger, journal);
+    const drafter = new Drafter({ ...options, journal, settler, planner, earmarks });
+    const tracksInBackground = records !== undefined;
+    this.tracker = new Tracker({ ...options, journal, drafter, settler, tracksInBackground });
+    this.journal = journal;
+    this.ledger = ledger;
+    this.planner = planner;
+    this.drafter = drafter;
+    this.settler = settler;
+  }
+
+  /** Syncs the account, and then settles its open payments. */
+  async sync(options: SyncOptions = {}): Promise<void> {
+    await this.#options.sync.sync(options);
+    await this.settler.settleAll((id) => this.tracker.find(id)?.canRebuild === true);
+  }
+
+  /** Loads the open payments of earlier and concurrent processes, and tracks those that are pending. */
+  async resume(): Promise<void> {
+    await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+    this.tracker.resume();
+  }
+
+  /** Builds and stores a transaction without proposing it. Returns the stored payment if it needs no new transaction. */
+  async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
+    if (unsigned === undefined) this.#requireSigner();
+    const known = await this.#known(intent);
+    if (!needsTransaction(known)) return known;
+    await this.resume();
+    const draft = await this.drafter.draft(intent, { type: "prepared", ...(unsigned && { unsigned }) });
+    if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
+    return draft.record;
+  }
+
+  /** Makes a payment, or continues the one with the same id. Resolves when a node has accepted it or it is paid. */
+  async pay(intent: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
+    this.#requireSigner();
+    for (;;) {
+      const known = await this.#known(intent);
+      if (known.state.kind === "paid") return known;
+      await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+      const submission = this.tracker.submission(intent.id, intent);
+      this.tracker.resume();
+      // A concurrent call may be using the key without having stored anything yet.
+      const concurrent = submission.record ?? submission.intent ?? known;
+      requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);
+      await this.tracker.accepted(submission, waiting);
+      // A stored transaction that turns out to be stale does not answer this request.
+      const isStale =
+        submission.builtFor === undefined && submission.failure === undefined && submission.hasEnded;
+      if (!isStale || submission.record?.state.kind === "paid") {
+        const record = outcomeOf(submission);
+        requireSameTerms(record, intent.terms);
+        return record;
+      }
+    }
+  }
+
+  /** Proposes the stored transaction of a payment as it is. Resolves like `pay`. */
+  async submit(id: string, waiting: WaitOptions): Promise<PaymentRecord> {
+    const running = this.tracker.find(id);
+    const submission = running ?? this.tracker.submission(id, "submit");
+    await this.tracker.accepted(submission, waiting);
+    // Another process may have withdrawn the payment that this one was only tracking.
+    const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
+    return running !== undefined && wasWithdrawn ? this.submit(id, waiting) : outcomeOf(submission);
+  }
+
+  /** Returns whether the journal or the synced ledger shows that a payment was made, by any device. */
+  async isPaid(payment: NamedTerms): Promise<boolean> {
+    const known = await this.journal.findOrNew(payment);
+    if (known.state.kind === "paid") return canonicalTerms(known.terms) === canonicalTerms(payment.terms);
+    const evidence = new KeyEvidence(this.#options.account, this.ledger, payment);
+    return (
+      (await evidence.verdict({ generation: known.generation ?? 0, probes: false, isThorough: false }))
+        .paid !== undefined
+    );
+  }
+
+  /**
+   * Stores a transaction that was built elsewhere.
+   *
+   * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
+   */
+  async adopt(id: string, built: PreparedPayment, isSent: boolean): Promise<PaymentRecord> {
+    const attempt = externalAttempt(built);
+    const terms = {
+      purpose: "adopted",
+      tokenId: built.tx.prefix.feeTokenId,
+      amount: 0n,
+      recipients: [],
+      detail: "",
+    } as const;
+    const record = await this.journal.apply({ id, terms }, { type: "adopted", attempt, isSent });
+    if (!record.attempts.some((known) => known.id === attempt.id)) throw keyReused();
+    this.tracker.resume();
+    return record;
+  }
+
+  /**
+   * Waits until a payment is paid or can never be paid, whichever process submits it.
+   *
+   * @throws SdkError `UnknownPayment`, or `OutcomeUnknown` if the wallet is closed first; the signal's reason.
+   */
+  async ended(id: string, { signal, pollInterval }: WaitOptions): Promise<PaymentRecord> {
+    const { clock, sync } = this.#options;
+    const { closing } = this.tracker;
+    let ended: PaymentRecord | undefined;
+    const done = new AbortController();
+    const unsubscribe = this.journal.subscribe((record) => {
+      if (record.id !== id || !hasOutcome(record)) return;
+      ended ??= record;
+      done.abort();
+    });
+    const wake = AbortSignal.any([done.signal, closing, ...(signal === undefined ? [] : [signal])]);
+    try {
+      while (ended === undefined) {
+        const isTracked = this.tracker.find(id) !== undefined;
+        const record = isTracked ? undefined : await this.journal.read(id);
+        if (record !== undefined && hasOutcome(record)) return record;
+        signal?.throwIfAborted();
+        if (closing.aborted) throw outcomeUnknown("the wallet was closed");
+        if (record?.state.kind === "pending") this.tracker.resume();
+        else if (!isTracked) await this.sync();
+        await pause(clock, pollInterval ?? sync.source.pollInterval, wake);
+      }
+      return ended;
+    } finally {
+      unsubscribe();
+    }
+  }
+
+  /** @throws SdkError `IdempotencyKeyReused`. */
+  async #known(payment: NamedTerms): Promise<PaymentRecord> {
+    const record = await this.journal.findOrNew(payment);
+    requireSameTerms(record, payment.terms);
+    return record;
+  }
+
+  #requireSigner(): void {
+    if (this.#options.signer === undefined) throw signerNeeded();
+  }
+}
+
+function hasOutcome(record: PaymentRecord): boolean {
+  return record.state.kind === "paid" || failureOf(record) !== undefined;
+}
+
+/** Returns the record of a submission that is pending or paid, and throws the reason otherwise. */
+export function outcomeOf({ record, failure }: Submission): PaymentRecord {
+  if (record?.state.kind === "paid") return record;
+  if (failure !== undefined || record === undefined) throw failure?.error;
+  const { state } = record;
+  if (state.kind === "pending") return record;
+  if (state.kind === "refused") throw rejected(state.result);
+  if (state.kind !== "unsigned") throw failureOf(record) ?? discarded();
+  throw new SdkError(
+    "SpendKeyNeeded",
+    "the payment is not signed yet: take its signingRequest to the signer, and pass the response to acceptSigned",
+  );
+}
+
+/** Returns the block of a payment that has ended, and throws the reason if it was not paid. */
+export function blockIndexOf(record: PaymentRecord): BlockIndex {
+  if (record.state.kind === "paid") return record.state.blockIndex;
+  throw failureOf(record);
+}

@@ -1,0 +1,151 @@
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { sciKeyImage } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { chooseInputs } from "./coin-selection.ts";
+import { insufficientFunds, spentByAnother } from "./errors.ts";
+import type { PaymentInput } from "./inputs.ts";
+import type { Intent } from "./intent.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
+import { randomBelow } from "./mixins.ts";
+import type { Reservations } from "./reservations.ts";
+
+/** Everything that determines a transaction, apart from its output keys and randomness. */
+export interface PaymentPlan {
+  readonly intent: Intent;
+  readonly fee: bigint;
+  readonly inputs: readonly PaymentInput[];
+  /** Undefined if the transaction has no change output. */
+  readonly change: bigint | undefined;
+  readonly network: NetworkState;
+  readonly tombstoneBlock: bigint;
+}
+
+/** Outputs that back a gift or an offer. Only an intent that names them spends them. */
+export interface Earmarks {
+  has(output: WalletTxOut): boolean;
+  /** Loads the earmarks that other processes have stored. */
+  refresh(): Promise<void>;
+}
+
+export interface PlannerOptions {
+  readonly network: PaymentAccess;
+  readonly ledger: LedgerReader;
+  readonly reservations: Reservations;
+  readonly earmarks: Earmarks | undefined;
+  readonly random: RandomBytes;
+  readonly tombstoneDistance: bigint;
+}
+
+export interface PlanOptions {
+  /** Outputs that the transaction must spend, so that it conflicts with earlier attempts. */
+  readonly fixed?: readonly PaymentInput[];
+  /** Selects at random instead of oldest first, because another device is competing for the same outputs. */
+  readonly isContested?: boolean;
+  readonly tombstoneDistance?: bigint | undefined;
+}
+
+/** Selects the fee and the inputs of a payment from the account's synced state. */
+export class Planner {
+  readonly #options: PlannerOptions;
+
+  constructor(options: PlannerOptions) {
+    this.#options = options;
+  }
+
+  /** Returns whether an output is unavailable to every payment except the one with this id. */
+  isReserved(output: WalletTxOut, id?: string): boolean {
+    const { reservations, earmarks } = this.#options;
+    const holder = reservations.holderOf(output);
+    return (holder !== undefined && holder.id !== id) || earmarks?.has(output) === true;
+  }
+
+  /** Returns the outputs that coin selection may use, oldest first. */
+  available(tokenId: bigint, id?: string): readonly WalletTxOut[] {
+    return this.#options.ledger.owned.spendable(tokenId).filter((output) => !this.isReserved(output, id));
+  }
+
+  /** Returns the id of another pending payment that has reserved one of these outputs. */
+  pendingHolderOf(inputs: readonly PaymentInput[], id: string): string | undefined {
+    const holders = inputs.map((input) => this.#options.reservations.holderOf(input));
+    return holders.find((holder) => holder?.state.kind === "pending" && holder.id !== id)?.id;
+  }
+
+  /** Returns the id of a pending payment whose inputs or change an intent has to wait for. */
+  blockerOf({ id, terms, isSelectable = () => true }: Intent): string | undefined {
+    const { ledger, earmarks } = this.#options;
+    const unspent = ledger.owned
+      .spendable(terms.tokenId)
+      .filter((out) => isSelectable(out) && !earmarks?.has(out));
+    return sumOf(unspent) < terms.amount ? undefined : this.pendingHolderOf(unspent, id);
+  }
+
+  /** @throws SdkError `UnknownToken`, `FeeTooHigh`, `InsufficientFunds`, `WouldNeedDefragmentation`, `SpentByAnotherPayment`. */
+  async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
+    const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
+    const { terms, taken, maxFee } = intent;
+    const { tokenId, purpose } = terms;
+    const named = intent.inputs?.();
+    await this.#requireUnspent(named ?? [], intent);
+    const network = await this.#options.network.networkState();
+    const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
+    if (maxFee !== undefined && fee > maxFee) {
+      const message = `the network requires a fee of ${fee}, but maxFee is ${maxFee}; raise maxFee to make the payment`;
+      throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
+    }
+    const isSweep = purpose === "claimGift" || purpose === "cancelGift" || purpose === "cancelSwap";
+    // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.
+    const amount = isSweep ? 0n : purpose === "merge" ? terms.amount - fee : terms.amount;
+    const cost = { tokenId, amount, fee: taken === undefined ? fee : 0n };
+    const free =
+      named === undefined
+        ? this.available(tokenId, intent.id).filter(intent.isSelectable ?? (() => true))
+        : [];
+    const inputs =
+      named === undefined
+        ? chooseInputs({
+            ...{ ...cost, fixed, txOutCount: network.txOutCount },
+            free: isContested ? shuffled(free, this.#options.random) : free,
+            mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
+            otherInputs: taken === undefined ? 0 : 1,
+          })
+        : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];
+    const change = sumOf(inputs) - cost.amount - cost.fee;
+    if (change < 0n) {
+      const values = inputs.map((input) => input.amount.value);
+      throw insufficientFunds("the selected outputs do not cover the amount and the fee", cost, values);
+    }
+    const tombstoneBlock = intent.tombstoneBlock ?? network.blockCount + tombstoneDistance;
+    return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
+  }
+
+  async #requireUnspent(inputs: readonly PaymentInput[], { taken }: Intent): Promise<void> {
+    const keyImages = inputs.map(({ keyImage }) => keyImage);
+    if (taken !== undefined) keyImages.push(sciKeyImage(taken.offer));
+    for (const keyImage of keyImages) {
+      if ((await this.#options.ledger.spentIn(keyImage)) !== undefined) throw spentByAnother();
+    }
+  }
+}
+
+/** Returns the minimum fee in a token. @throws SdkError `UnknownToken`. */
+export function minimumFeeOf({ minimumFees }: NetworkState, tokenId: bigint): bigint {
+  const fee = minimumFees.get(tokenId);
+  if (fee !== undefined) return fee;
+  const message = `the network has no fee for token ${tokenId}, so it cannot be used for payments`;
+  throw new SdkError("UnknownToken", message, { data: { tokenId } });
+}
+
+function sumOf(inputs: readonly PaymentInput[]): bigint {
+  return inputs.reduce((sum, { amount }) => sum + amount.value, 0n);
+}
+
+function shuffled<T>(items: readonly T[], random: RandomBytes): readonly T[] {
+  const result = [...items];
+  for (let end = result.length; end > 1; end--) {
+    const chosen = Number(randomBelow(BigInt(end), random));
+    [result[chosen], result[end - 1]] = [result[end - 1]!, result[chosen]!];
+  }
+  return result;
+}

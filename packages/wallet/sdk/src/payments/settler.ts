@@ -1,0 +1,90 @@
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import { type AttemptFailure, spentKeyImages } from "./attempt.ts";
+import { examineAttempt } from "./attempt-evidence.ts";
+import type { Journal } from "./journal.ts";
+import { KeyEvidence } from "./key-evidence.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
+import { liveAttempts, type PaymentRecord, transition, type Verdict } from "./state.ts";
+
+export interface SettleOptions {
+  /** Whether the caller would build a new transaction if the present ones have failed. */
+  readonly canRebuild: boolean;
+  /** Whether to ask the network about output keys that the account's sync has not found. */
+  readonly probes?: boolean;
+  /** Whether a transaction is about to be built. */
+  readonly isThorough?: boolean;
+}
+
+/** Applies what the synced ledger shows about payments to the journal. It is the only source of `paid`. */
+export class Settler {
+  readonly #account: AccountKeys;
+  readonly #ledger: LedgerReader;
+  readonly #journal: Journal;
+  /** Open payments are polled far more often than blocks arrive. */
+  readonly #verdicts = new WeakMap<
+    PaymentRecord,
+    { readonly blockCount: BlockCount; readonly verdict: Verdict }
+  >();
+
+  constructor(account: AccountKeys, ledger: LedgerReader, journal: Journal) {
+    this.#account = account;
+    this.#ledger = ledger;
+    this.#journal = journal;
+  }
+
+  /** Settles every open payment, and then throws the first error if there was one. */
+  async settleAll(canRebuild: (id: string) => boolean): Promise<void> {
+    const errors: unknown[] = [];
+    for (const record of [...this.#journal.open.values()]) {
+      await this.settle(record, { canRebuild: canRebuild(record.id) }).catch((error: unknown) =>
+        errors.push(error),
+      );
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /** Settles one payment, which need not be stored yet. Throws the errors of the network and of the store. */
+  async settle(
+    record: PaymentRecord,
+    options: SettleOptions,
+  ): Promise<{ record: PaymentRecord; verdict: Verdict }> {
+    const verdict = await this.#cachedVerdict(record, options);
+    const event = { type: "observed", terms: record.terms, verdict, canRebuild: options.canRebuild } as const;
+    const changes = transition(record, event) !== record;
+    return { verdict, record: changes ? await this.#journal.apply(record, event) : record };
+  }
+
+  async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {
+    const { owned } = this.#ledger;
+    const { blockCount } = owned;
+    const cached = this.#verdicts.get(record);
+    if (cached?.blockCount === blockCount && !options.probes && !options.isThorough) return cached.verdict;
+    const verdict = await this.#verdict(record, options);
+    // A lagging server may answer differently about other accounts' key images without a new block.
+    const keyImages = liveAttempts(record).flatMap(({ built }) => spentKeyImages(built, owned));
+    const isStable = keyImages.every((keyImage) => owned.find(keyImage) !== undefined);
+    if (isStable) this.#verdicts.set(record, { blockCount, verdict });
+    return verdict;
+  }
+
+  async #verdict(
+    record: PaymentRecord,
+    { probes = false, isThorough = false }: SettleOptions,
+  ): Promise<Verdict> {
+    const failures = new Map<string, AttemptFailure>();
+    for (const attempt of liveAttempts(record)) {
+      const outcome = await examineAttempt(this.#ledger, attempt, probes);
+      if (typeof outcome === "bigint") {
+        return { failures, paid: { blockIndex: outcome, outputs: attempt.outputs, attemptId: attempt.id } };
+      }
+      if (outcome !== undefined) failures.set(attempt.id, outcome);
+    }
+    const { generation } = record;
+    const isUnaffected = liveAttempts(record).length > 0 && failures.size === 0;
+    // An attempt fails as soon as any output takes its lock, so there is nothing to learn about the key before that.
+    if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
+    const evidence = new KeyEvidence(this.#account, this.#ledger, record);
+    return { failures, ...(await evidence.verdict({ generation, probes, isThorough })) };
+  }
+}

@@ -1,0 +1,281 @@
+/** The payment state machine. docs/adr/0007 has a diagram and the argument for each transition. */
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { Attempt, AttemptFailure } from "./attempt.ts";
+import { discarded, expired, keyContested, keyReused, outputTaken, spentByAnother } from "./errors.ts";
+import type { RecordedOutput } from "./outputs.ts";
+import { canonicalTerms, keyImageInId, type NamedTerms, type PaymentTerms } from "./terms.ts";
+
+/**
+ * The reason why a payment can never enter the ledger. `outputTaken` means that another transaction used the public key
+ * of one of its outputs. `keyReused` means that its idempotency key paid different terms.
+ */
+export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused";
+
+export type PaymentState =
+  /** Nothing is stored yet. */
+  | { readonly kind: "new" }
+  | { readonly kind: "unsigned" }
+  | { readonly kind: "prepared" }
+  /** `sender` names the only submission that may have proposed a live attempt. It is undefined if there may be several. */
+  | { readonly kind: "pending"; readonly sender: string | undefined }
+  | { readonly kind: "refused"; readonly result: string }
+  | { readonly kind: "abandoned" }
+  | { readonly kind: "undecided" }
+  | { readonly kind: "void"; readonly reason: VoidReason }
+  | { readonly kind: "paid"; readonly blockIndex: BlockIndex; readonly outputs: readonly RecordedOutput[] };
+
+/** Everything that the journal stores about one payment. */
+export interface PaymentRecord extends NamedTerms {
+  readonly state: PaymentState;
+  /** Oldest first. Failed attempts are dropped when a new one is added, and a paid record keeps only the one that landed. */
+  readonly attempts: readonly Attempt[];
+  /** The first lock generation that is not known to be taken. Undefined if the payment has no lock. */
+  readonly generation: number | undefined;
+  /** Whether a third party has used an output key of this payment. Later attempts then use random keys for their legs. */
+  readonly hasCollided: boolean;
+  /** Milliseconds since the Unix epoch. */
+  readonly createdAt: bigint;
+  /** Increases with every change. */
+  readonly revision: number;
+}
+
+/** Facts from the ledger. They never stop being true, so they can be applied to any later revision of a record. */
+export interface Verdict {
+  readonly paid?: {
+    readonly blockIndex: BlockIndex;
+    readonly outputs: readonly RecordedOutput[];
+    /** Undefined if the transaction was built elsewhere. */
+    readonly attemptId: string | undefined;
+  };
+  /** By attempt id. */
+  readonly failures: ReadonlyMap<string, AttemptFailure>;
+  /** Set if an output that did not pay these terms, and that the account may have created, holds the lock. */
+  readonly key?: "reused" | "contested";
+  /** The first lock generation that is not known to be taken. */
+  readonly generation?: number;
+}
+
+interface NewAttempt {
+  readonly terms: PaymentTerms;
+  readonly attempt: Attempt;
+  readonly generation: number | undefined;
+}
+
+export type PaymentEvent =
+  /** A caller requested a transaction that is not to be proposed yet. */
+  | ({ readonly type: "prepared" } & NewAttempt)
+  /** A caller requested the payment, and its transaction is about to be proposed. */
+  | ({ readonly type: "started"; readonly sender: string } & NewAttempt)
+  /** A submission replaced the transaction of a pending payment. Unlike `started`, this never revives a void payment. */
+  | ({ readonly type: "rebuilt"; readonly sender: string } & NewAttempt)
+  /** A caller supplied a transaction that was built elsewhere. */
+  | { readonly type: "adopted"; readonly attempt: Attempt; readonly isSent: boolean }
+  | { readonly type: "signed"; readonly unsignedId: string; readonly attempt: Attempt }
+  /** The newest transaction is about to be handed to the caller. */
+  | { readonly type: "exported" }
+  /** A caller requested that the stored transaction be proposed. */
+  | { readonly type: "submitted"; readonly sender: string }
+  /** A submission is about to propose a payment that another one started. */
+  | { readonly type: "joined"; readonly sender: string }
+  /** None of this submission's proposals was taken. `result` is the node's rejection, if a node was reached. */
+  | { readonly type: "withdrawn"; readonly sender: string; readonly result: string | undefined }
+  | { readonly type: "discarded" }
+  /** `canRebuild` keeps a pending payment open if a new transaction could still make it. */
+  | {
+      readonly type: "observed";
+      readonly terms: PaymentTerms;
+      readonly verdict: Verdict;
+      readonly canRebuild: boolean;
+    };
+
+export function newRecord({ id, terms }: NamedTerms, createdAt: bigint): PaymentRecord {
+  const state = { kind: "new" } as const;
+  return {
+    id,
+    terms,
+    state,
+    attempts: [],
+    generation: undefined,
+    hasCollided: false,
+    createdAt,
+    revision: 0,
+  };
+}
+
+/**
+ * Returns the record after an event, or the same object if the event changes nothing.
+ *
+ * @throws SdkError `IdempotencyKeyReused` if the event has different terms; `InvalidPayment` when discarding a payment
+ * that was submitted.
+ */
+export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
+  if ("terms" in event) requireSameTerms(record, event.terms);
+  const changes = changesOf(record, event);
+  return changes === undefined ? record : { ...record, ...changes, revision: record.revision + 1 };
+}
+
+type Changes = Partial<PaymentRecord> | undefined;
+
+function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
+  const { state, attempts } = record;
+  if (state.kind === "paid" && event.type !== "discarded") return undefined;
+  switch (event.type) {
+    case "prepared": {
+      if (!needsTransaction(record)) return undefined;
+      return withAttempt(record, event, { kind: "tx" in event.attempt.built ? "prepared" : "unsigned" });
+    }
+    case "rebuilt":
+      return state.kind === "pending"
+        ? withAttempt(record, event, pendingFor(record, event.sender))
+        : undefined;
+    case "started":
+      return withAttempt(record, event, pendingFor(record, event.sender));
+    case "adopted": {
+      if (state.kind !== "new") return undefined;
+      return {
+        state: event.isSent ? { kind: "pending", sender: undefined } : { kind: "prepared" },
+        attempts: [event.attempt],
+      };
+    }
+    case "signed": {
+      if (state.kind !== "unsigned" || attempts.at(-1)?.id !== event.unsignedId) return undefined;
+      return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), event.attempt] };
+    }
+    case "exported":
+      return liveAttempts(record).every(({ isExposed }) => isExposed)
+        ? undefined
+        : { attempts: exposed(attempts) };
+    case "submitted":
+      if (state.kind === "prepared" || state.kind === "refused") {
+        return { state: { kind: "pending", sender: event.sender } };
+      }
+      return joined(state, event.sender);
+    case "joined":
+      return joined(state, event.sender);
+    case "withdrawn": {
+      if (state.kind !== "pending" || state.sender !== event.sender) return undefined;
+      if (event.result === undefined) return { state: { kind: "prepared" } };
+      // A node that reports a rejection may still have forwarded the transaction.
+      return { state: { kind: "refused", result: event.result }, attempts: exposed(attempts) };
+    }
+    case "discarded":
+      return discard(record);
+    case "observed":
+      return observe(record, event);
+  }
+}
+
+function withAttempt(
+  record: PaymentRecord,
+  { terms, attempt, generation }: NewAttempt,
+  state: PaymentState,
+): Changes {
+  const live = liveAttempts(record);
+  const earlier = record.state.kind === "pending" ? exposed(live) : live;
+  return {
+    terms,
+    state,
+    attempts: [...earlier, attempt],
+    generation: laterOf(record.generation, generation),
+  };
+}
+
+function pendingFor(record: PaymentRecord, sender: string): PaymentState {
+  const { state } = record;
+  const isShared = state.kind === "pending" && state.sender !== sender && liveAttempts(record).length > 0;
+  return { kind: "pending", sender: isShared ? undefined : sender };
+}
+
+function joined(state: PaymentState, sender: string): Changes {
+  if (state.kind !== "pending" || state.sender === undefined || state.sender === sender) return undefined;
+  return { state: { kind: "pending", sender: undefined } };
+}
+
+function discard(record: PaymentRecord): Changes {
+  const { kind } = record.state;
+  if (kind === "pending" || kind === "refused" || kind === "paid") {
+    throw new SdkError("InvalidPayment", "cannot discard this payment: it may already have been submitted");
+  }
+  if (kind !== "prepared" && kind !== "unsigned") return undefined;
+  if (liveAttempts(record).some(({ isExposed }) => isExposed)) return { state: { kind: "abandoned" } };
+  // Deleting the only copy of the transaction is what makes the payment void.
+  return { state: { kind: "void", reason: "discarded" }, attempts: [] };
+}
+
+function observe(
+  record: PaymentRecord,
+  { terms, verdict, canRebuild }: PaymentEvent & { type: "observed" },
+): Changes {
+  const { paid, failures, key } = verdict;
+  if (paid !== undefined) {
+    const { blockIndex, outputs, attemptId } = paid;
+    const attempts = record.attempts.filter(({ id }) => id === attemptId);
+    // Legs that the ledger revealed are in the order of the terms that were looked for.
+    return {
+      state: { kind: "paid", blockIndex, outputs },
+      attempts,
+      ...(attemptId === undefined && { terms }),
+    };
+  }
+  if (!isOpen(record)) return undefined;
+  const attempts = record.attempts.map((attempt) => {
+    const failure = attempt.failure ?? failures.get(attempt.id);
+    return failure === attempt.failure ? attempt : { ...attempt, failure };
+  });
+  const reasons = attempts.map(({ failure }) => failure);
+  const changes = {
+    attempts,
+    generation: laterOf(record.generation, verdict.generation),
+    hasCollided: record.hasCollided || reasons.includes("outputTaken"),
+  };
+  const progress = attempts.every((attempt, i) => attempt === record.attempts[i]) ? undefined : changes;
+  if (reasons.includes(undefined)) return progress;
+  if (key === "contested") return { ...changes, state: { kind: "undecided" } };
+  const reason = key === "reused" ? "keyReused" : (reasons.find((one) => one !== "expired") ?? "expired");
+  const isRepairable = reason === "inputSpent" || reason === "outputTaken";
+  if (isRepairable && canRebuild && record.state.kind === "pending") return progress;
+  return { ...changes, state: { kind: "void", reason } };
+}
+
+/** @throws SdkError `IdempotencyKeyReused` if the record has different terms. */
+export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
+  // The SDK names a swap after the offer's input, and a maker may offer that input again at a different price.
+  const isReplaceable = record.state.kind === "void" && keyImageInId(record) !== undefined;
+  if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) throw keyReused();
+}
+
+/** Returns whether the ledger has yet to decide the payment's outcome. */
+export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boolean {
+  return kind !== "new" && kind !== "paid" && kind !== "void" && kind !== "undecided";
+}
+
+/** Returns whether preparing the payment builds a transaction, instead of returning the stored one. */
+export function needsTransaction({ state: { kind } }: PaymentRecord): boolean {
+  return kind !== "prepared" && kind !== "unsigned" && kind !== "pending" && kind !== "paid";
+}
+
+/** Returns the attempts that may still enter the ledger. */
+export function liveAttempts(record: PaymentRecord): readonly Attempt[] {
+  return isOpen(record) ? record.attempts.filter(({ failure }) => failure === undefined) : [];
+}
+
+/** Returns the outputs that paid the payment, or otherwise those of its newest transaction. */
+export function outputsOf({ state, attempts }: PaymentRecord): readonly RecordedOutput[] {
+  return state.kind === "paid" ? state.outputs : (attempts.at(-1)?.outputs ?? []);
+}
+
+/** Returns the error for a payment that ended without being paid, or undefined in any other state. */
+export function failureOf({ state }: PaymentRecord): SdkError | undefined {
+  if (state.kind === "undecided") return keyContested();
+  if (state.kind !== "void") return undefined;
+  return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded }[state.reason]();
+}
+
+function exposed(attempts: readonly Attempt[]): readonly Attempt[] {
+  return attempts.map((attempt) => ({ ...attempt, isExposed: true }));
+}
+
+function laterOf(a: number | undefined, b: number | undefined): number | undefined {
+  return a === undefined || b === undefined ? (a ?? b) : Math.max(a, b);
+}

@@ -1,0 +1,276 @@
+import { type Clock, growingPause, TaskQueue } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
+import type { AccountSync } from "../sync/account-sync.ts";
+import type { Drafter } from "./drafter.ts";
+import { outcomeUnknown, rejected } from "./errors.ts";
+import type { Intent } from "./intent.ts";
+import type { Journal } from "./journal.ts";
+import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
+import { propose, type Rejection } from "./proposal.ts";
+import type { Settler } from "./settler.ts";
+import { liveAttempts, type PaymentEvent, type PaymentRecord } from "./state.ts";
+
+/** The default wait before an accepted transaction is proposed again, in milliseconds. */
+const RESUBMIT_INTERVAL_MS = 5_000;
+
+/** The first backoff for a transaction that no node is known to have accepted, in milliseconds. */
+const FIRST_BACKOFF_MS = 100;
+
+/** How long an unreadable ledger is retried before callers get `OutcomeUnknown`, in milliseconds. */
+const READ_TIMEOUT_MS = 30_000;
+
+/** Bounds the rebuilds that rejections and taken output keys cause, because both can continue indefinitely. */
+const MAX_REBUILDS = 10;
+
+/** Looking up output keys costs privacy over Fog, so the sync gets this many proposals to explain a collision first. */
+const COLLISIONS_BEFORE_PROBE = 3;
+
+export interface SubmissionContext {
+  readonly network: PaymentAccess;
+  readonly sync: AccountSync;
+  readonly journal: Journal;
+  readonly drafter: Drafter;
+  readonly settler: Settler;
+  readonly clock: Clock;
+}
+
+/** An intent builds transactions as needed. `submit` sends a stored one, and `resume` continues one that is pending. */
+export type SubmissionTask = Intent | "submit" | "resume";
+
+/**
+ * This process's effort to get one payment into the ledger. The payment's state lives in the journal; a submission
+ * holds only retry timers and what it has learned from its own proposals.
+ */
+export class Submission {
+  readonly id: string;
+  /** Undefined if the submission can only propose a stored transaction. */
+  readonly intent: Intent | undefined;
+  /** The latest record. It is undefined until the submission has started. */
+  record: PaymentRecord | undefined;
+  /** Set if the submission ended with an error that the record does not explain. */
+  failure: { readonly error: unknown } | undefined;
+  isAccepted = false;
+  /** The network state for which this submission last built a transaction. */
+  builtFor: NetworkState | undefined;
+  readonly #context: SubmissionContext;
+  readonly #isResumed: boolean;
+  readonly #sender: string;
+  readonly #steps = new TaskQueue();
+  /** Whether a node may have accepted a live attempt. From then on, only the ledger can end the payment. */
+  #mayBeTaken = false;
+  #rebuilds = 0;
+  #proposals = { of: "", count: 0, collisions: 0, dueAt: 0 };
+  #shouldProbe = false;
+  #unreadableSince: number | undefined;
+
+  /** @param sender A name for this submission that no other process uses. */
+  constructor(context: SubmissionContext, id: string, task: SubmissionTask, sender: string) {
+    this.#context = context;
+    this.id = id;
+    this.intent = typeof task === "object" ? task : undefined;
+    this.#isResumed = task === "resume";
+    this.#sender = sender;
+  }
+
+  get hasEnded(): boolean {
+    return this.failure !== undefined || (this.record !== undefined && this.record.state.kind !== "pending");
+  }
+
+  get canRebuild(): boolean {
+    return this.intent !== undefined && this.#rebuilds < MAX_REBUILDS;
+  }
+
+  /** Takes note of a new revision of the record. */
+  update(record: PaymentRecord): void {
+    if (this.record !== undefined && !this.hasEnded) this.record = record;
+  }
+
+  /**
+   * Does whatever is due: builds, proposes, and checks the ledger. Concurrent calls run one after another.
+   *
+   * @returns The id of another payment that has to finish first, if there is one.
+   * @throws SdkError `OutcomeUnknown` if the ledger has been unreadable for too long. The submission can continue.
+   */
+  step(options: WaitOptions, isEnough: () => boolean): Promise<string | undefined> {
+    const isDone = () => this.hasEnded || isEnough() || options.signal?.aborted === true;
+    return this.#steps.run(async () => {
+      if (isDone()) return undefined;
+      const blocker = await this.#obtainTransaction();
+      if (blocker !== undefined) return blocker;
+      // A replacement for a rejected transaction is proposed immediately.
+      for (let due = this.#due(); due !== undefined && !isDone(); due = this.#due(due)) {
+        await this.#propose(due, options);
+      }
+      if (!isDone()) await this.#check(options);
+      return undefined;
+    });
+  }
+
+  /** Ends the submission with `error`, unless a node may have accepted one of its transactions. */
+  cancel(error: unknown): Promise<void> {
+    return this.#steps.run(async () => {
+      if (this.hasEnded || this.#isResumed) return;
+      if (this.record === undefined) this.failure = { error };
+      else await this.#withdraw(error, undefined);
+    });
+  }
+
+  /** Starts the submission, or replaces transactions that have all failed. Returns the id of a blocking payment. */
+  async #obtainTransaction(): Promise<string | undefined> {
+    const { record } = this;
+    if (record !== undefined && (this.#newest() !== undefined || !this.canRebuild)) return undefined;
+    try {
+      if (record === undefined) return await this.#start();
+      this.#mayBeTaken = false;
+      const blocker = await this.#draft("rebuilt");
+      if (blocker === undefined && record.attempts.at(-1)?.failure === "outputTaken") this.#rebuilds++;
+      return blocker;
+    } catch (error) {
+      if (record !== undefined) {
+        this.#rebuilds = MAX_REBUILDS;
+        const verdict = { failures: new Map() };
+        // If the store fails here, the next check repeats it.
+        await this.#apply({ type: "observed", terms: record.terms, verdict, canRebuild: false }).catch(
+          () => {},
+        );
+      }
+      if (record === undefined || this.record?.state.kind === "void") this.failure = { error };
+      return undefined;
+    }
+  }
+
+  async #start(): Promise<string | undefined> {
+    const { journal } = this.#context;
+    const sender = this.#sender;
+    if (this.#isResumed) {
+      this.record = journal.open.get(this.id) ?? (await journal.read(this.id));
+      return undefined;
+    }
+    const stored = journal.open.get(this.id)?.state.kind;
+    if (this.intent === undefined || stored === "prepared" || stored === "pending") {
+      this.record = await journal.apply(this.id, { type: "submitted", sender });
+      return undefined;
+    }
+    return this.#draft("started");
+  }
+
+  async #draft(type: "started" | "rebuilt"): Promise<string | undefined> {
+    if (this.intent === undefined) return undefined;
+    const draft = await this.#context.drafter.draft(this.intent, { type, sender: this.#sender });
+    if ("blocker" in draft) return draft.blocker;
+    this.record = draft.record;
+    this.builtFor = draft.network ?? this.builtFor;
+    return undefined;
+  }
+
+  /** Returns the newest signed transaction that can still land. */
+  #newest(): { readonly id: string; readonly built: PreparedPayment } | undefined {
+    const live = this.record === undefined ? [] : liveAttempts(this.record);
+    return live.flatMap(({ id, built }) => ("tx" in built ? [{ id, built }] : [])).at(-1);
+  }
+
+  /** Returns the id of the attempt that should be proposed now, unless it is `previous`. */
+  #due(previous?: string): string | undefined {
+    const id = this.#newest()?.id;
+    if (id === undefined || id === previous) return undefined;
+    if (id === this.#proposals.of) return this.#context.clock.now() >= this.#proposals.dueAt ? id : undefined;
+    this.#proposals = { of: id, count: 0, collisions: 0, dueAt: Number.NEGATIVE_INFINITY };
+    return id;
+  }
+
+  async #propose(attemptId: string, options: WaitOptions): Promise<void> {
+    const { signal, onRetry, resubmitInterval = RESUBMIT_INTERVAL_MS } = options;
+    const { network, clock } = this.#context;
+    const state = this.record?.state;
+    if (state?.kind === "pending" && state.sender !== undefined && state.sender !== this.#sender) {
+      // Once this is stored, the other sender can no longer conclude that nothing was sent.
+      await this.#apply({ type: "joined", sender: this.#sender }).catch((error: unknown) => onRetry?.(error));
+    }
+    const attempt = this.#newest();
+    const current = this.record?.state;
+    const isAllowed = current?.kind === "pending" && (current.sender ?? this.#sender) === this.#sender;
+    if (!isAllowed || attempt?.id !== attemptId) return;
+
+    const proposals = this.#proposals;
+    const response = await propose(network, attempt.built.tx, { attempt: proposals.count++, signal });
+    const backoff = growingPause(proposals.count, FIRST_BACKOFF_MS, resubmitInterval);
+    proposals.dueAt = clock.now() + (response.kind === "accepted" ? resubmitInterval : backoff);
+    if (response.kind === "rejected") return this.#handleRejection(response, options);
+    if (response.kind === "unreached")
+      await this.#withdraw(signal?.aborted ? signal.reason : response.error, undefined);
+    else this.#mayBeTaken = true;
+    if (response.kind === "accepted") this.isAccepted = true;
+    if (response.kind === "outputExists")
+      this.#shouldProbe = ++proposals.collisions >= COLLISIONS_BEFORE_PROBE;
+    if ("error" in response && !this.hasEnded) onRetry?.(response.error);
+  }
+
+  /** Rebuilds the transaction if the network's rules have changed, and otherwise gives up if that is safe. */
+  async #handleRejection({ result, message }: Rejection, { onRetry }: WaitOptions): Promise<void> {
+    const rejectedId = this.#newest()?.id;
+    let error: unknown = rejected(result, message);
+    try {
+      if (this.canRebuild && (await this.#isOutdated(result))) {
+        this.#rebuilds++;
+        await this.#draft("rebuilt");
+        if (this.#newest()?.id !== rejectedId) return;
+      }
+    } catch (cause) {
+      error = cause;
+    }
+    await this.#withdraw(error, result);
+    if (!this.hasEnded) onRetry?.(error);
+  }
+
+  async #isOutdated(result: string): Promise<boolean> {
+    const before = this.builtFor;
+    if (before === undefined || result === "TombstoneBlockExceeded") return true;
+    const { blockVersion, minimumFees } = await this.#context.network.networkState();
+    return (
+      blockVersion !== before.blockVersion ||
+      minimumFees.size !== before.minimumFees.size ||
+      [...minimumFees].some(([tokenId, fee]) => before.minimumFees.get(tokenId) !== fee)
+    );
+  }
+
+  /** Fails with `error` if no proposal of this payment, by any process, can have been accepted. */
+  async #withdraw(error: unknown, result: string | undefined): Promise<void> {
+    const state = this.record?.state;
+    if (this.#mayBeTaken || state?.kind !== "pending" || state.sender !== this.#sender) return;
+    try {
+      const { kind } = (await this.#apply({ type: "withdrawn", sender: this.#sender, result })).state;
+      if (kind === "prepared" || kind === "refused") this.failure = { error };
+    } catch (cause) {
+      // The journal still lists the payment as pending, so it will be proposed again.
+      this.failure = { error: outcomeUnknown("the wallet's store is unavailable", cause) };
+    }
+  }
+
+  async #check({ onRetry }: WaitOptions): Promise<void> {
+    const { sync, settler, clock } = this.#context;
+    try {
+      await sync.sync();
+      if (this.record === undefined || this.hasEnded) return;
+      const options = { canRebuild: this.canRebuild, probes: this.#shouldProbe };
+      const before = this.record;
+      const { record } = await settler.settle(before, options);
+      if (this.record === before) this.record = record;
+      this.#shouldProbe = false;
+      this.#unreadableSince = undefined;
+    } catch (error) {
+      this.#unreadableSince ??= clock.now();
+      const isLasting = error instanceof SdkError && !error.retryable;
+      if (isLasting || clock.now() - this.#unreadableSince >= READ_TIMEOUT_MS) {
+        throw outcomeUnknown("the ledger cannot be read", error);
+      }
+      onRetry?.(error);
+    }
+  }
+
+  async #apply(event: PaymentEvent): Promise<PaymentRecord> {
+    const record = await this.#context.journal.apply(this.id, event);
+    this.update(record);
+    return record;
+  }
+}

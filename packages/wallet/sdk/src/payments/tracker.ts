@@ -1,0 +1,123 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { pause } from "@mobilecoin-ts/runtime";
+import type { WaitOptions } from "./prepared-payment.ts";
+import { Submission, type SubmissionContext, type SubmissionTask } from "./submission.ts";
+
+/** The wait before background tracking retries a ledger that has been unreadable for a long time, in milliseconds. */
+const UNREADABLE_PAUSE_MS = 5_000;
+
+export interface TrackerOptions extends SubmissionContext {
+  readonly random: RandomBytes;
+  /** Whether submissions continue while no caller waits for them. The owner must then call `close`. */
+  readonly tracksInBackground: boolean;
+}
+
+/** Runs this process's submissions, at most one for each payment. */
+export class Tracker {
+  readonly #options: TrackerOptions;
+  readonly #submissions = new Map<string, Submission>();
+  readonly #waiters = new Map<Submission, number>();
+  readonly #background = new Map<Submission, Promise<void>>();
+  readonly #closing = new AbortController();
+
+  constructor(options: TrackerOptions) {
+    this.#options = options;
+    options.journal.subscribe((record) => {
+      const submission = this.#submissions.get(record.id);
+      submission?.update(record);
+      if (submission?.hasEnded) this.#submissions.delete(record.id);
+    });
+  }
+
+  /** Aborted by `close`. */
+  get closing(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  /** Returns the running submission of a payment. */
+  find(id: string): Submission | undefined {
+    if (this.#submissions.get(id)?.hasEnded) this.#submissions.delete(id);
+    return this.#submissions.get(id);
+  }
+
+  /** Returns the running submission of a payment, or creates one for `task`. */
+  submission(id: string, task: SubmissionTask): Submission {
+    const submission =
+      this.find(id) ?? new Submission(this.#options, id, task, bytesToHex(this.#options.random(8)));
+    this.#submissions.set(id, submission);
+    return submission;
+  }
+
+  /** Starts tracking the journal's pending payments that have no submission in this process. */
+  resume(): void {
+    for (const { id, state } of this.#options.journal.open.values()) {
+      if (state.kind === "pending" && this.find(id) === undefined) this.#track(this.submission(id, "resume"));
+    }
+  }
+
+  /**
+   * Runs a submission until a node accepts it or it ends. If the last caller aborts before any node can have accepted
+   * it, the submission is cancelled.
+   *
+   * @throws SdkError `OutcomeUnknown`, or the signal's reason.
+   */
+  async accepted(submission: Submission, options: WaitOptions): Promise<void> {
+    const signal = AbortSignal.any([this.closing, ...(options.signal === undefined ? [] : [options.signal])]);
+    this.#waiters.set(submission, (this.#waiters.get(submission) ?? 0) + 1);
+    try {
+      await this.#run(submission, () => submission.isAccepted, { ...options, signal });
+    } finally {
+      const others = (this.#waiters.get(submission) ?? 1) - 1;
+      if (others > 0) this.#waiters.set(submission, others);
+      else this.#waiters.delete(submission);
+      if (others === 0 && signal.aborted) await submission.cancel(signal.reason);
+      if (others === 0) this.#track(submission);
+    }
+  }
+
+  /** Runs a submission until it ends. Throws like `accepted`. */
+  ended(submission: Submission, options: WaitOptions): Promise<void> {
+    return this.#run(submission, () => false, options);
+  }
+
+  /** Stops background tracking. Pending payments stay in the journal for the next process. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    await Promise.all(this.#background.values());
+  }
+
+  async #run(submission: Submission, isEnough: () => boolean, options: WaitOptions): Promise<void> {
+    const { clock, sync } = this.#options;
+    const { signal, pollInterval = sync.source.pollInterval } = options;
+    for (;;) {
+      const blockerId = await submission.step(options, isEnough);
+      if (this.find(submission.id) !== submission || isEnough()) return;
+      signal?.throwIfAborted();
+      if (blockerId === undefined) {
+        await pause(clock, pollInterval, signal);
+        continue;
+      }
+      // If the blocker's outcome is unknown, the next step finds the ledger unreadable as well and reports that.
+      await this.ended(this.submission(blockerId, "resume"), signal === undefined ? {} : { signal }).catch(
+        () => pause(clock, pollInterval, signal),
+      );
+    }
+  }
+
+  #track(submission: Submission): void {
+    if (!this.#options.tracksInBackground || submission.hasEnded || this.#background.has(submission)) return;
+    const { closing: signal } = this;
+    const run = async () => {
+      while (!signal.aborted && !submission.hasEnded) {
+        await this.ended(submission, { signal }).catch(() =>
+          pause(this.#options.clock, UNREADABLE_PAUSE_MS, signal),
+        );
+      }
+    };
+    this.#background.set(
+      submission,
+      run().finally(() => this.#background.delete(submission)),
+    );
+  }
+}

@@ -1,0 +1,95 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import {
+  type SignedContingentInput,
+  sciKeyImage,
+  signedContingentInputCodec,
+} from "@mobilecoin-ts/transaction";
+import { f, message } from "@mobilecoin-ts/wire";
+import { isGift } from "../gifts/gift.ts";
+import type { Earmarks } from "../payments/planner.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import type { AccountSource } from "../sync/account-source.ts";
+import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+
+/** The kind of the single record that lists the account's offers. */
+const OFFERS = "offers";
+/** Release 9ddaf5b stored one record per offer, which can only be found by listing the whole store. */
+const LEGACY_OFFER = "offer";
+
+type Offers = readonly SignedContingentInput[];
+
+const offersCodec = message<{ readonly offers: Offers }>("Offers", {
+  offers: f.repeated(1, signedContingentInputCodec),
+});
+
+/** Keeps payments from spending the outputs behind gifts and open offers, which would cancel them by accident. */
+export class GiftsAndOffers implements Earmarks {
+  readonly #records: WalletRecords;
+  readonly #source: AccountSource;
+  readonly #onChange: () => void;
+  /** By key image in hex. */
+  #offers: ReadonlyMap<string, SignedContingentInput> = new Map();
+
+  /** @param onChange Called when an offer is added. */
+  constructor(records: WalletRecords, source: AccountSource, onChange: () => void) {
+    this.#records = records;
+    this.#source = source;
+    this.#onChange = onChange;
+  }
+
+  /** The account's offers that can still be taken. */
+  get offers(): Offers {
+    return [...this.#offers.values()].filter((offer) => this.#isOpen(offer));
+  }
+
+  has(output: WalletTxOut): boolean {
+    if (isGift(output)) return true;
+    if (this.#offers.size === 0) return false;
+    const offer = this.#offers.get(bytesToHex(output.keyImage));
+    return offer !== undefined && this.#isOpen(offer);
+  }
+
+  /** Reads the stored offers without writing. Returns whether the stored list is missing or contains closed offers. */
+  async load(): Promise<boolean> {
+    const bytes = await this.#records.get(OFFERS, "");
+    const offers: SignedContingentInput[] = bytes === undefined ? [] : [...offersCodec.decode(bytes).offers];
+    if (bytes === undefined) {
+      for await (const legacy of this.#records.each(LEGACY_OFFER))
+        offers.push(signedContingentInputCodec.decode(legacy));
+    }
+    this.#remember(offers);
+    return bytes === undefined || this.offers.length < offers.length;
+  }
+
+  async refresh(): Promise<void> {
+    // Tidying the list can wait if the store is full.
+    if (await this.load()) await this.#store([]).catch(() => {});
+  }
+
+  /** Stores an offer. This must happen before the caller receives it. */
+  async add(offer: SignedContingentInput): Promise<void> {
+    await this.#store([offer]);
+    this.#onChange();
+  }
+
+  async #store(added: Offers): Promise<void> {
+    let offers: Offers = [];
+    await this.#records.update(OFFERS, "", (bytes) => {
+      const stored = bytes === undefined ? this.offers : offersCodec.decode(bytes).offers;
+      offers = [...stored.filter((offer) => this.#isOpen(offer)), ...added];
+      return offersCodec.encode({ offers });
+    });
+    this.#remember(offers);
+  }
+
+  #remember(offers: Offers): void {
+    this.#offers = new Map(offers.map((offer) => [bytesToHex(sciKeyImage(offer)), offer]));
+  }
+
+  #isOpen(offer: SignedContingentInput): boolean {
+    const { outputs } = this.#source;
+    const tombstoneBlock = offer.txIn.inputRules?.maxTombstoneBlock ?? 0n;
+    const isExpired = tombstoneBlock !== 0n && tombstoneBlock <= outputs.blockCount;
+    return !isExpired && outputs.find(sciKeyImage(offer))?.spentIn === undefined;
+  }
+}

@@ -1,0 +1,31 @@
+import type { LedgerClient } from "@mobilecoin-ts/fog/client";
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import { fogUnavailable } from "../network/call-failure.ts";
+import type { ScannedBlock } from "../network/ledger-access.ts";
+
+/** The outputs of one block. */
+export type BlockOutputs = Pick<ScannedBlock, "firstTxOutIndex" | "outputs">;
+
+/** Downloads one block from Fog ledger. @throws SdkError `FogUnavailable`, also if the server is behind. */
+export async function readFogBlock(
+  ledger: Pick<LedgerClient, "blocks">,
+  index: BlockIndex,
+): Promise<BlockOutputs> {
+  const blocks = await ledger
+    .blocks([{ startBlock: index, endBlock: index + 1n }])
+    .catch((error: unknown) => {
+      throw fogUnavailable(error);
+    });
+  const block = blocks.find((one) => one.index === index);
+  if (block === undefined) throw missingBlock("FogUnavailable", index);
+  return block;
+}
+
+export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: BlockIndex): SdkError {
+  const data = { code: "Unavailable", taken: "unknown" };
+  return new SdkError(code, `the server does not have block ${index} yet; retry later`, {
+    data,
+    retryable: true,
+  });
+}
