@@ -224,7 +224,10 @@ export class OpenWallet implements AsyncDisposable {
    * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
    */
   async recover(options: SyncOptions = {}): Promise<Snapshot> {
-    const signal = AbortSignal.any([this.#closing.signal, options.signal ?? this.#closing.signal]);
+    const signal = AbortSignal.any([
+      this.#pipeline.tracker.closing,
+      options.signal ?? this.#pipeline.tracker.closing,
+    ]);
     await this.#sync.recover({ ...options, signal });
     return this.sync({ signal });
   }
