@@ -176,7 +176,7 @@ export class TxOutSearch {
 
   /**
    * Drops the blocks before the first RNG record from a range that starts at the origin block. Some operators report
-   * the blocks from before their Fog existed that way, and nobody could pay a Fog address in them. Any other range is
+   * the blocks from before their Fog existed that way, and they cannot contain payments to it. Any other range is
    * kept whole: an ingress key can be published, paid to and lost before it has an RNG record.
    */
   #sinceFogStarted(range: BlockRange): BlockRange {

@@ -129,7 +129,7 @@ export class FogSource implements AccountSource {
     }
   }
 
-  /** Looks at those behind the ones that were paid, too; gives whether any was new. */
+  /** Tracks the subaddresses within the gap limit of the paid ones. Returns whether any were added. */
   #bringIntoView(paid: ReadonlySet<bigint>): boolean {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;
     if (isGrown) this.#searchForAll();
