@@ -37,6 +37,7 @@ const entries = {
   "bench:fog": ["bench/fog/main.ts"],
   "bench:explorer": ["bench/explorer/main.ts"],
   "bench:ledger": ["bench/ledger/main.ts"],
+  "bench:wallet-history": ["bench/wallet-history/main.ts"],
   "bench:wallet-service": ["bench/wallet-service/main.ts"],
   reference: ["scripts/reference/main.ts"],
   apps: ["scripts/apps/main.ts"],
