@@ -1,13 +1,42 @@
 /**
- * `npm run -s wallet-test -- --seeds N`: two devices of one account pay the same invoices over a network that lags and lies, and
- * crash at any step; options as in `run-seeds.ts`.
+ * The model-based simulation of the SDK's wallets.
+ *
+ * - `npm run -s wallet-test -- --seeds N` runs a sweep, with the options of `run-seeds.ts`.
+ * - `npm run -s wallet-test -- --trace SEED` prints the trace of one run.
+ * - `npm run -s wallet-test -- --mutations [NAME...]` reintroduces known bugs and checks that the simulation finds each one.
  */
 import { runSeeds, type SeedRun } from "./run-seeds.ts";
+import { describeRun } from "./wallet/describe-run.ts";
+import { checkMutations } from "./wallet/mutations/check-mutations.ts";
+import { MUTATIONS } from "./wallet/mutations/mutations.ts";
 import type { WalletSimulation } from "./wallet/simulate-wallet.ts";
 
-runSeeds<WalletSimulation & SeedRun>({
-  command: "wallet-test",
-  worker: new URL("./wallet/simulate-wallet-worker.ts", import.meta.url),
-  counts: ({ crashes, voids, wrong, faults }) => ({ wrong: wrong.length, crashes, voids, ...faults }),
-  describeFailure: ({ wrong }) => (wrong.length === 0 ? undefined : wrong.join("; ")),
-});
+const [mode, ...values] = process.argv.slice(2);
+
+if (mode === "--mutations") {
+  const names = MUTATIONS.map(({ name }) => name);
+  const unknown = values.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    exitWithUsageError(`unknown mutation "${unknown}"; expected one of: ${names.join(", ")}`);
+  const chosen = MUTATIONS.filter(({ name }) => values.length === 0 || values.includes(name));
+  process.exitCode = (await checkMutations(chosen)) ? 0 : 1;
+} else if (mode === "--trace") {
+  if (!/^\d{1,10}$/.test(values.join(" ")))
+    exitWithUsageError("--trace takes one seed, for example --trace 17");
+  const { simulateWallet } = await import("./wallet/simulate-wallet.ts");
+  const run = await simulateWallet(Number(values[0]));
+  console.log(`seed ${run.seed} ${describeRun(run)}`);
+  process.exitCode = run.violations.length === 0 ? 0 : 1;
+} else {
+  runSeeds<WalletSimulation & SeedRun>({
+    command: "wallet-test",
+    worker: new URL("./wallet/simulate-wallet-worker.ts", import.meta.url),
+    counts: ({ violations, counts }) => ({ failed: Math.min(violations.length, 1), ...counts }),
+    describeFailure: (run) => (run.violations.length === 0 ? undefined : describeRun(run)),
+  });
+}
+
+function exitWithUsageError(message: string): never {
+  process.stderr.write(`wallet-test: ${message}\n`);
+  process.exit(2);
+}

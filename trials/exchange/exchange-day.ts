@@ -7,8 +7,8 @@ import { MemoryLedger } from "../../packages/wallet/sdk/src/testing/memory-ledge
 import type { Deposit } from "../../packages/wallet/service/src/engine/engine.ts";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { VirtualClock } from "../payments/virtual-clock.ts";
-import { type Faults, UnreliableNetwork } from "../wallet/unreliable-network.ts";
 import { MortalService, ServiceGone } from "./mortal-service.ts";
+import { type Faults, UnreliableNetwork } from "./unreliable-network.ts";
 
 export interface ExchangeDayOptions {
   readonly seed: number;
@@ -91,7 +91,7 @@ export async function exchangeDay(options: ExchangeDayOptions): Promise<Exchange
   ledger.minimumFees = new Map([[0n, 100n]]);
   const own = Array.from({ length: OWN_OUTPUTS }, () => outputTo(exchange.defaultSubaddress, OWN_VALUE));
   ledger.append(own);
-  const network = new UnreliableNetwork({ ledger, blockCount: 1n, fog: undefined, clock, random });
+  const network = new UnreliableNetwork({ ledger, blockCount: 1n, clock, random });
   const service = new MortalService({ network, clock, random: new FuzzRandom(seed, 1) });
   const books = new Books();
   /** Truth: what was paid in, by public key of the output. */

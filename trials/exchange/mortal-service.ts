@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { type Clock, type LedgerAccess, openWallet } from "@mobilecoin-ts/sdk";
+import { type Clock, openWallet } from "@mobilecoin-ts/sdk";
 import type { WalletEngine } from "../../packages/wallet/service/src/engine/engine.ts";
 import { LedgerLookups } from "../../packages/wallet/service/src/engine/ledger/ledger-lookups.ts";
 import { sharedLedger } from "../../packages/wallet/service/src/engine/ledger/shared-ledger.ts";
@@ -8,8 +8,8 @@ import { StrictRecords } from "../../packages/wallet/service/src/engine/store/st
 import type { FuzzRandom } from "../fuzz/random.ts";
 import { bareSigner } from "../wallet/bare-signer.ts";
 import { MortalProcess } from "../wallet/mortal-process.ts";
-import type { UnreliableNetwork } from "../wallet/unreliable-network.ts";
 import { Disk } from "./mortal-store.ts";
+import type { UnreliableNetwork } from "./unreliable-network.ts";
 
 /** Its store is encrypted as always; whether passphrases open it is tried elsewhere. */
 const SECRET = new Uint8Array(32).fill(5);
@@ -86,7 +86,7 @@ export class MortalService {
   #open(program: MortalProcess): Promise<WalletEngine> {
     const { network, clock } = this.#options;
     const store = this.#disk.usedBy(program);
-    const ledger = sharedLedger(network.accessFrom(program) as LedgerAccess);
+    const ledger = sharedLedger(network.accessFrom(program));
     return OpenedEngine.open({
       records: new StrictRecords(store, SECRET),
       ledger: new LedgerLookups(ledger, undefined),

@@ -1,6 +1,6 @@
 import type { FuzzRandom } from "../fuzz/random.ts";
 
-/** A program that may die whenever it touches the world: then none of its calls ever comes back. */
+/** A process that can crash before or after any I/O step. After a crash, none of its steps ever returns. */
 export class MortalProcess {
   readonly #random: FuzzRandom;
   readonly #odds: number;
@@ -8,19 +8,30 @@ export class MortalProcess {
   #isDead = false;
   #stepsLeft = Number.POSITIVE_INFINITY;
 
-  /** @param odds it dies once in so many steps; 0 for never */
+  /** @param odds the process crashes at one in this many opportunities, or never if this is 0 */
   constructor(random: FuzzRandom, odds: number, onDeath: () => void) {
     this.#random = random;
     this.#odds = odds;
     this.#onDeath = onDeath;
   }
 
-  /** Has it die when it has touched the world so many times more. */
+  get isDead(): boolean {
+    return this.#isDead;
+  }
+
+  /** Schedules a crash after this many more opportunities. Each step has two. */
   dieIn(steps: number): void {
     this.#stepsLeft = steps;
   }
 
-  /** Does something outside of the program's memory. Death comes before or after it. */
+  /** Crashes the process now. */
+  kill(): void {
+    if (this.#isDead) return;
+    this.#isDead = true;
+    this.#onDeath();
+  }
+
+  /** Performs an operation that has effects outside the process's memory. */
   async step<T>(work: () => Promise<T>): Promise<T> {
     await this.#survive();
     const result = await work();
@@ -29,11 +40,7 @@ export class MortalProcess {
   }
 
   async #survive(): Promise<void> {
-    const isDue = this.#stepsLeft-- <= 0 || (this.#odds > 0 && this.#random.once(this.#odds));
-    if (!this.#isDead && isDue) {
-      this.#isDead = true;
-      this.#onDeath();
-    }
+    if (this.#stepsLeft-- <= 0 || (this.#odds > 0 && this.#random.once(this.#odds))) this.kill();
     if (this.#isDead) await new Promise(() => {});
   }
 }

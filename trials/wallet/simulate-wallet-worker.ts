@@ -1,12 +1,20 @@
-/** A thread of `wallet-test.ts`: takes a seed, answers with what came of it. */
-import { parentPort } from "node:worker_threads";
-import { simulateWallet } from "./simulate-wallet.ts";
+/** A worker thread of `wallet-test.ts`. It receives seeds and responds with their results. */
+import { parentPort, workerData } from "node:worker_threads";
+import { applyMutation } from "./mutations/apply-mutation.ts";
+import { MUTATIONS } from "./mutations/mutations.ts";
 
 const port = parentPort;
 if (port === null)
-  throw new Error("this file is a worker thread of wallet-test.ts and does nothing by itself");
+  throw new Error("this file must be started as a worker thread; run `npm run wallet-test` instead");
+
+const mutation = MUTATIONS.find(({ name }) => name === workerData);
+if (mutation !== undefined) applyMutation(mutation);
+// The SDK must be loaded after the mutation's hook is registered.
+const { simulateWallet } = await import("./simulate-wallet.ts");
 
 port.on("message", async (seed: number) => {
-  const start = performance.now();
-  port.postMessage({ ...(await simulateWallet(seed)), seconds: (performance.now() - start) / 1000 });
+  const start = process.hrtime.bigint();
+  const run = await simulateWallet(seed);
+  const seconds = Number(process.hrtime.bigint() - start) / 1e9;
+  port.postMessage({ ...run, trace: run.violations.length > 0 ? run.trace : [], seconds });
 });

@@ -1,18 +1,20 @@
 import { expect, test } from "vitest";
+import { describeRun } from "./describe-run.ts";
 import { simulateWallet, type WalletSimulation } from "./simulate-wallet.ts";
 
-/** `npm run wallet-test` runs as many as it is told. */
-const SEEDS = 16;
+/** `npm run wallet-test` runs longer sweeps. */
+const SEEDS = 40;
 
-test("two devices pay each invoice once, and tell no wrong balance, whatever lags, dies or lies", async () => {
+test("a sample of seeds violates no property, and each seed is reproducible", async () => {
   const runs: WalletSimulation[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) runs.push(await simulateWallet(seed));
-  expect(runs.filter(({ wrong }) => wrong.length > 0)).toEqual([]);
-  // Runs in which nothing went wrong show nothing.
-  const sum = (count: (run: WalletSimulation) => number) =>
-    runs.reduce((total, run) => total + count(run), 0);
-  expect([sum(({ crashes }) => crashes), sum(({ voids }) => voids)].map((count) => count > 0)).toEqual([
-    true,
-    true,
-  ]);
-});
+  const failures = runs.filter(({ violations }) => violations.length > 0);
+  expect(failures.map((run) => `seed ${run.seed} ${describeRun(run)}`).join("\n")).toBe("");
+
+  const missing = ["landed", "voidReports", "keyErrors", "forgeries", "crashes", "faults"].filter((name) =>
+    runs.every(({ counts }) => !counts[name]),
+  );
+  expect(missing).toEqual([]);
+
+  for (const run of runs.slice(0, 4)) expect(await simulateWallet(run.seed)).toEqual(run);
+}, 120_000);

@@ -1,7 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import {
   type Clock,
-  type FogAccess,
   type LedgerAccess,
   type ProposeOptions,
   type ProposeOutcome,
@@ -11,8 +10,7 @@ import {
 import { keyImagesOf, type Tx, txHash } from "@mobilecoin-ts/transaction";
 import type { MemoryLedger } from "../../packages/wallet/sdk/src/testing/memory-ledger.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
-import type { MortalProcess } from "./mortal-process.ts";
-import type { UnreliableFog } from "./unreliable-fog.ts";
+import type { MortalProcess } from "../wallet/mortal-process.ts";
 
 const SERVERS = 3;
 const BLOCK_INTERVAL_MS = 1_000;
@@ -41,7 +39,6 @@ export interface UnreliableNetworkOptions {
   /** With the blocks that were there before anybody looked. */
   readonly ledger: MemoryLedger;
   readonly blockCount: bigint;
-  readonly fog: UnreliableFog | undefined;
   readonly clock: Clock;
   readonly random: FuzzRandom;
 }
@@ -55,13 +52,10 @@ export class UnreliableNetwork {
   readonly #clock: Clock;
   readonly #random: FuzzRandom;
   readonly #heights: bigint[];
-  /** How wallets find their outputs; they read the ledger where there is none. */
-  readonly fog: UnreliableFog | undefined;
   #pool: Tx[] = [];
 
-  constructor({ ledger, fog, blockCount, clock, random }: UnreliableNetworkOptions) {
+  constructor({ ledger, blockCount, clock, random }: UnreliableNetworkOptions) {
     this.ledger = ledger;
-    this.fog = fog;
     this.#clock = clock;
     this.#random = random;
     this.#heights = Array.from({ length: SERVERS }, () => blockCount);
@@ -77,23 +71,13 @@ export class UnreliableNetwork {
         if (this.#goesWrong("restarts")) this.#heights[server] = height > 3n ? height - 3n : height;
         else if (!this.#goesWrong("lags")) this.#heights[server] = blockCount;
       }
-      for (const service of ["view", "ledger"] as const) {
-        if (!this.#goesWrong("lags")) this.fog?.feed(service);
-      }
-      if (this.#goesWrong("restarts")) this.fog?.restart(this.#random.once(2));
       if (this.#goesWrong("feeChanges"))
         this.ledger.minimumFees = new Map([[0n, BigInt(100 + this.#random.below(100))]]);
     }
   }
 
   /** The network as a program sees it. */
-  accessFrom(process: MortalProcess): LedgerAccess | FogAccess {
-    const nodes = this.#nodesFrom(process);
-    const ask = () => this.#ask();
-    return this.fog?.accessFrom({ program: process, nodes, clock: this.#clock, ask }) ?? nodes;
-  }
-
-  #nodesFrom(process: MortalProcess): LedgerAccess {
+  accessFrom(process: MortalProcess): LedgerAccess {
     const { ledger } = this;
     return {
       networkState: () =>
@@ -159,7 +143,6 @@ export class UnreliableNetwork {
     const outputs = taken.flatMap(({ prefix }) => prefix.outputs);
     const keyImages = taken.flatMap(({ signature }) => keyImagesOf(signature));
     const blockIndex = this.ledger.append(outputs, keyImages);
-    this.fog?.append(outputs, keyImages);
     for (const tx of taken) this.made.set(bytesToHex(txHash(tx)), blockIndex);
   }
 

@@ -1,0 +1,127 @@
+import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import type { TransferIntent } from "../oracle/intent.ts";
+import type { Leg } from "../oracle/read-ledger.ts";
+import {
+  BURN,
+  GIFT,
+  type Holder,
+  LOOKALIKES,
+  PAYEES,
+  SAVINGS,
+  SAVINGS_INDEX,
+  UNTRACKED_INDEX,
+} from "../world/parties.ts";
+import type { World } from "../world/world.ts";
+
+const MEMOS: readonly NonNullable<PayOptions["memos"]>[] = [
+  "none",
+  "none",
+  { sender: SAVINGS_INDEX },
+  { paymentIntentId: 7n },
+];
+
+/** Generates the payments of a run. Amounts are unique to each key, so the oracle can attribute transactions to keys. */
+export class Invoices {
+  /** The intents under the idempotency keys that programs compete to pay. */
+  readonly keyed: readonly TransferIntent[];
+  readonly #world: World;
+  #count = 0;
+
+  constructor(world: World) {
+    this.#world = world;
+    const { random, plan } = world;
+    this.keyed = Array.from({ length: random.once(4) ? 2 : 1 }).flatMap(() => {
+      const intent = this.create("order", this.#payees());
+      return plan.features.has("otherTerms") ? [intent, this.#withOtherTerms(intent)] : [intent];
+    });
+  }
+
+  pick(): TransferIntent {
+    return this.#world.random.pick(this.keyed);
+  }
+
+  /** Returns an intent under a new key. */
+  create(label: string, holders: readonly Holder[]): TransferIntent {
+    const { random, plan } = this.#world;
+    const number = ++this.#count;
+    const tokenId = plan.features.has("secondToken") && random.once(2) ? 1n : 0n;
+    const step = random.once(6) ? 0 : 10;
+    const legs = holders.map((holder, i) => ({ holder, tokenId, value: BigInt(1000 * number + step * i) }));
+    return { key: `${label}-${number}`, terms: { kind: "transfer", legs } };
+  }
+
+  /** Returns the payees of an intent in a random order. */
+  payeesOf({ terms }: TransferIntent): Payee[] {
+    return shuffled(terms.legs, this.#world.random).map(({ holder, value, tokenId }) => ({
+      to: this.#world.addressOf(holder),
+      amount: value,
+      tokenId,
+    }));
+  }
+
+  /** Returns random choices for everything that is not part of the terms. */
+  optionsFor({ key, terms }: TransferIntent): PayOptions {
+    const { random, plan } = this.#world;
+    const sometimes = (odds: number, options: () => PayOptions) =>
+      plan.features.has("payOptions") && random.once(odds) ? options() : {};
+    const isBurn = terms.legs.length === 1 && terms.legs[0]?.holder === BURN;
+    return {
+      idempotencyKey: key,
+      ...sometimes(3, () => ({ changeTo: random.pick([0n, SAVINGS_INDEX, UNTRACKED_INDEX]) })),
+      ...sometimes(6, () => ({ from: random.pick([0n, SAVINGS_INDEX]) })),
+      ...sometimes(4, () => ({ fee: BigInt(200 + random.below(3)) })),
+      ...sometimes(2, () => ({ memos: random.pick(MEMOS) })),
+      ...(isBurn && random.once(2)
+        ? { memos: { redemption: new Uint8Array(64).fill(random.below(2)) } }
+        : {}),
+    };
+  }
+
+  #payees(): Holder[] {
+    const { random, plan } = this.#world;
+    if (plan.features.has("burns") && random.once(2)) return [BURN];
+    if (plan.features.has("gifts") && random.once(3)) return [GIFT];
+    const unusual = plan.features.has("payOptions") ? [SAVINGS, ...LOOKALIKES] : LOOKALIKES;
+    const batchSize = random.once(20) ? random.pick([14, 15, 15]) : random.pick([2, 2, 2, 3]);
+    const length = plan.features.has("batches") ? batchSize : 1;
+    return Array.from({ length }, () => random.pick(random.once(10) ? unusual : PAYEES));
+  }
+
+  /** Returns an intent with the same key whose terms differ in one respect, often with the same total. */
+  #withOtherTerms({ key, terms: { legs } }: TransferIntent): TransferIntent {
+    const { random, plan } = this.#world;
+    const changeLast = (change: (leg: Leg) => Partial<Leg>) =>
+      legs.map((leg, i) => (i === legs.length - 1 ? { ...leg, ...change(leg) } : leg));
+    const choices = [
+      changeLast(({ value }) => ({ value: value + 1n })),
+      changeLast(({ holder }) => ({ holder: PAYEES.find((payee) => payee !== holder)! })),
+    ];
+    if (plan.features.has("secondToken"))
+      choices.push(legs.map((leg) => ({ ...leg, tokenId: 1n - leg.tokenId })));
+    if (legs.length > 1) {
+      const shift = (i: number) => [3n, -3n][i] ?? 0n;
+      choices.push(legs.map((leg, i) => ({ ...leg, value: leg.value + shift(i) })));
+      // The oracle cannot tell a dropped payment to the account itself from change.
+      if (legs[0]?.holder !== SAVINGS) choices.push(legs.slice(1));
+    }
+    return { key, terms: { kind: "transfer", legs: random.pick(choices) } };
+  }
+}
+
+export function isGift({ terms }: TransferIntent): boolean {
+  return terms.legs[0]?.holder === GIFT;
+}
+
+/** Formats options for the trace. */
+export function describeOptions(options: PayOptions): string {
+  const show = (_: string, value: unknown) =>
+    typeof value === "bigint" ? Number(value) : value instanceof Uint8Array ? value[0] : value;
+  const text = JSON.stringify({ ...options, idempotencyKey: undefined }, show);
+  return text === "{}" ? "" : ` ${text.replaceAll('"', "")}`;
+}
+
+function shuffled<T>(items: readonly T[], random: FuzzRandom): T[] {
+  const rest = [...items];
+  return items.flatMap(() => rest.splice(random.below(rest.length), 1));
+}

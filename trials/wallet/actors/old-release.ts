@@ -1,0 +1,95 @@
+/** Payments as release 9ddaf5b made them. The derivation is copied from that release, so it cannot drift with the SDK. */
+import { hkdfSync } from "node:crypto";
+import { shortAddressHash } from "@mobilecoin-ts/account";
+import { concat, utf8 } from "@mobilecoin-ts/crypto";
+import { Scalar } from "@mobilecoin-ts/curve";
+import {
+  EmptyMemoBuilder,
+  inputCredentials,
+  RING_SIZE,
+  RthMemoBuilder,
+  reservedSubaddresses,
+  TransactionBuilder,
+} from "@mobilecoin-ts/transaction";
+import { bareSigner } from "../bare-signer.ts";
+import { describeIntent, sumOf, type TransferIntent } from "../oracle/intent.ts";
+import { type Leg, readLedger } from "../oracle/read-ledger.ts";
+import { BLOCK_VERSION } from "../world/fixtures.ts";
+import { FOG_RESOLVER } from "../world/nodes.ts";
+import { ACCOUNT, MAIN, SAVINGS_INDEX } from "../world/parties.ts";
+import type { World } from "../world/world.ts";
+
+const FEE = 100n;
+
+export function oldChangeKey(key: string): Scalar {
+  return derive(utf8(`change ${key}`));
+}
+
+export function oldLegKey(
+  key: string,
+  { holder: { address }, value, tokenId }: Leg,
+  position: number,
+): Scalar {
+  const terms = utf8(` ${position} ${value} ${tokenId} ${key}`);
+  return derive(concat(utf8("output"), address.viewPublicKey, address.spendPublicKey, terms));
+}
+
+function derive(info: Uint8Array): Scalar {
+  const wide = hkdfSync(
+    "sha512",
+    ACCOUNT.viewPrivateKey.toBytes(),
+    "mobilecoin-ts payment made once",
+    info,
+    64,
+  );
+  return Scalar.fromBytesWide(new Uint8Array(wide));
+}
+
+/** Appends a block in which release 9ddaf5b paid `intent`. Its store is lost, and every server has the block. */
+export async function payWithOldRelease(world: World, intent: TransferIntent): Promise<void> {
+  const { ledger, account, random, plan } = world;
+  const { legs } = intent.terms;
+  const { tokenId } = legs[0]!;
+  const coin = readLedger(ledger.blocks).coins.find((one) => one.holder === MAIN && one.tokenId === tokenId)!;
+  const senderCredential = {
+    addressHash: shortAddressHash(account.defaultSubaddress),
+    subaddressSpendPrivateKey: account.subaddressSpendPrivateKey(0n),
+  };
+  const builder = new TransactionBuilder({
+    blockVersion: BLOCK_VERSION,
+    fee: { value: FEE, tokenId },
+    memoBuilder: random.once(3)
+      ? new EmptyMemoBuilder()
+      : new RthMemoBuilder({ senderCredential, destinationMemo: true }),
+    fogResolver: FOG_RESOLVER,
+    random: world.bytes,
+  });
+  const ring = ledger.provenTxOuts([
+    coin.globalIndex,
+    ...Array.from({ length: RING_SIZE - 1 }, (_, i) => BigInt(i)),
+  ]);
+  builder.addInput(
+    inputCredentials({
+      ring: ring.map(({ txOut }) => txOut),
+      proofs: ring.map(({ proof }) => proof),
+      realIndex: 0,
+      onetimeKeyDeriveData: { kind: "subaddressIndex", index: 0n },
+      opening: { viewPrivateKey: account.viewPrivateKey },
+    }),
+  );
+  for (const [position, leg] of legs.entries()) {
+    const txPrivateKey = oldLegKey(intent.key, leg, position);
+    builder.addOutput({ value: leg.value, tokenId }, world.addressOf(leg.holder), { txPrivateKey });
+  }
+  const changeTo = plan.features.has("payOptions") && random.once(3) ? { changeIndex: SAVINGS_INDEX } : {};
+  const change = { value: coin.value - sumOf(legs, tokenId) - FEE, tokenId };
+  builder.addChangeOutput(change, reservedSubaddresses(account, changeTo), {
+    txPrivateKey: oldChangeKey(intent.key),
+  });
+  builder.setTombstoneBlock(ledger.blockCount + 1n);
+  world.history.requests.push({ store: "9ddaf5b", intent });
+  world.log("9ddaf5b", `pay ${describeIntent(intent)}`);
+  ledger.submit(await bareSigner(account).sign(builder.buildUnsigned()));
+  world.closeBlock();
+  world.settledBlockCount = ledger.blocks.length;
+}

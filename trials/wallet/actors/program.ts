@@ -1,0 +1,131 @@
+import type { Clock, FogAccess, LedgerAccess, TransactionSigner } from "@mobilecoin-ts/sdk";
+import { FogViewAccountKey } from "../../../packages/wallet/sdk/src/signing/account-keys.ts";
+import { bareSigner, keyImagesFor } from "../bare-signer.ts";
+import { MortalProcess } from "../mortal-process.ts";
+import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
+import { openSimulatedWallet } from "../world/open-wallet.ts";
+import { ACCOUNT, SAVINGS_INDEX } from "../world/parties.ts";
+import { PlainRecords, type StoreAccess } from "../world/plain-records.ts";
+import type { World } from "../world/world.ts";
+import { type KeyCustody, Session } from "./session.ts";
+
+/** A store with the programs that share it. */
+export class Device {
+  readonly custody: KeyCustody;
+  readonly programs: readonly Program[];
+  store: PlainRecords;
+
+  constructor(world: World, name: string, custody: KeyCustody, programCount: number) {
+    this.custody = custody;
+    this.store = new PlainRecords(name);
+    this.programs = Array.from(
+      { length: programCount },
+      (_, i) => new Program(world, this, `${name}${i + 1}`),
+    );
+  }
+
+  /** Crashes all programs and replaces the store with an empty one. */
+  loseStore(): void {
+    this.store = new PlainRecords(`${this.store.name}'`);
+    for (const program of this.programs) program.crash();
+  }
+}
+
+interface Incarnation {
+  readonly process: MortalProcess;
+  readonly session: Promise<Session>;
+  readonly death: Promise<undefined>;
+}
+
+/** An application that uses a wallet of the account. It starts on first use, and again after each crash. */
+export class Program {
+  readonly name: string;
+  readonly device: Device;
+  readonly #world: World;
+  #current: Incarnation | undefined;
+
+  constructor(world: World, device: Device, name: string) {
+    this.#world = world;
+    this.device = device;
+    this.name = name;
+  }
+
+  get hasStarted(): boolean {
+    return this.#current !== undefined;
+  }
+
+  /** Runs `work` in the program. Returns undefined if the program crashes first. */
+  run<T>(work: (session: Session) => Promise<T>): Promise<T | undefined> {
+    const world = this.#world;
+    if (this.#current === undefined || this.#current.process.isDead) this.#current = this.#start();
+    const { process, session, death } = this.#current;
+    if (world.faults.isActive && world.plan.features.has("crashes") && world.random.once(2)) {
+      process.dieIn(world.random.below(world.random.pick([40, 120, 300])));
+    }
+    return Promise.race([session.then(work), death]);
+  }
+
+  crash(): void {
+    this.#current?.process.kill();
+  }
+
+  cancelScheduledCrash(): void {
+    this.#current?.process.dieIn(Number.POSITIVE_INFINITY);
+  }
+
+  #start(): Incarnation {
+    const world = this.#world;
+    const death = Promise.withResolvers<undefined>();
+    const process = new MortalProcess(world.random, 0, () => {
+      world.history.crashes++;
+      world.log(this.name, "crashes");
+      death.resolve(undefined);
+    });
+    return { process, death: death.promise, session: this.#open(process) };
+  }
+
+  async #open(process: MortalProcess): Promise<Session> {
+    const world = this.#world;
+    const { store, custody } = this.device;
+    world.log(this.name, `opens store ${store.name} (${custody})`);
+    const clock: Clock = {
+      now: () => world.clock.now(),
+      sleep: (ms, signal) => process.step(() => world.clock.sleep(ms, signal)),
+    };
+    const call = remoteCallFrom(world, process);
+    const nodes = connectNodes(world, call, (tx) => world.expose(store.name, tx.prefix, tx));
+    const access: LedgerAccess | FogAccess = world.fog?.connect(nodes, call, clock) ?? nodes;
+    const wallet = await openSimulatedWallet(world, {
+      ...keysFor(world, custody),
+      access,
+      clock,
+      records: store.open(storeAccessFrom(world, process)),
+      subaddresses: world.plan.features.has("payOptions") ? [SAVINGS_INDEX] : [],
+    });
+    return new Session({ world, wallet, access, clock, custody, name: this.name, store: store.name });
+  }
+}
+
+function keysFor({ account, fog }: World, custody: KeyCustody) {
+  if (custody === "spendKey") return { account, signer: bareSigner(ACCOUNT) };
+  const viewKeys = ACCOUNT.viewAccountKey();
+  const signer: TransactionSigner = {
+    ...bareSigner(ACCOUNT),
+    keyImages: async (outputs) => keyImagesFor(ACCOUNT, outputs),
+  };
+  return {
+    account: fog === undefined ? viewKeys : new FogViewAccountKey(viewKeys, account.defaultSubaddress),
+    signer: custody === "remoteSigner" ? signer : undefined,
+  };
+}
+
+/** Delays store operations at random, so that those of two processes interleave. */
+function storeAccessFrom(world: World, process: MortalProcess): StoreAccess {
+  return async (operation) => {
+    await process.step(async () => {
+      if (world.faults.occurs("stall")) await world.sleepUpTo(6);
+      else if (world.random.once(3)) await world.sleepUpTo(0.05);
+    });
+    return process.step(async () => operation());
+  };
+}

@@ -1,0 +1,179 @@
+import { CodedError } from "@mobilecoin-ts/runtime";
+import type { Clock, FogAccess, LedgerAccess, OpenWallet, Payment, Snapshot } from "@mobilecoin-ts/sdk";
+import type { Exposure, Property } from "../oracle/history.ts";
+import { describeIntent, type Intent } from "../oracle/intent.ts";
+import type { World } from "../world/world.ts";
+
+/** `remoteSigner` has view keys and a signer that it can call. `offlineSigner` exchanges files with its signer. */
+export type KeyCustody = "spendKey" | "remoteSigner" | "offlineSigner";
+
+interface SessionParts {
+  readonly world: World;
+  readonly wallet: OpenWallet;
+  readonly access: LedgerAccess | FogAccess;
+  readonly clock: Clock;
+  readonly custody: KeyCustody;
+  readonly name: string;
+  readonly store: string;
+}
+
+/** The result of a call, or the code of the error that it threw. */
+export type Outcome<T> =
+  | { readonly value: T; readonly code?: undefined }
+  | { readonly value?: undefined; readonly code: string };
+
+/** Errors that are documented to mean that the payment can never land. */
+const VOID_CODES = ["TombstonePassed", "SpentByAnotherPayment"];
+export const KEY_ERROR_CODES = ["IdempotencyKeyReused", "IdempotencyKeyContested"];
+
+/** A running program's view of its wallet. Records every request, and everything that the wallet reports, for the oracle. */
+export class Session {
+  readonly world: World;
+  readonly wallet: OpenWallet;
+  readonly parts: SessionParts;
+
+  constructor(parts: SessionParts) {
+    this.world = parts.world;
+    this.wallet = parts.wallet;
+    this.parts = parts;
+    parts.wallet.watch({
+      output: () => {},
+      payment: (payment) => {
+        // A notification may be late, so it says nothing about transactions other than the one it names.
+        this.#record(payment, this.#intentsOf(payment.id), []);
+        if (payment.status.state === "void") void this.#recheck(payment.id);
+      },
+    });
+  }
+
+  log(text: string): void {
+    this.world.log(this.parts.name, text);
+  }
+
+  fail(property: Property, message: string): void {
+    this.log(`VIOLATION: ${message}`);
+    this.world.history.violations.push({ property, message: `${this.parts.name}: ${message}` });
+  }
+
+  /** Records that the program asks for `intent`. */
+  request(intent: Intent): void {
+    this.world.history.requests.push({ store: this.parts.store, intent });
+  }
+
+  /** Makes an SDK call. An error without a code is a violation. */
+  async attempt<T>(label: string, call: () => Promise<T>): Promise<Outcome<T>> {
+    try {
+      return { value: await call() };
+    } catch (error) {
+      if (!(error instanceof CodedError)) {
+        this.fail("unexpectedError", `${label} threw ${error instanceof Error ? error.stack : error}`);
+        return { code: "unexpected" };
+      }
+      this.log(`${label} throws ${error.code}`);
+      return { code: error.code };
+    }
+  }
+
+  /** Makes an SDK call on behalf of `intent`, and records what its error says about that payment. */
+  async attemptFor<T>(intent: Intent, label: string, call: () => Promise<T>): Promise<Outcome<T>> {
+    const exposed = this.#exposed();
+    this.request(intent);
+    this.log(`${label} ${describeIntent(intent)}`);
+    const outcome = await this.attempt(`${label} "${intent.key}"`, call);
+    const { code = "" } = outcome;
+    if (KEY_ERROR_CODES.includes(code)) this.#recordKeyError(intent.key, code, intent);
+    if (VOID_CODES.includes(code)) {
+      this.world.history.voids.push({ by: this.parts.name, intents: [intent], txHash: undefined, exposed });
+    }
+    return outcome;
+  }
+
+  /** Makes an SDK call that returns the payment for `intent`, and records its status. */
+  async start(intent: Intent, label: string, call: () => Promise<Payment>): Promise<Outcome<Payment>> {
+    const exposed = this.#exposed();
+    const outcome = await this.attemptFor(intent, label, call);
+    if (outcome.value !== undefined) {
+      this.world.history.keysByPaymentId.set(outcome.value.id, intent.key);
+      this.#record(outcome.value, [intent], exposed);
+    }
+    return outcome;
+  }
+
+  /** Waits until a payment is confirmed, and records the outcome. */
+  async confirm(intent: Intent, payment: Pick<Payment, "confirmed">): Promise<Outcome<bigint>> {
+    const outcome = await this.attemptFor(intent, "confirmed()", () => payment.confirmed());
+    if (outcome.value !== undefined) this.recordPaid(intent, outcome.value);
+    return outcome;
+  }
+
+  /** Starts a payment and waits until it is confirmed. */
+  async complete(intent: Intent, label: string, call: () => Promise<Payment>): Promise<Outcome<bigint>> {
+    const started = await this.start(intent, label, call);
+    if (started.code !== undefined) return { code: started.code };
+    const outcome = await this.confirm(intent, started.value);
+    if (outcome.code === undefined && started.value.status.state !== "paid") {
+      this.fail("staleStatus", `"${intent.key}" is ${started.value.status.state} after confirmed() resolved`);
+    }
+    return outcome;
+  }
+
+  recordPaid(intent: Intent, blockIndex: bigint): void {
+    this.log(`"${intent.key}" is confirmed in block ${blockIndex}`);
+    this.world.history.paid.push({ by: this.parts.name, intents: [intent], blockIndex });
+  }
+
+  /** Looks up a payment by its ID, and records its status. */
+  async lookUp(id: string): Promise<Payment | undefined> {
+    const exposed = this.#exposed();
+    const { value } = await this.attempt(`payment("${id}")`, () => this.wallet.payment(id));
+    if (value !== undefined) this.#record(value, this.#intentsOf(id), exposed);
+    return value;
+  }
+
+  /** Records the balances of a snapshot. */
+  recordSnapshot(snapshot: Snapshot = this.wallet.snapshot): void {
+    const indices = (outputs: readonly { globalIndex: bigint }[]) =>
+      new Set(outputs.map((one) => one.globalIndex));
+    this.world.history.balances.push({
+      by: this.parts.name,
+      blockCount: snapshot.blockCount,
+      totals: new Map([...snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])),
+      verified: indices(snapshot.outputs),
+      unverified: indices(snapshot.unverified),
+      fullyScanned: 0n,
+    });
+  }
+
+  /** Looks up a void payment again, because another process may be about to release a transaction for it. */
+  async #recheck(id: string): Promise<void> {
+    await this.parts.clock.sleep(1 + this.world.random.below(2 * this.world.blockMs));
+    await this.lookUp(id);
+  }
+
+  #exposed(): Exposure[] {
+    return this.world.history.exposures.filter(({ store }) => store === this.parts.store);
+  }
+
+  #intentsOf(id: string): Intent[] {
+    const { history } = this.world;
+    return history.intentsOf(history.keysByPaymentId.get(id) ?? id, this.parts.store);
+  }
+
+  #record({ id, status, txHash }: Payment, intents: readonly Intent[], exposed: readonly Exposure[]): void {
+    const key = intents[0]?.key;
+    this.log(`"${key ?? id.slice(0, 16)}" is ${Object.values(status).join(" ")}`);
+    if (key === undefined) return;
+    const report = { by: this.parts.name, intents };
+    if (status.state === "paid") this.world.history.paid.push({ ...report, blockIndex: status.blockIndex });
+    if (status.state === "void") this.world.history.voids.push({ ...report, txHash, exposed });
+    if (status.state === "undecided") this.#recordKeyError(key, "undecided", undefined);
+  }
+
+  #recordKeyError(key: string, code: string, intent: Intent | undefined): void {
+    const { history } = this.world;
+    const { name: by, store, custody } = this.parts;
+    const anywhere = history.intentsOf(key).length > 1 ? "anywhere" : "none";
+    const otherTerms = history.intentsOf(key, store).length > 1 ? "sameStore" : anywhere;
+    history.keyErrors.push({ by, key, code, otherTerms, intent, isViewOnly: custody !== "spendKey" });
+  }
+}

@@ -1,0 +1,102 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { OfferOptions, SwapOffer } from "@mobilecoin-ts/sdk";
+import { type Amount, sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
+import { REPEATED_ENTROPY } from "../world/fixtures.ts";
+import { MAIN } from "../world/parties.ts";
+import type { Cast } from "./cast.ts";
+
+/** Every offer wants this multiple of what it gives, so the model needs no rounding for partial fills. */
+const PRICE = 2n;
+const SIZE = 4_000n;
+const MIN_FILL = 1_000n;
+
+/** Has the partner make an offer, which the account's programs race to accept while the partner may cancel it. */
+export async function acceptOffer(cast: Cast): Promise<void> {
+  const { world } = cast;
+  // A repeated private key makes the offer require an output whose public key is already in the ledger.
+  const isImpossible = world.random.once(3);
+  const options = {
+    ...offerOptions(cast),
+    ...(isImpossible && !world.random.once(3) ? { payTo: world.addressOf(MAIN) } : {}),
+  };
+  const random = (length: number) =>
+    isImpossible && length === 64 ? REPEATED_ENTROPY.slice() : world.bytes(length);
+  const label = `swaps.offer${isImpossible ? " that requires an existing output" : ""}`;
+  const offer = await cast.asPartner(label, (wallet) => wallet.swaps.offer(...tradeOf(SIZE, 1n), options), {
+    random,
+  });
+  if (offer === undefined) return;
+  const accept = () => {
+    const fill = fillOf(cast, options);
+    const [gets, pays] = tradeOf(fill.fill ?? SIZE, 1n);
+    const terms = { kind: "swap", keyImage: keyImageOf(offer), gets, pays } as const;
+    return cast
+      .pickSigner()
+      .run((session) =>
+        session.complete({ key: cast.uniqueKey("accept"), terms }, `swaps.accept ${gets.value}`, () =>
+          session.wallet.swaps.accept(offer.bytes, fill),
+        ),
+      );
+  };
+  await cast.race([
+    accept,
+    accept,
+    accept,
+    () => cast.asPartner("swaps.cancel", (wallet) => wallet.swaps.cancel(offer)),
+  ]);
+}
+
+/** Has the account make an offer, which the partner may accept while the account's programs may cancel it. */
+export async function makeOffer(cast: Cast): Promise<void> {
+  const [gives, wants] = tradeOf(SIZE, 0n);
+  const options = offerOptions(cast);
+  const offer = await cast.pickSpender().run(async (session) => {
+    session.log("swaps.offer");
+    const { value } = await session.attempt("swaps.offer", () =>
+      session.wallet.swaps.offer(gives, wants, options),
+    );
+    if (value === undefined) return undefined;
+    session.request({
+      key: cast.uniqueKey("offer"),
+      terms: { kind: "offer", keyImage: keyImageOf(value), gives, wants },
+    });
+    return value;
+  });
+  if (offer === undefined) return;
+  const cancel = () => {
+    const terms = { kind: "collect", keyImage: keyImageOf(offer) } as const;
+    return cast
+      .pickSigner()
+      .run((session) =>
+        session.complete({ key: cast.uniqueKey("cancel"), terms }, "swaps.cancel", () =>
+          session.wallet.swaps.cancel(offer),
+        ),
+      );
+  };
+  const accept = () =>
+    cast.asPartner("swaps.accept", (wallet) => wallet.swaps.accept(offer, fillOf(cast, options)));
+  await cast.race([accept, cancel]);
+}
+
+/** Returns what the maker gives and what it wants in return. */
+function tradeOf(value: bigint, tokenId: bigint): [Amount, Amount] {
+  return [
+    { value, tokenId },
+    { value: value * PRICE, tokenId: 1n - tokenId },
+  ];
+}
+
+function offerOptions({ world }: Cast): OfferOptions {
+  const tombstoneDistance = 2n * world.plan.tombstoneDistance;
+  return { tombstoneDistance, ...(world.random.once(2) ? { partial: { minFill: MIN_FILL } } : {}) };
+}
+
+function fillOf({ world }: Cast, { partial }: OfferOptions): { readonly fill?: bigint } {
+  return partial === undefined || world.random.once(3)
+    ? {}
+    : { fill: world.random.pick([MIN_FILL, 2n * MIN_FILL]) };
+}
+
+function keyImageOf({ bytes }: SwapOffer): string {
+  return bytesToHex(sciKeyImage(signedContingentInputCodec.decode(bytes)));
+}

@@ -1,0 +1,28 @@
+import { fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
+import { ADVERSARY_COINS } from "../world/fixtures.ts";
+import type { World } from "../world/world.ts";
+import { counterfeitOf, type Purse } from "./purse.ts";
+
+/**
+ * Starts an adversary who has no keys but sees every transaction that leaves a wallet. It occupies the public keys of the
+ * outputs before the transaction lands, or submits the transaction itself when the wallet may have given up on it.
+ */
+export function startObserver(world: World, purse: Purse): void {
+  const { random, faults, ledger, plan } = world;
+  let attacksLeft = 1 + random.below(4);
+  const imitate = (original: TxOut) => {
+    const targetKey = random.once(2) ? original.targetKey : ADVERSARY_COINS[0]!.targetKey;
+    const eFogHint = random.once(2) ? original.eFogHint : fakeFogHint(world.bytes);
+    return counterfeitOf({ ...original, targetKey, eFogHint }, world);
+  };
+  world.eavesdroppers.push(async ({ outputs }, signed) => {
+    if (signed !== undefined && random.once(2)) {
+      await world.sleepUpTo(Number(plan.tombstoneDistance));
+      world.log("observer", `submits ${world.nameOf(signed.prefix)}: ${ledger.submit(signed) ?? "accepted"}`);
+    } else if (faults.isActive && attacksLeft-- > 0) {
+      const targets = random.once(2) ? outputs : [random.pick(outputs)];
+      if (random.once(4)) await world.sleepUpTo(2);
+      purse.submit("observer", targets.map(imitate));
+    }
+  });
+}

@@ -1,0 +1,68 @@
+import type { Cast } from "./actors/cast.ts";
+import { isGift } from "./actors/invoices.ts";
+import { payAndConfirm } from "./actors/payments.ts";
+import { KEY_ERROR_CODES, type Session } from "./actors/session.ts";
+import type { TransferIntent } from "./oracle/intent.ts";
+import { TOP_UP_COINS } from "./world/fixtures.ts";
+
+/** Transactions from the main phase may still expire or conflict, so a payment gets several attempts. */
+const MAX_ATTEMPTS = 4;
+/** Longer than any transaction's lifetime plus the SDK's longest retry delay. */
+const MAX_WAIT_MS = 30_000;
+
+/**
+ * Checks liveness after all faults have stopped: each invoice is either paid or rejected because of its key, and every payment
+ * ends. The oracle decides afterwards whether those outcomes were right.
+ */
+export async function runFinalPhase(cast: Cast): Promise<void> {
+  const { world, invoices } = cast;
+  await world.clock.sleep(world.blockMs);
+  let isToppedUp = false;
+  const insist = async (session: Session, intent: TransferIntent) => {
+    let code: string | undefined;
+    for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      code = await payAndConfirm(session, invoices, intent);
+      if (code === undefined || KEY_ERROR_CODES.includes(code)) return;
+      if (code === "InsufficientFunds" && !isToppedUp) {
+        isToppedUp = true;
+        world.mint(TOP_UP_COINS);
+      } else await world.clock.sleep(Number(world.plan.tombstoneDistance) * world.blockMs);
+    }
+    session.fail("blocked", `"${intent.key}" still fails with ${code} after faults have stopped`);
+  };
+  for (const intent of invoices.keyed) {
+    await (isGift(intent) ? cast.pickSpender() : cast.pickSigner()).run((session) => insist(session, intent));
+  }
+  await Promise.all(
+    cast.programs.filter(({ hasStarted }) => hasStarted).map((program) => program.run(awaitEnds)),
+  );
+  // Transactions that an adversary still holds get their last chance to land.
+  const { exposures } = world.history;
+  while (exposures.some(({ prefix }) => prefix.tombstoneBlock > world.ledger.blockCount)) {
+    await world.clock.sleep(world.blockMs);
+  }
+}
+
+/** Syncs until every payment in the store has ended, and records the final statuses and balances. */
+async function awaitEnds(session: Session): Promise<void> {
+  const { wallet, world } = session;
+  const { requests, keysByPaymentId } = world.history;
+  const keys = new Set(
+    requests.filter(({ store }) => store === session.parts.store).map(({ intent }) => intent.key),
+  );
+  const chosenIds = [...keysByPaymentId].filter(([, key]) => keys.has(key)).map(([id]) => id);
+  const pending = new Set([...keys, ...chosenIds]);
+  const deadline = world.clock.now() + MAX_WAIT_MS;
+  for (let pause = world.blockMs; ; pause *= 2) {
+    await session.attempt("sync", () => wallet.sync());
+    for (const { id } of wallet.openPayments) pending.add(id);
+    for (const id of pending) {
+      const state = (await session.lookUp(id))?.status.state;
+      if (state === undefined || ["paid", "void", "undecided"].includes(state)) pending.delete(id);
+    }
+    if (pending.size === 0) return session.recordSnapshot();
+    if (world.clock.now() > deadline)
+      return session.fail("neverEnds", `"${[...pending].join('", "')}" never ends`);
+    await world.clock.sleep(pause);
+  }
+}

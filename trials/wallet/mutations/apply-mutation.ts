@@ -1,0 +1,38 @@
+import { readFileSync } from "node:fs";
+import { registerHooks } from "node:module";
+import type { Mutation } from "./mutations.ts";
+
+const ROOT = new URL("../../../", import.meta.url);
+
+/**
+ * Returns the mutated source of each file that a mutation edits, by URL. Files on disk are not changed.
+ *
+ * @throws Error if the text to replace does not occur exactly once
+ */
+export function mutatedSources({ name, edits }: Mutation): Map<string, string> {
+  const sources = new Map<string, string>();
+  for (const { file, find, replace } of edits) {
+    const url = new URL(file, ROOT);
+    const parts = (sources.get(url.href) ?? readFileSync(url, "utf8")).split(find);
+    if (parts.length !== 2) {
+      throw new Error(
+        `mutation ${name} no longer applies: expected 1 occurrence of ${JSON.stringify(find)} in ${file}, ` +
+          `found ${parts.length - 1}; update trials/wallet/mutations/mutations.ts`,
+      );
+    }
+    sources.set(url.href, parts.join(replace));
+  }
+  return sources;
+}
+
+/** Makes this thread load mutated sources from now on. Throws as `mutatedSources`. */
+export function applyMutation(mutation: Mutation): void {
+  const sources = mutatedSources(mutation);
+  registerHooks({
+    load(url, context, nextLoad) {
+      const loaded = nextLoad(url, context);
+      const source = sources.get(url);
+      return source === undefined ? loaded : { ...loaded, source };
+    },
+  });
+}

@@ -1,0 +1,30 @@
+import { fogUserOf } from "../world/fog-hints.ts";
+import { UNTRACKED } from "../world/parties.ts";
+import type { History, Violation } from "./history.ts";
+import { sumOf } from "./intent.ts";
+import { describeLeg, type LedgerFacts } from "./read-ledger.ts";
+
+/** Checks that each balance was correct at its block, and omitted no funds that the wallet claimed to cover. */
+export function* checkBalances({ balances }: History, { coins }: LedgerFacts): Iterable<Violation> {
+  for (const { by, blockCount, totals, verified, unverified, fullyScanned } of balances) {
+    const unspent = coins.filter(
+      ({ blockIndex, spentIn }) =>
+        blockIndex < blockCount && (spentIn === undefined || spentIn >= blockCount),
+    );
+    const counted = unspent.filter(({ globalIndex }) => verified.has(globalIndex));
+    for (const tokenId of new Set([0n, 1n, ...totals.keys()])) {
+      const [expected, actual] = [sumOf(counted, tokenId), totals.get(tokenId) ?? 0n];
+      if (expected === actual) continue;
+      const message = `${by} reported ${actual} of token ${tokenId} at ${blockCount} blocks, expected ${expected}`;
+      yield { property: "wrongBalance", message };
+    }
+    for (const coin of unspent) {
+      if (verified.has(coin.globalIndex) || unverified.has(coin.globalIndex)) continue;
+      if (coin.value === 0n || coin.holder === UNTRACKED) continue;
+      const isVisible = fogUserOf(coin.txOut) !== undefined;
+      if (!isVisible && coin.blockIndex >= fullyScanned) continue;
+      const message = `${by} omitted ${describeLeg(coin)} (block ${coin.blockIndex}) at ${blockCount} blocks without saying so`;
+      yield { property: isVisible ? "wrongBalance" : "hiddenFunds", message };
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { txHash } from "@mobilecoin-ts/transaction";
+import { GIFT } from "../world/parties.ts";
+import type { History, Violation } from "./history.ts";
+import { describeIntent, fulfills, type Intent } from "./intent.ts";
+import { fingerprintOf, type LandedTx, type LedgerFacts } from "./read-ledger.ts";
+
+const fulfillsAny = (landed: LandedTx, intents: readonly Intent[]) =>
+  intents.some(({ terms }) => fulfills(landed, terms));
+
+const describeAny = (intents: readonly Intent[]) => intents.map(describeIntent).join(" or ");
+
+/** Checks that each `paid` report names a block in which the payees were paid. */
+export function* checkPaid({ paid }: History, { transactions }: LedgerFacts): Iterable<Violation> {
+  for (const { by, intents, blockIndex } of paid) {
+    if (transactions.some((one) => one.blockIndex === blockIndex && fulfillsAny(one, intents))) continue;
+    const message = `${by} reported ${describeAny(intents)} as paid in block ${blockIndex}, which does not pay it`;
+    yield { property: "falsePaid", message };
+  }
+}
+
+/** Checks that each key paid at most once, and that the account spent nothing that was not requested. */
+export function* checkSpending(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
+  const intents = [...new Set(history.requests.map(({ intent }) => intent))];
+  const transfers = intents.filter(({ terms }) => terms.kind === "transfer");
+  for (const [key, variants] of Map.groupBy(transfers, (intent) => intent.key)) {
+    const blocks = transactions.filter((one) => fulfillsAny(one, variants)).map((one) => one.blockIndex);
+    if (blocks.length > 1)
+      yield { property: "paidTwice", message: `"${key}" paid in blocks ${blocks.join(", ")}` };
+  }
+  for (const landed of transactions) {
+    // Anyone who has a gift's code may spend the gift.
+    if (landed.spent.every(({ holder }) => holder === GIFT) || fulfillsAny(landed, intents)) continue;
+    const message = `a transaction in block ${landed.blockIndex} spends the account's money and matches no request`;
+    yield { property: "unauthorizedSpend", message };
+  }
+}
+
+/** Checks that no transaction of a payment that was reported as void ever landed. */
+export function* checkVoid({ voids }: History, { transactions }: LedgerFacts): Iterable<Violation> {
+  for (const { by, intents, txHash: reportedHash, exposed } of voids) {
+    for (const landed of transactions.filter((one) => fulfillsAny(one, intents))) {
+      // Only transfers have terms that are unique to their key.
+      const wasExposed =
+        intents.every(({ terms }) => terms.kind === "transfer") &&
+        exposed.some(({ fingerprint }) => fingerprint === fingerprintOf(landed.tx.prefix));
+      if (!wasExposed && reportedHash !== bytesToHex(txHash(landed.tx))) continue;
+      const message = `${by} reported ${describeAny(intents)} as void, but it landed in block ${landed.blockIndex}`;
+      yield { property: "falseVoid", message };
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import { shortAddressHash } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { decryptMemo, maskedAmountEquals, type TxOut, type TxPrefix } from "@mobilecoin-ts/transaction";
+import { HOLDERS, isOwn } from "../world/parties.ts";
+import type { History, Violation } from "./history.ts";
+import { paysExactly } from "./intent.ts";
+import { openOutput } from "./read-ledger.ts";
+
+const MAX_PAYEES = 15;
+/** The first byte of the type of all destination memos, which hold a payee's address hash and the total outlay. */
+const DESTINATION_MEMO_FAMILY = 2;
+const PAYEE_HASHES = HOLDERS.filter((holder) => !isOwn(holder)).map(({ address }) =>
+  shortAddressHash(address),
+);
+
+/** Checks that no two exposed transactions reuse a mask or a memo keystream in a way that reveals payees or amounts. */
+export function* checkPrivacy(history: History): Iterable<Violation> {
+  const seen = new Map<string, TxOut[]>();
+  for (const { prefix } of history.exposures) {
+    if (isFullBatch(prefix, history)) continue;
+    for (const txOut of ownChoices(prefix)) {
+      const publicKey = bytesToHex(txOut.publicKey);
+      const earlier = seen.get(publicKey) ?? [];
+      for (const leak of earlier.flatMap((other) => leakOf(txOut, other) ?? [])) {
+        yield {
+          property: "keystreamReuse",
+          message: `two outputs with key ${publicKey.slice(0, 4)} ${leak}`,
+        };
+      }
+      seen.set(publicKey, [...earlier, txOut]);
+    }
+  }
+}
+
+function isFullBatch(prefix: TxPrefix, { requests }: History): boolean {
+  return requests.some(
+    ({ intent: { terms } }) =>
+      terms.kind === "transfer" && terms.legs.length === MAX_PAYEES && paysExactly(prefix, terms.legs),
+  );
+}
+
+/** Returns the outputs whose keys the wallet chose, as opposed to those that an offer dictates. */
+function ownChoices({ inputs, outputs }: TxPrefix): TxOut[] {
+  const dictated = inputs.flatMap(({ inputRules: rules }) => {
+    if (rules === undefined) return [];
+    const revealed = rules.partialFillOutputs.concat(rules.partialFillChange ?? []);
+    return [...rules.requiredOutputs, ...revealed.map(({ txOut }) => txOut)];
+  });
+  return outputs.filter(
+    ({ publicKey }) => !dictated.some((one) => Buffer.compare(one.publicKey, publicKey) === 0),
+  );
+}
+
+function leakOf(a: TxOut, b: TxOut): string | undefined {
+  if (!maskedAmountEquals(a.maskedAmount, b.maskedAmount)) return "have different masked amounts";
+  const secret = openOutput(a)?.sharedSecret;
+  if (secret === undefined) return undefined;
+  const [first, second] = [decryptMemo(a.eMemo, secret), decryptMemo(b.eMemo, secret)];
+  const difference = Buffer.from(first.map((byte, i) => byte ^ second[i]!));
+  if (difference.every((byte) => byte === 0)) return undefined;
+  const isRevealing =
+    [first, second].some(([family]) => family === DESTINATION_MEMO_FAMILY) ||
+    PAYEE_HASHES.some((hash) => difference.includes(Buffer.from(hash)));
+  return isRevealing ? "have memos whose XOR reveals a payee or an amount" : undefined;
+}

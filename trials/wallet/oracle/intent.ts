@@ -1,0 +1,76 @@
+/** The model: what a caller asked for, and which transactions fulfill that. */
+import type { Amount, TxPrefix } from "@mobilecoin-ts/transaction";
+import { isOwn } from "../world/parties.ts";
+import { describeLeg, type LandedTx, type Leg, openOutput } from "./read-ledger.ts";
+
+export type Terms =
+  /** A payment, a batch, a burn or the funding of a gift. */
+  | { readonly kind: "transfer"; readonly legs: readonly Leg[] }
+  /** Moves one output into the account: a gift claim, or the cancellation of a gift or an offer. */
+  | { readonly kind: "collect"; readonly keyImage: string }
+  | { readonly kind: "merge"; readonly total: Amount }
+  /** Takes an offer. The fee is deducted from `gets`. */
+  | { readonly kind: "swap"; readonly keyImage: string; readonly gets: Amount; readonly pays: Amount }
+  /** Lets anyone take up to `gives` at the price of `wants`. */
+  | { readonly kind: "offer"; readonly keyImage: string; readonly gives: Amount; readonly wants: Amount };
+
+export interface Intent {
+  /** The idempotency key, or a unique label for an operation without one. Intents with equal keys have different terms. */
+  readonly key: string;
+  readonly terms: Terms;
+}
+
+export interface TransferIntent extends Intent {
+  readonly terms: Extract<Terms, { kind: "transfer" }>;
+}
+
+export function describeIntent({ key, terms }: Intent): string {
+  return `"${key}" (${terms.kind === "transfer" ? terms.legs.map(describeLeg).join(", ") : terms.kind})`;
+}
+
+/** Returns whether a transaction creates an output for every leg, and no other output that leaves the account. */
+export function paysExactly({ outputs }: TxPrefix, legs: readonly Leg[]): boolean {
+  const rest = outputs.map(openOutput);
+  for (const { holder, value, tokenId } of legs) {
+    const at = rest.findIndex(
+      (one) => one?.holder === holder && one.value === value && one.tokenId === tokenId,
+    );
+    if (at < 0) return false;
+    rest.splice(at, 1);
+  }
+  return rest.every((one) => isOwn(one?.holder));
+}
+
+export function fulfills(landed: LandedTx, terms: Terms): boolean {
+  const { prefix } = landed.tx;
+  switch (terms.kind) {
+    case "transfer":
+      return landed.spent.length > 0 && paysExactly(prefix, terms.legs);
+    case "collect":
+      return landed.keyImages.includes(terms.keyImage) && paysExactly(prefix, []);
+    case "merge":
+      return paysExactly(prefix, []) && sumOf(landed.spent, terms.total.tokenId) === terms.total.value;
+    case "swap":
+      return (
+        landed.keyImages.includes(terms.keyImage) &&
+        gainOf(landed, terms.gets.tokenId) === terms.gets.value - prefix.fee &&
+        gainOf(landed, terms.pays.tokenId) === -terms.pays.value
+      );
+    case "offer": {
+      const given = -gainOf(landed, terms.gives.tokenId);
+      const isFair = gainOf(landed, terms.wants.tokenId) * terms.gives.value >= given * terms.wants.value;
+      return landed.keyImages.includes(terms.keyImage) && given <= terms.gives.value && isFair;
+    }
+  }
+}
+
+/** Returns the total of one token among `amounts`. */
+export function sumOf(amounts: readonly Amount[], tokenId: bigint): bigint {
+  return amounts.reduce((sum, amount) => (amount.tokenId === tokenId ? sum + amount.value : sum), 0n);
+}
+
+function gainOf({ tx, spent }: LandedTx, tokenId: bigint): bigint {
+  const received = tx.prefix.outputs.flatMap((txOut) => openOutput(txOut) ?? []);
+  const own = received.filter(({ holder }) => isOwn(holder));
+  return sumOf(own, tokenId) - sumOf(spent, tokenId);
+}

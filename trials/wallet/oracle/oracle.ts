@@ -1,0 +1,24 @@
+import type { Block } from "../world/ledger.ts";
+import { checkBalances } from "./check-balances.ts";
+import { checkKeyErrors } from "./check-key-errors.ts";
+import { checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
+import { checkPrivacy } from "./check-privacy.ts";
+import { checkSummaries } from "./check-summaries.ts";
+import type { History, Violation } from "./history.ts";
+import { readLedger } from "./read-ledger.ts";
+
+/** Compares the history of a run with its final ledger. Returns the first violation of each property. */
+export function findViolations(history: History, blocks: readonly Block[], hasFog: boolean): Violation[] {
+  const facts = readLedger(blocks);
+  const all = [
+    ...checkSpending(history, facts),
+    ...checkPaid(history, facts),
+    ...checkVoid(history, facts),
+    ...checkKeyErrors(history, facts, hasFog),
+    ...checkBalances(history, facts),
+    ...checkPrivacy(history),
+    ...checkSummaries(history),
+    ...history.violations,
+  ];
+  return all.filter((one, i) => all.findIndex(({ property }) => property === one.property) === i);
+}

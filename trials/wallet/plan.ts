@@ -1,0 +1,80 @@
+import type { TxOut } from "@mobilecoin-ts/transaction";
+import { FuzzRandom } from "../fuzz/random.ts";
+import { FAULTS, type Fault } from "./world/faults.ts";
+import {
+  MAIN_COINS,
+  NON_FOG_COINS,
+  PARTNER_COINS,
+  SAVINGS_COINS,
+  SECOND_TOKEN_COINS,
+} from "./world/fixtures.ts";
+
+/**
+ * A run includes each feature once in this many seeds. Small random subsets keep runs short and let the chosen features interact
+ * often. `offline` and `simpleWallet` are rare because they compute real range proofs.
+ */
+const FEATURE_ODDS = {
+  secondDevice: 2,
+  secondProcess: 3,
+  crashes: 3,
+  storeLoss: 5,
+  observer: 4,
+  viewKeyHolder: 4,
+  secondToken: 4,
+  nonFogFunds: 5,
+  batches: 2,
+  otherTerms: 3,
+  payOptions: 2,
+  prepare: 3,
+  concurrentCalls: 5,
+  emptyKey: 12,
+  burns: 12,
+  merges: 12,
+  gifts: 10,
+  swaps: 10,
+  adopt: 15,
+  oldRelease: 10,
+  offline: 25,
+  simpleWallet: 40,
+};
+
+export type Feature = keyof typeof FEATURE_ODDS;
+
+export const FEATURES = Object.keys(FEATURE_ODDS).filter((name): name is Feature => name in FEATURE_ODDS);
+
+/** The configuration of one run. */
+export interface Plan {
+  readonly hasFog: boolean;
+  readonly features: ReadonlySet<Feature>;
+  readonly faults: readonly Fault[];
+  /** The outputs of block 1. */
+  readonly funds: readonly TxOut[];
+  readonly tombstoneDistance: bigint;
+}
+
+export function planOf(seed: number): Plan {
+  const random = new FuzzRandom(seed, 0);
+  const hasFog = random.once(3);
+  const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
+  if (!hasFog) features.delete("nonFogFunds");
+  const faultOdds = random.pick([2, 4, 8]);
+  const has = (...some: Feature[]) => some.some((feature) => features.has(feature));
+  return {
+    hasFog,
+    features,
+    faults: FAULTS.filter(() => random.once(faultOdds)),
+    funds: [
+      ...MAIN_COINS.slice(0, has("merges", "swaps") ? 3 : 1 + random.below(3)),
+      ...(has("secondToken", "swaps") ? SECOND_TOKEN_COINS.slice(random.below(2)) : []),
+      ...(has("payOptions") && random.once(2) ? SAVINGS_COINS : []),
+      ...(has("nonFogFunds") ? NON_FOG_COINS : []),
+      ...(has("gifts", "swaps") ? PARTNER_COINS : []),
+    ],
+    tombstoneDistance: BigInt(3 + random.below(5)),
+  };
+}
+
+export function describePlan({ hasFog, features, faults }: Plan): string {
+  const list = (names: Iterable<string>) => [...names].join(", ") || "none";
+  return `${hasFog ? "Fog" : "no Fog"}; features: ${list(features)}; faults: ${list(faults)}`;
+}

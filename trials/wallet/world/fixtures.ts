@@ -1,0 +1,39 @@
+/** Outputs from which each run assembles its first blocks. They are created once and shared by all runs. */
+import { Scalar } from "@mobilecoin-ts/curve";
+import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
+import { FuzzRandom } from "../../fuzz/random.ts";
+import { hintFor } from "./fog-hints.ts";
+import { ADVERSARY, type Holder, isOwn, MAIN, PARTNER, SAVINGS } from "./parties.ts";
+
+export const BLOCK_VERSION = blockVersion(4);
+export const COIN_VALUE = 1_000_000n;
+/** The random bytes behind the private key of the outputs that the partner can duplicate in an offer. */
+export const REPEATED_ENTROPY = new Uint8Array(64).fill(5);
+
+const stream = new FuzzRandom(0, 0);
+const random = (length: number) => stream.bytes(length);
+
+function coin(holder: Holder, tokenId: bigint, how: { isRepeated?: true; isHidden?: true } = {}): TxOut {
+  return createTxOut({
+    blockVersion: BLOCK_VERSION,
+    amount: { value: COIN_VALUE, tokenId },
+    recipient: holder.address,
+    eFogHint: isOwn(holder) && !how.isHidden ? hintFor(holder, random) : fakeFogHint(random),
+    txPrivateKey: how.isRepeated && Scalar.random(() => REPEATED_ENTROPY.slice()),
+    random,
+  }).txOut;
+}
+
+const coins = (count: number, holder: Holder, tokenId: bigint) =>
+  Array.from({ length: count }, () => coin(holder, tokenId));
+
+/** The adversaries' money, which also fills the rings. */
+export const ADVERSARY_COINS = [...coins(24, ADVERSARY, 0n), ...coins(8, ADVERSARY, 1n)];
+export const MAIN_COINS = [coin(MAIN, 0n, { isRepeated: true }), ...coins(2, MAIN, 0n)];
+export const SECOND_TOKEN_COINS = coins(2, MAIN, 1n);
+export const SAVINGS_COINS = [coin(SAVINGS, 0n)];
+/** Received by a wallet without Fog, so Fog cannot find it. */
+export const NON_FOG_COINS = [coin(MAIN, 0n, { isHidden: true })];
+export const PARTNER_COINS = [coin(PARTNER, 0n, { isRepeated: true }), ...coins(2, PARTNER, 1n)];
+/** Deposited at the end of a run if the account cannot afford its remaining payments. */
+export const TOP_UP_COINS = [coin(MAIN, 0n), coin(MAIN, 1n)];

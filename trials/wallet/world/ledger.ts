@@ -1,0 +1,133 @@
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import type { NetworkState, ProvenTxOut, ScannedBlock } from "@mobilecoin-ts/sdk";
+import {
+  feeMapDigest,
+  keyImagesOf,
+  MAX_INPUTS,
+  MAX_OUTPUTS,
+  TransactionError,
+  type Tx,
+  type TxOut,
+  tombstoneBreach,
+  verifyInputRules,
+} from "@mobilecoin-ts/transaction";
+import { BLOCK_VERSION } from "./fixtures.ts";
+
+/** A block with the transactions it was made of. Wallets never see those; the oracle does. */
+export interface Block extends ScannedBlock {
+  readonly transactions: readonly Tx[];
+}
+
+/** A ledger that enforces the consensus rules, except for signatures, range proofs and membership proofs. */
+export class Ledger {
+  readonly blocks: Block[] = [];
+  minimumFees = feesOf(100n);
+  readonly #outputs: TxOut[] = [];
+  readonly #keyImages = new Set<string>();
+  readonly #publicKeys = new Set<string>();
+  #pool: Tx[] = [];
+
+  get blockCount(): bigint {
+    return BigInt(this.blocks.length);
+  }
+
+  /** Returns what a server reports that has only the first `blockCount` blocks. */
+  stateAt(blockCount: bigint): NetworkState {
+    const txOutCount = this.blocks[Number(blockCount)]?.firstTxOutIndex ?? BigInt(this.#outputs.length);
+    return { blockCount, txOutCount, blockVersion: BLOCK_VERSION, minimumFees: this.minimumFees };
+  }
+
+  /** Returns outputs with placeholder membership proofs. */
+  provenTxOuts(indices: readonly bigint[]): ProvenTxOut[] {
+    const highestIndex = BigInt(this.#outputs.length - 1);
+    return indices.map((index) => {
+      const txOut = this.#outputs[Number(index)];
+      if (txOut === undefined) throw new RangeError(`the ledger has no output ${index}`);
+      return { index, txOut, proof: { index, highestIndex, elements: [] } };
+    });
+  }
+
+  /** Queues a valid transaction for the next block. Returns the rejection code of an invalid one. */
+  submit(tx: Tx): string | undefined {
+    const rejection = this.rejectionOf(tx);
+    if (rejection === undefined) this.#pool.push(tx);
+    return rejection;
+  }
+
+  rejectionOf(tx: Tx): string | undefined {
+    const { inputs, outputs, fee, feeTokenId } = tx.prefix;
+    if (tx.feeMapDigest.length > 0 && !equalBytes(tx.feeMapDigest, feeMapDigest(this.minimumFees))) {
+      return "FeeMapDigestMismatch";
+    }
+    if (inputs.length === 0) return "NoInputs";
+    if (inputs.length > MAX_INPUTS) return "TooManyInputs";
+    if (outputs.length === 0) return "NoOutputs";
+    if (outputs.length > MAX_OUTPUTS) return "TooManyOutputs";
+    const minimumFee = this.minimumFees.get(feeTokenId);
+    if (minimumFee === undefined) return "TokenNotYetConfigured";
+    if (fee < minimumFee) return "TxFeeError";
+    if (new Set(keyImagesIn(tx)).size < inputs.length) return "DuplicateKeyImages";
+    if (new Set(publicKeysIn(tx)).size < outputs.length) return "DuplicateOutputPublicKey";
+    return inputRuleRejectionOf(tx) ?? this.#conflictOf(tx);
+  }
+
+  /** Appends a block of the queued transactions that are still valid, in their order of arrival. */
+  closeBlock(): Block {
+    const transactions: Tx[] = [];
+    for (const tx of this.#pool) {
+      if (this.#conflictOf(tx) !== undefined) continue;
+      for (const keyImage of keyImagesIn(tx)) this.#keyImages.add(keyImage);
+      for (const publicKey of publicKeysIn(tx)) this.#publicKeys.add(publicKey);
+      transactions.push(tx);
+    }
+    this.#pool = [];
+    const outputs = transactions.flatMap(({ prefix }) => prefix.outputs);
+    return this.#append(outputs, transactions);
+  }
+
+  /** Appends a block of outputs that no transaction pays for. */
+  mint(outputs: readonly TxOut[]): Block {
+    for (const { publicKey } of outputs) this.#publicKeys.add(bytesToHex(publicKey));
+    return this.#append(outputs, []);
+  }
+
+  #append(outputs: readonly TxOut[], transactions: readonly Tx[]): Block {
+    const block = {
+      index: this.blockCount,
+      firstTxOutIndex: BigInt(this.#outputs.length),
+      outputs,
+      keyImages: transactions.flatMap(({ signature }) => keyImagesOf(signature)),
+      signedAt: undefined,
+      transactions,
+    };
+    this.blocks.push(block);
+    this.#outputs.push(...outputs);
+    return block;
+  }
+
+  #conflictOf(tx: Tx): string | undefined {
+    const breach = tombstoneBreach(tx.prefix.tombstoneBlock, this.blockCount);
+    if (breach !== undefined) return breach.code;
+    if (keyImagesIn(tx).some((keyImage) => this.#keyImages.has(keyImage))) return "ContainsSpentKeyImage";
+    const isTaken = publicKeysIn(tx).some((publicKey) => this.#publicKeys.has(publicKey));
+    return isTaken ? "ContainsExistingOutputPublicKey" : undefined;
+  }
+}
+
+/** Returns a fee map with the same minimum fee for both tokens. */
+export function feesOf(fee: bigint): ReadonlyMap<bigint, bigint> {
+  return new Map([0n, 1n].map((tokenId) => [tokenId, fee]));
+}
+
+const keyImagesIn = ({ signature }: Tx) => keyImagesOf(signature).map((keyImage) => bytesToHex(keyImage));
+const publicKeysIn = ({ prefix }: Tx) => prefix.outputs.map(({ publicKey }) => bytesToHex(publicKey));
+
+function inputRuleRejectionOf({ prefix }: Tx): string | undefined {
+  try {
+    for (const { inputRules } of prefix.inputs) if (inputRules) verifyInputRules(inputRules, prefix);
+    return undefined;
+  } catch (error) {
+    if (error instanceof TransactionError) return `InputRule${error.code}`;
+    throw error;
+  }
+}

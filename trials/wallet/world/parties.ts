@@ -1,0 +1,74 @@
+/** The keys of all parties. They are the same in every run, so that derived values can be cached across seeds. */
+import {
+  AccountKey,
+  BURN_VIEW_PRIVATE_KEY,
+  burnAddress,
+  CHANGE_SUBADDRESS,
+  GIFT_CODE_SUBADDRESS,
+  type PublicAddress,
+} from "@mobilecoin-ts/account";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
+
+/** An address that can hold outputs, with the view key that opens them. */
+export interface Holder {
+  readonly name: string;
+  readonly address: PublicAddress;
+  readonly viewKey: Scalar;
+  /** The subaddress index, if the address belongs to the account under test. */
+  readonly subaddress?: bigint;
+}
+
+const keysFrom = (byte: number) => AccountKey.fromRootEntropy(new Uint8Array(32).fill(byte));
+
+/** The account under test. */
+export const ACCOUNT = keysFrom(1);
+export const FOG_ACCOUNT = ACCOUNT.withFog({
+  reportUrl: "fog://fog.test",
+  reportId: "",
+  authoritySpki: Uint8Array.of(1),
+});
+/** The counterparty of gifts and swaps. */
+export const PARTNER_KEYS = keysFrom(2);
+/** Payees and adversaries are subaddresses of one account. The SDK cannot tell, and the oracle has fewer view keys to try. */
+export const STRANGER_KEYS = keysFrom(3);
+
+function holder(name: string, keys: AccountKey, index: bigint): Holder {
+  const base = { name, address: keys.subaddress(index), viewKey: keys.viewPrivateKey };
+  return keys === ACCOUNT ? { ...base, subaddress: index } : base;
+}
+
+/** Returns an address with the spend key of `owner` whose outputs open with `viewKey`. */
+function lookalike(name: string, owner: Holder, viewKey: Scalar): Holder {
+  const viewPublicKey = Point.decode(owner.address.spendPublicKey).multiply(viewKey).encode();
+  return { name, address: { ...owner.address, viewPublicKey }, viewKey };
+}
+
+/** A subaddress that every wallet of the account tracks. */
+export const SAVINGS_INDEX = 1n;
+/** A subaddress that a wallet tracks only after it has been named in `changeTo`. */
+export const UNTRACKED_INDEX = 5n;
+
+export const MAIN = holder("main", ACCOUNT, 0n);
+export const SAVINGS = holder("savings", ACCOUNT, SAVINGS_INDEX);
+export const UNTRACKED = holder("untracked", ACCOUNT, UNTRACKED_INDEX);
+export const CHANGE = holder("change", ACCOUNT, CHANGE_SUBADDRESS);
+export const GIFT = holder("gift", ACCOUNT, GIFT_CODE_SUBADDRESS);
+export const PARTNER = holder("partner", PARTNER_KEYS, 0n);
+export const ADVERSARY = holder("adversary", STRANGER_KEYS, 0n);
+export const PAYEES = ["ann", "ben", "cat"].map((name, i) => holder(name, STRANGER_KEYS, BigInt(i + 1)));
+export const BURN: Holder = { name: "burn", address: burnAddress(), viewKey: BURN_VIEW_PRIVATE_KEY };
+/** Addresses that share one key with the account, but whose outputs the account cannot spend. */
+export const LOOKALIKES = [
+  lookalike("view-lookalike", ADVERSARY, ACCOUNT.viewPrivateKey),
+  lookalike("spend-lookalike", MAIN, STRANGER_KEYS.viewPrivateKey),
+];
+
+export const HOLDERS: readonly Holder[] = [
+  ...[MAIN, SAVINGS, UNTRACKED, CHANGE, GIFT, ADVERSARY, ...PAYEES, ...LOOKALIKES, PARTNER, BURN],
+  holder("partner-change", PARTNER_KEYS, CHANGE_SUBADDRESS),
+  holder("partner-gift", PARTNER_KEYS, GIFT_CODE_SUBADDRESS),
+];
+
+export function isOwn(candidate: Holder | undefined): boolean {
+  return candidate?.subaddress !== undefined;
+}

@@ -1,0 +1,95 @@
+import type { AccountKey, PublicAddress } from "@mobilecoin-ts/account";
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import type { Clock } from "@mobilecoin-ts/runtime";
+import type { Tx, TxOut, TxPrefix } from "@mobilecoin-ts/transaction";
+import { FuzzRandom } from "../../fuzz/random.ts";
+import { History } from "../oracle/history.ts";
+import { describeOutputs, fingerprintOf } from "../oracle/read-ledger.ts";
+import type { Plan } from "../plan.ts";
+import { Faults } from "./faults.ts";
+import { ADVERSARY_COINS } from "./fixtures.ts";
+import { Fog } from "./fog.ts";
+import { feesOf, Ledger } from "./ledger.ts";
+import { ACCOUNT, FOG_ACCOUNT, type Holder } from "./parties.ts";
+
+/** The shared state of one run: time, randomness, the network, and the record of what happened. */
+export class World {
+  readonly plan: Plan;
+  readonly random: FuzzRandom;
+  /** Kept separate from `random`, so that a change in how many bytes the SDK draws does not shift the run's choices. */
+  readonly bytes: RandomBytes;
+  readonly clock: Clock;
+  readonly ledger = new Ledger();
+  readonly history = new History();
+  readonly faults: Faults;
+  readonly fog: Fog | undefined;
+  readonly account: AccountKey;
+  readonly trace: string[] = [];
+  /** Adversaries that are notified of each transaction when it first leaves a wallet. */
+  readonly eavesdroppers: ((prefix: TxPrefix, signed: Tx | undefined) => void)[] = [];
+  /** The block interval. It is close to the SDK's poll interval, because idle polls would dominate the CPU time. */
+  readonly blockMs: number;
+  /** No server lags behind this many blocks. */
+  settledBlockCount = 1;
+  readonly #names = new Map<string, string>();
+
+  constructor(seed: number, plan: Plan, clock: Clock) {
+    this.clock = clock;
+    const entropy = new FuzzRandom(seed, 2);
+    this.plan = plan;
+    this.random = new FuzzRandom(seed, 1);
+    this.bytes = (length) => entropy.bytes(length);
+    this.faults = new Faults(plan.faults, new FuzzRandom(seed, 3));
+    this.fog = plan.hasFog ? new Fog(this.ledger, this.faults) : undefined;
+    this.account = plan.hasFog ? FOG_ACCOUNT : ACCOUNT;
+    this.blockMs = plan.hasFog ? 500 : 100;
+    this.ledger.mint(ADVERSARY_COINS);
+    this.mint(plan.funds);
+  }
+
+  log(actor: string, text: string): void {
+    const time = String(Math.round(this.clock.now())).padStart(6);
+    this.trace.push(`${time} ms  ${actor.padEnd(9)} ${text}`);
+  }
+
+  /** Returns a transaction's short name for the trace, and logs its outputs on first use. */
+  nameOf(prefix: TxPrefix): string {
+    const fingerprint = fingerprintOf(prefix);
+    const known = this.#names.get(fingerprint);
+    if (known !== undefined) return known;
+    const name = `tx${this.#names.size + 1}`;
+    this.#names.set(fingerprint, name);
+    this.log(name, `= ${describeOutputs(prefix.outputs)}; tombstone ${prefix.tombstoneBlock}`);
+    return name;
+  }
+
+  addressOf({ subaddress, address }: Holder): PublicAddress {
+    return subaddress === undefined ? address : this.account.subaddress(subaddress);
+  }
+
+  /** Waits for a random time of at most `blocks` block intervals. */
+  sleepUpTo(blocks: number): Promise<void> {
+    return this.clock.sleep(1 + this.random.below(blocks * this.blockMs));
+  }
+
+  /** Records that a transaction left a wallet that uses `store`, and shows it to the adversaries. */
+  expose(store: string, prefix: TxPrefix, signed?: Tx): void {
+    if (!this.history.addExposure(store, prefix, signed !== undefined)) return;
+    this.log(store, `releases ${this.nameOf(prefix)}${signed === undefined ? " unsigned" : ""}`);
+    for (const eavesdrop of this.eavesdroppers) eavesdrop(prefix, signed);
+  }
+
+  mint(outputs: readonly TxOut[]): void {
+    this.log("ledger", `block ${this.ledger.mint(outputs).index}: ${describeOutputs(outputs)}`);
+    this.fog?.catchUp();
+  }
+
+  closeBlock(): void {
+    const { index, transactions } = this.ledger.closeBlock();
+    const names = transactions.map(({ prefix }) => this.nameOf(prefix));
+    if (names.length > 0) this.log("ledger", `block ${index}: ${names.join(", ")}`);
+    this.fog?.catchUp();
+    if (this.faults.occurs("feeChange"))
+      this.ledger.minimumFees = feesOf(BigInt(100 + this.random.below(100)));
+  }
+}
