@@ -12,6 +12,7 @@ import {
   prepare,
 } from "./actors/payments.ts";
 import type { Program } from "./actors/program.ts";
+import { recover } from "./actors/recovery.ts";
 import type { Session } from "./actors/session.ts";
 import { acceptOffer, makeOffer } from "./actors/swaps.ts";
 import { startObserver } from "./adversaries/observer.ts";
@@ -64,6 +65,7 @@ function operationsOf(cast: Cast): Action[] {
     gifts: [() => exchangeGift(cast)],
     swaps: [() => (random.once(3) ? makeOffer(cast) : acceptOffer(cast))],
     offline: [() => watcher && run(watcher, payOffline)],
+    nonFogFunds: random.once(2) ? [bySigner(recover)] : [],
     storeLoss: [loseStore],
   };
   return [

@@ -64,10 +64,10 @@ export function planOf(seed: number): Plan {
     features,
     faults: FAULTS.filter(() => random.once(faultOdds)),
     funds: [
+      ...(has("nonFogFunds") ? NON_FOG_COINS : []),
       ...MAIN_COINS.slice(0, has("merges", "swaps") ? 3 : 1 + random.below(3)),
       ...(has("secondToken", "swaps") ? SECOND_TOKEN_COINS.slice(random.below(2)) : []),
       ...(has("payOptions") && random.once(2) ? SAVINGS_COINS : []),
-      ...(has("nonFogFunds") ? NON_FOG_COINS : []),
       ...(has("gifts", "swaps") ? PARTNER_COINS : []),
     ],
     tombstoneDistance: BigInt(3 + random.below(5)),

@@ -15,14 +15,25 @@ export class Cast {
   #keyCount = 0;
 
   constructor(world: World) {
-    const { features } = world.plan;
+    const { features, hasFog: usesFog } = world.plan;
     this.world = world;
     this.invoices = new Invoices(world);
-    const devices = [new Device(world, "A", "spendKey", features.has("secondProcess") ? 2 : 1)];
+    const devices = [
+      new Device(world, {
+        name: "A",
+        custody: "spendKey",
+        usesFog,
+        programCount: features.has("secondProcess") ? 2 : 1,
+      }),
+    ];
     if (features.has("secondDevice")) {
-      devices.push(new Device(world, "B", world.random.once(4) ? "remoteSigner" : "spendKey", 1));
+      const custody = world.random.once(4) ? "remoteSigner" : "spendKey";
+      // The recovery phrase may also be in use in a wallet without Fog, whose change Fog cannot find.
+      const isPlain = features.has("nonFogFunds") && world.random.once(2);
+      devices.push(new Device(world, { name: "B", custody, usesFog: usesFog && !isPlain, programCount: 1 }));
     }
-    if (features.has("offline")) devices.push(new Device(world, "V", "offlineSigner", 1));
+    if (features.has("offline"))
+      devices.push(new Device(world, { name: "V", custody: "offlineSigner", usesFog, programCount: 1 }));
     this.programs = devices.flatMap(({ programs }) => programs);
   }
 

@@ -2,7 +2,7 @@
 import { Wallet } from "@mobilecoin-ts/sdk";
 import type { TransferIntent } from "../oracle/intent.ts";
 import { openHelperWallet } from "../world/open-wallet.ts";
-import { PAYEES } from "../world/parties.ts";
+import { ACCOUNT, PAYEES } from "../world/parties.ts";
 import { createGift } from "./gifts.ts";
 import { describeOptions, type Invoices, isGift } from "./invoices.ts";
 import type { Session } from "./session.ts";
@@ -108,7 +108,8 @@ export async function adopt(session: Session, invoices: Invoices): Promise<void>
 /** Pays with the `Wallet` class, which has no store and no idempotency keys. */
 export async function payWithSimpleWallet(session: Session, invoices: Invoices): Promise<void> {
   const { world, access, clock } = session.parts;
-  const { account, bytes: random, plan } = world;
+  const { bytes: random, plan } = world;
+  const account = "blocks" in access ? ACCOUNT : world.account;
   const intent = invoices.create("simple", [world.random.pick(PAYEES)]);
   const { holder, value: amount, tokenId } = intent.terms.legs[0]!;
   const payment = { to: holder.address, amount, tokenId };

@@ -4,18 +4,27 @@ import { bareSigner, keyImagesFor } from "../bare-signer.ts";
 import { MortalProcess } from "../mortal-process.ts";
 import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
 import { openSimulatedWallet } from "../world/open-wallet.ts";
-import { ACCOUNT, SAVINGS_INDEX } from "../world/parties.ts";
+import { ACCOUNT, FOG_ACCOUNT, SAVINGS_INDEX } from "../world/parties.ts";
 import { PlainRecords, type StoreAccess } from "../world/plain-records.ts";
 import type { World } from "../world/world.ts";
 import { type KeyCustody, Session } from "./session.ts";
 
+interface DeviceOptions {
+  readonly name: string;
+  readonly custody: KeyCustody;
+  readonly usesFog: boolean;
+  readonly programCount: number;
+}
+
 /** A store with the programs that share it. */
 export class Device {
   readonly custody: KeyCustody;
+  readonly usesFog: boolean;
   readonly programs: readonly Program[];
   store: PlainRecords;
 
-  constructor(world: World, name: string, custody: KeyCustody, programCount: number) {
+  constructor(world: World, { name, custody, usesFog, programCount }: DeviceOptions) {
+    this.usesFog = usesFog;
     this.custody = custody;
     this.store = new PlainRecords(name);
     this.programs = Array.from(
@@ -86,17 +95,18 @@ export class Program {
 
   async #open(process: MortalProcess): Promise<Session> {
     const world = this.#world;
-    const { store, custody } = this.device;
-    world.log(this.name, `opens store ${store.name} (${custody})`);
+    const { store, custody, usesFog } = this.device;
+    const fog = usesFog ? world.fog : undefined;
+    world.log(this.name, `opens store ${store.name} (${custody}, ${usesFog ? "Fog" : "no Fog"})`);
     const clock: Clock = {
       now: () => world.clock.now(),
       sleep: (ms, signal) => process.step(() => world.clock.sleep(ms, signal)),
     };
     const call = remoteCallFrom(world, process);
     const nodes = connectNodes(world, call, (tx) => world.expose(store.name, tx.prefix, tx));
-    const access: LedgerAccess | FogAccess = world.fog?.connect(nodes, call, clock) ?? nodes;
+    const access: LedgerAccess | FogAccess = fog?.connect(nodes, call, clock) ?? nodes;
     const wallet = await openSimulatedWallet(world, {
-      ...keysFor(world, custody),
+      ...keysFor(this.device),
       access,
       clock,
       records: store.open(storeAccessFrom(world, process)),
@@ -106,7 +116,8 @@ export class Program {
   }
 }
 
-function keysFor({ account, fog }: World, custody: KeyCustody) {
+function keysFor({ custody, usesFog }: Device) {
+  const account = usesFog ? FOG_ACCOUNT : ACCOUNT;
   if (custody === "spendKey") return { account, signer: bareSigner(ACCOUNT) };
   const viewKeys = ACCOUNT.viewAccountKey();
   const signer: TransactionSigner = {
@@ -114,7 +125,7 @@ function keysFor({ account, fog }: World, custody: KeyCustody) {
     keyImages: async (outputs) => keyImagesFor(ACCOUNT, outputs),
   };
   return {
-    account: fog === undefined ? viewKeys : new FogViewAccountKey(viewKeys, account.defaultSubaddress),
+    account: usesFog ? new FogViewAccountKey(viewKeys, account.defaultSubaddress) : viewKeys,
     signer: custody === "remoteSigner" ? signer : undefined,
   };
 }

@@ -140,7 +140,7 @@ export class Session {
       totals: new Map([...snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])),
       verified: indices(snapshot.outputs),
       unverified: indices(snapshot.unverified),
-      fullyScanned: 0n,
+      fullyScanned: fullyScannedIn(snapshot),
     });
   }
 
@@ -176,4 +176,10 @@ export class Session {
     const otherTerms = history.intentsOf(key, store).length > 1 ? "sameStore" : anywhere;
     history.keyErrors.push({ by, key, code, otherTerms, intent, isViewOnly: custody !== "spendKey" });
   }
+}
+
+/** Returns the number of blocks, counted from block 0, in which a snapshot claims to include non-Fog payments too. */
+function fullyScannedIn({ coverage, blockCount }: Snapshot): bigint {
+  if (coverage.kind === "allBlocks") return blockCount;
+  return coverage.kind === "recovered" && coverage.firstBlock === 0n ? coverage.blockCount : 0n;
 }

@@ -9,4 +9,130 @@ export interface Mutation {
   readonly edits: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
 }
 
-export const MUTATIONS: readonly Mutation[] = [];
+const SDK = "packages/wallet/sdk/src";
+const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
+const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
+
+/** The bugs of release 9ddaf5b. The first seven are named after their reproduction scripts. */
+export const MUTATIONS: readonly Mutation[] = [
+  {
+    // The lock depends on the change subaddress.
+    name: "key-paid-twice",
+    violates: "paidTwice",
+    edits: [
+      {
+        file: `${SDK}/payments/lock.ts`,
+        find: "this.#id = id;",
+        replace: 'this.#id = id + (terms.changeSubaddress ?? "");',
+      },
+    ],
+  },
+  {
+    // A transaction counts as landed if another payment of the account created one of its output keys.
+    name: "paid-but-not-paid",
+    violates: "falsePaid",
+    edits: [
+      {
+        file: `${SDK}/payments/attempt-evidence.ts`,
+        find: ATTEMPT_LOCATED,
+        replace: `if (createdIn !== undefined && owned.maySpendIn(createdIn)) return createdIn; ${ATTEMPT_LOCATED}`,
+      },
+    ],
+  },
+  {
+    // A call joins the running submission of its key without comparing terms.
+    name: "same-key-at-once",
+    violates: "keyReuseAccepted",
+    edits: [
+      {
+        file: `${SDK}/payments/pipeline.ts`,
+        find: "requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);",
+        replace: "",
+      },
+      { file: `${SDK}/payments/pipeline.ts`, find: "requireSameTerms(record, intent.terms);", replace: "" },
+    ],
+  },
+  {
+    // A lock that someone else created counts as proof of payment.
+    name: "view-key-forges-paid",
+    violates: "falsePaid",
+    edits: [
+      {
+        file: `${SDK}/payments/key-evidence.ts`,
+        find: "await this.#paidLegs(occupant)",
+        replace:
+          "(await this.#paidLegs(occupant)) ?? (this.#ledger.owned.maySpendIn(blockIndex) ? undefined : [])",
+      },
+    ],
+  },
+  {
+    // A swap counts as landed if the account already owns an output that the offer requires.
+    name: "swap-paid-but-not-made",
+    violates: "falsePaid",
+    edits: [
+      {
+        file: `${SDK}/payments/attempt-evidence.ts`,
+        find: ATTEMPT_LOCATED,
+        replace: `if (createdIn !== undefined && spentIn === undefined && ${IS_SWAP}) return createdIn; ${ATTEMPT_LOCATED}`,
+      },
+    ],
+  },
+  {
+    // The change, with its destination memo, serves as the lock of every payment.
+    name: "memo-keystream",
+    violates: "keystreamReuse",
+    edits: [
+      {
+        file: `${SDK}/payments/build.ts`,
+        find: "const hasRoomForLock =",
+        replace: 'const hasRoomForLock = terms.purpose !== "pay" &&',
+      },
+    ],
+  },
+  {
+    // The signer counts every output that opens with the view key as the account's own.
+    name: "signer-summary",
+    violates: "wrongSummary",
+    edits: [
+      {
+        file: "packages/protocol/transaction/src/builder/output-verifier.ts",
+        find: "this.#subaddresses?.find(opened.spendKey)",
+        replace: "0n",
+      },
+    ],
+  },
+  {
+    // A process whose own transactions have all failed voids the record, including those that another process has added.
+    name: "void-with-two-processes",
+    violates: "falseVoid",
+    edits: [
+      {
+        file: `${SDK}/payments/settler.ts`,
+        find: "const changes = transition(record, event) !== record;",
+        replace: `const changes = transition(record, event) !== record;
+          if (transition(record, event).state.kind === "void") event.verdict = { ...verdict, failures: { get: () => "expired" } };`,
+      },
+    ],
+  },
+  {
+    // The wallet never moves on from a lock that a third party has occupied.
+    name: "occupied-lock-key",
+    violates: "blocked",
+    edits: [
+      { file: `${SDK}/payments/key-evidence.ts`, find: "next = generation + 1;", replace: "next = first;" },
+    ],
+  },
+  {
+    name: "empty-key",
+    violates: "emptyKeyAccepted",
+    edits: [{ file: `${SDK}/payments/arguments.ts`, find: 'key !== "" && ', replace: "" }],
+  },
+  {
+    // A Fog wallet claims to see all of the account's funds.
+    name: "confident-zero",
+    violates: "hiddenFunds",
+    edits: [
+      { file: `${SDK}/sync/fog-outputs.ts`, find: '{ kind: "fogOnly" }', replace: '{ kind: "allBlocks" }' },
+    ],
+  },
+];

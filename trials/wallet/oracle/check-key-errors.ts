@@ -1,8 +1,9 @@
+import type { TxOut } from "@mobilecoin-ts/transaction";
 import { fogUserOf } from "../world/fog-hints.ts";
-import { UNTRACKED } from "../world/parties.ts";
+import { UNTRACKED, VIEW_LOOKALIKE } from "../world/parties.ts";
 import type { Forgery, History, KeyErrorReport, Violation } from "./history.ts";
 import { fulfills } from "./intent.ts";
-import type { LedgerFacts } from "./read-ledger.ts";
+import { type LedgerFacts, openOutput } from "./read-ledger.ts";
 
 /** Checks that a key was only rejected if it was used for other terms, or within the accepted limits of a view-key holder. */
 export function* checkKeyErrors(history: History, facts: LedgerFacts, hasFog: boolean): Iterable<Violation> {
@@ -37,6 +38,13 @@ function isAcceptedLimit(
   const isInvisible = hasFog && fogUserOf(lock) === undefined;
   const hasSpent = coins.some(({ spentIn }) => spentIn === block);
   const mayHaveSpent =
-    isViewOnly || coins.some((coin) => coin.holder === UNTRACKED && coin.blockIndex < block);
+    isViewOnly ||
+    transactions.some((one) => one.blockIndex < block && one.tx.prefix.outputs.some(isUntracked));
   return isInvisible || hasSpent || mayHaveSpent || (isReplay && otherTerms !== "none");
+}
+
+/** Returns whether the account's view key opens an output that is not for a tracked subaddress. It may or may not be the account's. */
+function isUntracked(txOut: TxOut): boolean {
+  const holder = openOutput(txOut)?.holder;
+  return holder === UNTRACKED || holder === VIEW_LOOKALIKE;
 }

@@ -1,17 +1,13 @@
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { decryptMemo, maskedAmountEquals, type TxOut, type TxPrefix } from "@mobilecoin-ts/transaction";
-import { HOLDERS, isOwn } from "../world/parties.ts";
+import { PAYEES } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
 import { paysExactly } from "./intent.ts";
 import { openOutput } from "./read-ledger.ts";
 
 const MAX_PAYEES = 15;
-/** The first byte of the type of all destination memos, which hold a payee's address hash and the total outlay. */
-const DESTINATION_MEMO_FAMILY = 2;
-const PAYEE_HASHES = HOLDERS.filter((holder) => !isOwn(holder)).map(({ address }) =>
-  shortAddressHash(address),
-);
+const PAYEE_HASHES = PAYEES.map(({ address }) => Buffer.from(shortAddressHash(address)));
 
 /** Checks that no two exposed transactions reuse a mask or a memo keystream in a way that reveals payees or amounts. */
 export function* checkPrivacy(history: History): Iterable<Violation> {
@@ -56,10 +52,10 @@ function leakOf(a: TxOut, b: TxOut): string | undefined {
   const secret = openOutput(a)?.sharedSecret;
   if (secret === undefined) return undefined;
   const [first, second] = [decryptMemo(a.eMemo, secret), decryptMemo(b.eMemo, secret)];
+  if (Buffer.compare(first, second) === 0) return undefined;
+  // Memos of every type but "unused" (0x0000) hold an address hash, an amount or a note.
+  const hasContent = [first, second].some(([family, kind]) => family !== 0 || kind !== 0);
   const difference = Buffer.from(first.map((byte, i) => byte ^ second[i]!));
-  if (difference.every((byte) => byte === 0)) return undefined;
-  const isRevealing =
-    [first, second].some(([family]) => family === DESTINATION_MEMO_FAMILY) ||
-    PAYEE_HASHES.some((hash) => difference.includes(Buffer.from(hash)));
-  return isRevealing ? "have memos whose XOR reveals a payee or an amount" : undefined;
+  const isRevealing = hasContent || PAYEE_HASHES.some((hash) => difference.includes(hash));
+  return isRevealing ? "have memos whose XOR reveals an address or an amount" : undefined;
 }

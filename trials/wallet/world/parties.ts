@@ -57,11 +57,9 @@ export const PARTNER = holder("partner", PARTNER_KEYS, 0n);
 export const ADVERSARY = holder("adversary", STRANGER_KEYS, 0n);
 export const PAYEES = ["ann", "ben", "cat"].map((name, i) => holder(name, STRANGER_KEYS, BigInt(i + 1)));
 export const BURN: Holder = { name: "burn", address: burnAddress(), viewKey: BURN_VIEW_PRIVATE_KEY };
+export const VIEW_LOOKALIKE = lookalike("view-lookalike", ADVERSARY, ACCOUNT.viewPrivateKey);
 /** Addresses that share one key with the account, but whose outputs the account cannot spend. */
-export const LOOKALIKES = [
-  lookalike("view-lookalike", ADVERSARY, ACCOUNT.viewPrivateKey),
-  lookalike("spend-lookalike", MAIN, STRANGER_KEYS.viewPrivateKey),
-];
+export const LOOKALIKES = [VIEW_LOOKALIKE, lookalike("spend-lookalike", MAIN, STRANGER_KEYS.viewPrivateKey)];
 
 export const HOLDERS: readonly Holder[] = [
   ...[MAIN, SAVINGS, UNTRACKED, CHANGE, GIFT, ADVERSARY, ...PAYEES, ...LOOKALIKES, PARTNER, BURN],

@@ -28,10 +28,11 @@ export class PlainRecords {
         access(() => {
           records.set(`${kind}\n${id}`, concat(...pieces.map((piece) => piece.encode())));
         }),
-      all: (kind) =>
-        access(() =>
+      async *each(kind) {
+        yield* await access(() =>
           [...records].filter(([name]) => name.startsWith(`${kind}\n`)).map(([, record]) => record),
-        ),
+        );
+      },
     };
   }
 }

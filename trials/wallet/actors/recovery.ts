@@ -1,0 +1,11 @@
+import type { Session } from "./session.ts";
+
+/** Runs the recovery scan. Its snapshot must then claim to cover non-Fog funds, and the oracle checks that it does. */
+export async function recover(session: Session): Promise<void> {
+  session.log("recover");
+  const { value: snapshot } = await session.attempt("recover", () => session.wallet.recover());
+  if (snapshot === undefined) return;
+  session.recordSnapshot(snapshot);
+  if (snapshot.coverage.kind === "fogOnly")
+    session.fail("hiddenFunds", "recover() did not extend the coverage");
+}
