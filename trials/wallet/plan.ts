@@ -40,7 +40,7 @@ const FEATURE_ODDS = {
 
 export type Feature = keyof typeof FEATURE_ODDS;
 
-export const FEATURES = Object.keys(FEATURE_ODDS).filter((name): name is Feature => name in FEATURE_ODDS);
+const FEATURES = Object.keys(FEATURE_ODDS).filter((name): name is Feature => name in FEATURE_ODDS);
 
 /** The configuration of one run. */
 export interface Plan {

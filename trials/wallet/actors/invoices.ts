@@ -102,7 +102,7 @@ export class Invoices {
     if (legs.length > 1) {
       const shift = (i: number) => [3n, -3n][i] ?? 0n;
       choices.push(legs.map((leg, i) => ({ ...leg, value: leg.value + shift(i) })));
-      // The oracle cannot tell a dropped payment to the account itself from change.
+      // The oracle cannot distinguish a dropped payment to the account itself from change.
       if (legs[0]?.holder !== SAVINGS) choices.push(legs.slice(1));
     }
     return { key, terms: { kind: "transfer", legs: random.pick(choices) } };

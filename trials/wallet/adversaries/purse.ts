@@ -53,7 +53,7 @@ export class Purse {
   }
 }
 
-/** Returns a copy of `original` with a commitment to zero that the adversary chose. Nobody can spend it. */
+/** Returns a copy of `original` with a commitment to zero that the adversary chose. The copy is unspendable. */
 export function counterfeitOf(original: TxOut, world: World): ForgedOutput {
   const amount = { value: 0n, tokenId: 0n };
   const own = maskAmount(2, amount, world.bytes(32)).maskedAmount;

@@ -29,7 +29,7 @@ export interface OpenedOutput extends Leg {
 }
 
 /** An output of the account in the ledger. */
-export interface Coin extends OpenedOutput {
+interface Coin extends OpenedOutput {
   readonly txOut: TxOut;
   readonly globalIndex: bigint;
   readonly blockIndex: bigint;

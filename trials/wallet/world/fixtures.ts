@@ -6,7 +6,7 @@ import { hintFor } from "./fog-hints.ts";
 import { ADVERSARY, type Holder, isOwn, MAIN, PARTNER, SAVINGS } from "./parties.ts";
 
 export const BLOCK_VERSION = blockVersion(4);
-export const COIN_VALUE = 1_000_000n;
+const COIN_VALUE = 1_000_000n;
 /** The random bytes behind the private key of the outputs that the partner can duplicate in an offer. */
 export const REPEATED_ENTROPY = new Uint8Array(64).fill(5);
 

@@ -29,7 +29,7 @@ export const FOG_ACCOUNT = ACCOUNT.withFog({
 });
 /** The counterparty of gifts and swaps. */
 export const PARTNER_KEYS = keysFrom(2);
-/** Payees and adversaries are subaddresses of one account. The SDK cannot tell, and the oracle has fewer view keys to try. */
+/** Payees and adversaries are subaddresses of one account. Those look unrelated, and the oracle has fewer view keys to try. */
 export const STRANGER_KEYS = keysFrom(3);
 
 function holder(name: string, keys: AccountKey, index: bigint): Holder {
