@@ -92,5 +92,7 @@ test("a bundled wallet yields events in an engine without the dispose symbols", 
 test("the SDK's worker defines the symbols first, and needs no other disposal built-ins", async () => {
   const starter = await withWorkerInside(join(root, WORKER_STARTER), target);
   expect(starter).toMatch(/^const PROGRAM = \[\(\) => "Symbol\.dispose\?\?=/);
+  // Rolldown compiles `using` only because of the Chrome and Firefox targets; it does not know that Safari lacks it.
+  expect(starter).not.toMatch(/\busing [\w$]+=/);
   expect(starter).not.toMatch(/new (?:Async)?DisposableStack\b/);
 });
