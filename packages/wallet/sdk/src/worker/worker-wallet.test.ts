@@ -77,6 +77,23 @@ test("addresses convert to base58 in the page, and remain plain data", async () 
   expect(structuredClone(wallet.address)).toStrictEqual({ ...alice.defaultSubaddress });
 });
 
+test("a payment in the page serializes to JSON, and confirmed() updates it", async () => {
+  await using wallet = await open();
+  await wallet.sync();
+  const states: string[] = [];
+  const unsubscribe = await wallet.onPayment(({ status }) => void states.push(status.state));
+  const payment = await wallet.pay(invoice);
+  const json = (): unknown => JSON.parse(JSON.stringify(payment));
+  expect(json()).toMatchObject({ amount: String(MOB), recipients: [String(invoice.to)] });
+
+  const blockIndex = await payment.confirmed(quickly);
+  expect(payment.status).toEqual({ state: "paid", blockIndex });
+  expect(json()).toMatchObject({ status: { state: "paid", blockIndex: String(blockIndex) } });
+  await unsubscribe();
+  expect(states.at(-1)).toBe("paid");
+  expect(JSON.stringify((await wallet.payments()).payments)).toBe(JSON.stringify([payment]));
+});
+
 test("a page gives, merges and swaps", async () => {
   await using wallet = await open();
   const gift = await wallet.gifts.create(MOB, quickly);
