@@ -53,7 +53,25 @@ function generate(): void {
     );
     process.exit(1);
   }
+  for (const name of readdirSync(fresh)) {
+    const file = join(fresh, name);
+    writeFileSync(file, withCompressibleDescriptor(readFileSync(file, "utf8")));
+  }
   writeFileSync(join(fresh, ".inputs"), wanted);
   rmSync(output, { recursive: true, force: true });
   renameSync(fresh, output);
+}
+
+/**
+ * Replaces a generated file's base64 descriptor with the same bytes as a string literal. Descriptors are mostly repeated names,
+ * which base64 hides from gzip; this saves about 4 KB in a compressed browser bundle.
+ */
+function withCompressibleDescriptor(source: string): string {
+  return source.replace(/\bfileDesc\("([A-Za-z0-9+/=]+)"/, (_, base64: string) => {
+    const literal = atob(base64).replace(
+      /[^ -~]|["\\]/g,
+      (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, "0")}`,
+    );
+    return `fileDesc(/*@__PURE__*/ btoa("${literal}")`;
+  });
 }
