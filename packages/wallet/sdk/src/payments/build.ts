@@ -59,7 +59,7 @@ export async function buildUnsigned(
   // The account's own Fog finds its change.
   const hinted = [...terms.recipients, account.defaultSubaddress];
   const fogResolver = await fogKeysFor(hinted, network, plan.network.blockCount, tombstoneBlock);
-  const { rings, offerProofs } = await ringsOf(inputs, taken, plan.network, network, random);
+  const { rings, offerProofs } = await ringsOf(inputs, taken, plan.network, network, random, choice?.skipped);
 
   const offeredCount = taken === undefined ? 0 : requiredOutputsOf(taken.offer).length;
   const hasRoomForLock = legs.length + offeredCount + 2 <= MAX_OUTPUTS;

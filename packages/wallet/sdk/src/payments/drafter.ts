@@ -114,7 +114,7 @@ export class Drafter {
       { canRebuild: true, isThorough: true },
     );
     if (verdict.key !== undefined) throw verdict.key === "reused" ? keyReused() : keyContested();
-    return { record, choice: { generation: verdict.generation ?? 0, hasCollided: record.hasCollided } };
+    return { record, choice: { skipped: verdict.skipped ?? [], hasCollided: record.hasCollided } };
   }
 
   /** Returns undefined if another process reserved one of the inputs while the transaction was being built. */
@@ -135,7 +135,7 @@ export class Drafter {
     await journal.refresh((id) => journal.open.has(id));
     const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
     if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
-    const event = { ...request, terms: intent.terms, attempt, generation: choice?.generation };
+    const event = { ...request, terms: intent.terms, attempt, generation: choice?.skipped.length };
     return { record: await journal.apply(intent, event), network: plan.network };
   }
 
@@ -144,7 +144,7 @@ export class Drafter {
     const { account, sync } = this.#options;
     const { outputs } = sync.source;
     const hasLock = (attempt: Attempt) => {
-      const lock = choice && new PaymentKeys(account, record).lockPublicKey(choice.generation);
+      const lock = choice && new PaymentKeys(account, record).lockPublicKey(choice.skipped.length);
       return lock !== undefined && attempt.outputs.some(({ publicKey }) => equalBytes(publicKey, lock));
     };
     const keyImages = liveAttempts(record).flatMap((attempt) =>

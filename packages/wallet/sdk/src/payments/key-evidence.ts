@@ -2,7 +2,7 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
-import { type Amount, type BlockIndex, decryptMemo, type Memo } from "@mobilecoin-ts/transaction";
+import { type Amount, type BlockIndex, decryptMemo, type Memo, type TxOut } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { readMemo } from "../sync/wallet-tx-out.ts";
 import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
@@ -17,7 +17,7 @@ const LOOKAHEAD = 2;
 export type KeyVerdict = Omit<Verdict, "failures">;
 
 export interface KeyQuery {
-  /** The first generation that is not known to be taken. */
+  /** The number of generations that were found taken before. */
   readonly generation: number;
   /** Whether to ask the network about locks that the account's sync has not found. */
   readonly probes: boolean;
@@ -35,7 +35,7 @@ interface Occupant {
   readonly stamp: Stamp | undefined;
 }
 
-type Finding = NonNullable<Verdict["paid"]> | "reused" | "contested" | "foreign";
+type Finding = NonNullable<Verdict["paid"]> | "reused" | "contested" | { readonly skipped: TxOut };
 
 /** Examines the locks of one payment. */
 export class KeyEvidence {
@@ -51,26 +51,27 @@ export class KeyEvidence {
     this.#keys = new PaymentKeys(account, payment);
   }
 
-  async verdict({ generation: first, probes, isThorough }: KeyQuery): Promise<KeyVerdict> {
+  async verdict({ generation: known, probes, isThorough }: KeyQuery): Promise<KeyVerdict> {
     let key: Verdict["key"];
     for (const publicKey of this.#legacyLocks(isThorough)) {
       const blockIndex = this.#ledger.owned.blockOf(publicKey);
-      const finding = blockIndex === undefined ? "foreign" : await this.#examine(publicKey, blockIndex);
-      if (typeof finding === "object") return { paid: finding };
-      if (finding !== "foreign") key ??= finding;
+      const finding = blockIndex === undefined ? undefined : await this.#examine(publicKey, blockIndex);
+      if (typeof finding === "string") key ??= finding;
+      else if (finding !== undefined && "outputs" in finding) return { paid: finding };
     }
+    const skipped: TxOut[] = [];
     // The search continues past a lock that blocks this wallet, because a better-informed device may have paid later.
-    for (let generation = first, next = first; ; generation++) {
+    for (let generation = 0; ; generation++) {
       const publicKey = this.#keys.lockPublicKey(generation);
       let blockIndex = this.#ledger.owned.blockOf(publicKey);
-      if (blockIndex === undefined && (probes || this.#hasLaterLock(generation))) {
+      if (blockIndex === undefined && (probes || generation < known || this.#hasLaterLock(generation))) {
         blockIndex = await this.#ledger.locate(publicKey);
       }
-      if (blockIndex === undefined) return { generation: next, ...(key && { key }) };
+      if (blockIndex === undefined) return { skipped, ...(key && { key }) };
       const finding = await this.#examine(publicKey, blockIndex);
-      if (typeof finding === "object") return { paid: finding };
-      if (finding !== "foreign") key ??= finding;
-      if (key === undefined) next = generation + 1;
+      if (typeof finding === "string") key ??= finding;
+      else if ("outputs" in finding) return { paid: finding };
+      else if (key === undefined) skipped.push(finding.skipped);
     }
   }
 
@@ -93,10 +94,13 @@ export class KeyEvidence {
   async #examine(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<Finding> {
     const contents = await this.#ledger.contentsOf(blockIndex);
     const txOut = await contents(publicKey);
-    // The block is known to contain this output, so the server's response is incomplete.
-    if (txOut === undefined) return "contested";
-    const opened = openOutput(txOut, this.#account.viewPrivateKey);
-    if (opened === undefined) return "foreign";
+    const { owned, isRemote } = this.#ledger;
+    const isVisible = owned.blockOf(publicKey) !== undefined;
+    const opened = txOut && openOutput(txOut, this.#account.viewPrivateKey);
+    if (txOut === undefined || (isVisible && opened === undefined))
+      throw this.#ledger.inconsistent(blockIndex);
+    const foreign = { skipped: txOut };
+    if (opened === undefined) return foreign;
     const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
     const memo = readMemo(payload, CHANGE_SUBADDRESS);
     const hasRoomForStamp = memo?.kind === "unused" || (memo !== undefined && "recipientHash" in memo);
@@ -106,14 +110,16 @@ export class KeyEvidence {
     const outputs = await this.#paidLegs(occupant);
     if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined };
     const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
-    if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return "foreign";
+    if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return foreign;
 
     // The legs are missing. Either the account used this key for other terms, or a view-key holder forged the lock.
-    const { owned } = this.#ledger;
-    if (stamp?.hasSameTerms) return owned.maySpendIn(blockIndex) ? "contested" : "foreign";
+    if (stamp?.hasSameTerms) {
+      // Fog's operator could hide the legs and the inputs of a genuine payment, which then looks like a replayed lock.
+      return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : foreign;
+    }
     if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
     // A device whose change this wallet cannot see may also have spent outputs that this wallet cannot see.
-    return owned.blockOf(publicKey) === undefined ? "contested" : "foreign";
+    return isVisible ? foreign : "contested";
   }
 
   /** Returns the payment's legs if the occupant's block contains all of them. */

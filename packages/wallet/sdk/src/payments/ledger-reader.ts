@@ -1,11 +1,12 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+import type { SdkError } from "../error.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import type { BlockOutputs } from "../sync/read-block.ts";
+import { type BlockOutputs, missingBlock } from "../sync/read-block.ts";
 
 /** Payments that land together share one download of their block. */
 const CACHED_BLOCKS = 4;
@@ -28,6 +29,17 @@ export class LedgerReader {
 
   get owned(): OwnedOutputs {
     return this.#source.outputs;
+  }
+
+  /** Whether blocks come from Fog, whose operator could alter them, instead of from a ledger that the wallet trusts. */
+  get isRemote(): boolean {
+    return !("blocks" in this.#network);
+  }
+
+  /** Forgets a block that contradicts the account's synced outputs, and returns a retryable error. */
+  inconsistent(blockIndex: BlockIndex): SdkError {
+    this.#blocks.take(String(blockIndex));
+    return missingBlock(this.isRemote ? "FogUnavailable" : "NodeUnavailable", blockIndex);
   }
 
   /** Returns the synced block that spent a key image. The network is queried only for other accounts' key images. */

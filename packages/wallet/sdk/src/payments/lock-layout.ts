@@ -1,7 +1,7 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type RandomBytes, type Scalar } from "@mobilecoin-ts/curve";
-import { blockVersion, type MemoBuilder, supports } from "@mobilecoin-ts/transaction";
+import { blockVersion, type MemoBuilder, supports, type TxOut } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
@@ -10,7 +10,8 @@ import type { PaymentPlan } from "./planner.ts";
 import { canonicalLeg, type Leg } from "./terms.ts";
 
 export interface LockChoice {
-  readonly generation: number;
+  /** The outputs of third parties that hold the first locks. Their number is the generation to use. */
+  readonly skipped: readonly TxOut[];
   /** Whether the legs need random keys because a third party has used their usual ones. */
   readonly hasCollided: boolean;
 }
@@ -35,11 +36,12 @@ export function lockLayoutOf(
   payer: Payer,
   plan: PaymentPlan,
   legs: readonly Leg[],
-  { generation, hasCollided }: LockChoice,
+  { skipped, hasCollided }: LockChoice,
   isSeparate: boolean,
 ): LockLayout {
   const { intent, fee, network } = plan;
   const keys = new PaymentKeys(payer.account, intent);
+  const generation = skipped.length;
   const publicKey = keys.lockPublicKey(generation);
   // Payees keep the same outputs when a payment is rebuilt, so that receipts that were handed out stay valid.
   const isStable = intent.terms.purpose === "pay" && !hasCollided;

@@ -1,21 +1,47 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { RING_SIZE, type TxOut, txOutEquals } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
+import { OutputLookup } from "../network/output-lookup.ts";
 import type { PaymentInput, TakenOffer } from "./inputs.ts";
 import { chooseMixins } from "./mixins.ts";
 
-/** Returns a ring for each input, with the real output first, and the proofs that an offer lacks, all for one ledger state. */
+/** Witnesses replace at most half of the first ring's mixins. */
+const MAX_WITNESSES = (RING_SIZE - 1) / 2;
+
+/**
+ * Returns a ring for each input, with the real output first, and the proofs that an offer lacks, all for one ledger state.
+ *
+ * @param witnesses Outputs on which the payment's safety depends. Over Fog they become ring members, so that consensus
+ * rejects the transaction if Fog invented them.
+ * @throws SdkError `NotEnoughMixins`, `FogUnavailable`.
+ */
 export async function ringsOf(
   inputs: readonly PaymentInput[],
   taken: TakenOffer | undefined,
   { txOutCount }: NetworkState,
   ledger: PaymentAccess,
   random: RandomBytes,
+  witnesses: readonly TxOut[] = [],
 ) {
   const real = inputs.map(({ globalIndex }) => globalIndex);
   const offered = taken?.offer.txOutGlobalIndices ?? [];
-  const mixins = chooseMixins(real, txOutCount, random, offered);
-  const rings = real.map((index, i) => [index, ...mixins[i]!]);
+  const required = "blocks" in ledger || real.length === 0 ? [] : witnesses.slice(0, MAX_WITNESSES);
+  const lookup = new OutputLookup(ledger);
+  const found = await Promise.all(required.map(({ publicKey }) => lookup.txOutIndex(publicKey)));
+  const forced = found
+    .filter((index) => index !== undefined)
+    .filter((index) => ![...real, ...offered].includes(index));
+  const mixins = chooseMixins(real, txOutCount, random, [...offered, ...forced]);
+  const rings = real.map((index, i) =>
+    [index, ...(i === 0 ? forced : []), ...mixins[i]!].slice(0, RING_SIZE),
+  );
   const proven = await ledger.provenTxOuts([...rings.flat(), ...offered]);
+  if (!required.every((witness) => proven.some(({ txOut }) => txOutEquals(txOut, witness)))) {
+    throw new SdkError("FogUnavailable", "Fog ledger returned contradictory outputs; retry later", {
+      retryable: true,
+    });
+  }
   let next = 0;
   return {
     rings: rings.map((ring) => ring.map(() => proven[next++]!)),

@@ -74,7 +74,10 @@ export class Settler {
   ): Promise<Verdict> {
     const failures = new Map<string, AttemptFailure>();
     for (const attempt of liveAttempts(record)) {
-      const outcome = await examineAttempt(this.#ledger, attempt, probes);
+      // If a taken output key made a proposed transaction expire, every retry would otherwise do the same.
+      const hasExpired =
+        record.state.kind === "pending" && attempt.built.tombstoneBlock <= this.#ledger.owned.blockCount;
+      const outcome = await examineAttempt(this.#ledger, attempt, probes || hasExpired);
       if (typeof outcome === "bigint") {
         return { failures, paid: { blockIndex: outcome, outputs: attempt.outputs, attemptId: attempt.id } };
       }
@@ -85,6 +88,10 @@ export class Settler {
     // An attempt fails as soon as any output takes its lock, so there is nothing to learn about the key before that.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
     const evidence = new KeyEvidence(this.#account, this.#ledger, record);
-    return { failures, ...(await evidence.verdict({ generation, probes, isThorough })) };
+    const hasCollided = [...failures.values()].includes("outputTaken");
+    return {
+      failures,
+      ...(await evidence.verdict({ generation, probes: probes || hasCollided, isThorough })),
+    };
   }
 }

@@ -1,5 +1,5 @@
 /** The payment state machine. docs/adr/0007 has a diagram and the argument for each transition. */
-import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { Attempt, AttemptFailure } from "./attempt.ts";
 import { discarded, expired, keyContested, keyReused, outputTaken, spentByAnother } from "./errors.ts";
@@ -52,8 +52,8 @@ export interface Verdict {
   readonly failures: ReadonlyMap<string, AttemptFailure>;
   /** Set if an output that did not pay these terms, and that the account may have created, holds the lock. */
   readonly key?: "reused" | "contested";
-  /** The first lock generation that is not known to be taken. */
-  readonly generation?: number;
+  /** The outputs of third parties that hold the first locks, one for each generation. */
+  readonly skipped?: readonly TxOut[];
 }
 
 interface NewAttempt {
@@ -226,7 +226,7 @@ function observe(
   const reasons = attempts.map(({ failure }) => failure);
   const changes = {
     attempts,
-    generation: laterOf(record.generation, verdict.generation),
+    generation: laterOf(record.generation, verdict.skipped?.length),
     hasCollided: record.hasCollided || reasons.includes("outputTaken"),
   };
   const progress = attempts.every((attempt, i) => attempt === record.attempts[i]) ? undefined : changes;

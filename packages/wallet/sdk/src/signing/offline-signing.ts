@@ -3,7 +3,7 @@ import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
 import type { PaymentRecord } from "../payments/state.ts";
-import { keyImageRequestOf, readKeyImages, readSignedPayment } from "./signer-files.ts";
+import { keyImageRequestOf, readSignedPayment } from "./signer-files.ts";
 
 /** Blocks that a payment may take, unless told, which somebody carries to its signer and back: about half of what nodes allow. */
 const CARRIED_TOMBSTONE_DISTANCE = 10_000n;
@@ -17,12 +17,6 @@ export async function requestKeyImages({
   await sync();
   const { unverified } = source.outputs;
   return unverified.length === 0 ? undefined : keyImageRequestOf(account, unverified);
-}
-
-/** As `OpenWallet.acceptKeyImages`. */
-export async function acceptKeyImages({ account, source }: PaymentContext, file: string): Promise<void> {
-  source.outputs.verify(readKeyImages(account, source.outputs, file));
-  await source.learnSpent?.();
 }
 
 /** As `OpenWallet.prepareUnsigned`. */

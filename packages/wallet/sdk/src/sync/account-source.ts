@@ -1,5 +1,6 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
 import type { BlockOutputs } from "./read-block.ts";
@@ -45,6 +46,11 @@ export interface AccountSource {
   recover?(options: SyncOptions): Promise<BlockCount>;
   /** Returns all outputs of a synced block, with which a wallet checks that a payment reached its payees. */
   readBlock?(index: BlockIndex): Promise<BlockOutputs>;
+  /**
+   * Adds the key images of unverified outputs together with their spends, so that a spent output never looks unspent. A
+   * source needs this only if it does not see the key images of blocks.
+   */
+  verify?(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void>;
   /** Asks what is spent of outputs whose key images were told since the last `sync`, where the source does not know by itself. */
   learnSpent?(): Promise<void>;
   /** @throws RangeError for an index that is no u64, and for more subaddresses than can be looked at */

@@ -1,4 +1,5 @@
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
@@ -100,6 +101,13 @@ export class AccountSync {
     });
   }
 
+  /** Adds key images from an offline signer and saves them. @throws SdkError `ForeignAnswer`, `FogUnavailable`. */
+  async addKeyImages(txos: readonly SyncedTxo[]): Promise<void> {
+    await this.#syncs.run(() => this.#verify(txos, undefined));
+    this.markChanged();
+    await this.save();
+  }
+
   /** Returns a progress callback that also saves the state periodically. */
   #savingProgress({ onProgress }: SyncOptions, isRecovery = false): NonNullable<SyncOptions["onProgress"]> {
     const { clock } = this.#options;
@@ -136,12 +144,20 @@ export class AccountSync {
   async #fetchKeyImages(signal: AbortSignal | undefined): Promise<void> {
     this.#signerFailure = undefined;
     try {
-      await askKeyImages(this.#options.signer, this.source.outputs, signal);
+      await this.#verify(await askKeyImages(this.#options.signer, this.source.outputs, signal), signal);
     } catch (error) {
-      if (!(error instanceof SdkError)) throw error;
+      if (!(error instanceof SdkError) || error.code === "FogUnavailable") throw error;
       this.#signerFailure = error;
       this.#emit({ type: "signerFailed", error });
     }
+  }
+
+  async #verify(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void> {
+    const { source } = this;
+    if (txos.length === 0) return;
+    if (source.verify !== undefined) return source.verify(txos, signal);
+    source.outputs.verify(txos);
+    await source.learnSpent?.();
   }
 
   #emit(event: SyncEvent): void {

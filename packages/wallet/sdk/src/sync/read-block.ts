@@ -22,9 +22,9 @@ export async function readFogBlock(
   return block;
 }
 
-export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: BlockIndex): SdkError {
+export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: bigint): SdkError {
   const data = { code: "Unavailable", taken: "unknown" };
-  return new SdkError(code, `the server does not have block ${index} yet; retry later`, {
+  return new SdkError(code, `the server did not return all of block ${index}; retry later`, {
     data,
     retryable: true,
   });

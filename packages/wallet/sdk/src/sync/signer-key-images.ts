@@ -1,4 +1,5 @@
 import { abortable } from "@mobilecoin-ts/runtime";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
@@ -13,9 +14,9 @@ export async function askKeyImages(
   signer: TransactionSigner | undefined,
   outputs: OwnedOutputs,
   signal: AbortSignal | undefined,
-): Promise<void> {
+): Promise<readonly SyncedTxo[]> {
   const asked = questionsFor(outputs.unverified);
-  if (signer?.keyImages === undefined || asked.length === 0) return;
+  if (signer?.keyImages === undefined || asked.length === 0) return [];
   let keyImages: readonly Uint8Array[];
   try {
     keyImages = await abortable(signer.keyImages(asked, { signal }), signal);
@@ -33,5 +34,5 @@ export async function askKeyImages(
   if (keyImages.length !== asked.length || keyImages.some(({ length }) => length !== 32)) {
     throw new SdkError("ForeignAnswer", "the signer has not given one key image of 32 bytes for each output");
   }
-  outputs.verify(asked.map(({ txOutPublicKey }, i) => ({ txOutPublicKey, keyImage: keyImages[i]! })));
+  return asked.map(({ txOutPublicKey }, i) => ({ txOutPublicKey, keyImage: keyImages[i]! }));
 }

@@ -1,11 +1,12 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { Spending } from "./key-image-log.ts";
-import { type BlockOutputs, readFogBlock } from "./read-block.ts";
+import { type BlockOutputs, missingBlock, readFogBlock } from "./read-block.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /** Key images that servers look up at once. */
@@ -58,22 +59,48 @@ export class WatchSource implements AccountSource {
     }
   }
 
-  /** Asks what is spent of the outputs whose key images are known; gives what blocks spend that were not read yet. */
+  async verify(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void> {
+    const keyImages = txos.map(({ keyImage }) => keyImage);
+    const { blockCount, spent } = await this.#query(keyImages, signal).catch((error: unknown) => {
+      signal?.throwIfAborted();
+      throw fogUnavailable(error);
+    });
+    if (blockCount < this.outputs.blockCount) throw missingBlock("FogUnavailable", blockCount);
+    this.outputs.verify(txos);
+    this.#noteEarlier(spent);
+  }
+
+  /** Queries the unspent outputs' key images. Notes the spends in blocks that were read, and returns all spends. */
   async #askSpent(signal: AbortSignal | undefined): Promise<ReadonlyMap<string, Spending>> {
-    const keyImages = this.outputs.unspent().map(({ keyImage }) => keyImage);
-    const later = new Map<string, Spending>();
-    for (let start = 0; start === 0 || start < keyImages.length; start += MAX_KEY_IMAGES) {
+    const { blockCount, spent } = await this.#query(
+      this.outputs.unspent().map(({ keyImage }) => keyImage),
+      signal,
+    );
+    this.#blockCount = blockCount;
+    this.#noteEarlier(spent);
+    return spent;
+  }
+
+  #noteEarlier(spent: ReadonlyMap<string, Spending>): void {
+    for (const [keyImage, spending] of spent) {
+      if (spending.spentIn < this.outputs.blockCount) this.outputs.noteSpent(hexToBytes(keyImage), spending);
+    }
+  }
+
+  /** Returns the spends by key image in hex, and the block count that all of the responses cover. */
+  async #query(keyImages: readonly Uint8Array[], signal: AbortSignal | undefined) {
+    const spent = new Map<string, Spending>();
+    let covered: BlockCount | undefined;
+    for (let start = 0; covered === undefined || start < keyImages.length; start += MAX_KEY_IMAGES) {
       const some = keyImages.slice(start, start + MAX_KEY_IMAGES);
       const { blockCount, spendings } = await this.#ledger.checkKeyImages(some, { signal });
-      this.#blockCount = blockCount;
+      if (covered === undefined || blockCount < covered) covered = blockCount;
       for (const [keyImage, spending] of spendings) {
-        if (spending === undefined) continue;
-        const spent = { spentIn: spending.blockIndex, spentAt: spending.time };
-        if (spent.spentIn < this.outputs.blockCount) this.outputs.noteSpent(hexToBytes(keyImage), spent);
-        else later.set(keyImage, spent);
+        if (spending !== undefined)
+          spent.set(keyImage, { spentIn: spending.blockIndex, spentAt: spending.time });
       }
     }
-    return later;
+    return { blockCount: covered, spent };
   }
 
   readBlock(index: bigint): Promise<BlockOutputs> {

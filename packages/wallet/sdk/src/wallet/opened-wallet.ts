@@ -31,12 +31,8 @@ import {
   type SignerRequest,
   viewKeysFileOf,
 } from "../signing/offline-signer.ts";
-import {
-  acceptKeyImages,
-  acceptSigned,
-  prepareUnsigned,
-  requestKeyImages,
-} from "../signing/offline-signing.ts";
+import { acceptSigned, prepareUnsigned, requestKeyImages } from "../signing/offline-signing.ts";
+import { readKeyImages } from "../signing/signer-files.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { GiftsAndOffers } from "../swaps/earmarks.ts";
@@ -351,9 +347,8 @@ export class OpenWallet implements AsyncDisposable {
 
   /** Takes what an offline signer answered to `keyImageRequest`. @throws SdkError `ForeignAnswer` */
   async acceptKeyImages(file: string): Promise<Snapshot> {
-    await acceptKeyImages(this.#core, file);
-    this.#sync.markChanged();
-    await this.#sync.save();
+    const { account, source } = this.#options;
+    await this.#sync.addKeyImages(readKeyImages(account, source.outputs, file));
     return this.snapshot;
   }
 
