@@ -22,7 +22,7 @@ const config: KnipConfig = {
         "bench/explorer/main.ts",
         "bench/fog/main.ts",
         "bench/ledger/{main,part-maker,verify-process}.ts",
-        "bench/wallet-service/main.ts",
+        "bench/wallet-{history,service}/main.ts",
         "bench/browser/{main,page}.ts",
         "bench/apps/main.ts",
         "scripts/package/node-22.ts",

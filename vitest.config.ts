@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** Whole networks, and a browser: programs that mostly wait for each other. */
 const NETWORKS = [
   "integration/installed-package.test.ts",
-  "integration/{browser,cli,consensus-node,consensus-results,fog-balance,fog-wallet,ledger-readers,minting,released-data}.test.ts",
+  "integration/{browser,cli,consensus-node,consensus-results,fog-balance,fog-wallet,ledger-readers,minting,released-data,released-wallets}.test.ts",
   "integration/{apps,operators}/*.test.ts",
   "apps/cli/src/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",

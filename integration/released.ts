@@ -7,10 +7,12 @@ import { describe, test } from "vitest";
 const RELEASED_DIR =
   process.env.MOBILECOIN_RELEASED ?? fileURLToPath(new URL("../../shared/released", import.meta.url));
 
-/** A suite for each release, by its commit and folder; a visible skip where there is none at hand. */
-export function describeReleases(subject: string, define: (folder: string) => void): void {
+/** Defines a suite for each release whose directory contains `file`, or a visible skip if there is none. */
+export function describeReleases(subject: string, define: (folder: string) => void, file = "."): void {
   const commits = existsSync(RELEASED_DIR)
-    ? readdirSync(RELEASED_DIR, { withFileTypes: true }).filter((entry) => entry.isDirectory())
+    ? readdirSync(RELEASED_DIR, { withFileTypes: true }).filter(
+        (entry) => entry.isDirectory() && existsSync(join(RELEASED_DIR, entry.name, file)),
+      )
     : [];
   for (const { name } of commits) {
     describe(`${subject} of release ${name}`, () => define(join(RELEASED_DIR, name)));

@@ -76,7 +76,7 @@ export interface SdkErrorData {
   /**
    * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot tell whether
    * the account created it or a holder of its view key forged it. Nothing was paid by this call.
-   * @remedy Check the account's activity on the device that has all of its outputs. If the payment was not made, use a new key.
+   * @remedy Over Fog, call `recover` and retry. If the error persists, check the account's activity, and use a new key if the payment was not made.
    * @retryable no
    */
   readonly IdempotencyKeyContested: ErrorData;
@@ -135,8 +135,8 @@ export interface SdkErrorData {
    */
   readonly FogKeyUnavailable: ErrorData;
   /**
-   * No server of a service answers, or they are of another network.
-   * @remedy Look at the connection to the internet, or try again later.
+   * No server of a service responds, the servers belong to another network, or they block this client's address or country.
+   * @remedy Check the internet connection and retry later. If access is blocked, use other servers or another network connection.
    * @retryable unless the servers turned the wallet away
    */
   readonly ServiceUnavailable: ServiceFailure;

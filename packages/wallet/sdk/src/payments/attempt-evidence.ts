@@ -20,23 +20,23 @@ export async function examineAttempt(
   const { blockCount } = owned;
   const txOuts = prefixOf(built).outputs;
   const keyImages = spentKeyImages(built, owned);
-  let spentIn: BlockIndex | undefined;
-  for (const keyImage of keyImages) spentIn ??= await ledger.spentIn(keyImage);
+  const spends = await Promise.all(keyImages.map((keyImage) => ledger.spentIn(keyImage)));
+  const spentIn = spends.find((blockIndex) => blockIndex !== undefined);
   let createdIn: BlockIndex | undefined;
   for (const { publicKey } of txOuts) createdIn ??= owned.blockOf(publicKey);
   if (probes && spentIn === undefined) {
     for (const { publicKey } of txOuts) createdIn ??= await ledger.locate(publicKey);
   }
   const blockIndex = spentIn ?? createdIn;
-  if (blockIndex === undefined) return blockCount >= built.tombstoneBlock ? "expired" : undefined;
+  const hasExpired = blockCount >= built.tombstoneBlock;
+  if (blockIndex === undefined) return hasExpired ? "expired" : undefined;
 
   const contents = await ledger.contentsOf(blockIndex);
-  let hasLanded = keyImages.every((keyImage) => {
-    const input = owned.find(keyImage);
-    return input === undefined || input.spentIn === blockIndex;
-  });
-  for (const txOut of txOuts) hasLanded &&= isSameOutput(await contents(txOut.publicKey), txOut);
-  if (hasLanded) return blockIndex;
+  let hasOutputs = true;
+  for (const txOut of txOuts) hasOutputs &&= isSameOutput(await contents(txOut.publicKey), txOut);
+  if (hasOutputs && spends.every((spend) => spend === blockIndex)) return blockIndex;
+  // The outputs may be copies that a third party paid for, but it is more likely that the answers above were out of date.
+  if (hasOutputs && spends.includes(undefined) && !hasExpired) return undefined;
   return spentIn === undefined ? "outputTaken" : "inputSpent";
 }
 

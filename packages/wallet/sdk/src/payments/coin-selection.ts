@@ -16,7 +16,6 @@ const KEPT_OUTPUTS = MAX_INPUTS;
  * payments take along fits into the smallest proof that is still quick on a phone, or into one that is needed anyway.
  */
 const QUICK_PROOF = 8;
-const PROVEN_OUTPUTS = 2;
 
 const MAX_VALUE = (1n << 64n) - 1n;
 
@@ -33,6 +32,8 @@ export interface InputChoiceOptions {
   readonly mergeFee?: bigint;
   /** How many inputs others bring. */
   readonly otherInputs?: number;
+  /** Whether the range proof also covers a lock output. */
+  readonly hasLock?: boolean;
   /** Number of TxOuts in the ledger: no ring shares a member with another, so a small ledger allows few inputs. */
   readonly txOutCount: bigint;
 }
@@ -83,11 +84,12 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
 function worthMerging(
   candidates: readonly WalletTxOut[],
   chosen: readonly PaymentInput[],
-  { amount, fee, otherInputs = 0, txOutCount }: InputChoiceOptions,
+  { amount, fee, otherInputs = 0, hasLock = false, txOutCount }: InputChoiceOptions,
 ): readonly WalletTxOut[] {
   const others = candidates.filter((output) => !chosen.includes(output));
-  const proven = chosen.length + otherInputs + PROVEN_OUTPUTS;
-  const room = Math.max(QUICK_PROOF, 2 ** Math.ceil(Math.log2(proven))) - PROVEN_OUTPUTS;
+  const outputCount = hasLock ? 3 : 2;
+  const proven = chosen.length + otherInputs + outputCount;
+  const room = Math.max(QUICK_PROOF, 2 ** Math.ceil(Math.log2(proven))) - outputCount;
   const most =
     Math.min(room, MAX_INPUTS, Number(txOutCount / BigInt(2 * RING_SIZE)) + otherInputs) - otherInputs;
   // With the change there is one output more than the others.

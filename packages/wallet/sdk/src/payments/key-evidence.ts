@@ -118,8 +118,11 @@ export class KeyEvidence {
       return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : foreign;
     }
     if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
-    // A device whose change this wallet cannot see may also have spent outputs that this wallet cannot see.
-    return isVisible ? foreign : "contested";
+    // Another device may have spent outputs that Fog cannot find. A recovery scan settles that.
+    const { coverage } = owned;
+    const isBlind =
+      coverage.kind === "fogOnly" || (coverage.kind === "recovered" && coverage.blockCount <= blockIndex);
+    return isVisible && !isBlind ? foreign : "contested";
   }
 
   /** Returns the payment's legs if the occupant's block contains all of them. */

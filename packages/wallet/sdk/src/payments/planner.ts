@@ -108,6 +108,7 @@ export class Planner {
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
             free: isContested ? shuffled(free, this.#options.random) : free,
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
+            hasLock: !intent.isUnkeyed,
             otherInputs: taken === undefined ? 0 : 1,
           })
         : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];

@@ -1,0 +1,75 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { Devnet } from "@mobilecoin-ts/devnet";
+import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describeReleases } from "./released.ts";
+
+const ARCHIVE = "wallet-data.tar.gz";
+
+type ExpectedWallet = Record<"mnemonic" | "balance" | "paidKey" | "paidPicoMob" | "payee", string>;
+
+describeReleases(
+  "SDK stores",
+  (released) => {
+    let folder: string;
+    let devnet: Devnet;
+    let fog: FogAccess & AsyncDisposable;
+    let wallets: Record<string, ExpectedWallet>;
+
+    beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), "released-"));
+      execFileSync("tar", ["-xzf", join(released, ARCHIVE), "-C", folder]);
+      ({ wallets } = JSON.parse(readFileSync(join(folder, "expected.json"), "utf8")));
+      devnet = await Devnet.start(join(folder, "net"), { fog: true, walletService: false, anyPorts: true });
+      fog = await devnet.connectFog();
+    });
+
+    afterAll(async () => {
+      await fog[Symbol.asyncDispose]();
+      await devnet.close();
+      rmSync(folder, { recursive: true, force: true });
+    });
+
+    describe.each([
+      ["fileStore", fileStore],
+      ["lmdbStore", lmdbStore],
+    ])("%s", (name, openStore) => {
+      test.each(["its store", "no store", "no store and no Fog"])(
+        "does not pay a key again with %s",
+        async (how) => {
+          const { mnemonic, balance, paidKey: idempotencyKey, paidPicoMob, payee } = wallets[name]!;
+          const store = how === "its store" ? openStore(join(folder, name)) : memoryStore();
+          const account = AccountKey.fromMnemonic(mnemonic, 0, devnet.fog?.info);
+          const wallet = await openWallet({
+            account,
+            store,
+            network: how.endsWith("Fog") ? devnet.ledger : fog,
+          });
+          const blockCount = devnet.store.blockCount();
+          const invoice = { to: payee, amount: BigInt(paidPicoMob) };
+          if (how === "its store") {
+            expect(wallet.snapshot.balance().total).toBe(BigInt(balance));
+            expect((await wallet.payments()).payments).toMatchObject([{ id: idempotencyKey }]);
+          }
+          await expect(wallet.pay({ ...invoice, amount: 1n }, { idempotencyKey })).rejects.toMatchObject({
+            code: "IdempotencyKeyReused",
+          });
+          const payment = await wallet.pay(invoice, { idempotencyKey, changeTo: 3n });
+          expect(payment.status.state).toBe("paid");
+          const [output] = await payment.outputs();
+          expect(devnet.store.txOutIndexByPublicKey(output!.publicKey)).toBeDefined();
+          expect((await wallet.sync()).balance().total).toBe(BigInt(balance));
+          expect([wallet.rebuilt, devnet.store.blockCount()]).toEqual([[], blockCount]);
+          await wallet.close();
+          await store.close();
+        },
+      );
+    });
+  },
+  ARCHIVE,
+);
