@@ -31,7 +31,7 @@ const FEATURE_ODDS = {
   burns: 12,
   merges: 12,
   gifts: 10,
-  swaps: 10,
+  swaps: 7,
   adopt: 15,
   oldRelease: 10,
   offline: 25,
@@ -58,11 +58,14 @@ export function planOf(seed: number): Plan {
   const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
   if (!hasFog) features.delete("nonFogFunds");
   const faultOdds = random.pick([2, 4, 8]);
+  const faults = FAULTS.filter(() => random.once(faultOdds));
+  // Races between two processes need a transaction that expires while one of them is suspended.
+  if (features.has("secondProcess") && random.once(3)) faults.push("stall", "falseAcceptance");
   const has = (...some: Feature[]) => some.some((feature) => features.has(feature));
   return {
     hasFog,
     features,
-    faults: FAULTS.filter(() => random.once(faultOdds)),
+    faults: [...new Set(faults)],
     funds: [
       ...(has("nonFogFunds") ? NON_FOG_COINS : []),
       ...MAIN_COINS.slice(0, has("merges", "swaps") ? 3 : 1 + random.below(3)),

@@ -1,6 +1,6 @@
 import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { openHelperWallet } from "../world/open-wallet.ts";
-import { LOOKALIKES } from "../world/parties.ts";
+import { LOOKALIKES, VIEW_LOOKALIKE } from "../world/parties.ts";
 import { describeOptions, type Invoices, isGift } from "./invoices.ts";
 import type { Session } from "./session.ts";
 
@@ -8,7 +8,9 @@ import type { Session } from "./session.ts";
 export async function payOffline(session: Session, invoices: Invoices): Promise<void> {
   const { wallet, world } = session;
   const { random } = world;
-  const intent = random.once(3) ? invoices.create("lookalike", [random.pick(LOOKALIKES)]) : invoices.pick();
+  const intent = random.once(2)
+    ? invoices.create("lookalike", [random.pick([VIEW_LOOKALIKE, ...LOOKALIKES])])
+    : invoices.pick();
   // Range proofs for large batches take too long.
   if (isGift(intent) || intent.terms.legs.length > 3) return;
   await using signer = await openHelperWallet(world, world.account);

@@ -2,7 +2,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { OfferOptions, SwapOffer } from "@mobilecoin-ts/sdk";
 import { type Amount, sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { REPEATED_ENTROPY } from "../world/fixtures.ts";
-import { MAIN } from "../world/parties.ts";
+import { MAIN, PARTNER } from "../world/parties.ts";
 import type { Cast } from "./cast.ts";
 
 /** Every offer wants this multiple of what it gives, so the model needs no rounding for partial fills. */
@@ -15,10 +15,10 @@ export async function acceptOffer(cast: Cast): Promise<void> {
   const { world } = cast;
   // A repeated private key makes the offer require an output whose public key is already in the ledger.
   const isImpossible = world.random.once(3);
-  const options = {
-    ...offerOptions(cast),
-    ...(isImpossible && !world.random.once(3) ? { payTo: world.addressOf(MAIN) } : {}),
-  };
+  const payTo = world.addressOf(world.random.pick([MAIN, MAIN, PARTNER]));
+  const options = isImpossible
+    ? { payTo, tombstoneDistance: 2n * world.plan.tombstoneDistance }
+    : offerOptions(cast);
   const random = (length: number) =>
     isImpossible && length === 64 ? REPEATED_ENTROPY.slice() : world.bytes(length);
   const label = `swaps.offer${isImpossible ? " that requires an existing output" : ""}`;
@@ -39,7 +39,6 @@ export async function acceptOffer(cast: Cast): Promise<void> {
       );
   };
   await cast.race([
-    accept,
     accept,
     accept,
     () => cast.asPartner("swaps.cancel", (wallet) => wallet.swaps.cancel(offer)),

@@ -81,7 +81,9 @@ export class ViewKeyHolder {
   /** Copies the account's own outputs from a transaction that has not landed, and counterfeits or omits those of the payees. */
   #replay(prefix: TxPrefix): void {
     const { random } = this.#world;
-    const intent = this.#invoices.keyed.find(({ terms }) => paysExactly(prefix, terms.legs));
+    const intent = this.#world.history.requests
+      .map((request) => request.intent)
+      .find(({ terms }) => terms.kind === "transfer" && paysExactly(prefix, terms.legs));
     const copies = prefix.outputs.flatMap((txOut) => {
       const opened = openOutput(txOut);
       return opened?.holder === CHANGE ? [{ txOut, value: opened.value, tokenId: opened.tokenId }] : [];

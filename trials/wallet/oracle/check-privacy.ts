@@ -17,10 +17,14 @@ export function* checkPrivacy(history: History): Iterable<Violation> {
     for (const txOut of ownChoices(prefix)) {
       const publicKey = bytesToHex(txOut.publicKey);
       const earlier = seen.get(publicKey) ?? [];
-      for (const leak of earlier.flatMap((other) => leakOf(txOut, other) ?? [])) {
+      const subject = `two outputs with key ${publicKey.slice(0, 4)}`;
+      if (earlier.some((other) => !maskedAmountEquals(other.maskedAmount, txOut.maskedAmount))) {
+        yield { property: "maskReuse", message: `${subject} have different masked amounts` };
+      }
+      if (earlier.some((other) => leaksMemo(txOut, other))) {
         yield {
           property: "keystreamReuse",
-          message: `two outputs with key ${publicKey.slice(0, 4)} ${leak}`,
+          message: `${subject} have memos whose XOR reveals an address or an amount`,
         };
       }
       seen.set(publicKey, [...earlier, txOut]);
@@ -47,15 +51,13 @@ function ownChoices({ inputs, outputs }: TxPrefix): TxOut[] {
   );
 }
 
-function leakOf(a: TxOut, b: TxOut): string | undefined {
-  if (!maskedAmountEquals(a.maskedAmount, b.maskedAmount)) return "have different masked amounts";
+function leaksMemo(a: TxOut, b: TxOut): boolean {
   const secret = openOutput(a)?.sharedSecret;
-  if (secret === undefined) return undefined;
+  if (secret === undefined) return false;
   const [first, second] = [decryptMemo(a.eMemo, secret), decryptMemo(b.eMemo, secret)];
-  if (Buffer.compare(first, second) === 0) return undefined;
+  if (Buffer.compare(first, second) === 0) return false;
   // Memos of every type but "unused" (0x0000) hold an address hash, an amount or a note.
   const hasContent = [first, second].some(([family, kind]) => family !== 0 || kind !== 0);
   const difference = Buffer.from(first.map((byte, i) => byte ^ second[i]!));
-  const isRevealing = hasContent || PAYEE_HASHES.some((hash) => difference.includes(hash));
-  return isRevealing ? "have memos whose XOR reveals an address or an amount" : undefined;
+  return hasContent || PAYEE_HASHES.some((hash) => difference.includes(hash));
 }

@@ -12,6 +12,7 @@ export type Property =
   | "neverEnds"
   | "staleStatus"
   | "unauthorizedSpend"
+  | "maskReuse"
   | "keystreamReuse"
   | "wrongBalance"
   | "hiddenFunds"
