@@ -1,12 +1,13 @@
 import type { Cast } from "./actors/cast.ts";
 import { isGift } from "./actors/invoices.ts";
 import { payAndConfirm } from "./actors/payments.ts";
+import { recover } from "./actors/recovery.ts";
 import { KEY_ERROR_CODES, type Session } from "./actors/session.ts";
 import type { TransferIntent } from "./oracle/intent.ts";
 import { TOP_UP_COINS } from "./world/fixtures.ts";
 
 /** Transactions from the main phase may still expire or conflict, so a payment gets several attempts. */
-const MAX_ATTEMPTS = 4;
+const MAX_ATTEMPTS = 5;
 /** Longer than any transaction's lifetime plus the SDK's longest retry delay. */
 const MAX_WAIT_MS = 30_000;
 
@@ -22,6 +23,11 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
     let code: string | undefined;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       code = await payAndConfirm(session, invoices, intent);
+      if (code === "IdempotencyKeyContested" && attempt === 0) {
+        // This is the documented remedy for a Fog wallet.
+        await recover(session);
+        continue;
+      }
       if (code === undefined || KEY_ERROR_CODES.includes(code)) return;
       if (code === "InsufficientFunds" && !isToppedUp) {
         isToppedUp = true;

@@ -43,7 +43,7 @@ export async function simulateWallet(seed: number): Promise<WalletSimulation> {
   }
   return {
     seed,
-    violations: findViolations(history, ledger.blocks, plan.hasFog),
+    violations: findViolations(history, ledger.blocks),
     trace: [describePlan(plan), ...world.trace],
     counts: {
       built: new Set(history.exposures.map(({ fingerprint }) => fingerprint)).size,

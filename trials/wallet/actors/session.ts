@@ -77,11 +77,12 @@ export class Session {
   /** Makes an SDK call on behalf of `intent`, and records what its error says about that payment. */
   async attemptFor<T>(intent: Intent, label: string, call: () => Promise<T>): Promise<Outcome<T>> {
     const exposed = this.#exposed();
+    const fullyScanned = fullyScannedIn(this.wallet.snapshot);
     this.request(intent);
     this.log(`${label} ${describeIntent(intent)}`);
     const outcome = await this.attempt(`${label} "${intent.key}"`, call);
     const { code = "" } = outcome;
-    if (KEY_ERROR_CODES.includes(code)) this.#recordKeyError(intent.key, code, intent);
+    if (KEY_ERROR_CODES.includes(code)) this.#recordKeyError(intent.key, code, intent, fullyScanned);
     if (VOID_CODES.includes(code)) {
       this.world.history.voids.push({ by: this.parts.name, intents: [intent], txHash: undefined, exposed });
     }
@@ -166,15 +167,16 @@ export class Session {
     const report = { by: this.parts.name, intents };
     if (status.state === "paid") this.world.history.paid.push({ ...report, blockIndex: status.blockIndex });
     if (status.state === "void") this.world.history.voids.push({ ...report, txHash, exposed });
-    if (status.state === "undecided") this.#recordKeyError(key, "undecided", undefined);
+    if (status.state === "undecided") this.#recordKeyError(key, "undecided", undefined, 0n);
   }
 
-  #recordKeyError(key: string, code: string, intent: Intent | undefined): void {
+  #recordKeyError(key: string, code: string, intent: Intent | undefined, fullyScanned: bigint): void {
     const { history } = this.world;
-    const { name: by, store, custody } = this.parts;
+    const { name: by, store, custody, access } = this.parts;
+    const wallet = { isViewOnly: custody !== "spendKey", usesFog: !("blocks" in access), fullyScanned };
     const anywhere = history.intentsOf(key).length > 1 ? "anywhere" : "none";
     const otherTerms = history.intentsOf(key, store).length > 1 ? "sameStore" : anywhere;
-    history.keyErrors.push({ by, key, code, otherTerms, intent, isViewOnly: custody !== "spendKey" });
+    history.keyErrors.push({ by, key, code, otherTerms, intent, ...wallet });
   }
 }
 

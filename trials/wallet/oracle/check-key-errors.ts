@@ -6,11 +6,11 @@ import { fulfills } from "./intent.ts";
 import { type LedgerFacts, openOutput } from "./read-ledger.ts";
 
 /** Checks that a key was only rejected if it was used for other terms, or within the accepted limits of a view-key holder. */
-export function* checkKeyErrors(history: History, facts: LedgerFacts, hasFog: boolean): Iterable<Violation> {
+export function* checkKeyErrors(history: History, facts: LedgerFacts): Iterable<Violation> {
   for (const report of history.keyErrors) {
     if (isReused(report, history, facts)) continue;
     const forgeries = history.forgeries.filter(({ key }) => key === report.key);
-    if (forgeries.some((forgery) => isAcceptedLimit(forgery, report, facts, hasFog))) continue;
+    if (forgeries.some((forgery) => isAcceptedLimit(forgery, report, facts))) continue;
     yield {
       property: "blocked",
       message: `${report.by} reported ${report.code} for "${report.key}" without cause`,
@@ -19,31 +19,40 @@ export function* checkKeyErrors(history: History, facts: LedgerFacts, hasFog: bo
 }
 
 function isReused(report: KeyErrorReport, history: History, { transactions }: LedgerFacts): boolean {
-  const { key, code, otherTerms } = report;
-  if (otherTerms === "none" || code !== "IdempotencyKeyReused") return false;
-  if (otherTerms === "sameStore") return true;
-  const others = history.intentsOf(key).filter((intent) => intent !== report.intent);
-  return transactions.some((landed) => others.some(({ terms }) => fulfills(landed, terms)));
+  const isCertain = report.code === "IdempotencyKeyReused";
+  if (report.otherTerms === "none") return false;
+  if (report.otherTerms === "sameStore" && isCertain) return true;
+  const others = history.intentsOf(report.key).filter((intent) => intent !== report.intent);
+  const landed = transactions.find((one) => others.some(({ terms }) => fulfills(one, terms)));
+  return landed !== undefined && (isCertain || isUnscanned(landed.blockIndex, report));
 }
 
 /** Returns whether the ledger leaves a wallet unable to distinguish the forgery from a payment of the account. */
 function isAcceptedLimit(
   { tx, lock, isReplay }: Forgery,
-  { otherTerms, isViewOnly }: KeyErrorReport,
+  report: KeyErrorReport,
   { transactions, coins }: LedgerFacts,
-  hasFog: boolean,
 ): boolean {
+  const { otherTerms, isViewOnly, usesFog } = report;
   const block = transactions.find((landed) => landed.tx === tx)?.blockIndex;
   if (block === undefined) return false;
-  const isInvisible = hasFog && fogUserOf(lock) === undefined;
+  const isInvisible = usesFog && fogUserOf(lock) === undefined;
   const hasSpent = coins.some(({ spentIn }) => spentIn === block);
   const mayHaveSpent =
     isViewOnly ||
+    isUnscanned(block, report) ||
     transactions.some((one) => one.blockIndex < block && one.tx.prefix.outputs.some(isUntracked));
-  return isInvisible || hasSpent || mayHaveSpent || (isReplay && otherTerms !== "none");
+  // Over Fog, a replayed lock looks like a genuine payment whose other outputs the operator is hiding.
+  const isConvincingReplay = isReplay && (usesFog || otherTerms !== "none");
+  return isInvisible || hasSpent || mayHaveSpent || isConvincingReplay;
 }
 
-/** Returns whether the account's view key opens an output that is not for a tracked subaddress. It may or may not be the account's. */
+/** Returns whether a block may spend non-Fog funds that the wallet has not recovered. */
+function isUnscanned(blockIndex: bigint, { usesFog, fullyScanned }: KeyErrorReport): boolean {
+  return usesFog && blockIndex >= fullyScanned;
+}
+
+/** Returns whether the account's view key opens an output that is not for a tracked subaddress. The account may own it. */
 function isUntracked(txOut: TxOut): boolean {
   const holder = openOutput(txOut)?.holder;
   return holder === UNTRACKED || holder === VIEW_LOOKALIKE;

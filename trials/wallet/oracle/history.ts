@@ -59,6 +59,9 @@ export interface KeyErrorReport {
   /** The intent of the call that failed, or undefined for a status. */
   readonly intent: Intent | undefined;
   readonly isViewOnly: boolean;
+  readonly usesFog: boolean;
+  /** The number of blocks that the wallet had fully scanned when the call started, or 0 for a stored status. */
+  readonly fullyScanned: bigint;
 }
 
 export interface BalanceReport {

@@ -8,13 +8,13 @@ import type { History, Violation } from "./history.ts";
 import { readLedger } from "./read-ledger.ts";
 
 /** Compares the history of a run with its final ledger. Returns the first violation of each property. */
-export function findViolations(history: History, blocks: readonly Block[], hasFog: boolean): Violation[] {
+export function findViolations(history: History, blocks: readonly Block[]): Violation[] {
   const facts = readLedger(blocks);
   const all = [
     ...checkSpending(history, facts),
     ...checkPaid(history, facts),
     ...checkVoid(history, facts),
-    ...checkKeyErrors(history, facts, hasFog),
+    ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
     ...checkPrivacy(history),
     ...checkSummaries(history),
