@@ -3,7 +3,7 @@ import { describeRun } from "./describe-run.ts";
 import { simulateWallet, type WalletSimulation } from "./simulate-wallet.ts";
 
 /** `npm run wallet-test` runs longer sweeps. */
-const SEEDS = 18;
+const SEEDS = 30;
 
 test("a sample of seeds violates no property, and each seed is reproducible", async () => {
   const runs: WalletSimulation[] = [];

@@ -13,7 +13,7 @@ const SDK = "packages/wallet/sdk/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
-/** The bugs of release 9ddaf5b. The first seven are named after their reproduction scripts. */
+/** Eleven bugs of release 9ddaf5b, followed by four that the simulation found first. */
 export const MUTATIONS: readonly Mutation[] = [
   {
     // The lock depends on the change subaddress.
@@ -119,7 +119,12 @@ export const MUTATIONS: readonly Mutation[] = [
     name: "occupied-lock-key",
     violates: "blocked",
     edits: [
-      { file: `${SDK}/payments/key-evidence.ts`, find: "next = generation + 1;", replace: "next = first;" },
+      {
+        file: `${SDK}/payments/key-evidence.ts`,
+        find: "else if (key === undefined) skipped.push(",
+        replace:
+          "else if (key === undefined && this.#ledger.owned.blockOf(publicKey) !== undefined) skipped.push(",
+      },
     ],
   },
   {
@@ -133,6 +138,42 @@ export const MUTATIONS: readonly Mutation[] = [
     violates: "hiddenFunds",
     edits: [
       { file: `${SDK}/sync/fog-outputs.ts`, find: '{ kind: "fogOnly" }', replace: '{ kind: "allBlocks" }' },
+    ],
+  },
+  {
+    // A view-only Fog wallet accepts key images from its signer without checking whether they are spent.
+    name: "verified-but-spent",
+    violates: "wrongBalance",
+    edits: [
+      {
+        file: `${SDK}/sync/account-sync.ts`,
+        find: "return source.verify(txos, signal);",
+        replace: "return source.outputs.verify(txos);",
+      },
+    ],
+  },
+  {
+    // The wallet does not look for occupied output keys if a transaction expires after fewer than three proposals.
+    name: "expires-before-probe",
+    violates: "blocked",
+    edits: [{ file: `${SDK}/payments/settler.ts`, find: "probes || hasExpired", replace: "probes" }],
+  },
+  {
+    // A Fog wallet takes a genuine lock for a forgery because it cannot see the non-Fog funds that the payment spent.
+    name: "non-fog-input",
+    violates: "paidTwice",
+    edits: [{ file: `${SDK}/payments/key-evidence.ts`, find: "isVisible && !isBlind", replace: "isVisible" }],
+  },
+  {
+    // A gift claim counts as landed if a third party pays for copies of its outputs.
+    name: "copied-claim",
+    violates: "falsePaid",
+    edits: [
+      {
+        file: `${SDK}/payments/attempt-evidence.ts`,
+        find: "spends.every((spend) => spend === blockIndex)",
+        replace: "spends.every((spend, i) => spend === blockIndex || owned.find(keyImages[i]) === undefined)",
+      },
     ],
   },
 ];

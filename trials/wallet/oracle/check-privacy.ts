@@ -11,25 +11,38 @@ const PAYEE_HASHES = PAYEES.map(({ address }) => Buffer.from(shortAddressHash(ad
 
 /** Checks that no two exposed transactions reuse a mask or a memo keystream in a way that reveals payees or amounts. */
 export function* checkPrivacy(history: History): Iterable<Violation> {
-  const seen = new Map<string, TxOut[]>();
+  const seen = new Map<string, { readonly txOut: TxOut; readonly isPublic: boolean }[]>();
   for (const { prefix } of history.exposures) {
     if (isFullBatch(prefix, history)) continue;
     for (const txOut of ownChoices(prefix)) {
       const publicKey = bytesToHex(txOut.publicKey);
       const earlier = seen.get(publicKey) ?? [];
+      const isPublic = hasPublicAmount(txOut, prefix);
       const subject = `two outputs with key ${publicKey.slice(0, 4)}`;
-      if (earlier.some((other) => !maskedAmountEquals(other.maskedAmount, txOut.maskedAmount))) {
+      if (
+        earlier.some(
+          (other) =>
+            !(isPublic && other.isPublic) &&
+            !maskedAmountEquals(other.txOut.maskedAmount, txOut.maskedAmount),
+        )
+      ) {
         yield { property: "maskReuse", message: `${subject} have different masked amounts` };
       }
-      if (earlier.some((other) => leaksMemo(txOut, other))) {
+      if (earlier.some((other) => leaksMemo(txOut, other.txOut))) {
         yield {
           property: "keystreamReuse",
           message: `${subject} have memos whose XOR reveals an address or an amount`,
         };
       }
-      seen.set(publicKey, [...earlier, txOut]);
+      seen.set(publicKey, [...earlier, { txOut, isPublic }]);
     }
   }
+}
+
+/** Returns whether an output holds zero of the fee's token. That token is public, so the mask hides nothing. */
+function hasPublicAmount(txOut: TxOut, { feeTokenId }: TxPrefix): boolean {
+  const opened = openOutput(txOut);
+  return opened?.value === 0n && opened.tokenId === feeTokenId;
 }
 
 function isFullBatch(prefix: TxPrefix, { requests }: History): boolean {
