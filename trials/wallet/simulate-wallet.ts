@@ -1,6 +1,5 @@
 import { FuzzRandom } from "../fuzz/random.ts";
 import { Cast } from "./actors/cast.ts";
-import { isGift } from "./actors/invoices.ts";
 import { payWithOldRelease } from "./actors/old-release.ts";
 import { runFinalPhase } from "./final-phase.ts";
 import { runMainPhase } from "./main-phase.ts";
@@ -60,9 +59,7 @@ export async function simulateWallet(seed: number): Promise<WalletSimulation> {
 }
 
 async function play(cast: Cast): Promise<void> {
-  const oldInvoice = cast.invoices.pick();
-  if (cast.world.plan.features.has("oldRelease") && !isGift(oldInvoice))
-    await payWithOldRelease(cast.world, oldInvoice);
+  await payWithOldRelease(cast.world, cast.invoices);
   await runMainPhase(cast);
   await runFinalPhase(cast);
 }

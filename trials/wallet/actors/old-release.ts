@@ -12,12 +12,13 @@ import {
   TransactionBuilder,
 } from "@mobilecoin-ts/transaction";
 import { bareSigner } from "../bare-signer.ts";
-import { describeIntent, sumOf, type TransferIntent } from "../oracle/intent.ts";
+import { describeIntent, sumOf } from "../oracle/intent.ts";
 import { type Leg, readLedger } from "../oracle/read-ledger.ts";
 import { BLOCK_VERSION } from "../world/fixtures.ts";
 import { FOG_RESOLVER } from "../world/nodes.ts";
 import { ACCOUNT, MAIN, SAVINGS_INDEX } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
+import { type Invoices, isGift } from "./invoices.ts";
 
 const FEE = 100n;
 
@@ -45,8 +46,10 @@ function derive(info: Uint8Array): Scalar {
   return Scalar.fromBytesWide(new Uint8Array(wide));
 }
 
-/** Appends a block in which release 9ddaf5b paid `intent`. Its store is lost, and every server has the block. */
-export async function payWithOldRelease(world: World, intent: TransferIntent): Promise<void> {
+/** Appends a block in which release 9ddaf5b paid an invoice, if the plan calls for it. Its store is lost, and every server has the block. */
+export async function payWithOldRelease(world: World, invoices: Invoices): Promise<void> {
+  const intent = invoices.pick();
+  if (!world.plan.features.has("oldRelease") || isGift(intent)) return;
   const { ledger, account, random, plan } = world;
   const { legs } = intent.terms;
   const { tokenId } = legs[0]!;
@@ -55,12 +58,17 @@ export async function payWithOldRelease(world: World, intent: TransferIntent): P
     addressHash: shortAddressHash(account.defaultSubaddress),
     subaddressSpendPrivateKey: account.subaddressSpendPrivateKey(0n),
   };
+  // Known limit: without a memo, the ledger does not show that a batch had more payees than a later request names.
+  const hasSubset = invoices.keyed.some(
+    ({ key, terms }) => key === intent.key && terms.legs.length < legs.length,
+  );
   const builder = new TransactionBuilder({
     blockVersion: BLOCK_VERSION,
     fee: { value: FEE, tokenId },
-    memoBuilder: random.once(3)
-      ? new EmptyMemoBuilder()
-      : new RthMemoBuilder({ senderCredential, destinationMemo: true }),
+    memoBuilder:
+      random.once(3) && !hasSubset
+        ? new EmptyMemoBuilder()
+        : new RthMemoBuilder({ senderCredential, destinationMemo: true }),
     fogResolver: FOG_RESOLVER,
     random: world.bytes,
   });
