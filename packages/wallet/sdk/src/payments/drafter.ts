@@ -93,11 +93,13 @@ export class Drafter {
           if (draft !== undefined) return draft;
         } catch (error) {
           if (!isAboutFunds(error)) throw error;
-          // A concurrent sync may have found that another device spent the funds on this very payment.
-          if (sync.source.outputs.blockCount !== blockCount) continue;
           const blocker = mayWait && intent.inputs === undefined ? planner.blockerOf(intent) : undefined;
-          if (blocker === undefined) throw error;
-          return { blocker };
+          if (blocker !== undefined) return { blocker };
+          // A concurrent sync may have found that another device spent the funds on this very payment.
+          const latest =
+            sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
+          if (latest.state.kind === "paid") return { record: latest };
+          throw error;
         }
       }
     });

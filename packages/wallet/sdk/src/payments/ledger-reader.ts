@@ -6,7 +6,7 @@ import type { PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import { type BlockOutputs, missingBlock } from "../sync/read-block.ts";
+import { missingBlock } from "../sync/read-block.ts";
 
 /** Payments that land together share one download of their block. */
 const CACHED_BLOCKS = 4;
@@ -14,12 +14,18 @@ const CACHED_BLOCKS = 4;
 /** Returns the output of one block that has this public key. */
 export type BlockContents = (publicKey: Uint8Array) => Promise<TxOut | undefined>;
 
+interface IndexedBlock {
+  readonly firstTxOutIndex: bigint;
+  /** By public key in hex. */
+  readonly outputs: ReadonlyMap<string, TxOut>;
+}
+
 /** Answers questions about any output or key image, as of the blocks to which the account is synced. */
 export class LedgerReader {
   readonly lookup: OutputLookup;
   readonly #source: AccountSource;
   readonly #network: PaymentAccess;
-  readonly #blocks = new LruMap<BlockOutputs>(CACHED_BLOCKS);
+  readonly #blocks = new LruMap<IndexedBlock>(CACHED_BLOCKS);
 
   constructor(source: AccountSource, network: PaymentAccess) {
     this.lookup = new OutputLookup(network);
@@ -57,8 +63,7 @@ export class LedgerReader {
   async contentsOf(blockIndex: BlockIndex): Promise<BlockContents> {
     const block = await this.#block(blockIndex);
     if (block === undefined) return (publicKey) => this.#fetch(publicKey);
-    const byKey = new Map(block.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
-    return async (publicKey) => byKey.get(bytesToHex(publicKey));
+    return async (publicKey) => block.outputs.get(bytesToHex(publicKey));
   }
 
   /** Returns the synced block that contains an output of any account. Over Fog, the server learns the public key. */
@@ -75,16 +80,21 @@ export class LedgerReader {
       const block = await this.#block(middle);
       if (block === undefined) return undefined;
       if (globalIndex < block.firstTxOutIndex) high = middle;
-      else if (globalIndex < block.firstTxOutIndex + BigInt(block.outputs.length)) return middle;
+      else if (globalIndex < block.firstTxOutIndex + BigInt(block.outputs.size)) return middle;
       else low = middle + 1n;
     }
     return undefined;
   }
 
   /** Returns undefined for a custom source that cannot read blocks. */
-  async #block(blockIndex: BlockIndex): Promise<BlockOutputs | undefined> {
-    const block = this.#blocks.get(String(blockIndex)) ?? (await this.#source.readBlock?.(blockIndex));
-    if (block !== undefined) this.#blocks.set(String(blockIndex), block);
+  async #block(blockIndex: BlockIndex): Promise<IndexedBlock | undefined> {
+    const cached = this.#blocks.get(String(blockIndex));
+    if (cached !== undefined) return cached;
+    const read = await this.#source.readBlock?.(blockIndex);
+    if (read === undefined) return undefined;
+    const outputs = new Map(read.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
+    const block = { firstTxOutIndex: read.firstTxOutIndex, outputs };
+    this.#blocks.set(String(blockIndex), block);
     return block;
   }
 

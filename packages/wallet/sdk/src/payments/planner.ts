@@ -75,8 +75,9 @@ export class Planner {
   /** Returns the id of a pending payment whose inputs or change an intent has to wait for. */
   blockerOf({ id, terms, isSelectable = () => true }: Intent): string | undefined {
     const { ledger, earmarks } = this.#options;
+    // Over Fog, this includes inputs that are known to be spent while their change has not arrived yet.
     const unspent = ledger.owned
-      .spendable(terms.tokenId)
+      .unspent(terms.tokenId)
       .filter((out) => isSelectable(out) && !earmarks?.has(out));
     return sumOf(unspent) < terms.amount ? undefined : this.pendingHolderOf(unspent, id);
   }

@@ -1,4 +1,3 @@
-import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { type AttemptFailure, spentKeyImages } from "./attempt.ts";
 import { examineAttempt } from "./attempt-evidence.ts";
@@ -24,7 +23,7 @@ export class Settler {
   /** Open payments are polled far more often than blocks arrive. */
   readonly #verdicts = new WeakMap<
     PaymentRecord,
-    { readonly blockCount: BlockCount; readonly verdict: Verdict }
+    { readonly syncState: string; readonly verdict: Verdict }
   >();
 
   constructor(account: AccountKeys, ledger: LedgerReader, journal: Journal) {
@@ -57,14 +56,14 @@ export class Settler {
 
   async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {
     const { owned } = this.#ledger;
-    const { blockCount } = owned;
+    const syncState = `${owned.blockCount} ${owned.revision}`;
     const cached = this.#verdicts.get(record);
-    if (cached?.blockCount === blockCount && !options.probes && !options.isThorough) return cached.verdict;
+    if (cached?.syncState === syncState && !options.probes && !options.isThorough) return cached.verdict;
     const verdict = await this.#verdict(record, options);
     // A lagging server may answer differently about other accounts' key images without a new block.
     const keyImages = liveAttempts(record).flatMap(({ built }) => spentKeyImages(built, owned));
     const isStable = keyImages.every((keyImage) => owned.find(keyImage) !== undefined);
-    if (isStable) this.#verdicts.set(record, { blockCount, verdict });
+    if (isStable) this.#verdicts.set(record, { syncState, verdict });
     return verdict;
   }
 

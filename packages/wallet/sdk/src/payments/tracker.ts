@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { pause } from "@mobilecoin-ts/runtime";
+import { outcomeUnknown } from "./errors.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { Submission, type SubmissionContext, type SubmissionTask } from "./submission.ts";
 
@@ -67,12 +68,16 @@ export class Tracker {
     this.#waiters.set(submission, (this.#waiters.get(submission) ?? 0) + 1);
     try {
       await this.#run(submission, () => submission.isAccepted, { ...options, signal });
+    } catch (error) {
+      throw this.closing.aborted && error === this.closing.reason
+        ? outcomeUnknown("the wallet was closed")
+        : error;
     } finally {
       const others = (this.#waiters.get(submission) ?? 1) - 1;
       if (others > 0) this.#waiters.set(submission, others);
       else this.#waiters.delete(submission);
       if (others === 0 && signal.aborted) await submission.cancel(signal.reason);
-      if (others === 0) this.#track(submission);
+      if (others === 0 && this.find(submission.id) === submission) this.#track(submission);
     }
   }
 
@@ -106,7 +111,7 @@ export class Tracker {
   }
 
   #track(submission: Submission): void {
-    if (!this.#options.tracksInBackground || submission.hasEnded || this.#background.has(submission)) return;
+    if (!this.#options.tracksInBackground || this.#background.has(submission)) return;
     const { closing: signal } = this;
     const run = async () => {
       while (!signal.aborted && !submission.hasEnded) {
