@@ -279,7 +279,7 @@ export type SdkErrorCode = keyof SdkErrorData;
 
 /**
  * A failure of the wallet: what happened (`message`), which kind (`code`), and whether trying again can help
- * (`retryable`: it pays nobody twice). `data` never hold an address, and hold amounts only if the caller needs them to recover.
+ * (`retryable`: a retry cannot pay twice). `data` never contains an address, and contains amounts only if the caller needs them.
  */
 export class SdkError extends CodedError<SdkErrorCode, SdkErrorData> {
   constructor(code: SdkErrorCode, message: string, options?: CodedErrorOptions) {

@@ -25,6 +25,9 @@ beforeEach(() => {
 test("payments, gifts and their status changes are listed and reported in order", async () => {
   await using wallet = await walletOf(shop, ledger, store);
   const seen: string[] = [];
+  wallet.onPayment(() => {
+    throw new Error("a faulty listener must not affect payments or other listeners");
+  });
   wallet.onPayment(({ purpose, status }) => seen.push(`${purpose} ${status.state}`));
   await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
   await (await wallet.gifts.cancel(await wallet.gifts.create(MOB, QUICKLY))).confirmed(QUICKLY);

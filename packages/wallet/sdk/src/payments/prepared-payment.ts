@@ -27,15 +27,15 @@ export interface PreparedPayment {
 }
 
 /**
- * A payment that a node accepted. Where `send` had to build it anew, what is told here changes with it: it is final, and
- * that of the transaction in the ledger, once `confirmed` has resolved.
+ * A payment that a node has accepted. If it has to be rebuilt, `confirmed` updates these fields to those of the
+ * transaction that landed.
  */
 export interface SubmittedPayment extends PreparedPayment {
   /**
-   * Waits until the ledger holds the payment's own output; gives the index of its block.
+   * Waits until a block contains all of the payment's outputs, and returns the index of that block.
    *
-   * @throws SdkError `SpentByAnotherPayment` and `TombstonePassed`, when the payment can never be made any more and may be
-   * made again (`retryable`); `OutcomeUnknown` when the ledger cannot be read. The signal's reason when that is aborted.
+   * @throws SdkError `SpentByAnotherPayment` or `TombstonePassed` if the payment can never land and can be retried;
+   * `OutcomeUnknown` if the ledger cannot be read. Throws the signal's reason if it is aborted.
    */
   readonly confirmed: (options?: WaitOptions) => Promise<bigint>;
 }

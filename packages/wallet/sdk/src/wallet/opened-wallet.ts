@@ -49,7 +49,7 @@ import { warmUp } from "./warm-up.ts";
 
 export interface OpenedWalletOptions {
   readonly account: AccountKeys;
-  /** Undefined where the spend key is out of reach. */
+  /** Undefined if the spend key is not available. */
   readonly signer: TransactionSigner | undefined;
   readonly access: PaymentAccess;
   readonly source: AccountSource;
@@ -58,13 +58,16 @@ export interface OpenedWalletOptions {
   readonly random: RandomBytes;
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
-  /** Kinds of records that were found damaged and are made anew. */
+  /** The kinds of records that were found damaged and are being rebuilt. */
   readonly damaged: ReadonlySet<string>;
   readonly disconnect: () => Promise<void>;
 }
 
 export interface UnsignedOptions extends PayOptions {
-  /** Blocks that the payment may take until the ledger has it, the way to the signer and back included: 10,000 unless given, 20,160 at most. */
+  /**
+   * The number of blocks after which the payment expires, including the time for signing. Defaults to 10,000; the
+   * maximum is 20,160.
+   */
   readonly tombstoneDistance?: bigint;
 }
 
@@ -82,26 +85,25 @@ export interface PaymentPage {
   readonly cursor: number;
 }
 
-/** Is told at once, so it must neither throw nor take long. */
+/** Receives changes synchronously, so its methods must be fast. */
 export interface WalletWatcher {
-  /** An output of the account, as it is now. */
+  /** Receives the current state of one of the account's outputs. */
   output(output: AccountOutput): void;
-  /** A payment has come a step further. `built` is its last transaction; undefined where another device made it. */
+  /**
+   * Receives a payment whose status changed. `built` is its newest transaction, or undefined if another device made it.
+   */
   payment(payment: Payment, built: PreparedPayment | UnsignedPayment | undefined): void;
 }
 
-/**
- * A wallet that outlives its program: what it knows and its payments are stored, and a payment is made once whatever happens.
- * Made by `openWallet`.
- */
+/** A persistent wallet, which stores its synced state and its payments. Create one with `openWallet`. */
 export class OpenWallet implements AsyncDisposable {
   readonly #options: OpenedWalletOptions;
   readonly #pipeline: Pipeline;
   readonly #core: PaymentContext;
   readonly #earmarks: GiftsAndOffers;
-  /** Money that whoever has a code may take. */
+  /** Creates, claims and cancels gift codes. */
   readonly gifts: Gifts;
-  /** One token for another. */
+  /** Offers and accepts exchanges of one token for another. */
   readonly swaps: Swaps;
   readonly #sync: AccountSync;
   #snapshot: Snapshot | undefined;
@@ -117,20 +119,7 @@ export class OpenWallet implements AsyncDisposable {
       else events.emit({ type: "unreachable", error: event.error });
     });
     const earmarks = new GiftsAndOffers(records, source, () => this.#publishSnapshot());
-    const { tombstoneDistance } = options;
-    const pipeline = new Pipeline({
-      ...{
-        account,
-        signer,
-        network: access,
-        sync: this.#sync,
-        records,
-        earmarks,
-        random,
-        clock,
-        tombstoneDistance,
-      },
-    });
+    const pipeline = new Pipeline({ ...options, network: access, sync: this.#sync, earmarks });
     pipeline.journal.subscribe((record, previous) => this.#publishPayment(record, previous));
     this.#earmarks = earmarks;
     this.#pipeline = pipeline;
@@ -143,45 +132,49 @@ export class OpenWallet implements AsyncDisposable {
     this.swaps = new Swaps(this.#core, this.#earmarks);
   }
 
-  /** Follows payments that were left under way; `openWallet` does it. */
+  /** Resumes tracking the pending payments in the store. `openWallet` calls this. */
   async resume(): Promise<void> {
     await this.#earmarks.load();
     await this.#pipeline.resume();
   }
 
-  /** The address to be paid at. */
+  /** The account's default address. */
   get address(): PublicAddress {
     return this.#options.account.defaultSubaddress;
   }
 
-  /** As `Wallet.addressAt`. */
+  /**
+   * Returns the address of a subaddress, and tracks it from now on. Earlier payments to it are found too.
+   *
+   * @throws RangeError if the index is not an unsigned 64-bit integer.
+   */
   addressAt(index: bigint): PublicAddress {
     this.#options.source.lookAt(index);
     this.#sync.markUnsaved();
     return this.#options.account.subaddress(index);
   }
 
-  /** Finds outputs of these subaddresses too, also those that came before. Throws as `addressAt`. */
+  /** Tracks these subaddresses from now on, and finds earlier payments to them. Throws like `addressAt`. */
   lookAt(subaddresses: Subaddresses): void {
     this.#options.source.lookAt(subaddresses);
     this.#sync.markUnsaved();
   }
 
-  /** What was known at the end of the last `sync`, at once. */
+  /** The account's state as of the last sync. */
   get snapshot(): Snapshot {
     const { account, source } = this.#options;
     this.#snapshot ??= takeSnapshot(account, source, (output) => this.#pipeline.planner.isReserved(output));
     return this.#snapshot;
   }
 
-  /** Number of blocks that all that is told is of; as `snapshot.blockCount`, at no cost. */
+  /** The block count to which the wallet is synced. Unlike `snapshot.blockCount`, it computes no balances. */
   get blockCount(): BlockCount {
     return this.#options.source.outputs.blockCount;
   }
 
   /**
-   * For programs that keep sums and lists of their own, which a snapshot would take too long for: tells the watcher of all outputs and open
-   * payments, and then of each change at once. Gives what ends that.
+   * Replays all outputs and open payments to `watcher`, then reports each change synchronously. This suits applications
+   * that maintain their own balances and lists. Returns an unsubscribe function.
    */
   watch(watcher: WalletWatcher): () => void {
     const end = this.#options.source.outputs.watch((output) => watcher.output(output));
@@ -194,16 +187,16 @@ export class OpenWallet implements AsyncDisposable {
     };
   }
 
-  /** What was stored, found damaged and read from the network anew since the wallet was opened; empty as a rule. */
+  /** The kinds of stored records that were found damaged since the wallet was opened. Normally empty. */
   get rebuilt(): readonly string[] {
     return [...this.#options.damaged];
   }
 
   /**
-   * Learns what is new.
+   * Syncs the account, updates the status of open payments, and returns a new snapshot.
    *
-   * @throws SdkError `FogUnavailable`, `NodeUnavailable`: the snapshot stays as it was. `SignerUnavailable`: the snapshot is new, and says
-   * by `Balance.unverified` what may be spent.
+   * @throws SdkError `FogUnavailable` or `NodeUnavailable`. After `SignerUnavailable` the snapshot is up to date, and
+   * `Balance.unverified` has the amount that may be spent.
    */
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
     await this.catchUp(options);
@@ -220,15 +213,13 @@ export class OpenWallet implements AsyncDisposable {
    * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
    */
   async recover(options: SyncOptions = {}): Promise<Snapshot> {
-    const signal = AbortSignal.any([
-      this.#pipeline.tracker.closing,
-      options.signal ?? this.#pipeline.tracker.closing,
-    ]);
+    const { closing } = this.#pipeline.tracker;
+    const signal = AbortSignal.any([closing, options.signal ?? closing]);
     await this.#sync.recover({ ...options, signal });
     return this.sync({ signal });
   }
 
-  /** As `sync`, for programs that `watch`: adds nothing up. Gives the number of blocks. */
+  /** Works like `sync`, but computes no snapshot, for applications that use `watch`. Returns the block count. */
   async catchUp(options: SyncOptions = {}): Promise<BlockCount> {
     await this.#pipeline.sync(options);
     const failure = this.#sync.signerFailure ?? this.#sync.takeSaveFailure();
@@ -237,8 +228,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * What the account has, and what happens to it from now on: asks the network again and again while somebody listens. Ends when the signal aborts
-   * or the wallet is closed. Of several events of one kind that a slow listener has not seen it gets the last.
+   * Yields snapshots, payment updates and connection events, and polls the network while it is in use. It ends when the
+   * signal is aborted or the wallet is closed. A slow consumer receives only the latest event about each subject.
    */
   events(options: EventOptions = {}): AsyncGenerator<WalletEvent> {
     const { events, clock } = this.#options;
@@ -253,10 +244,14 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Pays, and resolves when a node has accepted the payment or the ledger holds it; `payment.confirmed()` waits for the latter. With
-   * the same idempotency key it is made once, however often this is called, in other processes and on other devices too.
+   * Makes a payment, and resolves when a node has accepted it or it is in the ledger. `payment.confirmed()` waits for
+   * the ledger. An idempotency key pays at most once, also across processes and devices.
    *
-   * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `FeeTooHigh`, and as `Wallet.send`
+   * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the errors
+   * of `Wallet.send`.
+   * @example
+   * const payment = await wallet.pay({ to, amount: parseTokenAmount("12.5") }, { idempotencyKey: "order-42" });
+   * await payment.confirmed();
    */
   async pay(to: Payee | readonly Payee[], options: PayOptions & WaitOptions = {}): Promise<Payment> {
     return this.#core.pay(this.#intentOf(to, options), options);
@@ -267,7 +262,11 @@ export class OpenWallet implements AsyncDisposable {
     return quoteOf(this.#pipeline, this.#intentOf(to, options));
   }
 
-  /** The most that can be paid of a token, fees set aside. @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable` */
+  /**
+   * Returns the largest amount of a token that can be paid after fees.
+   *
+   * @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable`.
+   */
   async maxSpendable(tokenId = 0n): Promise<MaxSpendable> {
     await this.#pipeline.sync({});
     const fee = minimumFeeOf(await this.#options.access.networkState(), tokenId);
@@ -276,52 +275,52 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Merges outputs by payments to oneself until an amount can be paid at once: gives them one by one, with what each costs, and has it
-   * made once it is approved. Whoever asks for the next without approving, or leaves the loop, ends it; it can be begun again at any
-   * time, and goes on where it was left.
+   * Yields the merges that are needed before an amount can be paid in one transaction. Each is made only when it is
+   * approved. Skipping an approval or leaving the loop stops the process, and a later call continues it.
    *
-   * @throws SdkError `InsufficientFunds`, also where fees would eat it up; as `pay`
+   * @throws SdkError `InsufficientFunds`, also if the fees would consume the amount, and the errors of `pay`.
    */
   merge(goal: MergeGoal, options: WaitOptions = {}): AsyncGenerator<MergeStep, void> {
     return mergeSteps(this.#core, goal, options);
   }
 
   /**
-   * What a receipt is worth that somebody says to have paid with. It may come from anybody: what is wrong with it is no error.
-   * Outputs to subaddresses are known from when `addressAt` was asked for them.
+   * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one gives a status instead of an error.
+   * Payments to a subaddress are recognized only if the wallet tracks it.
    *
-   * @throws SdkError as `sync`
+   * @throws SdkError The errors of `sync`.
    */
   verifyReceipt(receipt: Uint8Array): Promise<ReceiptStatus> {
     return verifyReceipt(this.#core, receipt);
   }
 
   /**
-   * Proves to anybody that the account holds an output, and how much that is, by a signature that cannot spend it. `verifyReserve`
-   * checks it.
+   * Returns a proof that the account holds an output, and of its amount. The proof cannot spend the output, and anyone
+   * can check it with `verifyReserve`.
    *
-   * @param publicKey of the output, 32 bytes
-   * @throws SdkError `UnknownOutput`, and as `sync`
+   * @param publicKey The output's public key, 32 bytes.
+   * @throws SdkError `UnknownOutput`, and the errors of `sync`.
    */
   proveReserve(publicKey: Uint8Array): Promise<Uint8Array> {
     return proveReserve(this.#core, publicKey);
   }
 
-  /** Asks to be paid. `snapshot.paidRequests()` tells what was. @throws RangeError as `addressAt` */
+  /** Creates a payment request. `snapshot.paidRequests()` lists what was paid for it. Throws like `addressAt`. */
   paymentRequest(options: PaymentRequestOptions = {}): RequestedPayment {
     return requestPayment((index) => this.addressAt(index), this.#options.random, options);
   }
 
-  /** Builds a payment and stores it, to be looked at before `submit`. Nothing of it leaves. Throws as `pay`. */
+  /** Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. Throws like `pay`. */
   async prepare(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Payment> {
     return this.#withSigner(this.#pipeline.prepare(this.#intentOf(to, options)));
   }
 
   /**
-   * The same where the signer cannot be reached: its files are carried there and back, days and restarts later if need be. What the
-   * payment spends is set aside until it is made, expires or is discarded. Recipients are not told who paid, as that takes the signer.
+   * Builds and stores a payment for an offline signer. Its inputs are reserved until it is made, expires or is
+   * discarded. Recipients do not learn who paid, because sender memos require the spend key.
    *
-   * @throws SdkError `SpendKeyNeeded` where too little is known to be unspent (see `keyImageRequest`), and as `pay`
+   * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the
+   * errors of `pay`.
    */
   async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
     const record = await prepareUnsigned(this.#core, this.#intentOf(to, options), options.tombstoneDistance);
@@ -329,23 +328,27 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Takes what an offline signer answered to `Payment.signingRequest`, and checks it. The payment can be submitted then.
+   * Verifies and stores an offline signer's response to `Payment.signingRequest`. The payment can then be submitted.
    *
-   * @throws SdkError `ForeignAnswer`
+   * @throws SdkError `ForeignAnswer`.
    */
   async acceptSigned(file: string): Promise<Payment> {
     return this.#paymentOf(await acceptSigned(this.#core, file));
   }
 
   /**
-   * The file by which an offline signer is asked what is spent, as JSON: `mobilecoin signer sync-txos` and full-service's signer read
-   * it. Undefined where the wallet knows all.
+   * Returns the JSON file with which `mobilecoin signer sync-txos` or full-service's signer computes the missing key
+   * images, or undefined if none are missing.
    */
   keyImageRequest(): Promise<string | undefined> {
     return requestKeyImages(this.#core);
   }
 
-  /** Takes what an offline signer answered to `keyImageRequest`. @throws SdkError `ForeignAnswer` */
+  /**
+   * Stores an offline signer's response to `keyImageRequest`.
+   *
+   * @throws SdkError `ForeignAnswer`, `FogUnavailable`.
+   */
   async acceptKeyImages(file: string): Promise<Snapshot> {
     const { account, source } = this.#options;
     await this.#sync.addKeyImages(readKeyImages(account, source.outputs, file));
@@ -353,26 +356,29 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * The file by which another wallet watches this account, as JSON: `parseViewKeys` and full-service read it. It spends nothing, and is as
-   * secret as the balance. Where the wallet has asked the network, it tells the first block that the other one has to read.
+   * Returns the JSON file with which `parseViewKeys` or full-service watches this account. It cannot spend, but it
+   * reveals the balance and the history. After a sync it also includes the first block that a watcher has to scan.
    *
-   * @throws SdkError `SpendKeyNeeded`
+   * @throws SdkError `SpendKeyNeeded`.
    */
   viewKeysFile(): string {
     return viewKeysFileOf(this.#options.account, this.#options.source.outputs);
   }
 
   /**
-   * What a wallet that watches this account asks for, by the file of its `keyImageRequest` or `Payment.signingRequest`: for the user to see
-   * before it is answered. No network is needed.
+   * Describes a file from a view-only wallet's `keyImageRequest` or `Payment.signingRequest`, so that the user can
+   * review it. It needs no network.
    *
-   * @throws SdkError `ForeignRequest`, `SpendKeyNeeded`
+   * @throws SdkError `ForeignRequest`, `SpendKeyNeeded`.
    */
   readSignerRequest(file: string): SignerRequest {
     return readSignerRequest(this.#options.account, file);
   }
 
-  /** Signs, or tells what is spent: gives the file for the watching wallet. Throws as `readSignerRequest`. */
+  /**
+   * Signs a transaction or computes key images, and returns the file for the view-only wallet. Throws like
+   * `readSignerRequest`.
+   */
   answerSignerRequest(file: string): string {
     return answerSignerRequest(this.#options.account, file, this.#options.random);
   }
@@ -429,12 +435,13 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Calls `listener` synchronously whenever a payment's status or transaction changes. Changes made by other processes are
-   * reported when this one next reads the payment. The listener must not throw. Returns an unsubscribe function.
+   * Calls `listener` synchronously whenever a payment's status or transaction changes, and ignores any error that it
+   * throws. Changes made by other processes are reported when this one next reads the payment. Returns an unsubscribe
+   * function.
    */
   onPayment(listener: (payment: Payment) => void): () => void {
     return this.#options.events.watch((event) => {
-      if (event.type === "payment") listener(event.payment);
+      if (event.type === "payment") isolated(() => listener(event.payment));
     });
   }
 
@@ -453,21 +460,27 @@ export class OpenWallet implements AsyncDisposable {
     return this.#openRecords.map((record) => this.#paymentOf(record));
   }
 
-  /** Does beforehand what takes the first payment longest, as while the user still types. Nothing hangs on it. Throws as `quote`. */
+  /**
+   * Does the slow part of the first payment in advance, for example while the user is typing. Optional. Throws like
+   * `quote`.
+   */
   async warmUp(): Promise<void> {
     const { access, random } = this.#options;
     await warmUp({ address: this.address, access, random });
   }
 
   /**
-   * Stores what is known at once, as when the program may be ended without `close`. Unasked it is stored every ten seconds at most; payments
-   * always are before they leave.
+   * Saves the synced state now. Otherwise it is saved at most every ten seconds, and by `close`. Payments are always
+   * saved before they are submitted.
    */
   store(): Promise<void> {
     return this.#sync.save();
   }
 
-  /** Stores what is known, stops following payments, and lets go of the network. They go on when the wallet is opened again. */
+  /**
+   * Saves the synced state, stops tracking payments and disconnects. Pending payments resume when the wallet is next
+   * opened.
+   */
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -500,7 +513,8 @@ export class OpenWallet implements AsyncDisposable {
       previous.attempts.at(-1)?.id === record.attempts.at(-1)?.id;
     if (!isSame) {
       const payment = this.#paymentOf(record);
-      for (const watcher of this.#watchers) watcher.payment(payment, this.#exposeToWatchers(record));
+      for (const watcher of this.#watchers)
+        isolated(() => watcher.payment(payment, this.#exposeToWatchers(record)));
       this.#options.events.emit({ type: "payment", payment });
     }
     this.#publishSnapshot();
@@ -541,6 +555,13 @@ export class OpenWallet implements AsyncDisposable {
       throw (isShort && this.#sync.signerFailure) || error;
     }
   }
+}
+
+/** Runs an application's listener. If its error reached the pipeline, a stored payment would be reported as failed. */
+function isolated(listener: () => void): void {
+  try {
+    listener();
+  } catch {}
 }
 
 function idOf(payment: Payment | string): string {

@@ -44,8 +44,8 @@ export interface WalletOptions {
 }
 
 /**
- * A wallet over a ledger: finds what an account owns by its view key, tells its balance and history, and pays. Its keys
- * never leave it: the ledger sees transactions only.
+ * A wallet without a store or idempotency keys. It finds an account's outputs, reports its balance and history, and
+ * pays through the same pipeline as `OpenWallet`.
  */
 export class Wallet {
   readonly #account: AccountKey;
@@ -136,23 +136,21 @@ export class Wallet {
   }
 
   /**
-   * Builds and signs a payment: chooses inputs, oldest first, and rings from the whole ledger; what is left over comes
-   * back to the change subaddress.
+   * Builds and signs a payment without submitting it or reserving its inputs.
    *
-   * @throws SdkError `UnknownToken`, `InsufficientFunds`, `WouldNeedDefragmentation`, `NotEnoughMixins`, `FogKeyUnavailable`,
-   * `FogUnavailable`.
+   * @throws SdkError `InvalidPayment`, `UnknownToken`, `InsufficientFunds`, `WouldNeedDefragmentation`,
+   * `NotEnoughMixins`, `FogKeyUnavailable`, `FogUnavailable`.
    */
   async prepare(payment: PaymentOptions): Promise<PreparedPayment> {
     return this.#pipeline.drafter.buildDetached(this.#intentOf(payment));
   }
 
   /**
-   * Proposes a prepared payment, again and again where answers are lost, until a node has accepted it or the ledger holds
-   * it. Its inputs are not used again by this wallet until it is confirmed or can never be. The same payment may be
-   * submitted again at any time: it is made once.
+   * Proposes a prepared payment until a node has accepted it or it is in the ledger. Its inputs stay reserved until it
+   * lands or never can. Submitting it again does not pay again.
    *
-   * @throws SdkError `Rejected` with the node's `result` in `data`; `NodeUnavailable` where no node was reached; and as
-   * `SubmittedPayment.confirmed`.
+   * @throws SdkError `Rejected` with the node's `result` in `data`, `NodeUnavailable` if no node was reached, and the
+   * errors of `SubmittedPayment.confirmed`.
    */
   async submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
     let submission = this.#submitted.get(payment.tx);
@@ -165,9 +163,9 @@ export class Wallet {
   }
 
   /**
-   * Pays: prepares and submits a payment, and builds it anew, so that it is made once, where the network has changed its
-   * fee or another payment was quicker to use the money. Calls at the same time take different outputs, or wait for
-   * change. Another call is another payment. Throws as `prepare` and `submit`.
+   * Prepares and submits a payment, and rebuilds it if the fee changes or another payment spends its inputs first.
+   * Concurrent calls use different inputs or wait for change. Each call is a new payment. Throws like `prepare` and
+   * `submit`.
    */
   async send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
     const intent = this.#intentOf(payment);
