@@ -4,7 +4,7 @@ import { FogError } from "@mobilecoin-ts/fog";
 import type { CallOptions, FogServices, ProvenTxOut, ReportSource } from "@mobilecoin-ts/fog/client";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
-import { fogUnavailable } from "../network/call-failure.ts";
+import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
 import type { ConsensusConnection } from "../network/consensus-connection.ts";
 import type { FogAccess, NetworkState, ProposeOptions, ProposeOutcome } from "../network/ledger-access.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
@@ -88,12 +88,14 @@ export class FogNetwork implements FogAccess {
   }
 
   /** @throws SdkError `FogUnavailable` */
-  spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
+  spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
     return asked(async () => {
-      const { spendings } = await this.#options.fogLedger.checkKeyImages([keyImage]);
+      const { spendings, blockCount: covered } = await this.#options.fogLedger.checkKeyImages([keyImage]);
       const key = bytesToHex(keyImage);
       if (!spendings.has(key)) throw new FogError("BadAnswer", "Fog ledger could not look up a key image");
-      return spendings.get(key)?.blockIndex;
+      const blockIndex = spendings.get(key)?.blockIndex;
+      if (blockIndex === undefined && covered < blockCount) throw missingBlock("FogUnavailable", covered);
+      return blockIndex;
     });
   }
 

@@ -119,7 +119,9 @@ export class Gifts {
     const found = await findGift(this.#core, code);
     if (found === undefined) throw unavailable("pending");
     await this.#core.sync();
-    const own = this.#core.source.outputs.find(found.keyImage);
+    const { outputs, heights } = this.#core.source;
+    const own = outputs.find(found.keyImage);
+    if (own === undefined && heights.known > outputs.blockCount) throw unavailable("pending");
     if (own === undefined) {
       throw new SdkError(
         "InvalidGift",

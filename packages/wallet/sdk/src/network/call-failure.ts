@@ -45,6 +45,15 @@ export function fogUnavailable(error: unknown): unknown {
   });
 }
 
+/** Returns the retryable error for a server that is behind the wallet, or that returned an incomplete block. */
+export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: bigint): SdkError {
+  const data = { code: "Unavailable", taken: "unknown" };
+  return new SdkError(code, `the server does not have all of block ${index} yet; retry later`, {
+    data,
+    retryable: true,
+  });
+}
+
 function neverConnected(error: unknown): boolean {
   for (let reason = error, depth = 0; reason instanceof Error && depth < 10; reason = reason.cause, depth++) {
     if ("code" in reason && NEVER_CONNECTED.has(reason.code)) return true;

@@ -85,8 +85,10 @@ export interface PaymentAccess {
   /**
    * Index of the block that spent an output, by its key image (32 bytes); undefined while it is unspent. Asked for outputs that are not
    * the account's, such as gifts. Without it the wallet reads the blocks.
+   *
+   * @param blockCount If the answer covers fewer blocks than this, throw a retryable error instead of reporting "unspent".
    */
-  spentIn?(keyImage: Uint8Array): Promise<BlockIndex | undefined>;
+  spentIn?(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined>;
   /** Place in the ledger of the output with this public key (32 bytes), if it is there. Asked and done without as `spentIn`. */
   txOutIndex?(publicKey: Uint8Array): Promise<bigint | undefined>;
 }

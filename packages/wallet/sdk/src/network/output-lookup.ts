@@ -1,5 +1,6 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { missingBlock } from "./call-failure.ts";
 import type { LedgerAccess, PaymentAccess, ScannedBlock } from "./ledger-access.ts";
 
 /** Tells of outputs that are not the account's: asks the network where it can be asked, and else reads the blocks. */
@@ -13,8 +14,8 @@ export class OutputLookup {
   }
 
   /** As `PaymentAccess.spentIn`. */
-  async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
-    if (this.#network.spentIn !== undefined) return this.#network.spentIn(keyImage);
+  async spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
+    if (this.#network.spentIn !== undefined) return this.#network.spentIn(keyImage, blockCount);
     const key = bytesToHex(keyImage);
     let { next, isFound } = this.#searches.get(key) ?? { next: 0n, isFound: false };
     if (isFound) return next;
@@ -24,6 +25,7 @@ export class OutputLookup {
       if (isFound) break;
     }
     this.#searches.set(key, { next, isFound });
+    if (!isFound && next < blockCount) throw missingBlock("NodeUnavailable", next);
     return isFound ? next : undefined;
   }
 

@@ -13,7 +13,7 @@ const U64_LIMIT = 1n << 64n;
  * Returns an amount, which may be zero, with its token.
  *
  * @param tokenId The token that the caller specified separately, if any.
- * @throws SdkError `InvalidPayment` or `AmountTooLarge`.
+ * @throws SdkError `InvalidPayment`.
  */
 export function amountWithToken(
   input: AmountInput | undefined,
@@ -21,13 +21,11 @@ export function amountWithToken(
   defaultTokenId = 0n,
 ): Amount {
   const amount = typeof input === "object" && input !== null ? input : { value: input, tokenId };
-  if (typeof amount.value === "bigint" && amount.value >= U64_LIMIT) {
-    throw new SdkError(
-      "AmountTooLarge",
-      "the amount exceeds the maximum of an output, 2^64 - 1 smallest units",
-    );
-  }
-  const value = u64(amount.value, "the amount", ' in smallest units, such as parseTokenAmount("12.5")');
+  const value = nonNegative(
+    amount.value,
+    "the amount",
+    ' in smallest units, such as parseTokenAmount("12.5")',
+  );
   const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
   if (token === (tokenId ?? token)) return { value, tokenId: token };
   throw new SdkError(
@@ -48,10 +46,22 @@ export function optionalU64(value: bigint | undefined, name: string): bigint | u
   return value === undefined || value === null ? undefined : u64(value, name);
 }
 
-function u64(value: unknown, name: string, hint = ""): bigint {
-  if (typeof value === "bigint" && value >= 0n && value < U64_LIMIT) return value;
-  const got = typeof value === "bigint" ? "a value out of range" : typeof value;
+function u64(value: unknown, name: string): bigint {
+  const number = nonNegative(value, name, "");
+  if (number < U64_LIMIT) return number;
+  throw new SdkError("InvalidPayment", `expected ${name} to be less than 2^64`);
+}
+
+function nonNegative(value: unknown, name: string, hint: string): bigint {
+  if (typeof value === "bigint" && value >= 0n) return value;
+  const got = typeof value === "bigint" ? "a negative value" : typeof value;
   throw new SdkError("InvalidPayment", `expected ${name} to be a non-negative bigint${hint}, got ${got}`);
+}
+
+/** @throws SdkError `AmountTooLarge`. Payments check this last, so that `InsufficientFunds` takes precedence. */
+export function requireFitsOutput(value: bigint): void {
+  if (value >= U64_LIMIT)
+    throw new SdkError("AmountTooLarge", "the amount exceeds 2^64 - 1 smallest units; split it");
 }
 
 /** Returns the caller's idempotency key, or a random one. @throws SdkError `InvalidPayment`. */

@@ -28,15 +28,14 @@ export async function examineAttempt(
     for (const { publicKey } of txOuts) createdIn ??= await ledger.locate(publicKey);
   }
   const blockIndex = spentIn ?? createdIn;
-  const hasExpired = blockCount >= built.tombstoneBlock;
-  if (blockIndex === undefined) return hasExpired ? "expired" : undefined;
+  if (blockIndex === undefined) return blockCount >= built.tombstoneBlock ? "expired" : undefined;
 
   const contents = await ledger.contentsOf(blockIndex);
   let hasOutputs = true;
   for (const txOut of txOuts) hasOutputs &&= isSameOutput(await contents(txOut.publicKey), txOut);
   if (hasOutputs && spends.every((spend) => spend === blockIndex)) return blockIndex;
-  // The outputs may be copies that a third party paid for, but it is more likely that the answers above were out of date.
-  if (hasOutputs && spends.includes(undefined) && !hasExpired) return undefined;
+  // A concurrent sync found these outputs after the key images were checked.
+  if (blockIndex >= blockCount) return undefined;
   return spentIn === undefined ? "outputTaken" : "inputSpent";
 }
 

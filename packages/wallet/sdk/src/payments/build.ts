@@ -62,8 +62,8 @@ export async function buildUnsigned(
   const { rings, offerProofs } = await ringsOf(inputs, taken, plan.network, network, random, choice?.skipped);
 
   const offeredCount = taken === undefined ? 0 : requiredOutputsOf(taken.offer).length;
-  const hasRoomForLock = legs.length + offeredCount + 2 <= MAX_OUTPUTS;
-  const lock = choice && lockLayoutOf(context, plan, legs, choice, hasRoomForLock);
+  const room = MAX_OUTPUTS - legs.length - offeredCount - 1;
+  const lock = choice && lockLayoutOf(context, plan, legs, choice, room);
   const builder = new TransactionBuilder({
     blockVersion: blockVersion(plan.network.blockVersion),
     memoBuilder: lock?.memoBuilder ?? intent.memoBuilder(),
@@ -85,10 +85,11 @@ export async function buildUnsigned(
     return { ...leg, publicKey: txOut.publicKey, sharedSecret };
   });
   const { changeSubaddress = CHANGE_SUBADDRESS } = terms;
-  const isChangeLock = lock !== undefined && !hasRoomForLock;
+  const requested = { ...own, changeSubaddress: account.subaddress(changeSubaddress) };
+  const isChangeLock = lock !== undefined && room <= 0;
   if (plan.change !== undefined) {
     const amount = { value: plan.change, tokenId: terms.tokenId };
-    const target = isChangeLock ? own : { ...own, changeSubaddress: account.subaddress(changeSubaddress) };
+    const target = isChangeLock ? own : requested;
     const txPrivateKey = isChangeLock ? lock.privateKey : undefined;
     outputs.push(
       otherOutput(
@@ -98,11 +99,15 @@ export async function buildUnsigned(
       ),
     );
   }
-  if (lock !== undefined && hasRoomForLock) {
+  if (lock !== undefined && room > 0) {
     // The fee's token is public, so a mask that repeats between attempts hides the same known amount each time.
     const amount = { ...feeAmount, value: 0n };
     builder.addChangeOutput(amount, own, { txPrivateKey: lock.privateKey });
     outputs.push(otherOutput("lock", lock.publicKey, amount));
+    if (lock.legacy !== undefined) {
+      builder.addChangeOutput(amount, requested, { txPrivateKey: lock.legacy.privateKey });
+      outputs.push(otherOutput("lock", lock.legacy.publicKey, amount));
+    }
   }
 
   const tombstone = builder.setTombstoneBlock(tombstoneBlock);
@@ -112,11 +117,14 @@ export async function buildUnsigned(
     unsigned = await authenticateMemos(unsigned, sender, async (memo) => signer?.memoMac?.(memo));
   }
   if (isChangeLock && changeSubaddress !== CHANGE_SUBADDRESS) {
+    unsigned = redirectOutput(unsigned, lock.publicKey, own.changeSubaddress, requested.changeSubaddress);
+  }
+  if (lock?.legacy !== undefined) {
     unsigned = redirectOutput(
       unsigned,
-      lock.publicKey,
+      lock.legacy.publicKey,
+      requested.changeSubaddress,
       own.changeSubaddress,
-      account.subaddress(changeSubaddress),
     );
   }
   const offered = unsigned.txPrefix.outputs

@@ -32,8 +32,8 @@ export interface InputChoiceOptions {
   readonly mergeFee?: bigint;
   /** How many inputs others bring. */
   readonly otherInputs?: number;
-  /** Whether the range proof also covers a lock output. */
-  readonly hasLock?: boolean;
+  /** The number of lock outputs, which the range proof also covers. */
+  readonly locks?: number;
   /** Number of TxOuts in the ledger: no ring shares a member with another, so a small ledger allows few inputs. */
   readonly txOutCount: bigint;
 }
@@ -84,10 +84,10 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
 function worthMerging(
   candidates: readonly WalletTxOut[],
   chosen: readonly PaymentInput[],
-  { amount, fee, otherInputs = 0, hasLock = false, txOutCount }: InputChoiceOptions,
+  { amount, fee, otherInputs = 0, locks = 0, txOutCount }: InputChoiceOptions,
 ): readonly WalletTxOut[] {
   const others = candidates.filter((output) => !chosen.includes(output));
-  const outputCount = hasLock ? 3 : 2;
+  const outputCount = 2 + locks;
   const proven = chosen.length + otherInputs + outputCount;
   const room = Math.max(QUICK_PROOF, 2 ** Math.ceil(Math.log2(proven))) - outputCount;
   const most =

@@ -1,5 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
@@ -36,6 +36,13 @@ export type Draft =
   | { readonly record: PaymentRecord; readonly network?: NetworkState }
   /** The id of a pending payment that has to finish first. */
   | { readonly blocker: string };
+
+interface Job {
+  readonly intent: Intent;
+  readonly request: DraftRequest;
+  readonly signal: AbortSignal | undefined;
+  isStoring: boolean;
+}
 
 /** Turns intents into stored transactions: selects inputs, builds, signs and journals them, one payment at a time. */
 export class Drafter {
@@ -76,33 +83,41 @@ export class Drafter {
    *
    * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and the errors of planning and building.
    */
-  draft(intent: Intent, request: DraftRequest): Promise<Draft> {
+  async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
+    const job: Job = { intent, request, signal, isStoring: false };
+    const draft = this.exclusively(() => this.#draft(job));
+    // Once the transaction is being stored, the caller has to learn about it even if it has given up.
+    return abortable(draft, signal).catch((error: unknown) =>
+      job.isStoring ? draft : Promise.reject(error),
+    );
+  }
+
+  async #draft(job: Job): Promise<Draft> {
     const { planner, sync } = this.#options;
-    return this.exclusively(async () => {
-      for (;;) {
-        const { blockCount } = sync.source.outputs;
-        const { record, choice } = await this.#checkKey(intent);
-        if (!isWanted(record, request)) return { record };
-        // Two payments that both hold inputs must not wait for each other.
-        const mayWait =
-          request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
-        try {
-          const blocker = mayWait ? planner.pendingHolderOf(intent.inputs?.() ?? [], intent.id) : undefined;
-          const draft =
-            blocker === undefined ? await this.#store(intent, request, record, choice) : { blocker };
-          if (draft !== undefined) return draft;
-        } catch (error) {
-          if (!isAboutFunds(error)) throw error;
-          const blocker = mayWait && intent.inputs === undefined ? planner.blockerOf(intent) : undefined;
-          if (blocker !== undefined) return { blocker };
-          // A concurrent sync may have found that another device spent the funds on this very payment.
-          const latest =
-            sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
-          if (latest.state.kind === "paid") return { record: latest };
-          throw error;
-        }
+    const { intent, request, signal } = job;
+    for (;;) {
+      signal?.throwIfAborted();
+      const { blockCount } = sync.source.outputs;
+      const { record, choice } = await this.#checkKey(intent);
+      if (!isWanted(record, request)) return { record };
+      // Two payments that both hold inputs must not wait for each other.
+      const mayWait =
+        request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
+      try {
+        const blocker = mayWait ? planner.pendingHolderOf(intent.inputs?.() ?? [], intent.id) : undefined;
+        const draft = blocker === undefined ? await this.#store(job, record, choice) : { blocker };
+        if (draft !== undefined) return draft;
+      } catch (error) {
+        if (!isAboutFunds(error)) throw error;
+        const blocker = mayWait && intent.inputs === undefined ? planner.blockerOf(intent) : undefined;
+        if (blocker !== undefined) return { blocker };
+        // A concurrent sync may have found that another device spent the funds on this very payment.
+        const latest =
+          sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
+        if (latest.state.kind === "paid") return { record: latest };
+        throw error;
       }
-    });
+    }
   }
 
   /** Checks the journal and the ledger for earlier uses of the intent's idempotency key, and selects a free lock. */
@@ -116,16 +131,19 @@ export class Drafter {
       { canRebuild: true, isThorough: true },
     );
     if (verdict.key !== undefined) throw verdict.key === "reused" ? keyReused() : keyContested();
-    return { record, choice: { skipped: verdict.skipped ?? [], hasCollided: record.hasCollided } };
+    return {
+      record,
+      choice: {
+        skipped: verdict.skipped ?? [],
+        isLegacyLockFree: verdict.isLegacyLockFree ?? false,
+        hasCollided: record.hasCollided,
+      },
+    };
   }
 
   /** Returns undefined if another process reserved one of the inputs while the transaction was being built. */
-  async #store(
-    intent: Intent,
-    request: DraftRequest,
-    record: PaymentRecord,
-    choice: LockChoice | undefined,
-  ): Promise<Draft | undefined> {
+  async #store(job: Job, record: PaymentRecord, choice: LockChoice | undefined): Promise<Draft | undefined> {
+    const { intent, request, signal } = job;
     const { journal, planner } = this.#options;
     const unsigned = request.type === "prepared" ? request.unsigned : undefined;
     const fixed = this.#inputsToRespend(record, choice);
@@ -137,6 +155,8 @@ export class Drafter {
     await journal.refresh((id) => journal.open.has(id));
     const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
     if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
+    signal?.throwIfAborted();
+    job.isStoring = true;
     const event = { ...request, terms: intent.terms, attempt, generation: choice?.skipped.length };
     return { record: await journal.apply(intent, event), network: plan.network };
   }

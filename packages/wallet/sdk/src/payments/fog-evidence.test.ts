@@ -60,3 +60,26 @@ test("a forged lock blocks a key only until a recovery scan shows that the accou
   await wallet.sync();
   expect((await wallet.payment("order-1"))?.status).toEqual({ state: "paid", blockIndex: 3n });
 });
+
+test("a replica that is behind does not make a claim void after its tombstone block", async () => {
+  await using giver = await openOverFog();
+  const { code } = await giver.gifts.create(MOB, QUICKLY);
+  const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const { client } = network.ledgerService;
+  await using taker = await openWallet({ account, network: network.fog });
+  network.isHeldBack = true;
+  const { id, keyImages } = await taker.gifts.claim(code);
+  const stale = await client.checkKeyImages(keyImages);
+  for (let block = 0; block < 60; block++) network.append([]);
+  network.feed("view");
+  network.feed("ledger");
+  const current = client.checkKeyImages.bind(client);
+  const isAboutGift = (asked: readonly Uint8Array[]) => String(asked) === String(keyImages);
+  const replica = vi
+    .spyOn(client, "checkKeyImages")
+    .mockImplementation(async (asked) => (isAboutGift(asked) ? stale : current(asked)));
+  await expect(taker.sync()).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
+  replica.mockRestore();
+  await taker.sync();
+  expect((await taker.payment(id))?.status.state).toBe("paid");
+});

@@ -226,3 +226,21 @@ test("the journal records what each output is for", async () => {
     ["lock", 0n],
   ]);
 });
+
+test("a payment with changeTo conflicts with the transaction that release 9ddaf5b built for it", async () => {
+  ledger.validates = true;
+  const { tx } = await prepareOnNewDevice([toAnn], { changeTo: 5n });
+  const { publicKey } = outputTo(shop.subaddress(5n), 1n, legacyKey(shop, "order-1", "change"));
+  expect(tx.prefix.outputs.map((txOut) => txOut.publicKey)).toContainEqual(publicKey);
+  await ledger.propose(tx);
+  await using wallet = await walletOf(shop, ledger);
+  expect((await wallet.sync()).outputs.map(({ subaddressIndex }) => subaddressIndex)).toEqual([0n, 0n, 5n]);
+});
+
+test("a third party cannot block a payment with changeTo by taking both of its locks", async () => {
+  ledger.append((await prepareOnNewDevice([toAnn], { changeTo: 5n })).outputs("lock").map(squatter));
+  expect((await payFromNewDevice([toAnn], { changeTo: 5n })).status).toEqual({
+    state: "paid",
+    blockIndex: 3n,
+  });
+});

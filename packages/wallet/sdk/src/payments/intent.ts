@@ -1,8 +1,11 @@
 import { AccountKey, DEFAULT_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
 import { type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { spentKeyImages } from "./attempt.ts";
 import type { PaymentInput, TakenOffer } from "./inputs.ts";
+import type { PaymentRecord } from "./state.ts";
 import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
 
 /** A request to move money. The terms determine the outputs, and the other fields only affect how they are paid for. */
@@ -23,6 +26,26 @@ export interface Intent extends NamedTerms {
   readonly tombstoneBlock?: bigint | undefined;
   /** The offer that a swap takes. */
   readonly taken?: TakenOffer | undefined;
+}
+
+/** Returns whether the newest transaction of a record, which an earlier call built, respects this intent's options. */
+export function satisfiesIntent(
+  { terms, attempts }: PaymentRecord,
+  intent: Intent,
+  outputs: OwnedOutputs,
+): boolean {
+  const built = attempts.at(-1)?.built;
+  if (built === undefined) return false;
+  const { fee = built.fee, maxFee = built.fee, tombstoneBlock = built.tombstoneBlock, isSelectable } = intent;
+  const inputs = spentKeyImages(built, outputs).flatMap((keyImage) => outputs.find(keyImage) ?? []);
+  return (
+    intent.inputs === undefined &&
+    built.fee === fee &&
+    built.fee <= maxFee &&
+    built.tombstoneBlock <= tombstoneBlock &&
+    terms.changeSubaddress === intent.terms.changeSubaddress &&
+    inputs.every((input) => isSelectable?.(input) ?? true)
+  );
 }
 
 /** Returns the intent to move one particular output, less the fee, to the account's change subaddress. */

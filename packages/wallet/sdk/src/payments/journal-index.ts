@@ -18,6 +18,8 @@ interface OpenEntry {
   readonly revision: number;
   /** Milliseconds since the Unix epoch. */
   readonly since: bigint;
+  /** A payment gets its position in the list only once it is stored, so that a reader's cursor cannot pass it. */
+  readonly isListed: boolean;
 }
 
 interface Listed {
@@ -38,14 +40,19 @@ const headCodec = message<Head>("PaymentIndex", {
   recent: f.repeated(2, listedCodec),
   open: f.repeated(
     3,
-    message<OpenEntry>("OpenPayment", { id: f.string(1), revision: f.uint32(2), since: f.uint64(3) }),
+    message<OpenEntry>("OpenPayment", {
+      id: f.string(1),
+      revision: f.uint32(2),
+      since: f.uint64(3),
+      isListed: f.bool(4),
+    }),
   ),
 });
 const EMPTY: Head = { pages: 0, recent: [], open: [] };
 
 /**
- * Lists a wallet's payments in order of creation, and those that are open, at a cost that does not grow with its
- * history. An entry is written before its payment, so a crash can leave an extra entry but never a missing one.
+ * Lists all of a wallet's payments, and those that are open, at a cost that does not grow with its history. An open
+ * entry is written before its payment, so a crash can leave an extra entry but never a missing one.
  */
 export class JournalIndex {
   readonly #records: WalletRecords;
@@ -76,29 +83,40 @@ export class JournalIndex {
     return listed.slice(offset, offset + limit).map(({ id }) => id);
   }
 
-  /** Marks a payment as open before that revision is stored, and lists it if it is new. */
+  /** Marks a payment as open before that revision is stored. */
   async add(id: string, revision: number, isNew: boolean): Promise<void> {
     await this.#flush(await this.#head());
     await this.#update((head) => {
       const known = head.open.find((entry) => entry.id === id);
-      const isListed = !isNew || known !== undefined || head.recent.some((entry) => entry.id === id);
-      const entry = { id, revision: Math.max(revision, known?.revision ?? 0), since: this.#now() };
-      return {
-        ...head,
-        recent: isListed ? head.recent : [...head.recent, { id }],
-        open: [...head.open.filter((other) => other !== known), entry],
-      };
+      const isListed = known?.isListed ?? (!isNew || head.recent.some((entry) => entry.id === id));
+      const entry = { id, revision: Math.max(revision, known?.revision ?? 0), since: this.#now(), isListed };
+      return { ...head, open: [...head.open.filter((other) => other !== known), entry] };
     });
   }
 
-  /** Removes the entries of payments that are not open at the given revisions, unless they are being reopened. */
-  async close(revisions: ReadonlyMap<string, number>): Promise<void> {
-    const isClosed = ({ id, revision, since }: OpenEntry) => {
-      const closedAt = revisions.get(id);
-      return closedAt !== undefined && (closedAt >= revision || since + ORPHAN_LIFETIME_MS < this.#now());
-    };
+  /** Appends the open payments that are stored to the list. */
+  async listOpen(): Promise<void> {
+    const stored = new Set<string>();
+    for (const { id, isListed } of (await this.#head()).open) {
+      if (!isListed && (await this.#records.get(PAYMENT, id)) !== undefined) stored.add(id);
+    }
+    if (stored.size > 0) await this.#update((head) => listing(head, (id) => stored.has(id)));
+  }
+
+  /**
+   * Lists payments that are no longer open, and removes their open entries unless they are being reopened.
+   *
+   * @param revisions The stored revision of each payment, or undefined if it is not stored.
+   */
+  async close(revisions: ReadonlyMap<string, number | undefined>): Promise<void> {
+    const isClosed = ({ id, revision, since }: OpenEntry) =>
+      revisions.has(id) &&
+      ((revisions.get(id) ?? -1) >= revision || since + ORPHAN_LIFETIME_MS < this.#now());
     if (revisions.size === 0 || !(await this.#head()).open.some(isClosed)) return;
-    await this.#update((head) => ({ ...head, open: head.open.filter((entry) => !isClosed(entry)) }));
+    await this.#update((current) => {
+      const head = listing(current, (id) => revisions.get(id) !== undefined);
+      return { ...head, open: head.open.filter((entry) => !isClosed(entry)) };
+    });
   }
 
   async #head(): Promise<Head> {
@@ -118,7 +136,7 @@ export class JournalIndex {
     }
     const open = payments
       .filter(({ isOpen }) => isOpen)
-      .map((payment) => ({ ...payment, since: this.#now() }));
+      .map((payment) => ({ ...payment, since: this.#now(), isListed: true }));
     const rebuilt = headCodec.encode({ pages, recent: payments.slice(pages * PAGE_SIZE), open });
     return headCodec.decode(
       (await this.#records.update(INDEX, "", (current) => current ?? rebuilt)) ?? rebuilt,
@@ -143,4 +161,10 @@ export class JournalIndex {
       headCodec.encode(change(bytes === undefined ? EMPTY : headCodec.decode(bytes))),
     );
   }
+}
+
+function listing(head: Head, isStored: (id: string) => boolean): Head {
+  const added = head.open.filter(({ id, isListed }) => !isListed && isStored(id));
+  const open = head.open.map((entry) => (added.includes(entry) ? { ...entry, isListed: true } : entry));
+  return { ...head, recent: [...head.recent, ...added], open };
 }

@@ -1,6 +1,7 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { outcomeUnknown } from "./errors.ts";
 import { JournalIndex, PAYMENT } from "./journal-index.ts";
 import { decodeRecord, encodeRecord } from "./record-codec.ts";
 import { isOpen, type PaymentRecord } from "./state.ts";
@@ -37,7 +38,7 @@ export class JournalStore {
       if (before === undefined || (isOpen(after) && !isOpen(before))) {
         await this.index.add(id, after.revision, before === undefined);
       }
-      if (!(await this.#swap(id, seen ?? NOTHING, encodeRecord(after)))) continue;
+      if (!(await this.#swap(id, seen ?? NOTHING, after))) continue;
       // The change is durable. If this cleanup fails, the next refresh repeats it.
       if (!isOpen(after)) await this.index.close(new Map([[id, after.revision]])).catch(() => {});
       return after;
@@ -45,7 +46,8 @@ export class JournalStore {
   }
 
   /** Replaces a record if it is still `expected`, and returns whether it was. */
-  async #swap(id: string, expected: Uint8Array, next: Uint8Array): Promise<boolean> {
+  async #swap(id: string, expected: Uint8Array, record: PaymentRecord): Promise<boolean> {
+    const next = encodeRecord(record);
     let isSwapped = false;
     try {
       await this.#records.update(PAYMENT, id, (current) => {
@@ -54,7 +56,11 @@ export class JournalStore {
       });
     } catch (error) {
       // A store can fail after it has written. Reporting a failure then would hide a payment that is going to be sent.
-      const stored = await this.#records.get(PAYMENT, id).catch(() => undefined);
+      const stored = await this.#records.get(PAYMENT, id).catch(() => {
+        throw isSwapped && record.state.kind === "pending"
+          ? outcomeUnknown("the wallet's store failed", error)
+          : error;
+      });
       if (!isSwapped || !equalBytes(stored ?? NOTHING, next)) throw error;
     }
     return isSwapped;

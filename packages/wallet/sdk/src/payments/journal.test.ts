@@ -127,3 +127,22 @@ test("confirmed updates the payment, which converts to JSON", async () => {
     status: { state: "paid", blockIndex: "2" },
   });
 });
+
+test("a cursor does not pass a payment that another process is about to store", async () => {
+  await using reader = await walletOf(shop, ledger, store);
+  const ids: string[] = [];
+  let after = 0;
+  const poll = async () => {
+    const page = await reader.payments({ after });
+    ids.push(...page.payments.map(({ id }) => id));
+    after = page.cursor;
+  };
+  const watched: Store = {
+    ...store,
+    update: (name, change) => poll().then(() => store.update(name, change)),
+  };
+  await using writer = await walletOf(shop, ledger, watched);
+  await (await writer.pay(invoice, key)).confirmed(QUICKLY);
+  await poll();
+  expect(ids).toEqual(["order-1"]);
+});

@@ -58,10 +58,10 @@ export class Journal {
       const index = this.#store?.index;
       if (index === undefined) return;
       const ids = new Set([...(await index.openIds()), ...this.#open.keys()].filter((id) => !skip(id)));
-      const closed = new Map<string, number>();
+      const closed = new Map<string, number | undefined>();
       const load = async (id: string) => {
         const record = await this.#load(id);
-        if (record === undefined || !isOpen(record)) closed.set(id, record?.revision ?? -1);
+        if (record === undefined || !isOpen(record)) closed.set(id, record?.revision);
       };
       await Promise.all([...ids].map(load));
       // A store that is full or read-only must still open.
@@ -69,8 +69,9 @@ export class Journal {
     });
   }
 
-  /** Returns up to `limit` payments from position `start` on, oldest first, and the position after them. */
+  /** Returns up to `limit` payments from position `start` on, and the position after them. */
   async list(start: number, limit: number): Promise<{ records: readonly PaymentRecord[]; next: number }> {
+    await this.#store?.index.listOpen();
     const records: PaymentRecord[] = [];
     for (let next = start; ; ) {
       const ids = records.length < limit ? await this.#store?.index.ids(next, limit - records.length) : [];

@@ -6,7 +6,7 @@ import { type Amount, type BlockIndex, decryptMemo, type Memo, type TxOut } from
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { readMemo } from "../sync/wallet-tx-out.ts";
 import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
-import { PaymentKeys, type Stamp } from "./lock.ts";
+import { legacyLockOf, PaymentKeys, type Stamp } from "./lock.ts";
 import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "./outputs.ts";
 import type { Verdict } from "./state.ts";
 import { dependsOnKey, keyImageInId, type Leg, legsOf, type NamedTerms } from "./terms.ts";
@@ -21,6 +21,8 @@ export interface KeyQuery {
   readonly generation: number;
   /** Whether to ask the network about locks that the account's sync has not found. */
   readonly probes: boolean;
+  /** Whether to ask the network about the legacy lock even if `probes` is false. */
+  readonly probesLegacyLock?: boolean;
   /** Whether to check every subaddress to which release 9ddaf5b may have sent the change. */
   readonly isThorough: boolean;
 }
@@ -51,10 +53,24 @@ export class KeyEvidence {
     this.#keys = new PaymentKeys(account, payment);
   }
 
-  async verdict({ generation: known, probes, isThorough }: KeyQuery): Promise<KeyVerdict> {
+  async verdict({
+    generation: known,
+    probes,
+    probesLegacyLock = false,
+    isThorough,
+  }: KeyQuery): Promise<KeyVerdict> {
     let key: Verdict["key"];
-    for (const publicKey of this.#legacyLocks(isThorough)) {
-      const blockIndex = this.#ledger.owned.blockOf(publicKey);
+    let isLegacyLockFree = false;
+    const requested = legacyLockOf(this.#account, this.#keys, this.#payment.terms);
+    for (const publicKey of [
+      ...(requested === undefined ? [] : [requested]),
+      ...(isThorough ? this.#otherLegacyLocks() : []),
+    ]) {
+      const isLocated = publicKey === requested && (probes || probesLegacyLock);
+      const blockIndex = isLocated
+        ? await this.#ledger.locate(publicKey)
+        : this.#ledger.owned.blockOf(publicKey);
+      if (publicKey === requested) isLegacyLockFree = blockIndex === undefined;
       const finding = blockIndex === undefined ? undefined : await this.#examine(publicKey, blockIndex);
       if (typeof finding === "string") key ??= finding;
       else if (finding !== undefined && "outputs" in finding) return { paid: finding };
@@ -67,7 +83,7 @@ export class KeyEvidence {
       if (blockIndex === undefined && (probes || generation < known || this.#hasLaterLock(generation))) {
         blockIndex = await this.#ledger.locate(publicKey);
       }
-      if (blockIndex === undefined) return { skipped, ...(key && { key }) };
+      if (blockIndex === undefined) return { skipped, isLegacyLockFree, ...(key && { key }) };
       const finding = await this.#examine(publicKey, blockIndex);
       if (typeof finding === "string") key ??= finding;
       else if ("outputs" in finding) return { paid: finding };
@@ -75,13 +91,9 @@ export class KeyEvidence {
     }
   }
 
-  /** Returns the public keys that release 9ddaf5b would have given change sent to other subaddresses. */
-  #legacyLocks(isThorough: boolean): readonly Uint8Array[] {
-    const { purpose, changeSubaddress = CHANGE_SUBADDRESS } = this.#payment.terms;
-    if (purpose !== "pay") return [];
-    const spendKeys = isThorough ? [...this.#ledger.owned.changeSpendKeys()] : [];
-    if (changeSubaddress !== CHANGE_SUBADDRESS)
-      spendKeys.push(this.#account.subaddress(changeSubaddress).spendPublicKey);
+  /** Returns the public keys that release 9ddaf5b would have given change that it sent to any other subaddress. */
+  #otherLegacyLocks(): readonly Uint8Array[] {
+    const spendKeys = this.#payment.terms.purpose === "pay" ? [...this.#ledger.owned.changeSpendKeys()] : [];
     const privateKey = this.#keys.lockKey(0);
     return Point.encodeBatch(spendKeys.map((spendKey) => Point.decode(spendKey).multiply(privateKey)));
   }

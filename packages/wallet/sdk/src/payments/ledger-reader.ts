@@ -2,11 +2,11 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import type { SdkError } from "../error.ts";
+import { missingBlock } from "../network/call-failure.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import { missingBlock } from "../sync/read-block.ts";
 
 /** Payments that land together share one download of their block. */
 const CACHED_BLOCKS = 4;
@@ -51,7 +51,8 @@ export class LedgerReader {
   /** Returns the synced block that spent a key image. The network is queried only for other accounts' key images. */
   async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
     const own = this.owned.find(keyImage);
-    const blockIndex = own === undefined ? await this.lookup.spentIn(keyImage) : own.spentIn;
+    const blockIndex =
+      own === undefined ? await this.lookup.spentIn(keyImage, this.owned.blockCount) : own.spentIn;
     return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
   }
 

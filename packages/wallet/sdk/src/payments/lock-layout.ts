@@ -5,13 +5,14 @@ import { blockVersion, type MemoBuilder, supports, type TxOut } from "@mobilecoi
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
-import { PaymentKeys, TAG_LENGTH } from "./lock.ts";
+import { legacyLockOf, PaymentKeys, TAG_LENGTH } from "./lock.ts";
 import type { PaymentPlan } from "./planner.ts";
 import { canonicalLeg, type Leg } from "./terms.ts";
 
 export interface LockChoice {
   /** The outputs of third parties that hold the first locks. Their number is the generation to use. */
   readonly skipped: readonly TxOut[];
+  readonly isLegacyLockFree: boolean;
   /** Whether the legs need random keys because a third party has used their usual ones. */
   readonly hasCollided: boolean;
 }
@@ -20,6 +21,8 @@ export interface LockChoice {
 export interface LockLayout {
   readonly privateKey: Scalar;
   readonly publicKey: Uint8Array;
+  /** The keys of the second lock, if the payment needs one and the transaction has room for it. */
+  readonly legacy: { readonly privateKey: Scalar; readonly publicKey: Uint8Array } | undefined;
   readonly legKeys: readonly Scalar[];
   /** Writes the intent's memos, and the stamp into the memo of the lock. */
   readonly memoBuilder: MemoBuilder;
@@ -31,13 +34,13 @@ interface Payer {
   readonly random: RandomBytes;
 }
 
-/** @param isSeparate False if the transaction has no room for another output, so that its change serves as the lock. */
+/** @param room The number of outputs that can be added after the change. If it is 0, the change serves as the lock. */
 export function lockLayoutOf(
   payer: Payer,
   plan: PaymentPlan,
   legs: readonly Leg[],
-  { skipped, hasCollided }: LockChoice,
-  isSeparate: boolean,
+  { skipped, isLegacyLockFree, hasCollided }: LockChoice,
+  room: number,
 ): LockLayout {
   const { intent, fee, network } = plan;
   const keys = new PaymentKeys(payer.account, intent);
@@ -47,8 +50,11 @@ export function lockLayoutOf(
   const isStable = intent.terms.purpose === "pay" && !hasCollided;
   const variant = isStable ? keys.variantOf(memoFingerprint(payer, plan, legs)) : payer.random(TAG_LENGTH);
   const canStateVariant = supports(blockVersion(network.blockVersion), "encryptedMemos");
+  const legacyKey =
+    isLegacyLockFree && room > 1 ? legacyLockOf(payer.account, keys, intent.terms) : undefined;
   const memos = intent.memoBuilder();
   return {
+    legacy: legacyKey && { privateKey: keys.lockKey(0), publicKey: legacyKey },
     privateKey: keys.lockKey(generation),
     publicKey,
     legKeys:
@@ -59,8 +65,8 @@ export function lockLayoutOf(
       setFee: (amount) => memos.setFee(amount),
       memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
       memoForChange(amount, addresses, context) {
-        const isLock = equalBytes(context.txPublicKey, publicKey);
-        if (isLock && isSeparate) return keys.lockMemo(variant, fee);
+        const isLock = [publicKey, legacyKey].some((key) => key && equalBytes(context.txPublicKey, key));
+        if (isLock && room > 0) return keys.lockMemo(variant, fee);
         const memo = memos.memoForChange(amount, addresses, context);
         return isLock ? keys.stamp(memo, variant) : memo;
       },

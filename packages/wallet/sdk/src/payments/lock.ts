@@ -6,7 +6,7 @@ import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts/crypto";
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
-import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms } from "./terms.ts";
+import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms, type PaymentTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
 /** The domain that release 9ddaf5b used for all of a payment's keys. */
@@ -121,6 +121,20 @@ export class PaymentKeys {
     const key = this.#account.viewPrivateKey.toBytes();
     return Scalar.fromBytesWide(hkdfSha512({ salt: LEGACY_DOMAIN, key, info, length: 64 }));
   }
+}
+
+/**
+ * Returns the public key that release 9ddaf5b gave the change of a payment with `from` or `changeTo`. Such a payment
+ * takes this key as a second lock, so that it also conflicts with a transaction of that release.
+ */
+export function legacyLockOf(
+  account: AccountKeys,
+  keys: PaymentKeys,
+  terms: PaymentTerms,
+): Uint8Array | undefined {
+  const { changeSubaddress = CHANGE_SUBADDRESS } = terms;
+  if (changeSubaddress === CHANGE_SUBADDRESS) return undefined;
+  return keys.lockPublicKey(0, viewKeyOf(account).subaddressSpendPublicKey(changeSubaddress));
 }
 
 const changeSpendKeys = new WeakMap<AccountKeys, Point>();

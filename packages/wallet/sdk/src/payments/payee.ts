@@ -71,7 +71,7 @@ interface ResolvedPayee {
 /**
  * Returns the intent to pay one or more payees in one transaction.
  *
- * @throws SdkError `InvalidPayment` or `AmountTooLarge`; AccountError if a code cannot be decoded.
+ * @throws SdkError `InvalidPayment`; AccountError if a code cannot be decoded.
  */
 export function payIntent(
   account: AccountKeys,
@@ -94,7 +94,7 @@ export function payIntent(
       "all payees of a payment must receive the same token; make one payment per token",
     );
   }
-  const { value: amount } = positiveAmount(resolved.reduce((sum, payee) => sum + payee.amount, 0n));
+  const amount = resolved.reduce((sum, payee) => sum + payee.amount, 0n);
   const recipients = resolved.map(({ to }) => to);
   const detail = resolved.length === 1 ? "" : resolved.map((payee) => payee.amount).join(" ");
   const sender = (typeof memos === "object" && "sender" in memos ? memos.sender : undefined) ?? from;

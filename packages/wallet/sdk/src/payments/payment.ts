@@ -22,7 +22,7 @@ export type PaymentStatus =
   /** A node rejected the transaction. The payment can be retried immediately, but only with the same idempotency key. */
   | { readonly state: "refused"; readonly result: string }
   /**
-   * The payment was discarded and its inputs are free, but a copy of its transaction had left the wallet. Anyone who has
+   * The payment was discarded, or its newest transaction failed, and its inputs are free. But one of its transactions had left the wallet. Anyone who has
    * that copy can submit it until it expires, so the status later becomes `void` or `paid`.
    */
   | { readonly state: "abandoned" }

@@ -1,4 +1,4 @@
-import { type Clock, pause } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
@@ -11,7 +11,6 @@ import { Drafter } from "./drafter.ts";
 import { discarded, keyReused, outcomeUnknown, rejected } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { Journal } from "./journal.ts";
-import { KeyEvidence } from "./key-evidence.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { type Earmarks, Planner } from "./planner.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
@@ -19,7 +18,7 @@ import { Reservations } from "./reservations.ts";
 import { Settler } from "./settler.ts";
 import { failureOf, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
 import type { Submission } from "./submission.ts";
-import { canonicalTerms, type NamedTerms } from "./terms.ts";
+import type { NamedTerms } from "./terms.ts";
 import { Tracker } from "./tracker.ts";
 
 /** The default number of blocks after which a transaction expires. */
@@ -82,6 +81,10 @@ export class Pipeline {
   async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
     if (unsigned === undefined) this.#requireSigner();
     const known = await this.#known(intent);
+    requireSameTerms(
+      { ...known, terms: this.tracker.find(intent.id)?.intent?.terms ?? known.terms },
+      intent.terms,
+    );
     if (!needsTransaction(known)) return known;
     await this.resume();
     const draft = await this.drafter.draft(intent, { type: "prepared", ...(unsigned && { unsigned }) });
@@ -101,10 +104,10 @@ export class Pipeline {
       // A concurrent call may be using the key without having stored anything yet.
       const concurrent = submission.record ?? submission.intent ?? known;
       requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);
+      submission.retryWith(intent);
       await this.tracker.accepted(submission, waiting);
       // A stored transaction that turns out to be stale does not answer this request.
-      const isStale =
-        submission.builtFor === undefined && submission.failure === undefined && submission.hasEnded;
+      const isStale = !submission.hasBuilt && submission.failure === undefined && submission.hasEnded;
       if (!isStale || submission.record?.state.kind === "paid") {
         const record = outcomeOf(submission);
         requireSameTerms(record, intent.terms);
@@ -121,17 +124,6 @@ export class Pipeline {
     // Another process may have withdrawn the payment that this one was only tracking.
     const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
     return running !== undefined && wasWithdrawn ? this.submit(id, waiting) : outcomeOf(submission);
-  }
-
-  /** Returns whether the journal or the synced ledger shows that a payment was made, by any device. */
-  async isPaid(payment: NamedTerms): Promise<boolean> {
-    const known = await this.journal.findOrNew(payment);
-    if (known.state.kind === "paid") return canonicalTerms(known.terms) === canonicalTerms(payment.terms);
-    const evidence = new KeyEvidence(this.#options.account, this.ledger, payment);
-    return (
-      (await evidence.verdict({ generation: known.generation ?? 0, probes: false, isThorough: false }))
-        .paid !== undefined
-    );
   }
 
   /**
@@ -178,7 +170,7 @@ export class Pipeline {
         signal?.throwIfAborted();
         if (closing.aborted) throw outcomeUnknown("the wallet was closed");
         if (record?.state.kind === "pending") this.tracker.resume();
-        else if (!isTracked) await this.sync();
+        else if (!isTracked) await abortable(this.sync(), signal);
         await pause(clock, pollInterval ?? sync.source.pollInterval, wake);
       }
       return ended;
@@ -210,6 +202,9 @@ export function outcomeOf({ record, failure }: Submission): PaymentRecord {
   const { state } = record;
   if (state.kind === "pending") return record;
   if (state.kind === "refused") throw rejected(state.result);
+  if (state.kind === "abandoned" && record.attempts.at(-1)?.failure !== undefined) {
+    throw outcomeUnknown("the newest transaction failed, but an earlier one can still land");
+  }
   if (state.kind !== "unsigned") throw failureOf(record) ?? discarded();
   throw new SdkError(
     "SpendKeyNeeded",

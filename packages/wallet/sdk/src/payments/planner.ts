@@ -3,6 +3,7 @@ import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { requireFitsOutput } from "./arguments.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import { insufficientFunds, spentByAnother } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
@@ -109,7 +110,7 @@ export class Planner {
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
             free: isContested ? shuffled(free, this.#options.random) : free,
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
-            hasLock: !intent.isUnkeyed,
+            locks: intent.isUnkeyed ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
             otherInputs: taken === undefined ? 0 : 1,
           })
         : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];
@@ -118,6 +119,7 @@ export class Planner {
       const values = inputs.map((input) => input.amount.value);
       throw insufficientFunds("the selected outputs do not cover the amount and the fee", cost, values);
     }
+    requireFitsOutput(terms.amount);
     const tombstoneBlock = intent.tombstoneBlock ?? network.blockCount + tombstoneDistance;
     return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
   }

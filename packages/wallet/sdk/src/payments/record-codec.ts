@@ -175,12 +175,13 @@ export function decodeRecord(account: AccountKeys, bytes: Uint8Array): PaymentRe
 
 /** Reads what the journal's index needs from a record. Throws like `decodeRecord`. */
 export function decodeSummary(bytes: Uint8Array) {
-  const { id, createdAt, revision, paidIn, voidReason, state } = decoding(summaryCodec, bytes);
+  const summary = decoding(summaryCodec, bytes);
+  const { id, createdAt, revision, paidIn, voidReason, state } = summary;
   return {
     id,
     createdAt,
     revision,
-    isOpen: paidIn === undefined && voidReason === "" && state !== "undecided",
+    isOpen: paidIn === undefined && (voidReason === "" || mayStillLand(summary)) && state !== "undecided",
   };
 }
 
@@ -220,8 +221,15 @@ function migrate(account: AccountKeys, payment: NamedTerms, stored: StoredRecord
   const open = v1IsSent ? "pending" : v1Unsigned === undefined ? "prepared" : "unsigned";
   const outputs =
     attempts.at(-1)?.outputs ?? (purpose === "pay" || purpose === "fundGift" ? legsWith(0n) : []);
-  const state = stateOf({ ...stored, state: open }, outputs);
+  const state: PaymentState = mayStillLand(stored)
+    ? { kind: "abandoned" }
+    : stateOf({ ...stored, state: open }, outputs);
   return { state, attempts, generation: purpose === "adopted" ? undefined : 0 };
+}
+
+/** Version 1 called a discarded payment void even if its transaction had left the wallet. */
+function mayStillLand({ version, voidReason }: StoredSummary): boolean {
+  return version < VERSION && voidReason === "discarded";
 }
 
 function unsignedOf(stored: StoredUnsigned | undefined): UnsignedPayment {

@@ -1,3 +1,4 @@
+import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { type AttemptFailure, spentKeyImages } from "./attempt.ts";
 import { examineAttempt } from "./attempt-evidence.ts";
@@ -87,10 +88,17 @@ export class Settler {
     // An attempt fails as soon as any output takes its lock, so there is nothing to learn about the key before that.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
     const evidence = new KeyEvidence(this.#account, this.#ledger, record);
+    // The largest batches have no room for a second lock, so consensus would not report that it is taken.
+    const probesLegacyLock = record.hasCollided || record.terms.recipients.length + 3 > MAX_OUTPUTS;
     const hasCollided = [...failures.values()].includes("outputTaken");
     return {
       failures,
-      ...(await evidence.verdict({ generation, probes: probes || hasCollided, isThorough })),
+      ...(await evidence.verdict({
+        generation,
+        probes: probes || hasCollided,
+        probesLegacyLock,
+        isThorough,
+      })),
     };
   }
 }

@@ -20,6 +20,7 @@ export type PaymentState =
   /** `sender` names the only submission that may have proposed a live attempt. It is undefined if there may be several. */
   | { readonly kind: "pending"; readonly sender: string | undefined }
   | { readonly kind: "refused"; readonly result: string }
+  /** Nothing will be proposed any more, but a transaction that left the wallet can still land. */
   | { readonly kind: "abandoned" }
   | { readonly kind: "undecided" }
   | { readonly kind: "void"; readonly reason: VoidReason }
@@ -54,6 +55,8 @@ export interface Verdict {
   readonly key?: "reused" | "contested";
   /** The outputs of third parties that hold the first locks, one for each generation. */
   readonly skipped?: readonly TxOut[];
+  /** Whether the payment has a legacy lock (see `legacyLockOf`) that is not known to be taken. */
+  readonly isLegacyLockFree?: boolean;
 }
 
 interface NewAttempt {
@@ -75,7 +78,7 @@ export type PaymentEvent =
   /** The newest transaction is about to be handed to the caller. */
   | { readonly type: "exported" }
   /** A caller requested that the stored transaction be proposed. */
-  | { readonly type: "submitted"; readonly sender: string }
+  | { readonly type: "submitted"; readonly sender: string; readonly terms?: PaymentTerms }
   /** A submission is about to propose a payment that another one started. */
   | { readonly type: "joined"; readonly sender: string }
   /** None of this submission's proposals was taken. `result` is the node's rejection, if a node was reached. */
@@ -110,7 +113,7 @@ export function newRecord({ id, terms }: NamedTerms, createdAt: bigint): Payment
  * that was submitted.
  */
 export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
-  if ("terms" in event) requireSameTerms(record, event.terms);
+  if ("terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
   return changes === undefined ? record : { ...record, ...changes, revision: record.revision + 1 };
 }
@@ -172,7 +175,8 @@ function withAttempt(
   state: PaymentState,
 ): Changes {
   const live = liveAttempts(record);
-  const earlier = record.state.kind === "pending" ? exposed(live) : live;
+  // A transaction that never left the wallet can simply be deleted.
+  const earlier = record.state.kind === "pending" ? exposed(live) : live.filter(({ isExposed }) => isExposed);
   return {
     terms,
     state,
@@ -230,12 +234,16 @@ function observe(
     hasCollided: record.hasCollided || reasons.includes("outputTaken"),
   };
   const progress = attempts.every((attempt, i) => attempt === record.attempts[i]) ? undefined : changes;
-  if (reasons.includes(undefined)) return progress;
+  // Only the newest attempt is ever proposed.
+  const newest = reasons.at(-1);
+  if (newest === undefined) return progress;
+  const isRepairable = newest !== "expired" && key === undefined && canRebuild;
+  if (isRepairable && record.state.kind === "pending") return progress;
+  if (reasons.includes(undefined)) {
+    return record.state.kind === "abandoned" ? progress : { ...changes, state: { kind: "abandoned" } };
+  }
   if (key === "contested") return { ...changes, state: { kind: "undecided" } };
-  const reason = key === "reused" ? "keyReused" : (reasons.find((one) => one !== "expired") ?? "expired");
-  const isRepairable = reason === "inputSpent" || reason === "outputTaken";
-  if (isRepairable && canRebuild && record.state.kind === "pending") return progress;
-  return { ...changes, state: { kind: "void", reason } };
+  return { ...changes, state: { kind: "void", reason: key === "reused" ? "keyReused" : newest } };
 }
 
 /** @throws SdkError `IdempotencyKeyReused` if the record has different terms. */

@@ -1,10 +1,10 @@
-import { type Clock, growingPause, TaskQueue } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, growingPause, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import type { Drafter } from "./drafter.ts";
 import { outcomeUnknown, rejected } from "./errors.ts";
-import type { Intent } from "./intent.ts";
+import { type Intent, satisfiesIntent } from "./intent.ts";
 import type { Journal } from "./journal.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
 import { propose, type Rejection } from "./proposal.ts";
@@ -45,20 +45,23 @@ export type SubmissionTask = Intent | "submit" | "resume";
 export class Submission {
   readonly id: string;
   /** Undefined if the submission can only propose a stored transaction. */
-  readonly intent: Intent | undefined;
+  intent: Intent | undefined;
   /** The latest record. It is undefined until the submission has started. */
   record: PaymentRecord | undefined;
   /** Set if the submission ended with an error that the record does not explain. */
   failure: { readonly error: unknown } | undefined;
   isAccepted = false;
-  /** The network state for which this submission last built a transaction. */
-  builtFor: NetworkState | undefined;
+  hasBuilt = false;
   readonly #context: SubmissionContext;
   readonly #isResumed: boolean;
   readonly #sender: string;
   readonly #steps = new TaskQueue();
   /** Whether a node may have accepted a live attempt. From then on, only the ledger can end the payment. */
   #mayBeTaken = false;
+  /** The network state for which the current intent was last built. */
+  #builtFor: NetworkState | undefined;
+  /** The last rejection of a live attempt. A payment that a node has seen does not go back to `prepared`. */
+  #rejection: string | undefined;
   #rebuilds = 0;
   #proposals = { of: "", count: 0, collisions: 0, dueAt: 0 };
   #shouldProbe = false;
@@ -81,6 +84,14 @@ export class Submission {
     return this.intent !== undefined && this.#rebuilds < MAX_REBUILDS;
   }
 
+  /** Makes any later rebuild use the options of a retry, which has the same terms. */
+  retryWith(intent: Intent): void {
+    if (intent === this.intent) return;
+    this.intent = intent;
+    this.#builtFor = undefined;
+    this.#rebuilds = 0;
+  }
+
   /** Takes note of a new revision of the record. */
   update(record: PaymentRecord): void {
     if (this.record !== undefined && !this.hasEnded) this.record = record;
@@ -96,7 +107,7 @@ export class Submission {
     const isDone = () => this.hasEnded || isEnough() || options.signal?.aborted === true;
     return this.#steps.run(async () => {
       if (isDone()) return undefined;
-      const blocker = await this.#obtainTransaction();
+      const blocker = await this.#obtainTransaction(options.signal);
       if (blocker !== undefined) return blocker;
       // A replacement for a rejected transaction is proposed immediately.
       for (let due = this.#due(); due !== undefined && !isDone(); due = this.#due(due)) {
@@ -108,25 +119,27 @@ export class Submission {
   }
 
   /** Ends the submission with `error`, unless a node may have accepted one of its transactions. */
-  cancel(error: unknown): Promise<void> {
-    return this.#steps.run(async () => {
-      if (this.hasEnded || this.#isResumed) return;
+  async cancel(error: unknown): Promise<void> {
+    if (this.#mayBeTaken || this.#isResumed) return;
+    await this.#steps.run(async () => {
+      if (this.hasEnded) return;
       if (this.record === undefined) this.failure = { error };
-      else await this.#withdraw(error, undefined);
+      else await this.#withdraw(error);
     });
   }
 
   /** Starts the submission, or replaces transactions that have all failed. Returns the id of a blocking payment. */
-  async #obtainTransaction(): Promise<string | undefined> {
+  async #obtainTransaction(signal: AbortSignal | undefined): Promise<string | undefined> {
     const { record } = this;
     if (record !== undefined && (this.#newest() !== undefined || !this.canRebuild)) return undefined;
     try {
-      if (record === undefined) return await this.#start();
-      this.#mayBeTaken = false;
-      const blocker = await this.#draft("rebuilt");
+      if (record === undefined) return await this.#start(signal);
+      if (liveAttempts(record).length === 0) this.#mayBeTaken = false;
+      const blocker = await this.#draft("rebuilt", signal);
       if (blocker === undefined && record.attempts.at(-1)?.failure === "outputTaken") this.#rebuilds++;
       return blocker;
     } catch (error) {
+      if (signal?.aborted && error === signal.reason) return undefined;
       if (record !== undefined) {
         this.#rebuilds = MAX_REBUILDS;
         const verdict = { failures: new Map() };
@@ -140,34 +153,44 @@ export class Submission {
     }
   }
 
-  async #start(): Promise<string | undefined> {
-    const { journal } = this.#context;
-    const sender = this.#sender;
+  async #start(signal: AbortSignal | undefined): Promise<string | undefined> {
+    const { journal, sync } = this.#context;
+    const { intent } = this;
+    const stored = journal.open.get(this.id);
     if (this.#isResumed) {
-      this.record = journal.open.get(this.id) ?? (await journal.read(this.id));
+      this.record = stored ?? (await journal.read(this.id));
       return undefined;
     }
-    const stored = journal.open.get(this.id)?.state.kind;
-    if (this.intent === undefined || stored === "prepared" || stored === "pending") {
-      this.record = await journal.apply(this.id, { type: "submitted", sender });
-      return undefined;
-    }
-    return this.#draft("started");
-  }
-
-  async #draft(type: "started" | "rebuilt"): Promise<string | undefined> {
-    if (this.intent === undefined) return undefined;
-    const draft = await this.#context.drafter.draft(this.intent, { type, sender: this.#sender });
-    if ("blocker" in draft) return draft.blocker;
-    this.record = draft.record;
-    this.builtFor = draft.network ?? this.builtFor;
+    if (stored?.state.kind === "refused") this.#rejection = stored.state.result;
+    const isPending = stored?.state.kind === "pending";
+    const isUsable =
+      intent !== undefined &&
+      stored?.state.kind === "prepared" &&
+      satisfiesIntent(stored, intent, sync.source.outputs);
+    if (intent !== undefined && !isPending && !isUsable) return this.#draft("started", signal);
+    this.record = await journal.apply(this.id, {
+      type: "submitted",
+      sender: this.#sender,
+      ...(intent && { terms: intent.terms }),
+    });
     return undefined;
   }
 
-  /** Returns the newest signed transaction that can still land. */
+  async #draft(type: "started" | "rebuilt", signal: AbortSignal | undefined): Promise<string | undefined> {
+    if (this.intent === undefined) return undefined;
+    const draft = await this.#context.drafter.draft(this.intent, { type, sender: this.#sender }, signal);
+    if ("blocker" in draft) return draft.blocker;
+    this.record = draft.record;
+    this.#builtFor = draft.network ?? this.#builtFor;
+    this.hasBuilt ||= draft.network !== undefined;
+    return undefined;
+  }
+
+  /** Returns the newest transaction, if it is signed and can still land. */
   #newest(): { readonly id: string; readonly built: PreparedPayment } | undefined {
-    const live = this.record === undefined ? [] : liveAttempts(this.record);
-    return live.flatMap(({ id, built }) => ("tx" in built ? [{ id, built }] : [])).at(-1);
+    const attempt = this.record?.attempts.at(-1);
+    if (attempt === undefined || attempt.failure !== undefined || !("tx" in attempt.built)) return undefined;
+    return { id: attempt.id, built: attempt.built };
   }
 
   /** Returns the id of the attempt that should be proposed now, unless it is `previous`. */
@@ -197,8 +220,7 @@ export class Submission {
     const backoff = growingPause(proposals.count, FIRST_BACKOFF_MS, resubmitInterval);
     proposals.dueAt = clock.now() + (response.kind === "accepted" ? resubmitInterval : backoff);
     if (response.kind === "rejected") return this.#handleRejection(response, options);
-    if (response.kind === "unreached")
-      await this.#withdraw(signal?.aborted ? signal.reason : response.error, undefined);
+    if (response.kind === "unreached") await this.#withdraw(signal?.aborted ? signal.reason : response.error);
     else this.#mayBeTaken = true;
     if (response.kind === "accepted") this.isAccepted = true;
     if (response.kind === "outputExists")
@@ -207,25 +229,26 @@ export class Submission {
   }
 
   /** Rebuilds the transaction if the network's rules have changed, and otherwise gives up if that is safe. */
-  async #handleRejection({ result, message }: Rejection, { onRetry }: WaitOptions): Promise<void> {
+  async #handleRejection({ result, message }: Rejection, { onRetry, signal }: WaitOptions): Promise<void> {
+    this.#rejection = result;
     const rejectedId = this.#newest()?.id;
     let error: unknown = rejected(result, message);
     try {
       if (this.canRebuild && (await this.#isOutdated(result))) {
         this.#rebuilds++;
-        await this.#draft("rebuilt");
+        await this.#draft("rebuilt", signal);
         if (this.#newest()?.id !== rejectedId) return;
       }
     } catch (cause) {
       error = cause;
     }
-    await this.#withdraw(error, result);
+    await this.#withdraw(error);
     if (!this.hasEnded) onRetry?.(error);
   }
 
   async #isOutdated(result: string): Promise<boolean> {
-    const before = this.builtFor;
-    if (before === undefined || result === "TombstoneBlockExceeded") return true;
+    const before = this.#builtFor;
+    if (before === undefined || result.startsWith("TombstoneBlock")) return true;
     const { blockVersion, minimumFees } = await this.#context.network.networkState();
     return (
       blockVersion !== before.blockVersion ||
@@ -235,11 +258,13 @@ export class Submission {
   }
 
   /** Fails with `error` if no proposal of this payment, by any process, can have been accepted. */
-  async #withdraw(error: unknown, result: string | undefined): Promise<void> {
+  async #withdraw(error: unknown): Promise<void> {
     const state = this.record?.state;
     if (this.#mayBeTaken || state?.kind !== "pending" || state.sender !== this.#sender) return;
     try {
-      const { kind } = (await this.#apply({ type: "withdrawn", sender: this.#sender, result })).state;
+      const { kind } = (
+        await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection })
+      ).state;
       if (kind === "prepared" || kind === "refused") this.failure = { error };
     } catch (cause) {
       // The journal still lists the payment as pending, so it will be proposed again.
@@ -247,18 +272,19 @@ export class Submission {
     }
   }
 
-  async #check({ onRetry }: WaitOptions): Promise<void> {
+  async #check({ onRetry, signal }: WaitOptions): Promise<void> {
     const { sync, settler, clock } = this.#context;
     try {
-      await sync.sync();
+      await abortable(sync.sync(), signal);
       if (this.record === undefined || this.hasEnded) return;
       const options = { canRebuild: this.canRebuild, probes: this.#shouldProbe };
       const before = this.record;
-      const { record } = await settler.settle(before, options);
+      const { record } = await abortable(settler.settle(before, options), signal);
       if (this.record === before) this.record = record;
       this.#shouldProbe = false;
       this.#unreadableSince = undefined;
     } catch (error) {
+      if (signal?.aborted) return;
       this.#unreadableSince ??= clock.now();
       const isLasting = error instanceof SdkError && !error.retryable;
       if (isLasting || clock.now() - this.#unreadableSince >= READ_TIMEOUT_MS) {

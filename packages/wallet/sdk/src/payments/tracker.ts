@@ -1,6 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { pause } from "@mobilecoin-ts/runtime";
+import { abortable, pause } from "@mobilecoin-ts/runtime";
 import { outcomeUnknown } from "./errors.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { Submission, type SubmissionContext, type SubmissionTask } from "./submission.ts";
@@ -96,7 +96,7 @@ export class Tracker {
     const { clock, sync } = this.#options;
     const { signal, pollInterval = sync.source.pollInterval } = options;
     for (;;) {
-      const blockerId = await submission.step(options, isEnough);
+      const blockerId = await abortable(submission.step(options, isEnough), signal);
       if (this.find(submission.id) !== submission || isEnough()) return;
       signal?.throwIfAborted();
       if (blockerId === undefined) {

@@ -27,8 +27,8 @@ export class GiftsAndOffers implements Earmarks {
   readonly #records: WalletRecords;
   readonly #source: AccountSource;
   readonly #onChange: () => void;
-  /** By key image in hex. */
-  #offers: ReadonlyMap<string, SignedContingentInput> = new Map();
+  /** By key image in hex. Concurrent processes can offer the same output. */
+  #offers: ReadonlyMap<string, Offers> = new Map();
 
   /** @param onChange Called when an offer is added. */
   constructor(records: WalletRecords, source: AccountSource, onChange: () => void) {
@@ -39,14 +39,13 @@ export class GiftsAndOffers implements Earmarks {
 
   /** The account's offers that can still be taken. */
   get offers(): Offers {
-    return [...this.#offers.values()].filter((offer) => this.#isOpen(offer));
+    return [...this.#offers.values()].flat().filter((offer) => this.#isOpen(offer));
   }
 
   has(output: WalletTxOut): boolean {
     if (isGift(output)) return true;
     if (this.#offers.size === 0) return false;
-    const offer = this.#offers.get(bytesToHex(output.keyImage));
-    return offer !== undefined && this.#isOpen(offer);
+    return this.#offers.get(bytesToHex(output.keyImage))?.some((offer) => this.#isOpen(offer)) ?? false;
   }
 
   /** Reads the stored offers without writing. Returns whether the stored list is missing or contains closed offers. */
@@ -83,7 +82,7 @@ export class GiftsAndOffers implements Earmarks {
   }
 
   #remember(offers: Offers): void {
-    this.#offers = new Map(offers.map((offer) => [bytesToHex(sciKeyImage(offer)), offer]));
+    this.#offers = Map.groupBy(offers, (offer) => bytesToHex(sciKeyImage(offer)));
   }
 
   #isOpen(offer: SignedContingentInput): boolean {

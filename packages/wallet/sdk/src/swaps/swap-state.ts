@@ -1,18 +1,13 @@
-import {
-  EmptyMemoBuilder,
-  type SignedContingentInput,
-  sciKeyImage,
-  txOutEquals,
-} from "@mobilecoin-ts/transaction";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { type SignedContingentInput, sciKeyImage, txOutEquals } from "@mobilecoin-ts/transaction";
 import type { PaymentContext } from "../payments/context.ts";
 import { requiredOutputsOf } from "../payments/inputs.ts";
-import { sweepIntent } from "../payments/intent.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**
- * What became of an offer, as the ledger tells it. `cancelled` is told to whoever made it; others see it taken.
+ * Returns an offer's state. It is `taken` only if the block that spent its input contains the outputs that it requires.
  *
- * @throws SdkError `InvalidOffer` for one that is not of this ledger, or made for another block version
+ * @throws SdkError `InvalidOffer` if the offer belongs to another ledger or block version, or can never be taken.
  */
 export async function offerStateOf(
   { source, network, pipeline }: PaymentContext,
@@ -28,15 +23,21 @@ export async function offerStateOf(
   }
   const keyImage = sciKeyImage(offer);
   const own = source.outputs.find(keyImage);
-  if (own?.spentIn !== undefined) {
-    const isCancelled = await pipeline.isPaid(sweepIntent("cancelSwap", own, () => new EmptyMemoBuilder()));
-    return isCancelled ? "cancelled" : "taken";
-  }
+  const required = requiredOutputsOf(offer);
   // Taking the offer creates these outputs, so they are checked before its key image.
-  const isBlocked = requiredOutputsOf(offer).some(
-    ({ publicKey }) => source.outputs.blockOf(publicKey) !== undefined,
-  );
-  if (own === undefined && (await pipeline.ledger.lookup.spentIn(keyImage)) !== undefined) return "taken";
+  const isBlocked = required.some(({ publicKey }) => source.outputs.blockOf(publicKey) !== undefined);
+  const { ledger } = pipeline;
+  const spentIn =
+    own === undefined ? await ledger.lookup.spentIn(keyImage, source.outputs.blockCount) : own.spentIn;
+  if (spentIn !== undefined) {
+    if (tombstoneBlock !== undefined && tombstoneBlock <= spentIn) return "expired";
+    const contents = await ledger.contentsOf(spentIn);
+    for (const { publicKey, targetKey } of required) {
+      const found = await contents(publicKey);
+      if (found === undefined || !equalBytes(found.targetKey, targetKey)) return "cancelled";
+    }
+    return "taken";
+  }
   if (tombstoneBlock !== undefined && tombstoneBlock <= blockCount) return "expired";
   if (isBlocked) throw invalidOffer("the ledger already contains one of the outputs that it requires");
   if (offer.blockVersion === blockVersion) return "open";

@@ -5,7 +5,7 @@ import {
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import { type AmountInput, optionalU64, positiveAmount } from "../payments/arguments.ts";
+import { type AmountInput, optionalU64, positiveAmount, requireFitsOutput } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { historyMemos, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
@@ -35,7 +35,7 @@ export interface OfferOptions {
 /** What has become of an offer. */
 export type SwapStatus =
   | {
-      /** `cancelled` is told to whoever made the offer; for others it is `taken`. */
+      /** `cancelled` means that the offered output was spent in any other way, for example by a payment from another device. */
       readonly state: "open" | "taken" | "cancelled" | "expired";
       readonly terms: SwapTerms;
     }
@@ -66,6 +66,7 @@ export class Swaps {
    */
   async offer(giving: AmountInput, wanting: AmountInput, options: OfferOptions = {}): Promise<SwapOffer> {
     const [give, want] = [positiveAmount(giving), positiveAmount(wanting)];
+    requireFitsOutput(want.value);
     const { partial, payTo = this.#core.account.defaultSubaddress } = options;
     const { tombstoneDistance = TOMBSTONE_DISTANCE } = options;
     const minFill = optionalU64(partial?.minFill, "minFill");
@@ -144,6 +145,10 @@ export class Swaps {
     if (own === undefined) {
       throw new SdkError("InvalidOffer", "only the account that made an offer can withdraw it");
     }
+    // An offer that has expired needs no cancelling, and its output may back a newer offer by now.
+    const { tombstoneBlock = Number.POSITIVE_INFINITY } = termsOf(withdrawn);
+    await this.#earmarks.refresh();
+    if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
     const intent = sweepIntent("cancelSwap", own, () => historyMemos(account));
     return this.#telling(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
   }

@@ -1,13 +1,14 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
+import { missingBlock } from "../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../network/ledger-access.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
 import { InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
 import { ThreadChecker } from "../scan/thread-checker.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
-import { type BlockOutputs, missingBlock } from "./read-block.ts";
+import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 

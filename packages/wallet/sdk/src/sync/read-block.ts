@@ -1,7 +1,6 @@
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
-import { SdkError } from "../error.ts";
-import { fogUnavailable } from "../network/call-failure.ts";
+import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
 import type { ScannedBlock } from "../network/ledger-access.ts";
 
 /** The outputs of one block. */
@@ -20,12 +19,4 @@ export async function readFogBlock(
   const block = blocks.find((one) => one.index === index);
   if (block === undefined) throw missingBlock("FogUnavailable", index);
   return block;
-}
-
-export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: bigint): SdkError {
-  const data = { code: "Unavailable", taken: "unknown" };
-  return new SdkError(code, `the server did not return all of block ${index}; retry later`, {
-    data,
-    retryable: true,
-  });
 }

@@ -2,11 +2,11 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import { fogUnavailable } from "../network/call-failure.ts";
+import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { Spending } from "./key-image-log.ts";
-import { type BlockOutputs, missingBlock, readFogBlock } from "./read-block.ts";
+import { type BlockOutputs, readFogBlock } from "./read-block.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /** Key images that servers look up at once. */

@@ -417,14 +417,13 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Reads a page of the payment journal, oldest first. The journal has every payment, gift, swap and merge that was made
-   * through this store.
+   * Reads a page of the payment journal, which has every payment, gift, swap and merge that was made through this
+   * store. A payment gets its position when it ends or is first read, so a saved cursor never misses one. Its status
+   * can change later: see `onPayment`.
    *
-   * @example
-   * for (let page = await wallet.payments(); page.payments.length > 0; page = await wallet.payments({ after: page.cursor })) {
-   *   for (const payment of page.payments) console.log(payment.id, payment.status.state);
-   * }
    * @throws RangeError if `after` or `limit` is not a non-negative integer.
+   * @example
+   * const { payments, cursor } = await wallet.payments({ after: savedCursor });
    */
   async payments({ after = 0, limit = 100 }: PaymentPageOptions = {}): Promise<PaymentPage> {
     if (![after, limit].every((value) => Number.isSafeInteger(value) && value >= 0)) {

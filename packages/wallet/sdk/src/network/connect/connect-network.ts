@@ -126,8 +126,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     return this.#access.fogResolver(addresses, tombstoneBlock, options);
   }
 
-  spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
-    return this.#access.spentIn(keyImage);
+  spentIn(keyImage: Uint8Array, blockCount?: bigint): Promise<BlockIndex | undefined> {
+    return this.#access.spentIn(keyImage, blockCount);
   }
 
   txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {

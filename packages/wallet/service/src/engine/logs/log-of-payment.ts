@@ -42,7 +42,7 @@ export interface BuiltOutputs {
   readonly change: readonly BuiltOutput[];
 }
 
-/** The outputs of a payment, with what its account knows of them. The lock, and outputs of swaps that others made, are omitted. */
+/** The outputs of a payment, with what its account knows of them. Locks, and outputs of swaps that others made, are omitted. */
 export function builtOutputsOf(
   account: PayingAccount,
   payment: Payment,
@@ -52,9 +52,9 @@ export function builtOutputsOf(
   const outputs: BuiltOutput[] = [];
   const change: BuiltOutput[] = [];
   const changeAddress = addressOf(account, payment.changeSubaddress ?? CHANGE_SUBADDRESS);
-  const lock = payment.transactionOutputs.find(({ role }) => role === "lock");
+  const locks = payment.transactionOutputs.filter(({ role }) => role === "lock");
   for (const txOut of txOutsOf(built)) {
-    if (lock !== undefined && equalBytes(lock.publicKey, txOut.publicKey)) continue;
+    if (locks.some(({ publicKey }) => equalBytes(publicKey, txOut.publicKey))) continue;
     const output = paid.find(({ publicKey }) => equalBytes(publicKey, txOut.publicKey));
     if (output !== undefined) {
       const { recipient, value, tokenId, sharedSecret, confirmationNumber } = output;

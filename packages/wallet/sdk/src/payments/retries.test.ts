@@ -1,0 +1,94 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../error.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+
+const shop = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const key = { idempotencyKey: "order-1", ...QUICKLY };
+const unreached = new SdkError("NodeUnavailable", "down", { retryable: true, data: { taken: "no" } });
+
+let ledger: MemoryLedger;
+let store: Store;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+  store = memoryStore();
+});
+
+/** Leaves a pending payment in the store whose transaction the node has forgotten. */
+async function payAndStop(): Promise<void> {
+  ledger.fates.push("forgotten");
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.pay(invoice, { idempotencyKey: "order-1" });
+}
+
+test("a retry does not send a stored transaction that its options exclude", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.prepare(invoice, { ...key, fee: MOB });
+  expect((await wallet.pay(invoice, { ...key, maxFee: FEE })).fee).toBe(FEE);
+  expect(ledger.proposed).toHaveLength(1);
+});
+
+test("a retry rebuilds a pending payment of an earlier process if the fee has risen", async () => {
+  await payAndStop();
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  await using wallet = await walletOf(shop, ledger, store);
+  const payment = await wallet.pay(invoice, key);
+  await payment.confirmed(QUICKLY);
+  expect(payment.fee).toBe(2n * FEE);
+});
+
+test("an exported unsigned transaction does not block the payment that replaced it", async () => {
+  {
+    await using wallet = await walletOf(shop, ledger, store);
+    await (await wallet.prepareUnsigned(invoice, key)).signingRequest();
+  }
+  await payAndStop();
+  for (let block = 0; block < 50; block++) ledger.append([]);
+  await using wallet = await walletOf(shop, ledger, store);
+  expect((await wallet.sync()).balance().spendable).toBe(5n * MOB);
+  expect((await wallet.payment("order-1"))?.status).toEqual({ state: "abandoned" });
+  expect(await (await wallet.pay(invoice, key)).confirmed(QUICKLY)).toBe(52n);
+});
+
+test("a payment that waits for change does not submit what another process prepared under its key", async () => {
+  ledger.fund(shop.subaddress(1n), [MOB / 2n]);
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.pay(invoice, QUICKLY);
+  const waiting = expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+  await using other = await walletOf(shop, ledger, store);
+  await other.prepare({ ...invoice, amount: 1n }, key);
+  await wallet.payment("order-1");
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  await waiting;
+  expect((await other.payment("order-1"))?.status).toEqual({ state: "prepared" });
+});
+
+test("a payment that a node has seen does not go back to prepared", async () => {
+  ledger.fates.push("rejected");
+  await using wallet = await walletOf(shop, ledger, store);
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "Rejected" });
+  vi.spyOn(ledger, "propose").mockRejectedValueOnce(unreached);
+  await expect(wallet.pay(invoice, key)).rejects.toBe(unreached);
+  expect((await wallet.payment("order-1"))?.status.state).toBe("refused");
+});
+
+test("a signal and close both interrupt a payment whose sync has stalled", async () => {
+  const networkState = vi.spyOn(ledger, "networkState").mockReturnValue(new Promise(() => {}));
+  const wallet = await walletOf(shop, ledger, store);
+  const stop = new AbortController();
+  const aborted = expect(wallet.pay(invoice, { signal: stop.signal })).rejects.toThrow("enough");
+  const closed = expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+  await vi.waitFor(() => expect(networkState).toHaveBeenCalled());
+  stop.abort(new Error("enough"));
+  await aborted;
+  await wallet.close();
+  await closed;
+});

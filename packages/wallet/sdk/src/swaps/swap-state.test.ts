@@ -1,0 +1,45 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { beforeEach, expect, test } from "vitest";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+
+const maker = AccountKey.random();
+const price = { value: 5000n, tokenId: 1n };
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(maker.defaultSubaddress, [5n * MOB]);
+});
+
+test.each([
+  ["cancelled", 0],
+  ["expired", 50],
+])(
+  "an offer is %s, not taken, if an ordinary payment spends its output %i blocks later",
+  async (state, blocks) => {
+    await using wallet = await walletOf(maker, ledger);
+    const { bytes } = await wallet.swaps.offer(MOB, price);
+    for (let block = 0; block < blocks; block++) ledger.append([]);
+    await using device = await walletOf(maker, ledger);
+    await (await device.pay({ to: device.address, amount: MOB })).confirmed(QUICKLY);
+    await using stranger = await walletOf(AccountKey.random(), ledger);
+    expect([await wallet.swaps.inspect(bytes), await stranger.swaps.inspect(bytes)]).toMatchObject([
+      { state },
+      { state },
+    ]);
+  },
+);
+
+test("cancelling an expired offer leaves a newer offer of the same output open", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const old = await wallet.swaps.offer(MOB, price, { tombstoneDistance: 1n });
+  ledger.append([]);
+  const { bytes } = await wallet.swaps.offer(MOB, price);
+  await expect(wallet.swaps.cancel(old)).rejects.toMatchObject({
+    code: "OfferUnavailable",
+    data: { state: "expired" },
+  });
+  expect(await wallet.swaps.inspect(bytes)).toMatchObject({ state: "open" });
+});
