@@ -84,8 +84,8 @@ export const MUTATIONS: readonly Mutation[] = [
     edits: [
       {
         file: `${SDK}/payments/build.ts`,
-        find: "const hasRoomForLock =",
-        replace: 'const hasRoomForLock = terms.purpose !== "pay" &&',
+        find: "const room =",
+        replace: 'const room = terms.purpose === "pay" ? 0 :',
       },
     ],
   },

@@ -90,16 +90,17 @@ describe.each([
     }
   });
 
-  test.skipIf(viewOnly)("a known output is spent in exactly one block", async () => {
-    const { network, pay, synced } = await setUp();
-    pay(0n, 1n, SENDER);
-    const [first] = await synced();
-    network.append([], [first!.outputs.outputs[0]!.keyImage]);
-    pay(0n, 1n, SENDER);
-    for (const { outputs } of await synced()) {
-      expect([0n, 1n, 2n].map((block) => outputs.maySpendIn(block))).toEqual([false, true, false]);
-    }
-  });
+  if (!viewOnly)
+    test("a known output is spent in exactly one block", async () => {
+      const { network, pay, synced } = await setUp();
+      pay(0n, 1n, SENDER);
+      const [first] = await synced();
+      network.append([], [first!.outputs.outputs[0]!.keyImage]);
+      pay(0n, 1n, SENDER);
+      for (const { outputs } of await synced()) {
+        expect([0n, 1n, 2n].map((block) => outputs.maySpendIn(block))).toEqual([false, true, false]);
+      }
+    });
 
   test("subaddresses with an untagged destination memo or an unused memo may have received change", async () => {
     const { pay, synced } = await setUp();

@@ -81,9 +81,8 @@ describe.each(["a ledger", "Fog"])("spent history over %s", (over) => {
     expect(source.outputs.outputs.map(({ spentIn }) => spentIn)).toEqual([3n, 2n]);
   });
 
-  test.runIf(over === "Fog")(
-    "leaves the Fog client, and is not added again if its blocks are read again",
-    async () => {
+  if (over === "Fog")
+    test("leaves the Fog client, and is not added again if its blocks are read again", async () => {
       const { network, open, source, state } = await setUp();
       expect(state.history.spent).toHaveLength(1);
       const reopened = open(source.store());
@@ -97,6 +96,5 @@ describe.each(["a ledger", "Fog"])("spent history over %s", (over) => {
         true,
         false,
       ]);
-    },
-  );
+    });
 });
