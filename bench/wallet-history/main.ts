@@ -6,7 +6,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 import { openWallet, SealedStore, type Store } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
-import { ACCOUNT_STATE } from "../../packages/wallet/sdk/src/sync/account-sync.ts";
+import { ACCOUNT_STATE, recordIdOf } from "../../packages/wallet/sdk/src/sync/account-records.ts";
 import { openSource } from "../../packages/wallet/sdk/src/sync/open-source.ts";
 import { decodeStoredState, StateEncoder } from "../../packages/wallet/sdk/src/sync/stored-state.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -45,9 +45,13 @@ async function prepare(
   });
   const records = new SealedStore({ store, secret });
   const view = account.viewAccountKey();
-  const state = decodeStoredState(view, (await records.get(ACCOUNT_STATE, ""))!);
+  const state = decodeStoredState(view, (await records.get(ACCOUNT_STATE, recordIdOf(overFog)))!);
   const history = syntheticHistory(template!, payments).stored;
-  await records.replace(ACCOUNT_STATE, "", new StateEncoder(view).piecesOf({ ...state, history }));
+  await records.replace(
+    ACCOUNT_STATE,
+    recordIdOf(overFog),
+    new StateEncoder(view).piecesOf({ ...state, history }),
+  );
   await store.close();
   // Empty files stand in for the journal's records, so that listing the directory costs what it would.
   if (storeAt === fileStore)
@@ -61,7 +65,7 @@ async function prepare(
       return result;
     };
     await timed("load the account state", async () => {
-      const stored = await new SealedStore({ store, secret }).get(ACCOUNT_STATE, "");
+      const stored = await new SealedStore({ store, secret }).get(ACCOUNT_STATE, recordIdOf(overFog));
       return openSource(network, { account, subaddresses: [], gapLimit: undefined, stored });
     });
     await store.close();

@@ -28,7 +28,14 @@ export function describeSignRequest(outputs: readonly ReviewedOutput[], prefix: 
         "Warning: the request does not prove who receives the money. Sign it only if you trust the wallet that created it.",
       ]
     : [];
-  return [...tableLines(rows), ...warning];
+  const unusual = kept.flatMap((output) =>
+    output.kind === "own" && output.isUnusual
+      ? [
+          `Warning: ${format(output.amount)} goes to subaddress ${output.subaddress} of this account, which wallets do not scan by default. Sign only if you use this subaddress: you cannot find the funds without its index.`,
+        ]
+      : [],
+  );
+  return [...tableLines(rows), ...warning, ...unusual];
 }
 
 function destination(output: ReviewedOutput): string {

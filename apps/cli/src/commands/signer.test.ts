@@ -97,6 +97,17 @@ describe("mobilecoin signer sign-tx", () => {
     );
   });
 
+  test("warns about change to a subaddress that wallets do not scan, unless it is named", async () => {
+    const network = new MemoryLedger();
+    network.fund(payee, Array<bigint>(20).fill(1n));
+    network.fund(account.defaultSubaddress, [10n * MOB]);
+    await using wallet = await openWallet({ account, network });
+    const payment = await wallet.prepareUnsigned({ to: payee, amount: MOB }, { changeTo: 9_999n });
+    writeFileSync(path("request"), await payment.signingRequest());
+    expect((await signTx(undefined)).err).toContain("Warning: 8.9996 MOB goes to subaddress 9999 ");
+    expect((await signTx(undefined, "--subaddress", "9999")).err).not.toContain("Warning");
+  });
+
   test("rejects a request that names a false recipient, even with --yes", async () => {
     const address = account.defaultSubaddress;
     saveRequest({ kind: "unblindingData", outputs: outputs.map((data) => ({ ...data, address })) });

@@ -11,6 +11,7 @@ import { words } from "./words.ts";
 /** Shows what a watching wallet's file asks for, and answers it. */
 export function AnswerRequest() {
   const { wallet } = useAccount();
+  const { network } = useSession();
   const [text, setText] = useState("");
   const [request, setRequest] = useState<SignerRequest>();
   const [isForeign, setForeign] = useState(false);
@@ -64,6 +65,11 @@ export function AnswerRequest() {
       {request?.kind === "payment" && (
         <div class="stack">
           <Report {...request.report} />
+          {request.unusualOutputs.map(({ subaddress, amount }, index) => (
+            <Notice key={index} tone="failed" title={words.unusual(`${subaddress}`)}>
+              <Money value={amount.value} token={tokenOf(network, amount.tokenId)} /> {words.unusualMore}
+            </Notice>
+          ))}
           {!isAnswered && (
             <div class="settings-narrow">
               <HoldButton busy={isBusy} onConfirm={() => void answer()}>

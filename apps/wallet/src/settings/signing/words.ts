@@ -23,6 +23,9 @@ export const words = defineWords({
     until: "Can be made until block",
     unknownAddress: "Somebody who is not among your people. Compare this fingerprint with the recipient:",
     someSwap: "A swap of tokens",
+    unusual: (index: string) => `This payment moves funds to subaddress ${index}`,
+    unusualMore:
+      "will be missing from your balance unless your wallet tracks this subaddress. Sign only if you use it.",
     holdToSign: "Hold to sign",
     signed: "Signed. Take the saved file to the device that watches: it makes the payment.",
     answered: "Saved. Take the file to the device that watches.",
@@ -103,6 +106,9 @@ export const words = defineWords({
     unknownAddress:
       "Jemand, der nicht unter deinen Personen ist. Vergleiche diesen Fingerabdruck mit dem Empfänger:",
     someSwap: "Ein Tausch von Währungen",
+    unusual: (index) => `Diese Zahlung verschiebt Guthaben auf die Unteradresse ${index}`,
+    unusualMore:
+      "fehlen danach in deinem Guthaben, wenn deine Wallet diese Unteradresse nicht beobachtet. Unterschreibe nur, wenn du sie verwendest.",
     holdToSign: "Halten zum Unterschreiben",
     signed: "Unterschrieben. Bring die gespeicherte Datei zum beobachtenden Gerät: Es macht die Zahlung.",
     answered: "Gespeichert. Bring die Datei zum beobachtenden Gerät.",

@@ -38,6 +38,8 @@ export interface FogAccountOptions {
   readonly subaddresses?: SubaddressTable;
   /** What `store` gave. */
   readonly stored?: Uint8Array;
+  /** Resets the stored `recoveredBlockCount` to 0, because the scan starts over. Adopted outputs are kept. */
+  readonly restartsRecovery?: boolean;
   /**
    * Told which subaddresses were ever paid, before a balance is. Gives whether it has asked to `searchFor` others because of that:
    * what was paid to them is then found first.
@@ -138,7 +140,7 @@ export class FogAccount {
       SubaddressTable.ofAccount(this.#view, [...USUAL_SUBADDRESSES, FORMER_CHANGE_SUBADDRESS]);
     this.#search = new TxOutSearch({ account, queryView, onProblem }, known?.search);
     this.#paid = new Set(known?.paid);
-    this.#recoveredBlockCount = known?.recoveredBlockCount ?? 0n;
+    this.#recoveredBlockCount = options.restartsRecovery === true ? 0n : (known?.recoveredBlockCount ?? 0n);
     for (const index of [...(known?.search.subaddresses ?? []), ...this.#paid]) this.#recognise(index);
     this.#txOuts = new ReceivedTxOuts(
       account,
@@ -153,6 +155,11 @@ export class FogAccount {
   /** What was known at the end of the last `sync`. */
   get snapshot(): FogSnapshot {
     return this.#snapshot;
+  }
+
+  /** The indices of the subaddresses that Fog view is queried for. */
+  get searchedSubaddresses(): readonly bigint[] {
+    return this.#search.state.subaddresses;
   }
 
   /**

@@ -42,9 +42,16 @@ function expectBothReject(request: TxSignRequest, code: string): void {
 }
 
 describe("an output belongs to the account", () => {
-  test.each([0n, 1n, 9_999n, CHANGE_SUBADDRESS, INPUT_SUBADDRESS])("at subaddress %s", (subaddress) => {
+  test.each([0n, 1n, 99n, CHANGE_SUBADDRESS, INPUT_SUBADDRESS])("at subaddress %s", (subaddress) => {
     const request = requestTo(account.subaddress(subaddress));
     expect(reviewSignRequest(account, request)).toEqual([{ kind: "own", subaddress, amount }]);
+  });
+
+  test.each([100n, 9_999n])("but is unusual at subaddress %s, which wallets do not scan", (subaddress) => {
+    const request = requestTo(account.subaddress(subaddress));
+    expect(reviewSignRequest(account, request)).toEqual([
+      { kind: "own", subaddress, amount, isUnusual: true },
+    ]);
   });
 
   test("without a transaction private key", () => {

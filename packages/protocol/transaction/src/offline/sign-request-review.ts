@@ -1,4 +1,9 @@
-import type { AccountKey, PublicAddress } from "@mobilecoin-ts/account";
+import {
+  type AccountKey,
+  CHANGE_SUBADDRESS,
+  GIFT_CODE_SUBADDRESS,
+  type PublicAddress,
+} from "@mobilecoin-ts/account";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import {
   OutputVerifier,
@@ -20,9 +25,20 @@ import type { Amount } from "../tx-out/amount.ts";
 import { signableRings } from "./offline-signer.ts";
 import type { OutputDisclosure, TxSignRequest } from "./signer-messages.ts";
 
+/** A wallet that is restored from its recovery phrase scans the subaddresses below this index. */
+const SCANNED_SUBADDRESSES = 100n;
+
 /** An output of a signing request. The amount is always verified against the transaction. */
 export type ReviewedOutput = { readonly amount: Amount } & (
-  | { readonly kind: "own"; readonly subaddress: bigint }
+  | {
+      readonly kind: "own";
+      readonly subaddress: bigint;
+      /**
+       * Set if wallets do not scan the subaddress by default, the caller did not name it, and the transaction pays it more than it
+       * spends from it. The owner cannot find these funds without the index.
+       */
+      readonly isUnusual?: true;
+    }
   | { readonly kind: "address"; readonly address: PublicAddress }
   /** The output is not known to be the account's, and the request does not prove a recipient. */
   | { readonly kind: "undisclosed" }
@@ -46,7 +62,7 @@ export function reviewSignRequest(
   requireConsistent(request, disclosed);
   const version = knownBlockVersion(request.blockVersion);
   const verifier = new OutputVerifier(signingAccount(account, request, subaddresses), version);
-  return request.txPrefix.outputs.map((txOut, index) => {
+  const outputs = request.txPrefix.outputs.map((txOut, index) => {
     const data = disclosed[index]!;
     const { value, tokenId } = data.unmaskedAmount;
     return {
@@ -54,11 +70,41 @@ export function reviewSignRequest(
       ...verifier.verify({ ...txOut, associatedToInputRules: false }, data),
     };
   });
+  const scanned = [CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS, ...subaddresses];
+  const received = outputs.filter((output) => output.kind === "own");
+  const spent = ownInputsOf(request);
+  return outputs.map((output) => {
+    if (output.kind !== "own" || output.amount.value === 0n) return output;
+    if (output.subaddress < SCANNED_SUBADDRESSES || scanned.includes(output.subaddress)) return output;
+    return sumLike(output, received) > sumLike(output, spent) ? { ...output, isUnusual: true } : output;
+  });
+}
+
+interface SubaddressAmount {
+  readonly subaddress: bigint;
+  readonly amount: Amount;
+}
+
+/** Returns the total of the entries that have the same subaddress and token as the first argument. */
+function sumLike({ subaddress, amount }: SubaddressAmount, entries: readonly SubaddressAmount[]): bigint {
+  return entries
+    .filter((entry) => entry.subaddress === subaddress && entry.amount.tokenId === amount.tokenId)
+    .reduce((sum, entry) => sum + entry.amount.value, 0n);
+}
+
+/** Returns the inputs as the request states them. If an index or an amount is false, the signature is invalid. */
+function ownInputsOf({ rings }: TxSignRequest): SubaddressAmount[] {
+  return rings.flatMap((ring) => {
+    if (ring.kind !== "signable") return [];
+    const { onetimeKeyDeriveData: source, amount } = ring.ring.inputSecret;
+    return source.kind === "subaddressIndex" ? [{ subaddress: source.index, amount }] : [];
+  });
 }
 
 /**
  * Verifies a signing request and returns its balance changes. An output counts as the account's only if its target key belongs to
- * the change or gift code subaddress, the subaddress of an input, or one of the first 10,000 subaddresses.
+ * the change or gift code subaddress, the subaddress of an input, or one of the first 10,000 subaddresses. Also show the user
+ * the outputs that `reviewSignRequest` marks with `isUnusual`.
  *
  * @throws TransactionError area `offlineSigner`: `InvalidField` if the request has `output_secrets`, which do not name recipients,
  * or if a ring does not match its input; area `ringCt` as `makeSigningData`; area `txSummary` as `verifyTxSummary`
@@ -88,13 +134,10 @@ export function reportOfRequest(
 
 function signingAccount(
   account: AccountKey,
-  { rings }: TxSignRequest,
+  request: TxSignRequest,
   known: readonly bigint[],
 ): SigningAccount {
-  const ofInputs = rings.flatMap((ring) => {
-    const source = ring.kind === "signable" ? ring.ring.inputSecret.onetimeKeyDeriveData : undefined;
-    return source?.kind === "subaddressIndex" ? [source.index] : [];
-  });
+  const ofInputs = ownInputsOf(request).map(({ subaddress }) => subaddress);
   const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
   return { viewPrivateKey, spendPublicKey, subaddresses: [...known, ...ofInputs] };
 }

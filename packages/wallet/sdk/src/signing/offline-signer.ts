@@ -1,7 +1,7 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { TransactionError } from "@mobilecoin-ts/transaction";
+import { type Amount, TransactionError } from "@mobilecoin-ts/transaction";
 import {
   reportOfRequest,
   reviewSignRequest,
@@ -29,7 +29,15 @@ export type SignerRequest =
    * A request to sign a payment. The report is verified against the transaction, and counts an output as the account's only if one
    * of its subaddresses can spend it.
    */
-  | { readonly kind: "payment"; readonly report: TxSummaryReport };
+  | {
+      readonly kind: "payment";
+      readonly report: TxSummaryReport;
+      /**
+       * Outputs that move funds to subaddresses that wallets do not scan by default. The report counts them as the account's, but
+       * the owner cannot find them without the index. Show them as a warning before signing.
+       */
+      readonly unusualOutputs: readonly { readonly subaddress: bigint; readonly amount: Amount }[];
+    };
 
 type Parsed =
   | { readonly kind: "keyImages"; readonly request: TxoSyncRequest }
@@ -40,17 +48,22 @@ export function viewKeysFileOf(keys: AccountKeys, outputs: OwnedOutputs): string
   const account = requireSpendKey(keys);
   const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
   const { defaultSubaddress: address } = account;
+  const firstBlock = firstBlockOf(outputs);
   return formatViewKeys({
     viewPrivate: viewPrivateKey.toBytes(),
     spendPublic: spendPublicKey.encode(),
     ...(address.fogReportUrl === "" ? {} : { address }),
-    ...(outputs.blockCount === 0n ? {} : { firstBlock: firstBlockOf(outputs) }),
+    ...(firstBlock === undefined ? {} : { firstBlock }),
   });
 }
 
-/** The block of the first output; the next block where there is none. */
-function firstBlockOf(outputs: OwnedOutputs): bigint {
-  let first: bigint = outputs.blockCount;
+/** Returns the first block that can contain the account's outputs, or undefined unless the wallet has scanned from block 0. */
+function firstBlockOf(outputs: OwnedOutputs): bigint | undefined {
+  const { coverage } = outputs;
+  let first = 0n;
+  if (coverage.kind === "allBlocks") first = outputs.blockCount;
+  else if (coverage.kind === "recovered" && coverage.firstBlock === 0n) first = coverage.blockCount;
+  if (first === 0n) return undefined;
   const stop = outputs.watch(({ output }) => {
     if (output.blockIndex < first) first = output.blockIndex;
   });
@@ -63,7 +76,15 @@ export function readSignerRequest(keys: AccountKeys, file: string): SignerReques
   const account = requireSpendKey(keys);
   const parsed = parse(keys, file);
   if (parsed.kind === "keyImages") return { kind: "keyImages", outputs: parsed.request.txos.length };
-  return { kind: "payment", report: reading(() => reportOfRequest(account, parsed.request)) };
+  return reading(() => ({
+    kind: "payment",
+    report: reportOfRequest(account, parsed.request),
+    unusualOutputs: reviewSignRequest(account, parsed.request).flatMap((output) =>
+      output.kind === "own" && output.isUnusual
+        ? [{ subaddress: output.subaddress, amount: output.amount }]
+        : [],
+    ),
+  }));
 }
 
 /** As `OpenWallet.answerSignerRequest`. */

@@ -49,6 +49,8 @@ export class SealedStore {
   readonly #parts: RecordParts;
   readonly #onDamage: (damage: StoreDamage) => void;
   readonly #turns = new TaskQueue();
+  /** For each kind, the sealed record that this object last wrote, or read with `get`. */
+  readonly #seen = new Map<string, Uint8Array | undefined>();
 
   /** @throws RangeError where the secret has not 32 bytes. */
   constructor({ store, secret, onDamage = () => {} }: SealedStoreOptions) {
@@ -59,7 +61,9 @@ export class SealedStore {
   }
 
   async get(kind: string, id: string): Promise<Uint8Array | undefined> {
-    return (await this.#read(kind, this.#cipher.name(kind, id)))?.content;
+    const found = await this.#read(kind, this.#cipher.name(kind, id));
+    this.#seen.set(kind, found?.sealed);
+    return found?.content;
   }
 
   /** As `Store.update`: one atomic step over all processes, of which `change` sees and gives the content. */
@@ -69,7 +73,7 @@ export class SealedStore {
       for (;;) {
         const found = await this.#read(kind, name);
         const next = change(found?.content);
-        if (await this.#write(name, found, next)) return next;
+        if (await this.#write(kind, name, found, next)) return next;
       }
     });
   }
@@ -77,16 +81,28 @@ export class SealedStore {
   /**
    * Puts a long content in the place of what is there, whatever that is. Pieces that this object has written before, and that are still
    * there, are neither encoded nor written again; nothing is read but the list of them.
+   *
+   * @param keeps called with the stored content if another writer has changed it. If it returns true, nothing is written.
    */
-  replace(kind: string, id: string, pieces: readonly ContentPiece[]): Promise<void> {
+  replace(
+    kind: string,
+    id: string,
+    pieces: readonly ContentPiece[],
+    keeps?: (current: Uint8Array) => boolean,
+  ): Promise<void> {
     const name = this.#cipher.name(kind, id);
     const next = pieces.length > FEW_PIECES ? pieces : concat(...pieces.map((piece) => piece.encode()));
     return this.#turns.run(async () => {
       for (;;) {
         const sealed = await this.#store.get(name);
+        if (keeps !== undefined && !isSame(sealed, this.#seen.get(kind))) {
+          const found = await this.#read(kind, name);
+          if (!isSame(found?.sealed, sealed)) continue;
+          if (found?.content !== undefined && keeps(found.content)) return;
+        }
         const opened = sealed && (await this.#cipher.open(name, sealed));
         if (sealed !== undefined && opened === undefined) await this.#putAside(kind, name, sealed);
-        else if (await this.#write(name, sealed && opened && { sealed, opened }, next)) return;
+        else if (await this.#write(kind, name, sealed && opened && { sealed, opened }, next)) return;
       }
     });
   }
@@ -98,6 +114,7 @@ export class SealedStore {
    * @returns false where the record is no longer what was found, and stays as it is
    */
   async #write(
+    kind: string,
     name: string,
     found: Omit<FoundRecord, "content"> | undefined,
     next: Content | undefined,
@@ -114,6 +131,7 @@ export class SealedStore {
       await this.#parts.discard(name, opened, found?.opened);
       return false;
     }
+    this.#seen.set(kind, sealed);
     // Whoever else was about to use one of these parts has found an earlier record than this one, and fails by it: a record that
     // was once replaced never comes back. What cannot be removed now is removed by a later update.
     await finish?.(opened).catch(() => {});

@@ -2,6 +2,7 @@ import type { AccountKey } from "@mobilecoin-ts/account";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { ContentPiece } from "../store/content-pieces.ts";
+import type { IndexRange } from "./index-ranges.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
 import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
@@ -19,6 +20,8 @@ export interface AccountSourceOptions {
   readonly stored: Uint8Array | undefined;
   /** The first block that can contain the account's outputs. Over Fog, only the recovery scan uses it. */
   readonly firstBlock?: bigint | undefined;
+  /** The subaddresses that earlier sessions on the same store issued, over Fog and over a ledger. */
+  readonly issued?: { readonly overFog: readonly IndexRange[]; readonly overLedger: readonly IndexRange[] };
 }
 
 /** How far the services are that a wallet asks, in numbers of blocks, as of their last answers. */

@@ -3,12 +3,11 @@ import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { ACCOUNT_STATE, recordIdOf, saveIssued } from "./account-records.ts";
 import type { AccountSource, SyncOptions } from "./account-source.ts";
 import { recoveryIsBehind } from "./recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
-
-/** The kind of the record that holds the account's synced state. */
-export const ACCOUNT_STATE = "account";
+import { coversMore } from "./stored-state.ts";
 
 /** The minimum time between automatic saves of the synced state, in milliseconds. */
 const SAVE_INTERVAL_MS = 10_000;
@@ -39,6 +38,7 @@ export class AccountSync {
   #saveFailure: unknown;
   #savedAt = Number.NEGATIVE_INFINITY;
   #isSaved = true;
+  #savedIssued: Uint8Array = new Uint8Array(0);
 
   constructor(options: AccountSyncOptions) {
     this.#options = options;
@@ -174,14 +174,18 @@ export class AccountSync {
 
   async #save(): Promise<void> {
     const { source, records, clock } = this.#options;
-    if (this.#isSaved || records === undefined) return;
+    if (records === undefined) return;
+    const id = recordIdOf(source.recover !== undefined);
+    this.#savedIssued = await saveIssued(records, id, source.outputs.issued.list, this.#savedIssued);
+    if (this.#isSaved) return;
     const pieces = source.storedPieces?.();
     const state = pieces === undefined ? source.store() : undefined;
     this.#isSaved = true;
     this.#savedAt = clock.now();
     try {
-      if (pieces !== undefined) await records.replace(ACCOUNT_STATE, "", pieces);
-      else if (state !== undefined) await records.update(ACCOUNT_STATE, "", () => state);
+      if (pieces !== undefined)
+        await records.replace(ACCOUNT_STATE, id, pieces, (stored) => coversMore(stored, pieces));
+      else if (state !== undefined) await records.update(ACCOUNT_STATE, id, () => state);
     } catch (error) {
       this.#isSaved = false;
       throw error;

@@ -1,19 +1,23 @@
-import type { ViewAccountKey } from "@mobilecoin-ts/account";
+import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { FogAccount, type FogAccountOptions, type FogServices } from "@mobilecoin-ts/fog/client";
 import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { AccountSource, AccountSourceOptions, ServiceHeights, SyncOptions } from "./account-source.ts";
 import { FogOutputs } from "./fog-outputs.ts";
+import type { IndexRange } from "./index-ranges.ts";
 import { isLockOutput } from "./lock-output.ts";
 import { unusableState } from "./output-record.ts";
 import { type BlockOutputs, readFogBlock } from "./read-block.ts";
 import { findingsOf, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts";
 import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
-import { GAP_LIMIT, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
+import { GAP_LIMIT, rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { WalletState } from "./wallet-state.ts";
 
-/** The most subaddresses that one `lookAt` call can add. Each costs two search keys whenever there are new blocks. */
+/**
+ * The most subaddresses that one `lookAt` call can add, and the total up to which the wallet adds them automatically.
+ * Each costs two search keys whenever there are new blocks.
+ */
 const MAX_SUBADDRESSES = 1000n;
 
 /** A recovery scan counts as complete if the server lacks no more than this many of the newest blocks. */
@@ -30,6 +34,8 @@ export class FogSource implements AccountSource {
   readonly #encoder: StateEncoder;
   /** Undefined for the default of a ledger scan, which a smaller limit for Fog does not reduce. */
   readonly #recoveryGapLimit: bigint | undefined;
+  /** The recovery scan checks all of these, even those that Fog view is not queried for. */
+  readonly #issuedOverLedger: readonly IndexRange[];
   /** The state of the recovery scan. Its findings are not used or queried until the scan completes. */
   #scan: WalletState | undefined;
   #isScanComplete = false;
@@ -39,19 +45,30 @@ export class FogSource implements AccountSource {
     { queryView, fogLedger, onProblem }: FogServices & Pick<FogAccountOptions, "onProblem">,
     options: AccountSourceOptions,
   ) {
-    const { account, subaddresses, gapLimit = 0n, stored, firstBlock = 0n } = options;
+    const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued } = options;
     this.#view = account.viewAccountKey();
-    const known = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
-    if (stored !== undefined && known.fog === undefined) throw unusableState("it was not synced over Fog");
-    this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock);
+    const loaded = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
+    if (stored !== undefined && loaded.fog === undefined) throw unusableState("it was not synced over Fog");
+    const restartsRecovery = firstBlock !== undefined && firstBlock < (loaded.firstBlock ?? 0n);
+    const known = restartsRecovery
+      ? { ...loaded, firstBlock, recoveredBlockCount: 0n, recovery: [] }
+      : loaded;
+    this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock ?? 0n);
     this.#ledger = fogLedger;
     this.#encoder = new StateEncoder(this.#view, known);
-    this.#subaddresses = new SubaddressBook(this.#view, gapLimit);
+    this.#subaddresses = new SubaddressBook(this.#view, gapLimit, [
+      ...known.subaddresses,
+      ...(issued?.overFog ?? []),
+    ]);
+    this.#issuedOverLedger = issued?.overLedger ?? [];
     this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
+    // An empty scan makes the next save store the corrected `firstBlock`.
+    else if (restartsRecovery) this.#scan = this.#openScan();
     this.#fog = new FogAccount({
       account,
       queryView,
+      restartsRecovery,
       ledger: fogLedger,
       isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
         amount.value === 0n &&
@@ -61,7 +78,13 @@ export class FogSource implements AccountSource {
       ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
     });
+    // Release 9ddaf5b stored the tracked subaddresses only in the Fog client's state.
+    if (known.subaddresses.length === 0) {
+      for (const index of this.#fog.searchedSubaddresses)
+        if (index !== DEFAULT_SUBADDRESS) this.lookAt(index);
+    }
     for (const one of subaddresses) this.lookAt(one);
+    this.#trackWithinLimit(this.#issuedOverLedger);
     this.#takeSnapshot();
   }
 
@@ -88,7 +111,7 @@ export class FogSource implements AccountSource {
     this.#isScanComplete = false;
     const scan = this.#scan ?? this.#openScan();
     this.#scan = scan;
-    for (const range of this.#subaddresses.ranges) scan.lookAt(range);
+    scan.track([...this.#subaddresses.ranges, ...this.#issuedOverLedger]);
     let end: BlockCount;
     try {
       const { blockCount } = await this.#ledger.checkKeyImages([], { signal });
@@ -113,9 +136,20 @@ export class FogSource implements AccountSource {
     if (!this.#isScanComplete || this.#scan === undefined) return;
     const findings = findingsOf(this.#view, this.#scan);
     this.#fog.adopt(findings);
+    this.#trackWithinLimit([...findings.subaddresses].map(rangeOf));
     this.outputs.takeLocks(findings.locks);
     this.#scan = this.#openScan(findings.remainder);
     this.#isScanComplete = false;
+  }
+
+  /** Tracks these subaddresses, in order, until the wallet tracks `MAX_SUBADDRESSES`. Reserved ones have no Fog address. */
+  #trackWithinLimit(ranges: readonly IndexRange[]): void {
+    let room = this.#subaddresses.ranges.reduce((left, { from, to }) => left - (to - from), MAX_SUBADDRESSES);
+    for (const { from, to } of ranges) {
+      for (let index = from; index < to && index < FIRST_RESERVED_SUBADDRESS && room > 0n; index++) {
+        if (this.#subaddresses.add(index)) room--;
+      }
+    }
   }
 
   /** Moves spent outputs and locks from the Fog client to `outputs`, so that later syncs do not process them. */
@@ -147,6 +181,7 @@ export class FogSource implements AccountSource {
       );
     }
     this.#subaddresses.add(subaddresses);
+    this.outputs.issued.add(rangeOf(subaddresses));
   }
 
   store(): Uint8Array {
@@ -157,6 +192,8 @@ export class FogSource implements AccountSource {
     return this.#encoder.piecesOf({
       ...this.outputs.state,
       fog: this.#fog.store(),
+      subaddresses: this.#subaddresses.ranges,
+      scannedBlockCount: this.#scan?.blockCount ?? 0n,
       firstBlock: this.#scan && this.outputs.firstBlock,
       recovery: this.#scan?.storedPieces() ?? [],
     });

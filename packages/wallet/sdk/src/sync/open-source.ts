@@ -17,10 +17,11 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
  * where the network lets nobody read its blocks
  */
 export function openSource(network: LedgerAccess | FogAccess, options: SourceOptions): AccountSource {
-  const { account, subaddresses, gapLimit, stored, firstBlock } = options;
+  const { account, subaddresses, gapLimit, stored, firstBlock, issued } = options;
   const isFog = "openAccount" in network;
   if (isFog && account instanceof AccountKey) return network.openAccount({ ...options, account });
   const outputs = new WalletState(account, subaddresses, gapLimit, stored, firstBlock);
+  if (issued !== undefined) outputs.track([...issued.overFog, ...issued.overLedger]);
   if (!isFog) return new LedgerSource(network, outputs, account.viewPrivateKey);
   if (network.watchAccount !== undefined) return network.watchAccount(outputs);
   throw new SdkError(

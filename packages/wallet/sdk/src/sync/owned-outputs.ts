@@ -4,6 +4,7 @@ import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/tr
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { ChangeKeys, type StoredChangeKeys } from "./change-keys.ts";
 import type { Coverage } from "./coverage.ts";
+import { IndexRanges } from "./index-ranges.ts";
 import { isLockOutput, type Lock } from "./lock-output.ts";
 import { entriesOf, SpentHistory, type StoredHistory } from "./spent-history.ts";
 import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
@@ -28,6 +29,8 @@ export interface StoredOutputs {
 
 /** An account's outputs at a block count. Only `outputs`, `balancesBySubaddress` and `watch` decode its spent history. */
 export abstract class OwnedOutputs {
+  /** @internal The subaddresses that the caller has asked to track, without those that the gap limit added. */
+  readonly issued: IndexRanges = new IndexRanges();
   readonly #view: ViewAccountKey;
   /** By key image, in hex. */
   readonly #unspent = new Map<string, WalletTxOut>();

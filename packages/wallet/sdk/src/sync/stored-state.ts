@@ -43,6 +43,8 @@ export interface StoredState extends StoredOutputs {
   readonly fog: Uint8Array | undefined;
   /** Over Fog, the number of blocks whose recovered outputs are included. */
   readonly recoveredBlockCount: BlockCount;
+  /** Over Fog, the block count that the recovery scan has reached. */
+  readonly scannedBlockCount: BlockCount;
   /** Over Fog, the state of the recovery scan, which is a stored state itself; empty if no scan has started. */
   readonly recovery: readonly ContentPiece[];
 }
@@ -51,7 +53,7 @@ export const EMPTY_STATE: StoredState = {
   ...{ blockCount: 0n, txOutCount: 0n, firstBlock: undefined, firstPublicKey: new Uint8Array(0) },
   ...{ subaddresses: [], outputs: [], unclaimed: [], unverified: [], keyImages: [], tokenIds: [] },
   ...{ history: NO_HISTORY, changeKeys: { keys: [], withUnusedMemo: 0 } },
-  ...{ fog: undefined, recoveredBlockCount: 0n, recovery: [] },
+  ...{ fog: undefined, recoveredBlockCount: 0n, scannedBlockCount: 0n, recovery: [] },
 };
 
 /** Versions below 16 belong to wallets over Fog. Version 1 is the Fog client's own format, without this envelope. */
@@ -64,7 +66,13 @@ const LEDGER_VERSION = 18;
 interface Head
   extends Pick<
     StoredState,
-    "blockCount" | "txOutCount" | "firstBlock" | "firstPublicKey" | "tokenIds" | "recoveredBlockCount"
+    | "blockCount"
+    | "txOutCount"
+    | "firstBlock"
+    | "firstPublicKey"
+    | "tokenIds"
+    | "recoveredBlockCount"
+    | "scannedBlockCount"
   > {
   readonly version: number;
   /** The short hash of the default address without Fog, 16 bytes. It identifies the account. */
@@ -111,6 +119,7 @@ const headFields: FieldsOf<Head> = {
   firstBlock: f.uint64(15, { optional: true }),
   fog: f.bytes(16),
   recoveredBlockCount: f.uint64(17),
+  scannedBlockCount: f.uint64(20),
 };
 
 const output = f.message(1, outputCodec);
@@ -144,6 +153,33 @@ const headCodec = message<Head>("StoredState", headFields);
 const listsCodec = message<Lists>("StoredState", listFields);
 const envelopeCodec = message<Head & Lists>("StoredState", { ...headFields, ...listFields });
 const versionCodec = message<Pick<Head, "version">>("StoredState", { version: f.uint32(1) });
+
+const rangesCodec = message<Pick<Head, "subaddresses">>("Ranges", { subaddresses: headFields.subaddresses });
+
+const inclusive = ({ from, to }: IndexRange) => ({ first: from, last: to - 1n });
+const exclusive = ({ first, last }: Head["subaddresses"][number]) => ({ from: first, to: last + 1n });
+
+export function encodeRanges(ranges: readonly IndexRange[]): Uint8Array {
+  return rangesCodec.encode({ subaddresses: ranges.map(inclusive) });
+}
+
+export function decodeRanges(bytes: Uint8Array | undefined): readonly IndexRange[] {
+  return bytes === undefined ? [] : rangesCodec.decode(bytes).subaddresses.map(exclusive);
+}
+
+/** Returns true if a stored state covers more blocks than the state in `pieces`, and must not be replaced by it. */
+export function coversMore(stored: Uint8Array, pieces: readonly ContentPiece[]): boolean {
+  const own = headCodec.decode(pieces[0]!.encode());
+  if (versionCodec.decode(stored).version !== own.version) return false;
+  const ownRank = rankOf(own);
+  const differences = rankOf(headCodec.decode(stored)).map((value, i) => value - ownRank[i]!);
+  return (differences.find((difference) => difference !== 0n) ?? 0n) > 0n;
+}
+
+/** Returns the measures of a state's coverage, most significant first. */
+function rankOf({ firstBlock = 1n << 64n, recoveredBlockCount, scannedBlockCount }: Head): bigint[] {
+  return [BigInt(recoveredBlockCount > 0n), -firstBlock, recoveredBlockCount, scannedBlockCount];
+}
 
 function encodeLists(lists: Partial<Lists>): Uint8Array {
   return listsCodec.encode({ ...listsCodec.defaultValue(), ...lists });
@@ -191,7 +227,7 @@ export class StateEncoder {
       ...state,
       version: fog === undefined ? LEDGER_VERSION : FOG_VERSION,
       addressHash: this.#addressHash,
-      subaddresses: state.subaddresses.map(({ from, to }) => ({ first: from, last: to - 1n })),
+      subaddresses: state.subaddresses.map(inclusive),
       spent: history.spent.map(ownedRecordOf),
       locks: history.locks,
       fog: fog ?? new Uint8Array(0),
@@ -235,7 +271,7 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
     }
     return {
       ...stored,
-      subaddresses: stored.subaddresses.map(({ first, last }) => ({ from: first, to: last + 1n })),
+      subaddresses: stored.subaddresses.map(exclusive),
       outputs: owned.map(ownedOf),
       history: { chunks, spent: spent.map(ownedOf), locks },
       unclaimed: stored.unclaimed.map(({ output, ...own }) => ({ ...foundOf(output), ...own })),

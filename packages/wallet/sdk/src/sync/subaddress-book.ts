@@ -18,6 +18,10 @@ const INDEX_LIMIT = 1n << 64n;
 /** Keys derived together. */
 const BATCH_SIZE = 1024n;
 
+export function rangeOf(subaddresses: Subaddresses): IndexRange {
+  return typeof subaddresses === "bigint" ? { from: subaddresses, to: subaddresses + 1n } : subaddresses;
+}
+
 /**
  * Tells which subaddress of an account an output was made for. Looked at are the usual ones, those that were asked for,
  * and, so that a wallet restored from its phrase finds its money, the first hundred and the hundred after each in use.
@@ -37,7 +41,7 @@ export class SubaddressBook {
     this.#account = account;
     this.#gapLimit = gapLimit;
     this.#table = SubaddressTable.ofAccount(account);
-    for (const range of [{ from: 0n, to: gapLimit }, ...known]) this.#extend(range);
+    for (const range of [{ from: 0n, to: gapLimit }, ...known]) this.extend(range);
   }
 
   /** What is looked at, beside the default subaddress and those that the account alone pays to. */
@@ -60,24 +64,24 @@ export class SubaddressBook {
    * @throws RangeError for an index that is no u64, and for more than ten million together.
    */
   add(subaddresses: Subaddresses): boolean {
-    const range =
-      typeof subaddresses === "bigint" ? { from: subaddresses, to: subaddresses + 1n } : subaddresses;
+    const range = rangeOf(subaddresses);
     if (range.from < 0n || range.to > INDEX_LIMIT || range.from > range.to) {
       throw new RangeError(`there are no subaddresses from ${range.from} to before ${range.to}`);
     }
     if (range.to - range.from > MAX_ASKED_FOR) {
       throw new RangeError(`more than ${MAX_ASKED_FOR} subaddresses cannot be looked at together`);
     }
-    return this.#extend(range);
+    return this.extend(range);
   }
 
   /** Notes that a subaddress was paid. Gives whether that brought new ones into view. */
   noteUse(index: bigint): boolean {
     if (index >= FIRST_RESERVED_SUBADDRESS) return false;
-    return this.#extend({ from: index + 1n, to: index + 1n + this.#gapLimit });
+    return this.extend({ from: index + 1n, to: index + 1n + this.#gapLimit });
   }
 
-  #extend(range: IndexRange): boolean {
+  /** Adds a range that was validated earlier, of any size. Returns whether any index was new. */
+  extend(range: IndexRange): boolean {
     const added = this.#known.add(range);
     for (const { from, to } of added) {
       const last = this.#underived.at(-1);

@@ -8,10 +8,17 @@ import { scannableOutputs } from "../scan/scannable-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { Coverage } from "./coverage.ts";
+import type { IndexRange } from "./index-ranges.ts";
 import { KeyImageLog, type Spending } from "./key-image-log.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
-import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
-import { SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
+import {
+  decodeStoredState,
+  EMPTY_STATE,
+  joinPieces,
+  StateEncoder,
+  type StoredState,
+} from "./stored-state.ts";
+import { rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { type SubaddressTxOut, UnverifiedOutputs } from "./unverified-outputs.ts";
 import {
   type FoundTxOut,
@@ -51,21 +58,24 @@ export class WalletState extends OwnedOutputs {
    * that was paid. Throws as `lookAt`.
    * @param gapLimit another number than a hundred
    * @param stored what `store` gave: goes on from there. Throws SdkError `StoredState`.
-   * @param firstBlock the first to be applied where nothing is stored; 0 unless given
+   * @param firstBlock the first block to apply (default: 0). If `stored` starts at a later block, scanning starts over.
    */
   constructor(
     account: AccountKeys,
     subaddresses: Iterable<Subaddresses> = [],
     gapLimit?: bigint,
     stored?: Uint8Array,
-    firstBlock = 0n,
+    firstBlock?: bigint,
   ) {
     const view = viewKeyOf(account);
     const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
-    // A state from a wallet over Fog may lack outputs, so scanning starts over.
+    // A state from a wallet over Fog, or one that starts too late, may lack outputs, so scanning starts over.
+    const start = firstBlock ?? 0n;
     const known =
-      decoded === undefined || decoded.fog !== undefined
-        ? { ...EMPTY_STATE, blockCount: firstBlock }
+      decoded === undefined ||
+      decoded.fog !== undefined ||
+      (firstBlock !== undefined && start < startOf(decoded, start))
+        ? { ...EMPTY_STATE, blockCount: start, firstBlock: start, subaddresses: decoded?.subaddresses ?? [] }
         : decoded;
     super(view, known);
     this.#account = account instanceof AccountKey ? account : undefined;
@@ -76,7 +86,7 @@ export class WalletState extends OwnedOutputs {
     this.#blockCount = known.blockCount;
     this.#txOutCount = known.txOutCount;
     this.#firstPublicKey = known.firstPublicKey;
-    this.#firstBlock = known.firstBlock ?? (known.firstPublicKey.length > 0 ? 0n : firstBlock);
+    this.#firstBlock = startOf(known, start);
     for (const output of known.unclaimed) this.#putAside(output);
     // If the spend key is available now, these are verified immediately. Release 9ddaf5b lists locks among them.
     this.#ownAll(
@@ -142,6 +152,12 @@ export class WalletState extends OwnedOutputs {
    */
   lookAt(subaddresses: Subaddresses): void {
     if (this.#subaddresses.add(subaddresses)) this.#claim();
+    this.issued.add(rangeOf(subaddresses));
+  }
+
+  /** @internal Tracks stored ranges, which can exceed the size limit of `lookAt`. */
+  track(ranges: readonly IndexRange[]): void {
+    if (ranges.filter((range) => this.#subaddresses.extend(range)).length > 0) this.#claim();
   }
 
   /**
@@ -270,4 +286,19 @@ export class WalletState extends OwnedOutputs {
     const output = this.findUnspent(keyImage);
     if (output !== undefined) this.put({ ...output, ...spending });
   }
+}
+
+/**
+ * Returns the block at which a state's scan started. Release 9ddaf5b did not store it: if that release skipped block 0,
+ * this is the caller's `firstBlock`, or otherwise the earliest block that the state is known to include.
+ */
+function startOf(state: StoredState, firstBlock: bigint): bigint {
+  if (state.firstBlock !== undefined) return state.firstBlock;
+  if (state.firstPublicKey.length > 0) return 0n;
+  if (firstBlock > 0n) return firstBlock;
+  let first: bigint = state.blockCount;
+  for (const { blockIndex } of [...state.outputs, ...state.unverified.map(({ found }) => found)]) {
+    if (blockIndex < first) first = blockIndex;
+  }
+  return first;
 }

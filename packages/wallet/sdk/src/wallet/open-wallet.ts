@@ -28,8 +28,8 @@ export interface OpenWalletOptions {
   readonly subaddresses?: Iterable<Subaddresses>;
   readonly gapLimit?: bigint;
   /**
-   * The first block that can hold anything of the account: none before it is read. That of `account` where it names one, else 0; Fog needs
-   * none.
+   * The first block that can contain the account's outputs (default: the one that `account` specifies, the stored one, or 0). Over Fog,
+   * only `recover` uses it. If it is earlier than the stored one, scanning starts over.
    */
   readonly firstBlock?: bigint;
   /** Whether what the account owns is learnt from the network anew, whatever is stored of it. Its payments are kept. */

@@ -1,15 +1,16 @@
+import { AccountKey } from "@mobilecoin-ts/account";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
+import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../sync/account-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
-import { ACCOUNT_STATE } from "../sync/account-sync.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
 import { type OpenedWalletOptions, OpenWallet } from "./opened-wallet.ts";
 
 export interface RestoreOptions
   extends Omit<OpenedWalletOptions, "access" | "source" | "damaged">,
-    Omit<SourceOptions, "stored"> {
+    Omit<SourceOptions, "stored" | "issued"> {
   readonly access: FogAccess | LedgerAccess;
-  /** Whether what is stored of the account, but for its payments, is left aside. */
+  /** Discards the synced state. Payments and issued subaddresses are kept. */
   readonly readsAnew?: boolean | undefined;
   /** Kinds of records that were found damaged; what is found here is added. */
   readonly damaged: Set<string>;
@@ -20,13 +21,28 @@ export interface RestoreOptions
  * network anew.
  */
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
-  const stored = options.readsAnew ? undefined : await options.records.get(ACCOUNT_STATE, "");
-  const wallet = new OpenWallet({ ...options, source: openStored(options, stored) });
+  const { records, access, account } = options;
+  const isOverFog = "openAccount" in access && account instanceof AccountKey;
+  // The state is read even if it is discarded, so that the next save replaces it whatever it covers.
+  const [own, overFog, overLedger] = await Promise.all([
+    records.get(ACCOUNT_STATE, recordIdOf(isOverFog)),
+    loadIssued(records, recordIdOf(true)),
+    loadIssued(records, recordIdOf(false)),
+  ]);
+  // Release 9ddaf5b stored the state of a wallet over Fog under the empty id.
+  const stored = options.readsAnew
+    ? undefined
+    : (own ?? (isOverFog ? await records.get(ACCOUNT_STATE, "") : undefined));
+  const source = openStored({ ...options, issued: { overFog, overLedger } }, stored);
+  const wallet = new OpenWallet({ ...options, source });
   await wallet.resume();
   return wallet;
 }
 
-function openStored(options: RestoreOptions, stored: Uint8Array | undefined): AccountSource {
+function openStored(
+  options: RestoreOptions & Pick<SourceOptions, "issued">,
+  stored: Uint8Array | undefined,
+): AccountSource {
   const { access, damaged } = options;
   try {
     return openSource(access, { ...options, stored });
