@@ -23,7 +23,10 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
     let code: string | undefined;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       code = await payAndConfirm(session, invoices, intent);
-      if (code === "IdempotencyKeyContested" && attempt === 0) {
+      if (
+        (code === "IdempotencyKeyContested" && attempt === 0) ||
+        (code === "UnknownOutput" && isGift(intent))
+      ) {
         // This is the documented remedy for a Fog wallet.
         await recover(session);
         continue;

@@ -268,8 +268,9 @@ export interface SdkErrorData {
    */
   readonly OfferUnavailable: { readonly state: "taken" | "cancelled" | "expired" };
   /**
-   * The account has no unspent output of this public key.
-   * @remedy Take one of `snapshot.outputs`.
+   * The wallet does not know an unspent output that has this public key.
+   *
+   * @remedy Use one of `snapshot.outputs`. If a wallet without Fog created the output, call `recover` first.
    * @retryable no
    */
   readonly UnknownOutput: ErrorData;

@@ -45,9 +45,10 @@ export class Gifts {
   }
 
   /**
-   * Makes a gift, and gives it with its code when the ledger has it. Until then its payment is among the wallet's open ones.
+   * Funds a gift, waits until it is in the ledger, and returns it with its code.
    *
-   * @throws SdkError as `OpenWallet.pay` and `Payment.confirmed`; TransactionError for a note that is too long
+   * @throws SdkError The errors of `OpenWallet.pay` and `Payment.confirmed`, or `UnknownOutput` over Fog if a wallet
+   * without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
    */
   async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
     const { tokenId: token, note = "", idempotencyKey, ...waiting } = options;
@@ -72,7 +73,7 @@ export class Gifts {
     const output = gift && source.outputs.findByPublicKey(gift.publicKey);
     if (output !== undefined) return new Gift(account, source.outputs, output);
     throw new SdkError(
-      "InvalidGift",
+      "UnknownOutput",
       `the gift was funded in block ${blockIndex}, but this wallet has not found its output; call recover, and then retry with the same idempotency key`,
     );
   }
