@@ -20,6 +20,9 @@ export interface Attempt {
   /** Whether a copy has left the wallet, apart from the proposals of a payment that is still pending. */
   readonly isExposed: boolean;
   readonly failure: AttemptFailure | undefined;
+  readonly changeSubaddress?: bigint | undefined;
+  /** Whether an offline signer signed it. Signing again is costly, so its inputs stay reserved until it is submitted. */
+  readonly isSignedOffline?: boolean;
 }
 
 export function newAttempt(

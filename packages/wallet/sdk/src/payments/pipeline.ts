@@ -12,7 +12,7 @@ import { discarded, keyReused, outcomeUnknown, rejected } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { Journal } from "./journal.ts";
 import { LedgerReader } from "./ledger-reader.ts";
-import { type Earmarks, Planner } from "./planner.ts";
+import { type Earmarks, Planner, requireAcceptableFee } from "./planner.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
 import { Reservations } from "./reservations.ts";
 import { Settler } from "./settler.ts";
@@ -85,6 +85,8 @@ export class Pipeline {
       { ...known, terms: this.tracker.find(intent.id)?.intent?.terms ?? known.terms },
       intent.terms,
     );
+    const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
+    if (isUnsent) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
     if (!needsTransaction(known)) return known;
     await this.resume();
     const draft = await this.drafter.draft(intent, { type: "prepared", ...(unsigned && { unsigned }) });
@@ -104,7 +106,7 @@ export class Pipeline {
       // A concurrent call may be using the key without having stored anything yet.
       const concurrent = submission.record ?? submission.intent ?? known;
       requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);
-      submission.retryWith(intent);
+      if (!this.tracker.hasWaiters(submission)) submission.retryWith(intent);
       await this.tracker.accepted(submission, waiting);
       // A stored transaction that turns out to be stale does not answer this request.
       const isStale = !submission.hasBuilt && submission.failure === undefined && submission.hasEnded;
@@ -205,6 +207,7 @@ export function outcomeOf({ record, failure }: Submission): PaymentRecord {
   if (state.kind === "abandoned" && record.attempts.at(-1)?.failure !== undefined) {
     throw outcomeUnknown("the newest transaction failed, but an earlier one can still land");
   }
+  if (state.kind === "new") throw outcomeUnknown("the payment is missing from the journal");
   if (state.kind !== "unsigned") throw failureOf(record) ?? discarded();
   throw new SdkError(
     "SpendKeyNeeded",

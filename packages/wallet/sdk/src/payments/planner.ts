@@ -86,16 +86,13 @@ export class Planner {
   /** @throws SdkError `UnknownToken`, `FeeTooHigh`, `InsufficientFunds`, `WouldNeedDefragmentation`, `SpentByAnotherPayment`. */
   async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
     const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
-    const { terms, taken, maxFee } = intent;
+    const { terms, taken } = intent;
     const { tokenId, purpose } = terms;
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
     const network = await this.#options.network.networkState();
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
-    if (maxFee !== undefined && fee > maxFee) {
-      const message = `the network requires a fee of ${fee}, but maxFee is ${maxFee}; raise maxFee to make the payment`;
-      throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
-    }
+    requireAcceptableFee(fee, intent);
     const isSweep = purpose === "claimGift" || purpose === "cancelGift" || purpose === "cancelSwap";
     // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.
     const amount = isSweep ? 0n : purpose === "merge" ? terms.amount - fee : terms.amount;
@@ -120,7 +117,9 @@ export class Planner {
       throw insufficientFunds("the selected outputs do not cover the amount and the fee", cost, values);
     }
     requireFitsOutput(terms.amount);
-    const tombstoneBlock = intent.tombstoneBlock ?? network.blockCount + tombstoneDistance;
+    const nodeLag = this.#options.ledger.owned.blockCount - network.blockCount;
+    const tombstoneBlock =
+      intent.tombstoneBlock ?? network.blockCount + (nodeLag > 0n ? nodeLag : 0n) + tombstoneDistance;
     return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
   }
 
@@ -139,6 +138,13 @@ export function minimumFeeOf({ minimumFees }: NetworkState, tokenId: bigint): bi
   if (fee !== undefined) return fee;
   const message = `the network has no fee for token ${tokenId}, so it cannot be used for payments`;
   throw new SdkError("UnknownToken", message, { data: { tokenId } });
+}
+
+/** @throws SdkError `FeeTooHigh`. */
+export function requireAcceptableFee(fee: bigint, { maxFee }: Intent): void {
+  if (maxFee === undefined || fee <= maxFee) return;
+  const message = `the fee is ${fee}, but maxFee is ${maxFee}; raise maxFee to make the payment`;
+  throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
 }
 
 function sumOf(inputs: readonly PaymentInput[]): bigint {

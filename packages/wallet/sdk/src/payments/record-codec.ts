@@ -39,6 +39,8 @@ interface StoredAttempt {
   readonly outputs: readonly StoredOutput[];
   readonly isExposed: boolean;
   readonly failure: string | undefined;
+  readonly changeSubaddress: bigint | undefined;
+  readonly isSignedOffline: boolean;
 }
 
 /** The fields that can be read without decoding any transaction. */
@@ -129,6 +131,8 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
       outputs: f.repeated(3, outputCodec),
       isExposed: f.bool(4),
       failure: f.string(5, { optional: true }),
+      changeSubaddress: f.uint64(6, { optional: true }),
+      isSignedOffline: f.bool(7),
     }),
   ),
   sender: f.string(14, { optional: true }),
@@ -147,11 +151,13 @@ export function encodeRecord({ state, attempts, generation, ...record }: Payment
     voidReason: state.kind === "void" ? state.reason : "",
     paidIn: state.kind === "paid" ? state.blockIndex : undefined,
     paidOutputs: state.kind === "paid" ? state.outputs.map(storedOutput) : [],
-    attempts: attempts.map(({ built, outputs, isExposed, failure }) => ({
-      signed: "tx" in built ? built : undefined,
-      unsigned: "tx" in built ? undefined : { ...built, unsigned: encodeUnsignedTx(built.unsigned) },
-      ...{ outputs: outputs.map(storedOutput), isExposed, failure },
-    })),
+    attempts: attempts.map(
+      ({ built, outputs, isExposed, failure, changeSubaddress, isSignedOffline = false }) => ({
+        signed: "tx" in built ? built : undefined,
+        unsigned: "tx" in built ? undefined : { ...built, unsigned: encodeUnsignedTx(built.unsigned) },
+        ...{ outputs: outputs.map(storedOutput), isExposed, failure, changeSubaddress, isSignedOffline },
+      }),
+    ),
   });
 }
 
@@ -166,7 +172,8 @@ export function decodeRecord(account: AccountKeys, bytes: Uint8Array): PaymentRe
     ...common,
     state: stateOf(stored, stored.paidOutputs.map(outputOf)),
     generation: stored.generation === undefined ? undefined : Number(stored.generation),
-    attempts: stored.attempts.map(({ signed, unsigned, outputs, isExposed, failure }) => ({
+    attempts: stored.attempts.map(({ signed, unsigned, outputs, isExposed, failure, ...rest }) => ({
+      ...rest,
       ...newAttempt(signed ?? unsignedOf(unsigned), outputs.map(outputOf), isExposed),
       failure: failure === undefined ? undefined : oneOf(FAILURES, failure),
     })),
@@ -213,7 +220,8 @@ function migrate(account: AccountKeys, payment: NamedTerms, stored: StoredRecord
         const ownRole = legs.length === 0 ? "proceeds" : "change";
         return otherOutput(amount === undefined ? "swapLeg" : ownRole, txOut.publicKey, amount);
       });
-    return newAttempt(built, [...legs, ...others], true);
+    const { changeSubaddress } = payment.terms;
+    return { ...newAttempt(built, [...legs, ...others], true), changeSubaddress, isSignedOffline: false };
   };
   const attempts = [...v1Attempts, ...(v1Unsigned === undefined ? [] : [unsignedOf(v1Unsigned)])].map(
     attemptOf,

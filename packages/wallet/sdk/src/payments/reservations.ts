@@ -14,7 +14,7 @@ interface Holders {
   readonly prefixes: ReadonlySet<number>;
 }
 
-/** Derives from the journal which outputs are reserved. Pending and unsigned payments reserve their inputs. */
+/** Derives from the journal which outputs are reserved. Pending payments and those of offline signers reserve their inputs. */
 export class Reservations {
   readonly #journal: Journal;
   readonly #outputs: OwnedOutputs;
@@ -40,7 +40,9 @@ export class Reservations {
     const records = new Map<string, PaymentRecord>();
     const prefixes = new Set<number>();
     for (const record of this.#journal.open.values()) {
-      if (record.state.kind !== "pending" && record.state.kind !== "unsigned") continue;
+      const { kind } = record.state;
+      const isSigned = kind === "prepared" && record.attempts.at(-1)?.isSignedOffline === true;
+      if (kind !== "pending" && kind !== "unsigned" && !isSigned) continue;
       const unexpired = liveAttempts(record).filter(({ built }) => built.tombstoneBlock > blockCount);
       for (const keyImage of unexpired.flatMap(({ built }) => spentKeyImages(built, this.#outputs))) {
         records.set(bytesToHex(keyImage), record);

@@ -92,3 +92,39 @@ test("a signal and close both interrupt a payment whose sync has stalled", async
   await wallet.close();
   await closed;
 });
+
+test("a concurrent retry does not override the fee limit of the caller that is waiting", async () => {
+  ledger.fates.push("forgotten");
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.pay(invoice, { pollInterval: 1 });
+  const first = wallet.pay(invoice, { ...key, maxFee: FEE });
+  const second = wallet.pay(invoice, { ...key, fee: MOB });
+  await wallet.quote({ ...invoice, amount: 1n }).catch(() => {});
+  await ledger.propose(ledger.proposed[0]!);
+  expect([(await first).fee, (await second).fee]).toEqual([FEE, FEE]);
+});
+
+test("a rejection is reported although another process has proposed the payment too", async () => {
+  const gate = Promise.withResolvers<void>();
+  const propose = vi.spyOn(ledger, "propose").mockImplementationOnce(async () => {
+    await gate.promise;
+    return { accepted: false, result: "TxFeeError", message: "too low" };
+  });
+  await using wallet = await walletOf(shop, ledger, store);
+  const rejection = expect(wallet.pay(invoice, { ...key, fee: 1n })).rejects.toMatchObject({
+    data: { result: "TxFeeError" },
+  });
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  await using _other = await walletOf(shop, ledger, store);
+  await vi.waitFor(() => expect(ledger.proposed).toHaveLength(1));
+  gate.resolve();
+  await rejection;
+});
+
+test("a payment that was signed offline keeps its inputs until it is submitted", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  const request = await (await wallet.prepareUnsigned(invoice, key)).signingRequest();
+  await wallet.acceptSigned(wallet.answerSignerRequest(request));
+  await using restarted = await walletOf(shop, ledger, store);
+  expect((await restarted.sync()).balance().spendable).toBe(0n);
+});

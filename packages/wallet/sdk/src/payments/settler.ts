@@ -5,7 +5,7 @@ import { examineAttempt } from "./attempt-evidence.ts";
 import type { Journal } from "./journal.ts";
 import { KeyEvidence } from "./key-evidence.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
-import { liveAttempts, type PaymentRecord, transition, type Verdict } from "./state.ts";
+import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "./state.ts";
 
 export interface SettleOptions {
   /** Whether the caller would build a new transaction if the present ones have failed. */
@@ -50,6 +50,12 @@ export class Settler {
     options: SettleOptions,
   ): Promise<{ record: PaymentRecord; verdict: Verdict }> {
     const verdict = await this.#cachedVerdict(record, options);
+    if (verdict.paid !== undefined && verdict.paid.attemptId === undefined) {
+      // The transaction that landed may be one that another process has stored since.
+      const latest = await this.#journal.find(record.id);
+      if (latest !== undefined && latest.revision > record.revision && isOpen(latest))
+        return this.settle(latest, options);
+    }
     const event = { type: "observed", terms: record.terms, verdict, canRebuild: options.canRebuild } as const;
     const changes = transition(record, event) !== record;
     return { verdict, record: changes ? await this.#journal.apply(record, event) : record };

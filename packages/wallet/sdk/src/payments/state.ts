@@ -82,7 +82,12 @@ export type PaymentEvent =
   /** A submission is about to propose a payment that another one started. */
   | { readonly type: "joined"; readonly sender: string }
   /** None of this submission's proposals was taken. `result` is the node's rejection, if a node was reached. */
-  | { readonly type: "withdrawn"; readonly sender: string; readonly result: string | undefined }
+  | {
+      readonly type: "withdrawn";
+      readonly sender: string;
+      readonly result: string | undefined;
+      readonly rejectedId?: string | undefined;
+    }
   | { readonly type: "discarded" }
   /** `canRebuild` keeps a pending payment open if a new transaction could still make it. */
   | {
@@ -143,7 +148,12 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     }
     case "signed": {
       if (state.kind !== "unsigned" || attempts.at(-1)?.id !== event.unsignedId) return undefined;
-      return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), event.attempt] };
+      const signed = {
+        ...event.attempt,
+        changeSubaddress: record.terms.changeSubaddress,
+        isSignedOffline: true,
+      };
+      return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), signed] };
     }
     case "exported":
       return liveAttempts(record).every(({ isExposed }) => isExposed)
@@ -157,7 +167,9 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     case "joined":
       return joined(state, event.sender);
     case "withdrawn": {
-      if (state.kind !== "pending" || state.sender !== event.sender) return undefined;
+      // `refused` promises nothing, so it needs no sole sender, as long as the newest transaction was the rejected one.
+      const isRejected = event.rejectedId !== undefined && event.rejectedId === attempts.at(-1)?.id;
+      if (state.kind !== "pending" || (state.sender !== event.sender && !isRejected)) return undefined;
       if (event.result === undefined) return { state: { kind: "prepared" } };
       // A node that reports a rejection may still have forwarded the transaction.
       return { state: { kind: "refused", result: event.result }, attempts: exposed(attempts) };
@@ -180,7 +192,7 @@ function withAttempt(
   return {
     terms,
     state,
-    attempts: [...earlier, attempt],
+    attempts: [...earlier, { ...attempt, changeSubaddress: terms.changeSubaddress }],
     generation: laterOf(record.generation, generation),
   };
 }
@@ -215,11 +227,12 @@ function observe(
   if (paid !== undefined) {
     const { blockIndex, outputs, attemptId } = paid;
     const attempts = record.attempts.filter(({ id }) => id === attemptId);
-    // Legs that the ledger revealed are in the order of the terms that were looked for.
+    // Retries may have named other change subaddresses than the transaction that landed.
+    const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
     return {
       state: { kind: "paid", blockIndex, outputs },
       attempts,
-      ...(attemptId === undefined && { terms }),
+      terms: landed ?? terms,
     };
   }
   if (!isOpen(record)) return undefined;

@@ -62,6 +62,8 @@ export class Submission {
   #builtFor: NetworkState | undefined;
   /** The last rejection of a live attempt. A payment that a node has seen does not go back to `prepared`. */
   #rejection: string | undefined;
+  /** Whether this submission made the payment pending, and so knows of every proposal from before another one joined. */
+  #isOriginator = false;
   #rebuilds = 0;
   #proposals = { of: "", count: 0, collisions: 0, dueAt: 0 };
   #shouldProbe = false;
@@ -133,7 +135,12 @@ export class Submission {
     const { record } = this;
     if (record !== undefined && (this.#newest() !== undefined || !this.canRebuild)) return undefined;
     try {
-      if (record === undefined) return await this.#start(signal);
+      if (record === undefined) {
+        const blocker = await this.#start(signal);
+        this.#isOriginator =
+          this.record?.state.kind === "pending" && this.record.state.sender === this.#sender;
+        return blocker;
+      }
       if (liveAttempts(record).length === 0) this.#mayBeTaken = false;
       const blocker = await this.#draft("rebuilt", signal);
       if (blocker === undefined && record.attempts.at(-1)?.failure === "outputTaken") this.#rebuilds++;
@@ -180,7 +187,8 @@ export class Submission {
     if (this.intent === undefined) return undefined;
     const draft = await this.#context.drafter.draft(this.intent, { type, sender: this.#sender }, signal);
     if ("blocker" in draft) return draft.blocker;
-    this.record = draft.record;
+    // The journal may have reported the outcome during the draft, and a journal without a store then forgets it.
+    if (!this.hasEnded) this.record = draft.record;
     this.#builtFor = draft.network ?? this.#builtFor;
     this.hasBuilt ||= draft.network !== undefined;
     return undefined;
@@ -220,19 +228,23 @@ export class Submission {
     const backoff = growingPause(proposals.count, FIRST_BACKOFF_MS, resubmitInterval);
     proposals.dueAt = clock.now() + (response.kind === "accepted" ? resubmitInterval : backoff);
     if (response.kind === "rejected") return this.#handleRejection(response, options);
-    if (response.kind === "unreached") await this.#withdraw(signal?.aborted ? signal.reason : response.error);
-    else this.#mayBeTaken = true;
+    if (response.kind !== "unreached") this.#mayBeTaken = true;
+    else if (!signal?.aborted) await this.#withdraw(response.error);
     if (response.kind === "accepted") this.isAccepted = true;
     if (response.kind === "outputExists")
       this.#shouldProbe = ++proposals.collisions >= COLLISIONS_BEFORE_PROBE;
-    if ("error" in response && !this.hasEnded) onRetry?.(response.error);
+    if ("error" in response && !this.hasEnded && !signal?.aborted) onRetry?.(response.error);
   }
 
   /** Rebuilds the transaction if the network's rules have changed, and otherwise gives up if that is safe. */
-  async #handleRejection({ result, message }: Rejection, { onRetry, signal }: WaitOptions): Promise<void> {
+  async #handleRejection({ result, message }: Rejection, options: WaitOptions): Promise<void> {
+    const { onRetry, signal } = options;
     this.#rejection = result;
     const rejectedId = this.#newest()?.id;
-    let error: unknown = rejected(result, message);
+    const rejection = rejected(result, message);
+    // Without a key, the caller's retry would be a second payment if this node forwarded the transaction after all.
+    if (this.intent?.isUnkeyed && rejection.retryable) this.#mayBeTaken = true;
+    let error: unknown = rejection;
     try {
       if (this.canRebuild && (await this.#isOutdated(result))) {
         this.#rebuilds++;
@@ -242,7 +254,9 @@ export class Submission {
     } catch (cause) {
       error = cause;
     }
-    await this.#withdraw(error);
+    // Nodes also reject a transaction that landed long ago.
+    if (!this.#mayBeTaken) await this.#check({ ...options, onRetry: () => {} }).catch(() => {});
+    await this.#withdraw(error, rejectedId);
     if (!this.hasEnded) onRetry?.(error);
   }
 
@@ -257,13 +271,12 @@ export class Submission {
     );
   }
 
-  /** Fails with `error` if no proposal of this payment, by any process, can have been accepted. */
-  async #withdraw(error: unknown): Promise<void> {
-    const state = this.record?.state;
-    if (this.#mayBeTaken || state?.kind !== "pending" || state.sender !== this.#sender) return;
+  /** Fails with `error` if no node is known to have taken the payment. The journal decides whether that is allowed. */
+  async #withdraw(error: unknown, rejectedId?: string): Promise<void> {
+    if (this.#mayBeTaken || this.hasEnded || !this.#isOriginator) return;
     try {
       const { kind } = (
-        await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection })
+        await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection, rejectedId })
       ).state;
       if (kind === "prepared" || kind === "refused") this.failure = { error };
     } catch (cause) {

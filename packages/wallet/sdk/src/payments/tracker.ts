@@ -50,6 +50,11 @@ export class Tracker {
     return submission;
   }
 
+  /** Returns whether a caller is still waiting for a node to accept the submission. */
+  hasWaiters(submission: Submission): boolean {
+    return this.#waiters.has(submission);
+  }
+
   /** Starts tracking the journal's pending payments that have no submission in this process. */
   resume(): void {
     for (const { id, state } of this.#options.journal.open.values()) {

@@ -108,6 +108,8 @@ export class OpenWallet implements AsyncDisposable {
   readonly #sync: AccountSync;
   #snapshot: Snapshot | undefined;
   readonly #watchers = new Set<WalletWatcher>();
+  /** Pending payments that a watcher has seen. Their exposure is stored only if they return to `prepared`. */
+  readonly #seenPending = new Set<string>();
   #isClosed = false;
 
   constructor(options: OpenedWalletOptions) {
@@ -500,13 +502,13 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   #paymentOf(record: PaymentRecord): Payment {
+    const { changeSubaddress } = record.terms;
+    // Another process may have chosen a subaddress that this one does not track yet.
+    if (changeSubaddress !== undefined) this.lookAt(changeSubaddress);
     return new Payment(record, this.#core);
   }
 
   #publishPayment(record: PaymentRecord, previous: PaymentRecord | undefined): void {
-    const { changeSubaddress } = record.terms;
-    // Another process may have chosen a subaddress that this one does not track yet.
-    if (changeSubaddress !== undefined) this.lookAt(changeSubaddress);
     const isSame =
       previous?.state.kind === record.state.kind &&
       previous.attempts.at(-1)?.id === record.attempts.at(-1)?.id;
@@ -514,6 +516,8 @@ export class OpenWallet implements AsyncDisposable {
       const payment = this.#paymentOf(record);
       for (const watcher of this.#watchers)
         isolated(() => watcher.payment(payment, this.#exposeToWatchers(record)));
+      if (record.state.kind !== "pending" && this.#seenPending.delete(record.id))
+        this.#exposeToWatchers(record);
       this.#options.events.emit({ type: "payment", payment });
     }
     this.#publishSnapshot();
@@ -522,6 +526,7 @@ export class OpenWallet implements AsyncDisposable {
   /** Returns a payment's newest transaction. The journal records the exposure before it handles any later `discard`. */
   #exposeToWatchers({ id, state, attempts }: PaymentRecord): PreparedPayment | UnsignedPayment | undefined {
     const attempt = attempts.at(-1);
+    if (state.kind === "pending") this.#seenPending.add(id);
     if (attempt?.isExposed === false && (state.kind === "prepared" || state.kind === "unsigned")) {
       this.#pipeline.journal.apply(id, { type: "exported" }).catch(() => {});
     }

@@ -178,3 +178,24 @@ describe("a payment", () => {
     expect(wallet.balances().get(0n)).toBe(6n * MOB - 3n * (18n * 10n ** 11n + 400_000_000n));
   });
 });
+
+describe("a payment without a key", () => {
+  test("is confirmed if a node rejects it long after it has landed", async () => {
+    const sent = await wallet.send(payment, { resubmitInterval: 0 });
+    for (let block = 0; block < 50; block++) ledger.append([]);
+    expect(await sent.confirmed(quickly)).toBe(2n);
+    expect(await (await new Wallet({ account: alice, ledger }).submit(sent)).confirmed()).toBe(2n);
+  });
+
+  test("does not invite a retry if a node forwards it and reports a transient error", async () => {
+    const { propose } = ledger;
+    ledger.propose = async (tx) => {
+      ledger.propose = propose;
+      await ledger.propose(tx);
+      return { accepted: false, result: "LedgerTxOutIndexOutOfBounds", message: "behind" };
+    };
+    ledger.fates.push("forgotten");
+    expect(await (await wallet.send(payment, quickly)).confirmed()).toBe(2n);
+    expect(await paidToBob()).toEqual([MOB]);
+  });
+});
