@@ -146,3 +146,12 @@ test("a cursor does not pass a payment that another process is about to store", 
   await poll();
   expect(ids).toEqual(["order-1"]);
 });
+
+test("reading a payment of another process finds its change in an untracked subaddress", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  await using other = await walletOf(shop, ledger, store);
+  await (await wallet.pay(invoice, { ...key, changeTo: 5000n })).confirmed(QUICKLY);
+  await other.sync();
+  await other.payment("order-1");
+  expect((await other.sync()).balance().total).toBe(9n * MOB - FEE);
+});

@@ -104,7 +104,15 @@ test("a concurrent retry does not override the fee limit of the caller that is w
   expect([(await first).fee, (await second).fee]).toEqual([FEE, FEE]);
 });
 
-test("a rejection is reported although another process has proposed the payment too", async () => {
+test("a payment that was signed offline keeps its inputs until it is submitted", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  const request = await (await wallet.prepareUnsigned(invoice, key)).signingRequest();
+  await wallet.acceptSigned(wallet.answerSignerRequest(request));
+  await using restarted = await walletOf(shop, ledger, store);
+  expect((await restarted.sync()).balance().spendable).toBe(0n);
+});
+
+test("a rejection is reported, and its inputs are released, although another process has proposed the payment too", async () => {
   const gate = Promise.withResolvers<void>();
   const propose = vi.spyOn(ledger, "propose").mockImplementationOnce(async () => {
     await gate.promise;
@@ -112,19 +120,13 @@ test("a rejection is reported although another process has proposed the payment 
   });
   await using wallet = await walletOf(shop, ledger, store);
   const rejection = expect(wallet.pay(invoice, { ...key, fee: 1n })).rejects.toMatchObject({
-    data: { result: "TxFeeError" },
+    code: "Rejected",
   });
   await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
-  await using _other = await walletOf(shop, ledger, store);
-  await vi.waitFor(() => expect(ledger.proposed).toHaveLength(1));
+  await using other = await walletOf(shop, ledger, store);
+  const unrelated = other.pay(invoice, QUICKLY);
+  await vi.waitFor(() => expect(ledger.proposed).not.toEqual([]));
   gate.resolve();
   await rejection;
-});
-
-test("a payment that was signed offline keeps its inputs until it is submitted", async () => {
-  await using wallet = await walletOf(shop, ledger, store);
-  const request = await (await wallet.prepareUnsigned(invoice, key)).signingRequest();
-  await wallet.acceptSigned(wallet.answerSignerRequest(request));
-  await using restarted = await walletOf(shop, ledger, store);
-  expect((await restarted.sync()).balance().spendable).toBe(0n);
+  expect(await (await unrelated).confirmed(QUICKLY)).toBe(2n);
 });

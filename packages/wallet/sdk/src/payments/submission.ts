@@ -257,6 +257,8 @@ export class Submission {
     // Nodes also reject a transaction that landed long ago.
     if (!this.#mayBeTaken) await this.#check({ ...options, onRetry: () => {} }).catch(() => {});
     await this.#withdraw(error, rejectedId);
+    // The process that started the payment may have recorded the same rejection.
+    if (!this.#isOriginator) await this.#context.journal.find(this.id).catch(() => {});
     if (!this.hasEnded) onRetry?.(error);
   }
 

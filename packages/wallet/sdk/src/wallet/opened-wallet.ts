@@ -151,15 +151,17 @@ export class OpenWallet implements AsyncDisposable {
    * @throws RangeError if the index is not an unsigned 64-bit integer.
    */
   addressAt(index: bigint): PublicAddress {
-    this.#options.source.lookAt(index);
-    this.#sync.markUnsaved();
+    this.lookAt(index);
     return this.#options.account.subaddress(index);
   }
 
   /** Tracks these subaddresses from now on, and finds earlier payments to them. Throws like `addressAt`. */
   lookAt(subaddresses: Subaddresses): void {
-    this.#options.source.lookAt(subaddresses);
-    this.#sync.markUnsaved();
+    const { source } = this.#options;
+    const { revision } = source.outputs;
+    source.lookAt(subaddresses);
+    if (source.outputs.revision === revision) this.#sync.markUnsaved();
+    else this.#sync.markChanged();
   }
 
   /** The account's state as of the last sync. */
