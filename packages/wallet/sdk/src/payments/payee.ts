@@ -172,6 +172,6 @@ function readTarget(text: string): Target {
     "InvalidPayment",
     content.kind === "txOutGiftCode"
       ? "this is a gift code, which is claimed, not paid"
-      : "this code names nobody to pay; ask for an address",
+      : "this code contains no payee; ask for an address",
   );
 }

@@ -4,7 +4,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 
 export interface PaymentRequestOptions {
-  /** In smallest units; left to whoever pays unless given. */
+  /** The amount in smallest units. If it is omitted, the payer chooses it. */
   readonly amount?: bigint;
   /** Token 0 unless given. */
   readonly tokenId?: bigint;

@@ -43,7 +43,7 @@ type Parsed =
   | { readonly kind: "keyImages"; readonly request: TxoSyncRequest }
   | { readonly kind: "payment"; readonly request: TxSignRequest };
 
-/** As `OpenWallet.viewKeysFile`. @param outputs what is known of the account, which tells where a watching wallet may begin */
+/** Implements `OpenWallet.viewKeysFile`. @param outputs the account's outputs, which determine the first block to scan */
 export function viewKeysFileOf(keys: AccountKeys, outputs: OwnedOutputs): string {
   const account = requireSpendKey(keys);
   const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();

@@ -30,7 +30,7 @@ function isInRing({ globalIndex }: WalletTxOut, offer: SignedContingentInput): b
   return offer.txOutGlobalIndices.includes(globalIndex);
 }
 
-/** What to tell in place of `InsufficientFunds` where the account has the money, and the offer's ring keeps it from being spent. */
+/** The error that replaces `InsufficientFunds` if the account has the funds but the offer's ring prevents spending them. */
 export function shortByRing(
   error: unknown,
   { source }: PaymentContext,

@@ -17,8 +17,8 @@ export interface RestoreOptions
 }
 
 /**
- * A wallet as its records tell, with its payments under way. What is stored of the account and cannot be used is read from the
- * network anew.
+ * Restores a wallet and its pending payments from its records. Stored account state that cannot be used is read from the
+ * network again.
  */
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
   const { records, access, account } = options;

@@ -27,15 +27,15 @@ export interface WalletOptions {
   /** A ledger to be read in full, or a network with Fog, which finds what the account owns. */
   readonly ledger: LedgerAccess | FogAccess;
   /**
-   * Subaddresses to look at beside the default one, one by one or as ranges; over Fog, ranges of a thousand at most.
+   * Subaddresses to track besides the default one, as indexes or ranges. Over Fog, a range has at most 1,000 indexes.
    */
   readonly subaddresses?: Iterable<Subaddresses>;
   /**
-   * How many subaddresses the wallet looks at unasked: the first ones, and as many after each that was paid. A hundred; over
-   * Fog none, unless told, as each costs two search keys whenever there are new blocks.
+   * How many subaddresses the wallet tracks automatically, from the start and after each one that was paid. The default is
+   * 100. Over Fog it is 0, because each costs two search keys whenever there are new blocks.
    */
   readonly gapLimit?: bigint;
-  /** What `store` gave. */
+  /** The result of an earlier call to `store`. */
   readonly stored?: Uint8Array | undefined;
   readonly random?: RandomBytes;
   readonly clock?: Clock;
@@ -80,17 +80,17 @@ export class Wallet {
   }
 
   /**
-   * The address of a subaddress, such as one for each customer. The wallet looks at it from now on, and finds what it was
-   * paid before as well; over Fog, with the next `sync`.
+   * Returns the address of a subaddress, such as one per customer. The wallet tracks it from now on and also finds earlier
+   * payments to it. Over Fog, it finds them in the next `sync`.
    *
-   * @throws RangeError for an index that is no u64.
+   * @throws RangeError if the index is not an unsigned 64-bit integer.
    */
   addressAt(index: bigint): PublicAddress {
     this.#source.lookAt(index);
     return this.#account.subaddress(index);
   }
 
-  /** Number of blocks that balance and history speak of. */
+  /** The number of blocks that the balance and history cover. */
   get blockCount(): BlockCount {
     return this.#source.outputs.blockCount;
   }
@@ -101,36 +101,36 @@ export class Wallet {
   }
 
   /**
-   * Learns what is new.
+   * Reads new blocks.
    *
-   * @throws SdkError `FogUnavailable`; what is known stays as it was.
+   * @throws SdkError `FogUnavailable`, which leaves the wallet's state unchanged.
    */
   sync(options: SyncOptions = {}): Promise<void> {
     return this.#pipeline.sync(options);
   }
 
   /**
-   * What is known of the account, to go on from in a new wallet over the same kind of ledger; undefined where a source of the app's
-   * own keeps nothing. It holds no key, but tells what the account received: keep it as safe.
+   * Serializes the account's state, from which a new wallet over the same kind of ledger can resume. Returns undefined if a
+   * custom source stores nothing. The state contains no key, but it reveals what the account received, so protect it.
    */
   store(): Uint8Array | undefined {
     return this.#source.store();
   }
 
-  /** What is unspent at block `blockCount - 1`, by token id, in smallest units. */
+  /** Returns the unspent amounts at block `blockCount - 1`, by token id, in smallest units. */
   balances(): ReadonlyMap<bigint, bigint> {
     return this.#source.outputs.balances();
   }
 
   /**
-   * The same for each subaddress that ever received something, by its index, in order. Change comes back to
-   * `CHANGE_SUBADDRESS` of the account package, so what a subaddress holds grows less as the account pays.
+   * Returns the balances of each subaddress that has received an output, ordered by index. Change goes to
+   * `CHANGE_SUBADDRESS` of the account package, so a subaddress's balance falls as the account pays.
    */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, bigint>> {
     return this.#source.outputs.balancesBySubaddress();
   }
 
-  /** What was received and paid, oldest first; senders are named where `contacts` know their address. */
+  /** Returns received and sent payments, oldest first. A sender is named if `contacts` contains their address. */
   activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
     return activityOf(this.#account, this.#source.outputs.outputs, contacts);
   }
