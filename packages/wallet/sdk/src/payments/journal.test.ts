@@ -155,3 +155,18 @@ test("reading a payment of another process finds its change in an untracked suba
   await other.payment("order-1");
   expect((await other.sync()).balance().total).toBe(9n * MOB - FEE);
 });
+
+test("a subscriber learns that another process has paid a void payment", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  await using other = await walletOf(shop, ledger, store);
+  const states: string[] = [];
+  other.onPayment(({ status }) => states.push(status.state));
+  await wallet.prepare(invoice, key);
+  await other.payments();
+  await wallet.discard("order-1");
+  await other.payments();
+  await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
+  await other.payments();
+  await other.payments();
+  expect(states).toEqual(["prepared", "void", "paid"]);
+});

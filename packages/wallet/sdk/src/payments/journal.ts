@@ -18,6 +18,8 @@ const now = () => BigInt(Math.floor(wallClock.now()));
 export class Journal {
   readonly #store: JournalStore | undefined;
   readonly #open = new Map<string, PaymentRecord>();
+  /** The revisions of stored payments that this process saw end unpaid. A retry in another process can revive them. */
+  readonly #unpaid = new Map<string, number>();
   readonly #listeners = new Set<JournalListener>();
   /** Keeps a slow read from overwriting the result of a later write in `#open`. */
   readonly #queue = new TaskQueue();
@@ -120,10 +122,14 @@ export class Journal {
 
   #remember(record: PaymentRecord, isWritten: boolean): void {
     const previous = this.#open.get(record.id);
-    const isNews = previous === undefined ? isOpen(record) : previous.revision !== record.revision;
+    const revision = previous?.revision ?? this.#unpaid.get(record.id);
+    const isNews = revision === undefined ? isOpen(record) : revision !== record.revision;
     if (!isWritten && !isNews) return;
     if (isOpen(record)) this.#open.set(record.id, record);
     else this.#open.delete(record.id);
+    if (this.#store === undefined || isOpen(record) || record.state.kind === "paid")
+      this.#unpaid.delete(record.id);
+    else this.#unpaid.set(record.id, record.revision);
     for (const listener of this.#listeners) listener(record, previous);
   }
 }

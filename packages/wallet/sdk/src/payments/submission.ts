@@ -1,4 +1,4 @@
-import { abortable, type Clock, growingPause, TaskQueue } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, CodedError, growingPause, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
@@ -241,15 +241,14 @@ export class Submission {
     const { onRetry, signal } = options;
     this.#rejection = result;
     const rejectedId = this.#newest()?.id;
-    const rejection = rejected(result, message);
-    // Without a key, the caller's retry would be a second payment if this node forwarded the transaction after all.
-    if (this.intent?.isUnkeyed && rejection.retryable) this.#mayBeTaken = true;
-    let error: unknown = rejection;
+    let error: unknown = rejected(result, message);
     try {
       if (this.canRebuild && (await this.#isOutdated(result))) {
-        this.#rebuilds++;
         await this.#draft("rebuilt", signal);
-        if (this.#newest()?.id !== rejectedId) return;
+        if (this.#newest()?.id !== rejectedId) {
+          this.#rebuilds++;
+          return;
+        }
       }
     } catch (cause) {
       error = cause;
@@ -276,6 +275,9 @@ export class Submission {
   /** Fails with `error` if no node is known to have taken the payment. The journal decides whether that is allowed. */
   async #withdraw(error: unknown, rejectedId?: string): Promise<void> {
     if (this.#mayBeTaken || this.hasEnded || !this.#isOriginator) return;
+    // Without a key, the caller's retry would be a second payment if the rejecting node forwarded the transaction.
+    const invitesRetry = error instanceof CodedError && error.retryable;
+    if (invitesRetry && this.intent?.isUnkeyed && this.#rejection !== undefined) return;
     try {
       const { kind } = (
         await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection, rejectedId })

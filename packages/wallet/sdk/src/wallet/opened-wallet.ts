@@ -439,8 +439,8 @@ export class OpenWallet implements AsyncDisposable {
 
   /**
    * Calls `listener` synchronously whenever a payment's status or transaction changes, and ignores any error that it
-   * throws. Changes made by other processes are reported when this one next reads the payment. Returns an unsubscribe
-   * function.
+   * throws. Changes made by other processes are reported when this one next reads the payment, unless the payment had
+   * already ended when this process first read it: only `payments` lists those. Returns an unsubscribe function.
    */
   onPayment(listener: (payment: Payment) => void): () => void {
     return this.#options.events.watch((event) => {

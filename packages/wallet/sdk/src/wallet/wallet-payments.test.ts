@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import type { LedgerAccess } from "../network/ledger-access.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -197,5 +197,50 @@ describe("a payment without a key", () => {
     ledger.fates.push("forgotten");
     expect(await (await wallet.send(payment, quickly)).confirmed()).toBe(2n);
     expect(await paidToBob()).toEqual([MOB]);
+  });
+});
+
+describe("a rejected payment without a key", () => {
+  const unreachable = new SdkError("NodeUnavailable", "down", { retryable: true, data: { taken: "no" } });
+  const raisedFees = new Map([[0n, 10n ** 9n]]);
+
+  test("does not invite a retry if the node forwards it and then becomes unreachable", async () => {
+    vi.spyOn(ledger, "propose").mockImplementationOnce(async (tx) => {
+      await ledger.propose(tx);
+      vi.spyOn(ledger, "networkState").mockRejectedValueOnce(unreachable).mockRejectedValueOnce(unreachable);
+      return { accepted: false, result: "TxFeeError", message: "too low" };
+    });
+    expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
+    expect(await paidToBob()).toEqual([MOB]);
+  });
+
+  test("does not invite a retry if its replacement reaches no node", async () => {
+    vi.spyOn(ledger, "propose")
+      .mockImplementationOnce(async () => {
+        ledger.minimumFees = raisedFees;
+        return { accepted: false, result: "TxFeeError", message: "too low" };
+      })
+      .mockRejectedValueOnce(unreachable);
+    expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
+  });
+
+  test("fails and releases its inputs if it cannot afford a new fee", async () => {
+    const mismatch = { accepted: false, result: "FeeMapDigestMismatch", message: "new fees" } as const;
+    vi.spyOn(ledger, "propose").mockImplementationOnce(async () => {
+      ledger.minimumFees = raisedFees;
+      return mismatch;
+    });
+    const everything = { ...payment, amount: 6n * MOB - 400_000_000n };
+    await expect(wallet.send(everything, quickly)).rejects.toMatchObject({ code: "InsufficientFunds" });
+    expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
+  });
+
+  test("is rebuilt after a long outage", async () => {
+    ledger.fates.push("forgotten");
+    const sent = await wallet.send(payment, quickly);
+    ledger.minimumFees = raisedFees;
+    const rings = vi.spyOn(ledger, "provenTxOuts");
+    for (let failure = 0; failure < 12; failure++) rings.mockRejectedValueOnce(unreachable);
+    expect(await sent.confirmed(quickly)).toBe(2n);
   });
 });

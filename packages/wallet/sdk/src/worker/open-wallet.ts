@@ -107,5 +107,6 @@ function notStarted(reason: string, cause?: unknown): SdkError {
 }
 
 function closed(): SdkError {
-  return new SdkError("WorkerUnavailable", "the wallet was closed: open it again");
+  const advice = "open it again, and repeat an interrupted payment only with the same idempotency key";
+  return new SdkError("WorkerUnavailable", `the wallet was closed: ${advice}`);
 }

@@ -1,5 +1,5 @@
 import { AccountKey, encodePrintable, generateMnemonic, shortAddressHash } from "@mobilecoin-ts/account";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import { mainnet } from "../network/mainnet.ts";
 import { parseViewKeys } from "../signing/view-keys.ts";
@@ -168,4 +168,15 @@ test("events come to the page until it leaves, or the wallet is closed", async (
   }
   expect(told).toContain("underWay");
   await expect(wallet.sync()).rejects.toMatchObject({ code: "WorkerUnavailable" });
+});
+
+test("closing the wallet during a proposal reports that the outcome is unknown", async () => {
+  const wallet = await open();
+  const response = Promise.withResolvers<never>();
+  const propose = vi.spyOn(ledger, "propose").mockReturnValueOnce(response.promise);
+  const paying = expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+  await vi.waitFor(() => expect(propose).toHaveBeenCalled(), 10_000);
+  await wallet.close();
+  response.reject(new Error("the connection was closed"));
+  await paying;
 });
