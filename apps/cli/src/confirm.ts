@@ -1,8 +1,7 @@
 import { createInterface } from "node:readline";
 import { CliError } from "./cli-error.ts";
+import { INTERRUPTED } from "./interruptible.ts";
 import type { Terminal } from "./terminal.ts";
-
-const INTERRUPTED = 130;
 
 /** Returns whether a person can both see a question and answer it. */
 export function isInteractive({ err, input = process.stdin }: Terminal): boolean {

@@ -1,7 +1,8 @@
 import { onStopSignal } from "@mobilecoin-ts/service/client";
 import { CliError } from "./cli-error.ts";
 
-const INTERRUPTED = 130;
+/** The exit status after Ctrl-C. */
+export const INTERRUPTED = 130;
 
 /** Ctrl-C stops the work where it can be stopped, so that nothing is left half done; a second one ends at once. */
 export async function interruptible<T>(

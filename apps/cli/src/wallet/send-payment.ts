@@ -1,6 +1,7 @@
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consensus";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
   formatTokenAmount,
   type OpenWallet,
@@ -92,7 +93,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
 function retryReporter(terminal: Terminal): (reason: unknown) => void {
   const reported = new Set<string>();
   return (reason) => {
-    const text = reason instanceof Error ? reason.message : String(reason);
+    const text = reasonOf(reason);
     if (!reported.has(text)) terminal.err.write(`retrying the same payment: ${text}\n`);
     reported.add(text);
   };

@@ -10,6 +10,7 @@ import {
   readFogTrust,
   readNetworkPlan,
 } from "@mobilecoin-ts/devnet/access";
+import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
   type FogAccess,
   formatTokenAmount,
@@ -70,9 +71,7 @@ export async function withWallet<T>(
     // A failure to save the scan must not turn a completed payment into a failed command: payments are stored before they are sent.
     const close = (wallet: OpenWallet) =>
       wallet.close().catch((error: unknown) => {
-        terminal.err.write(
-          `warning: the wallet state was not saved: ${error instanceof Error ? error.message : error}\n`,
-        );
+        terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
       });
     const open = async (network: LedgerAccess | FogAccess) => {
       const subaddresses = accounts.subaddressesOf(account.name).indices();

@@ -74,7 +74,7 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyReused: ErrorData;
   /**
-   * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot tell whether
+   * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot determine whether
    * the account created it or a holder of its view key forged it. Nothing was paid by this call.
    * @remedy Over Fog, call `recover` and retry. If the error persists, check the account's activity, and use a new key if the payment was not made.
    * @retryable no

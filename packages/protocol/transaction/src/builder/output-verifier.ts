@@ -6,7 +6,7 @@ import { commit } from "../proofs/pedersen.ts";
 import type { TxOutSummary } from "../tx/tx-summary.ts";
 import type { Amount, UnmaskedAmount } from "../tx-out/amount.ts";
 import type { BlockVersion } from "../tx-out/block-version.ts";
-import { type MaskedAmount, maskAmountForBlockVersion } from "../tx-out/masked-amount.ts";
+import { type MaskedAmount, maskAmountForBlockVersion, maskedAmountEquals } from "../tx-out/masked-amount.ts";
 import { createOnetimeKeys, decodeKey, recoverSubaddressSpendKey } from "../tx-out/onetime-keys.ts";
 import { SubaddressTable, USUAL_SUBADDRESSES } from "../tx-out/subaddress-table.ts";
 import { matchViewKey } from "../tx-out/view-key-match.ts";
@@ -102,7 +102,7 @@ export class OutputVerifier {
       !output.associatedToInputRules &&
       equalBytes(output.targetKey, keys.targetKey) &&
       equalBytes(output.publicKey, keys.publicKey) &&
-      maskedAmountsEqual(requireMaskedAmount(output), maskedAmount);
+      maskedAmountEquals(requireMaskedAmount(output), maskedAmount);
     if (!matches) throw wrongAddress();
   }
 }
@@ -181,13 +181,4 @@ function wrapAmount<T>(attempt: () => T): T {
     if (!(cause instanceof TransactionError)) throw cause;
     throw summaryError("Amount", `an amount is malformed: ${cause.message}`, cause);
   }
-}
-
-function maskedAmountsEqual(a: MaskedAmount, b: MaskedAmount): boolean {
-  return (
-    a.version === b.version &&
-    a.maskedValue === b.maskedValue &&
-    equalBytes(a.commitment, b.commitment) &&
-    equalBytes(a.maskedTokenId, b.maskedTokenId)
-  );
 }

@@ -4,6 +4,7 @@ import { SdkError } from "../error.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { insufficientFunds } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
+import { sumOf } from "./inputs.ts";
 
 /**
  * Outputs of a token that an account keeps: as many as one transaction can spend, so that all it holds can be paid at
@@ -145,10 +146,6 @@ export function mergingFor(
     payable = payableThen;
     merging = merged + sum(next, next + limit - 1);
   }
-}
-
-function sumOf(outputs: readonly PaymentInput[]): bigint {
-  return outputs.reduce((sum, { amount }) => sum + amount.value, 0n);
 }
 
 function ascending(a: bigint, b: bigint): number {

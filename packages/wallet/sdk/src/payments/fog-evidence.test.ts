@@ -83,3 +83,17 @@ test("a replica that is behind does not make a claim void after its tombstone bl
   await taker.sync();
   expect((await taker.payment(id))?.status.state).toBe("paid");
 });
+
+test("submitting an undecided payment again takes a recovery scan into account", async () => {
+  await using wallet = await openOverFog();
+  await wallet.prepare(invoice, key);
+  const hint = network.hintFor(shop.defaultSubaddress);
+  network.append([
+    outputTo(shop.subaddress(CHANGE_SUBADDRESS), 1n, legacyKey(shop, "order-1", "change"), hint),
+  ]);
+  await wallet.sync();
+  await expect(wallet.submit("order-1")).rejects.toMatchObject({ code: "IdempotencyKeyContested" });
+  await wallet.recover();
+  await expect(wallet.submit("order-1")).rejects.toMatchObject({ code: "Rejected", retryable: true });
+  expect((await wallet.payment("order-1"))?.status).toEqual({ state: "void", reason: "outputTaken" });
+});

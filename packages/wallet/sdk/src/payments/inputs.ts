@@ -55,3 +55,8 @@ export function credentialsOf(
     opening: { viewPrivateKey: account.viewPrivateKey },
   });
 }
+
+/** Returns the total value of inputs of one token, in smallest units. */
+export function sumOf(inputs: readonly PaymentInput[]): bigint {
+  return inputs.reduce((sum, { amount }) => sum + amount.value, 0n);
+}

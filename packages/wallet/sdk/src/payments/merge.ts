@@ -5,13 +5,14 @@ import { type AmountInput, amountWithToken } from "./arguments.ts";
 import { mergingFor, mostInputs } from "./coin-selection.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds } from "./errors.ts";
+import { sumOf } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
 import type { Payment } from "./payment.ts";
 import { minimumFeeOf } from "./planner.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 
 export interface MergeGoal {
-  /** What is to be paid, in smallest units. A fee is set aside for it. */
+  /** The amount that the merged outputs must be able to pay, in addition to one fee. */
   readonly amount: AmountInput;
   /** Token 0 unless given. */
   readonly tokenId?: bigint;
@@ -89,7 +90,7 @@ function planMerge(core: PaymentContext, goal: MergeGoal) {
     const merging = mergingFor(values, target, fee, limit, kept);
     if (merging === undefined) {
       throw insufficientFunds(
-        "no amount of merging covers the amount and the fees",
+        "the balance does not cover the amount and the fees for merging",
         { tokenId, amount, fee },
         values,
       );
@@ -112,8 +113,4 @@ function mergeIntent(
     inputs: () => inputs,
     memoBuilder: () => new DefragmentationMemoBuilder(defragId),
   };
-}
-
-function sumOf(outputs: readonly WalletTxOut[]): bigint {
-  return outputs.reduce((sum, { amount }) => sum + amount.value, 0n);
 }

@@ -137,7 +137,7 @@ function inputsAmong(found: readonly (WalletTxOut | undefined)[], tokenId: bigin
     );
   }
   if (new Set(inputs).size < inputs.length) {
-    throw new SdkError("InvalidPayment", "an output is named twice, and can be spent once");
+    throw new SdkError("InvalidPayment", "inputs lists the same output twice; remove the duplicate");
   }
   return inputs;
 }
@@ -165,13 +165,13 @@ function readTarget(text: string): Target {
   if (content.kind === "publicAddress") return { address: content.address };
   if (content.kind === "paymentRequest") {
     const { address, value, tokenId, paymentId } = content.request;
-    // 0 leaves either open.
+    // A value or id of 0 means that the request does not specify one.
     return { address, tokenId, value: value || undefined, paymentId: paymentId || undefined };
   }
   throw new SdkError(
     "InvalidPayment",
     content.kind === "txOutGiftCode"
-      ? "this is a gift code, which is claimed, not paid"
+      ? "this is a gift code; claim it instead of paying it"
       : "this code contains no payee; ask for an address",
   );
 }

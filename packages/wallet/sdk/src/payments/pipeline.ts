@@ -123,6 +123,14 @@ export class Pipeline {
     const running = this.tracker.find(id);
     const submission = running ?? this.tracker.submission(id, "submit");
     await this.tracker.accepted(submission, waiting);
+    if (submission.record?.state.kind === "undecided") {
+      // Unlike the other outcomes, this one depends on how much of the ledger the wallet has scanned.
+      const { record } = await this.settler.settle(submission.record, {
+        canRebuild: false,
+        isThorough: true,
+      });
+      return outcomeOf({ record, failure: undefined });
+    }
     // Another process may have withdrawn the payment that this one was only tracking.
     const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
     return running !== undefined && wasWithdrawn ? this.submit(id, waiting) : outcomeOf(submission);
@@ -198,7 +206,7 @@ function hasOutcome(record: PaymentRecord): boolean {
 }
 
 /** Returns the record of a submission that is pending or paid, and throws the reason otherwise. */
-export function outcomeOf({ record, failure }: Submission): PaymentRecord {
+export function outcomeOf({ record, failure }: Pick<Submission, "record" | "failure">): PaymentRecord {
   if (record?.state.kind === "paid") return record;
   if (failure !== undefined || record === undefined) throw failure?.error;
   const { state } = record;

@@ -7,6 +7,7 @@ import { requireFitsOutput } from "./arguments.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import { insufficientFunds, spentByAnother } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
+import { sumOf } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 import { randomBelow } from "./mixins.ts";
@@ -145,10 +146,6 @@ export function requireAcceptableFee(fee: bigint, { maxFee }: Intent): void {
   if (maxFee === undefined || fee <= maxFee) return;
   const message = `the fee is ${fee}, but maxFee is ${maxFee}; raise maxFee to make the payment`;
   throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
-}
-
-function sumOf(inputs: readonly PaymentInput[]): bigint {
-  return inputs.reduce((sum, { amount }) => sum + amount.value, 0n);
 }
 
 function shuffled<T>(items: readonly T[], random: RandomBytes): readonly T[] {

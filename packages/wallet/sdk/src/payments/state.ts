@@ -235,7 +235,11 @@ function observe(
       terms: landed ?? terms,
     };
   }
-  if (!isOpen(record)) return undefined;
+  // A recovery scan can show that the output which holds a contested lock was forged.
+  const isLockSkipped = (verdict.skipped?.length ?? 0) > (record.generation ?? 0);
+  const isDecided =
+    record.state.kind === "undecided" && (key === undefined ? isLockSkipped : key === "reused");
+  if (!isOpen(record) && !isDecided) return undefined;
   const attempts = record.attempts.map((attempt) => {
     const failure = attempt.failure ?? failures.get(attempt.id);
     return failure === attempt.failure ? attempt : { ...attempt, failure };

@@ -1,6 +1,7 @@
 import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
+import { sumOf } from "../payments/inputs.ts";
 import type { Intent } from "../payments/intent.ts";
 import { idOfSpending } from "../payments/terms.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
@@ -25,7 +26,7 @@ export function acceptanceIntent(
   };
 }
 
-/** What the offer's ring hides among cannot be spent beside it. */
+/** Returns whether an output is a member of the offer's ring. A transaction that takes the offer cannot spend it. */
 function isInRing({ globalIndex }: WalletTxOut, offer: SignedContingentInput): boolean {
   return offer.txOutGlobalIndices.includes(globalIndex);
 }
@@ -38,13 +39,12 @@ export function shortByRing(
   { wants }: SwapTerms,
 ): SdkError | undefined {
   if (!(error instanceof SdkError && error.code === "InsufficientFunds")) return undefined;
-  const suffice = (outputs: readonly WalletTxOut[]) =>
-    outputs.reduce((sum, { amount }) => sum + amount.value, 0n) >= wants.value;
+  const suffice = (outputs: readonly WalletTxOut[]) => sumOf(outputs) >= wants.value;
   const all = source.outputs.spendable(wants.tokenId);
   if (!suffice(all) || suffice(all.filter((output) => !isInRing(output, offer)))) return undefined;
   return new SdkError(
     "InsufficientFunds",
-    "what could pay for this offer is in the offer's ring and cannot be spent beside it; first pay the amount to yourself, or ask for a new offer",
+    "the outputs that could pay for this offer are in the offer's ring, so the swap cannot spend them; first pay the amount to yourself, or ask for a new offer",
     { cause: error, data: error.data },
   );
 }

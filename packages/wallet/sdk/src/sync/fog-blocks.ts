@@ -1,11 +1,9 @@
 import { Code, ConnectError } from "@connectrpc/connect";
+import { NO_TIMESTAMP } from "@mobilecoin-ts/fog";
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { ScannedBlock } from "../network/ledger-access.ts";
 
 const MAX_BLOCKS = 100n;
-/** The timestamp that Fog reports if it does not know one. */
-const NO_TIME = 0xffff_ffff_ffff_ffffn;
-
 /**
  * Downloads blocks `from` to `to - 1` from Fog ledger and yields them in order, one response at a time. It stops early
  * if the server does not have the next block. Fog does not serve the key images of blocks, so `keyImages` is empty.
@@ -31,7 +29,7 @@ export async function* fogBlocks(
     const blocks: ScannedBlock[] = [];
     for (const { timestamp, ...block } of response.toSorted((a, b) => Number(a.index - b.index))) {
       if (block.index !== next || next === to) break;
-      const signedAt = timestamp === NO_TIME || timestamp === 0n ? undefined : timestamp;
+      const signedAt = timestamp === NO_TIMESTAMP || timestamp === 0n ? undefined : timestamp;
       blocks.push({ ...block, keyImages: [], signedAt });
       next++;
     }

@@ -74,7 +74,7 @@ export class FogSource implements AccountSource {
         amount.value === 0n &&
         isLockOutput({ amount, subaddressIndex, memoPayload: decryptMemo(eMemo, sharedSecret) }),
       isPruned: (publicKey) => this.outputs.has(publicKey),
-      onPaid: (indices) => this.#bringIntoView(indices),
+      onPaid: (indices) => this.#extendGapLimit(indices),
       ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
     });
@@ -164,7 +164,7 @@ export class FogSource implements AccountSource {
   }
 
   /** Tracks the subaddresses within the gap limit of the paid ones. Returns whether any were added. */
-  #bringIntoView(paid: ReadonlySet<bigint>): boolean {
+  #extendGapLimit(paid: ReadonlySet<bigint>): boolean {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;
     if (isGrown) this.#searchForAll();
     return isGrown;

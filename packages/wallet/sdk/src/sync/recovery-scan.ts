@@ -13,7 +13,7 @@ import type { WalletState } from "./wallet-state.ts";
 
 /**
  * Applies the blocks below `to` that Fog ledger has to `scan`, a view-only state. The requests do not depend on what is
- * found, so the server cannot tell which blocks contain the account's outputs.
+ * found, so they do not reveal which blocks contain the account's outputs.
  */
 export async function scanFogBlocks(
   ledger: Pick<LedgerClient, "blocks">,

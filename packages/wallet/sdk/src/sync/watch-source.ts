@@ -9,13 +9,12 @@ import type { Spending } from "./key-image-log.ts";
 import { type BlockOutputs, readFogBlock } from "./read-block.ts";
 import type { WalletState } from "./wallet-state.ts";
 
-/** Key images that servers look up at once. */
+/** The maximum number of key images in one request. */
 const MAX_KEY_IMAGES = 2000;
 
 /**
- * Watches an account by its view keys on a network with Fog. Fog finds nothing for those, for it files outputs under keys from which the
- * spend key would follow: so this reads the outputs of all blocks from Fog ledger, which learns nothing of the account by that, and asks
- * its enclave what is spent.
+ * Syncs a view-only account on a network with Fog. Fog view cannot serve it, because search keys are derived from subaddress view
+ * private keys, which would reveal the spend key. This source scans all blocks from Fog ledger instead, and queries its enclave for spends.
  */
 export class WatchSource implements AccountSource {
   readonly outputs: WalletState;

@@ -12,7 +12,7 @@ export interface RestoreOptions
   readonly access: FogAccess | LedgerAccess;
   /** Discards the synced state. Payments and issued subaddresses are kept. */
   readonly readsAnew?: boolean | undefined;
-  /** Kinds of records that were found damaged; what is found here is added. */
+  /** The kinds of records that were found damaged. Restoring adds to this set. */
   readonly damaged: Set<string>;
 }
 
