@@ -56,8 +56,10 @@ export class Gifts {
     const { random, pay, source, sync, clock } = this.#core;
     // The gift's code is derived from the spend key.
     const account = requireSpendKey(this.#core.account);
+    const id = idempotencyKeyOf(idempotencyKey, random);
     const intent: Intent = {
-      id: idempotencyKeyOf(idempotencyKey, random),
+      id,
+      hasGeneratedId: id !== idempotencyKey,
       terms: { purpose: "fundGift", tokenId, amount: value, recipients: [], detail: note },
       memoBuilder: () => new GiftCodeFundingMemoBuilder(note),
     };

@@ -92,6 +92,13 @@ export class Drafter {
     );
   }
 
+  /** Returns the id of a pending payment whose change or inputs may resolve the error of a draft. */
+  blockerOf(intent: Intent, error: unknown): string | undefined {
+    return isAboutFunds(error) && intent.inputs === undefined
+      ? this.#options.planner.blockerOf(intent)
+      : undefined;
+  }
+
   async #draft(job: Job): Promise<Draft> {
     const { planner, sync } = this.#options;
     const { intent, request, signal } = job;
@@ -109,7 +116,7 @@ export class Drafter {
         if (draft !== undefined) return draft;
       } catch (error) {
         if (!isAboutFunds(error)) throw error;
-        const blocker = mayWait && intent.inputs === undefined ? planner.blockerOf(intent) : undefined;
+        const blocker = mayWait ? this.blockerOf(intent, error) : undefined;
         if (blocker !== undefined) return { blocker };
         // A concurrent sync may have found that another device spent the funds on this very payment.
         const latest =

@@ -16,6 +16,8 @@ export interface Intent extends NamedTerms {
   readonly sender?: bigint | undefined;
   /** Omits the lock output, for a caller that can never retry under the same id. */
   readonly isUnkeyed?: boolean;
+  /** Whether the SDK chose the id. The caller's retry would then be a new payment. */
+  readonly hasGeneratedId?: boolean;
   /** Defaults to the network's minimum. */
   readonly fee?: bigint | undefined;
   readonly maxFee?: bigint | undefined;

@@ -100,6 +100,7 @@ export function payIntent(
   const sender = (typeof memos === "object" && "sender" in memos ? memos.sender : undefined) ?? from;
   return {
     id,
+    hasGeneratedId: id !== options.idempotencyKey,
     terms: { purpose: "pay", tokenId, amount, recipients, detail, changeSubaddress },
     fee: optionalU64(options.fee, "fee"),
     maxFee: optionalU64(options.maxFee, "maxFee"),

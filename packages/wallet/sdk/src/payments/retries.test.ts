@@ -130,3 +130,65 @@ test("a rejection is reported, and its inputs are released, although another pro
   await rejection;
   expect(await (await unrelated).confirmed(QUICKLY)).toBe(2n);
 });
+
+const feeTooLow = { accepted: false, result: "TxFeeError", message: "too low" } as const;
+const nodeIsBehind = { accepted: false, result: "LedgerTxOutIndexOutOfBounds", message: "behind" } as const;
+
+test("a payment that needs more inputs for a new fee waits for the change of another payment", async () => {
+  ledger.fund(shop.defaultSubaddress, [3n * MOB]);
+  await using wallet = await walletOf(shop, ledger, store);
+  const gate = Promise.withResolvers<void>();
+  const propose = vi
+    .spyOn(ledger, "propose")
+    .mockImplementationOnce(() => gate.promise.then(() => feeTooLow));
+  const onRetry = () => void ledger.propose(ledger.proposed[0]!);
+  const large = wallet.pay({ ...invoice, amount: 5n * MOB - FEE }, { ...key, onRetry });
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  ledger.fates.push("forgotten");
+  const small = await wallet.pay(invoice);
+  gate.resolve();
+  expect(await (await large).confirmed(QUICKLY)).toBe((await small.confirmed(QUICKLY)) + 1n);
+});
+
+test("an abort during a stalled rebuild stops only the caller that aborted", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  const stop = new AbortController();
+  vi.spyOn(ledger, "propose").mockImplementationOnce(async () => {
+    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+    vi.spyOn(ledger, "networkState").mockImplementationOnce(() => {
+      stop.abort(new Error("enough"));
+      return new Promise(() => {});
+    });
+    return feeTooLow;
+  });
+  const aborted = expect(wallet.pay(invoice, { ...key, signal: stop.signal })).rejects.toThrow("enough");
+  expect(await (await wallet.pay(invoice, key)).confirmed(QUICKLY)).toBe(2n);
+  await aborted;
+});
+
+test("an accepted payment is proposed again although another process has recorded a rejection", async () => {
+  const gate = Promise.withResolvers<void>();
+  const propose = vi
+    .spyOn(ledger, "propose")
+    .mockImplementationOnce(() => gate.promise.then(() => nodeIsBehind));
+  ledger.fate = "forgotten";
+  await using first = await walletOf(shop, ledger, store);
+  await using second = await walletOf(shop, ledger, store);
+  const rejection = expect(first.pay(invoice, key)).rejects.toMatchObject({ code: "Rejected" });
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  const payment = await second.pay(invoice, key);
+  gate.resolve();
+  await rejection;
+  await second.payment("order-1");
+  ledger.fate = "appended";
+  expect(await payment.confirmed(QUICKLY)).toBe(2n);
+});
+
+test("a payment or gift with a generated key does not invite a retry after a rejection", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  const propose = vi.spyOn(ledger, "propose").mockResolvedValueOnce(nodeIsBehind);
+  expect(await (await wallet.pay(invoice, QUICKLY)).confirmed(QUICKLY)).toBe(2n);
+  propose.mockResolvedValueOnce(nodeIsBehind);
+  expect((await wallet.gifts.create(MOB, QUICKLY)).createdIn).toBe(3n);
+});

@@ -65,6 +65,7 @@ export class Submission {
   /** Whether this submission made the payment pending, and so knows of every proposal from before another one joined. */
   #isOriginator = false;
   #rebuilds = 0;
+  #waitsForChange = 0;
   #proposals = { of: "", count: 0, collisions: 0, dueAt: 0 };
   #shouldProbe = false;
   #unreadableSince: number | undefined;
@@ -96,6 +97,8 @@ export class Submission {
 
   /** Takes note of a new revision of the record. */
   update(record: PaymentRecord): void {
+    // Another process's rejection does not end a payment that a node has accepted from this one.
+    if (record.state.kind === "refused" && this.isAccepted) return;
     if (this.record !== undefined && !this.hasEnded) this.record = record;
   }
 
@@ -243,7 +246,7 @@ export class Submission {
     const rejectedId = this.#newest()?.id;
     let error: unknown = rejected(result, message);
     try {
-      if (this.canRebuild && (await this.#isOutdated(result))) {
+      if (this.canRebuild && (await abortable(this.#isOutdated(result), signal))) {
         await this.#draft("rebuilt", signal);
         if (this.#newest()?.id !== rejectedId) {
           this.#rebuilds++;
@@ -251,8 +254,12 @@ export class Submission {
         }
       }
     } catch (cause) {
+      if (signal?.aborted) return;
       error = cause;
     }
+    // Two rejected payments may need each other's inputs, so the wait for another payment's change is bounded.
+    const blocker = this.intent && this.#context.drafter.blockerOf(this.intent, error);
+    if (blocker !== undefined && this.#waitsForChange++ < MAX_REBUILDS) return onRetry?.(error);
     // Nodes also reject a transaction that landed long ago.
     if (!this.#mayBeTaken) await this.#check({ ...options, onRetry: () => {} }).catch(() => {});
     await this.#withdraw(error, rejectedId);
@@ -277,7 +284,7 @@ export class Submission {
     if (this.#mayBeTaken || this.hasEnded || !this.#isOriginator) return;
     // Without a key, the caller's retry would be a second payment if the rejecting node forwarded the transaction.
     const invitesRetry = error instanceof CodedError && error.retryable;
-    if (invitesRetry && this.intent?.isUnkeyed && this.#rejection !== undefined) return;
+    if (invitesRetry && this.intent?.hasGeneratedId && this.#rejection !== undefined) return;
     try {
       const { kind } = (
         await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection, rejectedId })

@@ -244,3 +244,13 @@ describe("a rejected payment without a key", () => {
     expect(await sent.confirmed(quickly)).toBe(2n);
   });
 });
+
+test("submitting the result of send finds the transaction that replaced it", async () => {
+  ledger.fates.push("forgotten");
+  const sent = await wallet.send(payment, quickly);
+  const original = { ...sent };
+  ledger.minimumFees = new Map([[0n, 10n ** 9n]]);
+  await sent.confirmed(quickly);
+  expect(await (await wallet.submit(original, quickly)).confirmed(quickly)).toBe(2n);
+  expect(await paidToBob()).toEqual([MOB]);
+});

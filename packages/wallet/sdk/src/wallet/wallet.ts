@@ -154,7 +154,11 @@ export class Wallet {
    */
   async submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
     let submission = this.#submitted.get(payment.tx);
-    if (submission?.record?.state.kind !== "paid") {
+    // A transaction from `send` may have been replaced, so only its own submission knows the outcome.
+    if (
+      submission === undefined ||
+      (submission.intent === undefined && submission.record?.state.kind !== "paid")
+    ) {
       const { id } = await this.#pipeline.adopt(bytesToHex(payment.txHash), payment, false);
       submission = this.#pipeline.tracker.submission(id, "submit");
       this.#submitted.set(payment.tx, submission);
@@ -178,6 +182,7 @@ export class Wallet {
       id: String(this.#paymentCount++),
       terms: { purpose: "pay", tokenId, amount: value, recipients: [to], detail: "" },
       isUnkeyed: true,
+      hasGeneratedId: true,
       fee: optionalU64(fee, "fee"),
       memoBuilder: () => historyMemos(this.#account, { paymentRequestId }),
     };
@@ -188,8 +193,10 @@ export class Wallet {
     // A rebuild replaces the transaction, and a paid record keeps only the one that landed.
     const transaction = () => {
       const built = outcomeOf(submission).attempts.at(-1)?.built;
-      if (built !== undefined && "tx" in built) return built;
-      throw new Error("a submitted payment must have a signed transaction");
+      if (built === undefined || !("tx" in built))
+        throw new Error("a submitted payment must have a signed transaction");
+      this.#submitted.set(built.tx, submission);
+      return built;
     };
     await tracker.accepted(submission, options);
     const payment: SubmittedPayment = {
