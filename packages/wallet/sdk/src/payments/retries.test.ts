@@ -141,7 +141,10 @@ test("a payment that needs more inputs for a new fee waits for the change of ano
   const propose = vi
     .spyOn(ledger, "propose")
     .mockImplementationOnce(() => gate.promise.then(() => feeTooLow));
-  const onRetry = () => void ledger.propose(ledger.proposed[0]!);
+  let retries = 0;
+  const onRetry = () => {
+    if (++retries === 20) void ledger.propose(ledger.proposed[0]!);
+  };
   const large = wallet.pay({ ...invoice, amount: 5n * MOB - FEE }, { ...key, onRetry });
   await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
   ledger.minimumFees = new Map([[0n, 2n * FEE]]);

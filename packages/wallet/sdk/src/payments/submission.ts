@@ -20,6 +20,9 @@ const FIRST_BACKOFF_MS = 100;
 /** How long an unreadable ledger is retried before callers get `OutcomeUnknown`, in milliseconds. */
 const READ_TIMEOUT_MS = 30_000;
 
+/** How long a rejected payment waits for change, in milliseconds. Two such payments may be waiting for each other. */
+const CHANGE_TIMEOUT_MS = 20_000;
+
 /** Bounds the rebuilds that rejections and taken output keys cause, because both can continue indefinitely. */
 const MAX_REBUILDS = 10;
 
@@ -65,7 +68,7 @@ export class Submission {
   /** Whether this submission made the payment pending, and so knows of every proposal from before another one joined. */
   #isOriginator = false;
   #rebuilds = 0;
-  #waitsForChange = 0;
+  #blockedSince: number | undefined;
   #proposals = { of: "", count: 0, collisions: 0, dueAt: 0 };
   #shouldProbe = false;
   #unreadableSince: number | undefined;
@@ -257,15 +260,21 @@ export class Submission {
       if (signal?.aborted) return;
       error = cause;
     }
-    // Two rejected payments may need each other's inputs, so the wait for another payment's change is bounded.
-    const blocker = this.intent && this.#context.drafter.blockerOf(this.intent, error);
-    if (blocker !== undefined && this.#waitsForChange++ < MAX_REBUILDS) return onRetry?.(error);
+    if (this.#waitsForChange(error)) return onRetry?.(error);
     // Nodes also reject a transaction that landed long ago.
     if (!this.#mayBeTaken) await this.#check({ ...options, onRetry: () => {} }).catch(() => {});
     await this.#withdraw(error, rejectedId);
     // The process that started the payment may have recorded the same rejection.
     if (!this.#isOriginator) await this.#context.journal.find(this.id).catch(() => {});
     if (!this.hasEnded) onRetry?.(error);
+  }
+
+  /** Returns whether a failed rebuild should be retried because another payment's change may pay for it. */
+  #waitsForChange(error: unknown): boolean {
+    const { drafter, clock } = this.#context;
+    if (this.intent === undefined || drafter.blockerOf(this.intent, error) === undefined) return false;
+    this.#blockedSince ??= clock.now();
+    return clock.now() - this.#blockedSince < CHANGE_TIMEOUT_MS;
   }
 
   async #isOutdated(result: string): Promise<boolean> {
