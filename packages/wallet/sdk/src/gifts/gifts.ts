@@ -67,16 +67,23 @@ export class Gifts {
     const blockIndex = await payment.confirmed(waiting);
     const gift = payment.transactionOutputs.find(({ role }) => role === "gift");
     // The journal may know the outcome before this process has synced the block.
-    for (let hasSynced = false; source.outputs.blockCount <= blockIndex; hasSynced = true) {
+    let cause: unknown;
+    for (
+      let hasSynced = false;
+      source.outputs.blockCount <= blockIndex && cause === undefined;
+      hasSynced = true
+    ) {
       if (hasSynced) await pause(clock, source.pollInterval, waiting.signal);
       waiting.signal?.throwIfAborted();
-      await sync();
+      // A retryable error would invite the caller to fund a second gift.
+      cause = await sync().catch((error: unknown) => error);
     }
     const output = gift && source.outputs.findByPublicKey(gift.publicKey);
     if (output !== undefined) return new Gift(account, source.outputs, output);
     throw new SdkError(
       "UnknownOutput",
-      `the gift was funded in block ${blockIndex}, but this wallet has not found its output; call recover, and then retry with the same idempotency key`,
+      `the gift was funded in block ${blockIndex}, but this wallet has not found its output; do not fund it again, but call recover and then gifts.list`,
+      { cause },
     );
   }
 

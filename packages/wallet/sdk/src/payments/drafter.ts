@@ -3,6 +3,7 @@ import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
+import { isLocal } from "../signing/transaction-signer.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { type Attempt, newAttempt, spentKeyImages } from "./attempt.ts";
 import { type BuildContext, buildUnsigned, signedPayment } from "./build.ts";
@@ -157,7 +158,10 @@ export class Drafter {
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
     const plan = await planner.plan(intent, { fixed, isContested, ...unsigned });
     const { payment, outputs } = await buildUnsigned(this.#options, plan, choice);
-    const attempt = newAttempt(unsigned === undefined ? await this.#sign(plan, payment) : payment, outputs);
+    const attempt =
+      unsigned === undefined
+        ? newAttempt(await this.#sign(plan, payment), outputs, !isLocal(this.#options.signer))
+        : newAttempt(payment, outputs);
 
     await journal.refresh((id) => journal.open.has(id));
     const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];

@@ -30,11 +30,12 @@ export interface Intent extends NamedTerms {
   readonly taken?: TakenOffer | undefined;
 }
 
-/** Returns whether the newest transaction of a record, which an earlier call built, respects this intent's options. */
+/** Returns whether the newest transaction of a record, which an earlier call built, respects this intent's options and the reservations. */
 export function satisfiesIntent(
   { terms, attempts }: PaymentRecord,
   intent: Intent,
   outputs: OwnedOutputs,
+  isReserved: (output: WalletTxOut) => boolean,
 ): boolean {
   const built = attempts.at(-1)?.built;
   if (built === undefined) return false;
@@ -46,7 +47,7 @@ export function satisfiesIntent(
     built.fee <= maxFee &&
     built.tombstoneBlock <= tombstoneBlock &&
     terms.changeSubaddress === intent.terms.changeSubaddress &&
-    inputs.every((input) => isSelectable?.(input) ?? true)
+    inputs.every((input) => !isReserved(input) && (isSelectable?.(input) ?? true))
   );
 }
 

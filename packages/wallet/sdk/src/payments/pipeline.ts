@@ -1,4 +1,4 @@
-import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, pause, wallClock } from "@mobilecoin-ts/runtime";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
@@ -16,9 +16,9 @@ import { type Earmarks, Planner, requireAcceptableFee } from "./planner.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
 import { Reservations } from "./reservations.ts";
 import { Settler } from "./settler.ts";
-import { failureOf, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
+import { failureOf, needsTransaction, newRecord, type PaymentRecord, requireSameTerms } from "./state.ts";
 import type { Submission } from "./submission.ts";
-import type { NamedTerms } from "./terms.ts";
+import { canonicalTerms, dependsOnKey, type NamedTerms } from "./terms.ts";
 import { Tracker } from "./tracker.ts";
 
 /** The default number of blocks after which a transaction expires. */
@@ -46,6 +46,7 @@ export class Pipeline {
   readonly settler: Settler;
   readonly tracker: Tracker;
   readonly #options: PipelineOptions;
+  readonly #openedAt = BigInt(Math.floor(wallClock.now()));
 
   constructor(options: PipelineOptions) {
     const { account, network, sync, records, earmarks, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
@@ -57,7 +58,7 @@ export class Pipeline {
     const settler = new Settler(account, ledger, journal);
     const drafter = new Drafter({ ...options, journal, settler, planner, earmarks });
     const tracksInBackground = records !== undefined;
-    this.tracker = new Tracker({ ...options, journal, drafter, settler, tracksInBackground });
+    this.tracker = new Tracker({ ...options, journal, planner, drafter, settler, tracksInBackground });
     this.journal = journal;
     this.ledger = ledger;
     this.planner = planner;
@@ -71,9 +72,14 @@ export class Pipeline {
     await this.settler.settleAll((id) => this.tracker.find(id)?.canRebuild === true);
   }
 
-  /** Loads the open payments of earlier and concurrent processes, and tracks those that are pending. */
+  /** Loads the open payments of earlier and concurrent processes. */
+  reload(): Promise<void> {
+    return this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+  }
+
+  /** Works like `reload`, and tracks the payments that are pending. */
   async resume(): Promise<void> {
-    await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+    await this.reload();
     this.tracker.resume();
   }
 
@@ -100,7 +106,7 @@ export class Pipeline {
     for (;;) {
       const known = await this.#known(intent);
       if (known.state.kind === "paid") return known;
-      await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+      await this.reload();
       const submission = this.tracker.submission(intent.id, intent);
       this.tracker.resume();
       // A concurrent call may be using the key without having stored anything yet.
@@ -156,6 +162,17 @@ export class Pipeline {
     return record;
   }
 
+  /** Discards a payment. Throws the errors of `Journal.apply`. */
+  async discard(id: string): Promise<PaymentRecord> {
+    const { state, createdAt } = await this.journal.read(id);
+    if (state.kind === "prepared" && createdAt < this.#openedAt) {
+      // The store may be a backup from before the payment was submitted. If the ledger is unreadable, assume that it was.
+      await this.reload();
+      await this.sync().catch(() => this.journal.apply(id, { type: "exported" }));
+    }
+    return this.journal.apply(id, { type: "discarded" });
+  }
+
   /**
    * Waits until a payment is paid or can never be paid, whichever process submits it.
    *
@@ -191,7 +208,17 @@ export class Pipeline {
 
   /** @throws SdkError `IdempotencyKeyReused`. */
   async #known(payment: NamedTerms): Promise<PaymentRecord> {
-    const record = await this.journal.findOrNew(payment);
+    let record = await this.journal.findOrNew(payment);
+    const hasOtherTerms = canonicalTerms(record.terms) !== canonicalTerms(payment.terms);
+    if (hasOtherTerms && dependsOnKey(payment.terms) && !["paid", "pending"].includes(record.state.kind)) {
+      // If another device has paid these very terms with the key, advising a new key would pay them twice.
+      await this.sync();
+      if ((await this.journal.read(payment.id)).state.kind === "void") {
+        const unstored = { ...newRecord(payment, record.createdAt), generation: 0 };
+        await this.settler.settle(unstored, { canRebuild: false, isThorough: true });
+      }
+      record = await this.journal.read(payment.id);
+    }
     requireSameTerms(record, payment.terms);
     return record;
   }

@@ -1,10 +1,14 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { systemRandom } from "@mobilecoin-ts/curve";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
+import { localSigner } from "../signing/transaction-signer.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+import { Wallet } from "../wallet/wallet.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -194,4 +198,83 @@ test("a payment or gift with a generated key does not invite a retry after a rej
   expect(await (await wallet.pay(invoice, QUICKLY)).confirmed(QUICKLY)).toBe(2n);
   propose.mockResolvedValueOnce(nodeIsBehind);
   expect((await wallet.gifts.create(MOB, QUICKLY)).createdIn).toBe(3n);
+});
+
+test("a payment is still tracked after a call that waited for its change is aborted", async () => {
+  await using first = await walletOf(shop, ledger, store);
+  await using second = await walletOf(shop, ledger, store);
+  await second.sync();
+  ledger.fate = "forgotten";
+  // The first payment is stored only after the second wallet has begun to build its own.
+  vi.spyOn(ledger, "provenTxOuts").mockImplementationOnce(async (indices) => {
+    await first.pay(invoice, { idempotencyKey: "first" });
+    await first.close();
+    return ledger.provenTxOuts(indices);
+  });
+  const signal = AbortSignal.timeout(1_500);
+  await expect(second.pay(invoice, { ...key, signal })).rejects.toMatchObject({ name: "TimeoutError" });
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  const payment = await second.payment("first");
+  expect(await payment?.confirmed({ signal: AbortSignal.timeout(5_000) })).toBe(2n);
+});
+
+test("discarding a payment that an external signer has signed does not make it void", async () => {
+  const inner = localSigner(shop, systemRandom);
+  const signer = { sign: inner.sign };
+  await using wallet = await openWallet({ account: shop, network: ledger, store, signer });
+  expect((await wallet.discard(await wallet.prepare(invoice))).status).toEqual({ state: "abandoned" });
+});
+
+test("a payment that was made after a backup cannot be discarded from the backup", async () => {
+  const backup = memoryStore();
+  {
+    await using wallet = await walletOf(shop, ledger, store);
+    await wallet.prepare(invoice, key);
+    for (const name of await store.names("")) {
+      const record = await store.get(name);
+      await backup.update(name, () => record);
+    }
+    await (await wallet.submit("order-1")).confirmed(QUICKLY);
+  }
+  await using restored = await walletOf(shop, ledger, backup);
+  await expect(restored.discard("order-1")).rejects.toMatchObject({ code: "InvalidPayment" });
+  expect((await restored.payment("order-1"))?.status.state).toBe("paid");
+});
+
+test("a key whose discarded payment had other terms reports what another device paid with it", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.discard(await wallet.prepare({ ...invoice, amount: 2n * MOB }, key));
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+  await using other = await walletOf(shop, ledger);
+  await (await other.pay(invoice, key)).confirmed(QUICKLY);
+  expect(await wallet.pay(invoice, key)).toMatchObject({ amount: MOB, status: { state: "paid" } });
+});
+
+test("a new watcher does not receive a transaction that another process has discarded", async () => {
+  await using first = await walletOf(shop, ledger, store);
+  await first.prepare(invoice, key);
+  await using second = await walletOf(shop, ledger, store);
+  await first.discard("order-1");
+  const seen: [string, unknown][] = [];
+  second.watch({ output() {}, payment: ({ status }, built) => seen.push([status.state, built]) });
+  await vi.waitFor(() => expect(seen.at(-1)?.[0]).toBe("void"));
+  expect(seen.filter(([, built]) => built !== undefined)).toEqual([]);
+});
+
+test("a payment without a key has an unknown outcome if it is rejected and cannot be rebuilt", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  vi.spyOn(ledger, "propose").mockImplementationOnce(async () => {
+    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+    return { accepted: false, result: "FeeMapDigestMismatch", message: "the fees changed" };
+  });
+  const error = { code: "OutcomeUnknown", cause: { code: "FeeTooHigh" } };
+  await expect(wallet.pay(invoice, { maxFee: FEE, ...QUICKLY })).rejects.toMatchObject(error);
+});
+
+test("Wallet does not spend an unclaimed gift", async () => {
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.gifts.create(3n * MOB, QUICKLY);
+  const payment = new Wallet({ account: shop, ledger }).send({ ...invoice, amount: 2n * MOB });
+  await expect(payment).rejects.toMatchObject({ code: "InsufficientFunds" });
 });

@@ -6,6 +6,7 @@ import type { Drafter } from "./drafter.ts";
 import { outcomeUnknown, rejected } from "./errors.ts";
 import { type Intent, satisfiesIntent } from "./intent.ts";
 import type { Journal } from "./journal.ts";
+import type { Planner } from "./planner.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
 import { propose, type Rejection } from "./proposal.ts";
 import type { Settler } from "./settler.ts";
@@ -33,6 +34,7 @@ export interface SubmissionContext {
   readonly network: PaymentAccess;
   readonly sync: AccountSync;
   readonly journal: Journal;
+  readonly planner: Planner;
   readonly drafter: Drafter;
   readonly settler: Settler;
   readonly clock: Clock;
@@ -167,7 +169,7 @@ export class Submission {
   }
 
   async #start(signal: AbortSignal | undefined): Promise<string | undefined> {
-    const { journal, sync } = this.#context;
+    const { journal, planner, sync } = this.#context;
     const { intent } = this;
     const stored = journal.open.get(this.id);
     if (this.#isResumed) {
@@ -179,7 +181,7 @@ export class Submission {
     const isUsable =
       intent !== undefined &&
       stored?.state.kind === "prepared" &&
-      satisfiesIntent(stored, intent, sync.source.outputs);
+      satisfiesIntent(stored, intent, sync.source.outputs, (input) => planner.isReserved(input, this.id));
     if (intent !== undefined && !isPending && !isUsable) return this.#draft("started", signal);
     this.record = await journal.apply(this.id, {
       type: "submitted",
@@ -292,8 +294,15 @@ export class Submission {
   async #withdraw(error: unknown, rejectedId?: string): Promise<void> {
     if (this.#mayBeTaken || this.hasEnded || !this.#isOriginator) return;
     // Without a key, the caller's retry would be a second payment if the rejecting node forwarded the transaction.
-    const invitesRetry = error instanceof CodedError && error.retryable;
-    if (invitesRetry && this.intent?.hasGeneratedId && this.#rejection !== undefined) return;
+    const isRetryUnsafe = this.intent?.hasGeneratedId === true && this.#rejection !== undefined;
+    if (isRetryUnsafe && error instanceof CodedError && error.retryable) return;
+    // The remedy for a failed rebuild, such as a higher `maxFee`, is a retry as well.
+    if (isRetryUnsafe && error instanceof SdkError && error.code !== "Rejected") {
+      error = outcomeUnknown(
+        `a node rejected the transaction, and rebuilding it failed (${error.code})`,
+        error,
+      );
+    }
     try {
       const { kind } = (
         await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection, rejectedId })

@@ -110,6 +110,8 @@ export class Tracker {
         await pause(clock, pollInterval, signal);
         continue;
       }
+      // The blocker has to stay tracked if this caller stops waiting for it.
+      this.resume();
       // If the blocker's outcome is unknown, the next step finds the ledger unreadable as well and reports that.
       await this.ended(this.submission(blockerId, "resume"), signal === undefined ? {} : { signal }).catch(
         () => pause(clock, pollInterval, signal),

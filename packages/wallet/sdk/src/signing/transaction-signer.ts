@@ -29,8 +29,21 @@ export interface TransactionSigner {
   memoMac?(memo: DeviceMemo, options?: SignerCallOptions): Promise<Uint8Array>;
 }
 
+const localSigners = new WeakSet<TransactionSigner>();
+
+/** Declares that a signer keeps no copy of the transactions that it signs. Returns the signer. */
+export function markLocal(signer: TransactionSigner): TransactionSigner {
+  localSigners.add(signer);
+  return signer;
+}
+
+/** Returns whether a transaction stays private to the wallet when this signer signs it. */
+export function isLocal(signer: TransactionSigner | undefined): boolean {
+  return signer !== undefined && localSigners.has(signer);
+}
+
 /** Signs with the keys of an account in this process. */
 export function localSigner(account: AccountKey, random: RandomBytes): TransactionSigner {
   const signer = new LocalRingSigner(account);
-  return { sign: async (unsigned) => signUnsignedTx(unsigned, { signer, random }) };
+  return markLocal({ sign: async (unsigned) => signUnsignedTx(unsigned, { signer, random }) });
 }

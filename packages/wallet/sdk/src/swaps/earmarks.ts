@@ -30,7 +30,7 @@ export class GiftsAndOffers implements Earmarks {
   /** By key image in hex. Concurrent processes can offer the same output. */
   #offers: ReadonlyMap<string, Offers> = new Map();
 
-  /** @param onChange Called when an offer is added. */
+  /** @param onChange Called when an offer is added or removed. */
   constructor(records: WalletRecords, source: AccountSource, onChange: () => void) {
     this.#records = records;
     this.#source = source;
@@ -68,7 +68,6 @@ export class GiftsAndOffers implements Earmarks {
   /** Stores an offer. This must happen before the caller receives it. */
   async add(offer: SignedContingentInput): Promise<void> {
     await this.#store([offer]);
-    this.#onChange();
   }
 
   async #store(added: Offers): Promise<void> {
@@ -82,7 +81,10 @@ export class GiftsAndOffers implements Earmarks {
   }
 
   #remember(offers: Offers): void {
+    const summary = () => [...this.#offers].map(([keyImage, { length }]) => `${keyImage} ${length}`).join();
+    const before = summary();
     this.#offers = Map.groupBy(offers, (offer) => bytesToHex(sciKeyImage(offer)));
+    if (summary() !== before) this.#onChange();
   }
 
   #isOpen(offer: SignedContingentInput): boolean {

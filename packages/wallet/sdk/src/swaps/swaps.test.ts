@@ -166,3 +166,26 @@ test("offers that are none, or were altered, are told to be invalid", async () =
   ];
   for (const one of altered) expect(await maker.swaps.inspect(one)).toMatchObject({ state: "invalid" });
 });
+
+test("paying a prepared payment does not spend an output that was offered in the meantime", async () => {
+  await using maker = await walletOf(alice, ledger);
+  const payee = { to: bob.defaultSubaddress, amount: MOB };
+  await maker.prepare(payee, { idempotencyKey: "rent" });
+  const { bytes } = await maker.swaps.offer({ value: 7n * MOB, tokenId: 0n }, want);
+  await (await maker.pay(payee, { idempotencyKey: "rent" })).confirmed(QUICKLY);
+  expect(await maker.swaps.inspect(bytes)).toMatchObject({ state: "open" });
+});
+
+test("sync applies the offers and discards of another wallet on the same store", async () => {
+  const store = memoryStore();
+  await using first = await walletOf(alice, ledger, store);
+  const unsigned = await first.prepareUnsigned({ to: bob.defaultSubaddress, amount: 7n * MOB });
+  await using second = await walletOf(alice, ledger, store);
+  expect((await second.sync()).balance().spendable).toBe(5n * MOB);
+  await first.discard(unsigned);
+  expect((await second.sync()).balance().spendable).toBe(13n * MOB);
+  await first.swaps.offer({ value: 4n * MOB, tokenId: 0n }, want);
+  const { spendable } = (await first.sync()).balance();
+  expect(spendable).toBeLessThan(13n * MOB);
+  expect((await second.sync()).balance().spendable).toBe(spendable);
+});

@@ -91,6 +91,7 @@ export interface WalletWatcher {
   output(output: AccountOutput): void;
   /**
    * Receives a payment whose status changed. `built` is its newest transaction, or undefined if another device made it.
+   * In the initial replay, a prepared transaction that has never left the wallet follows in a second call.
    */
   payment(payment: Payment, built: PreparedPayment | UnsignedPayment | undefined): void;
 }
@@ -182,8 +183,7 @@ export class OpenWallet implements AsyncDisposable {
    */
   watch(watcher: WalletWatcher): () => void {
     const end = this.#options.source.outputs.watch((output) => watcher.output(output));
-    for (const record of this.#openRecords)
-      watcher.payment(this.#paymentOf(record), this.#exposeToWatchers(record));
+    for (const record of this.#openRecords) this.#replay(record, watcher);
     this.#watchers.add(watcher);
     return () => {
       end();
@@ -203,6 +203,8 @@ export class OpenWallet implements AsyncDisposable {
    * `Balance.unverified` has the amount that may be spent.
    */
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
+    // Other processes on this store may have reserved or released outputs. An unreadable store must not stop the sync.
+    await Promise.all([this.#pipeline.reload(), this.#earmarks.refresh()]).catch(() => {});
     await this.catchUp(options);
     return this.snapshot;
   }
@@ -389,12 +391,13 @@ export class OpenWallet implements AsyncDisposable {
 
   /**
    * Discards a payment that was prepared but not submitted, and releases its inputs. It becomes `void` immediately, or
-   * `abandoned` if its transaction has left the wallet through `transaction`, `signingRequest`, a watcher or a node.
+   * `abandoned` if its transaction has left the wallet through `transaction`, `signingRequest`, a watcher, an external
+   * signer or a node. A payment from before the wallet was opened is first checked against the ledger.
    *
    * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`.
    */
   async discard(payment: Payment | string): Promise<Payment> {
-    return this.#paymentOf(await this.#pipeline.journal.apply(idOf(payment), { type: "discarded" }));
+    return this.#paymentOf(await this.#pipeline.discard(idOf(payment)));
   }
 
   /** Submits a prepared payment. It is made once, however often this is called. Throws like `pay`. */
@@ -523,6 +526,20 @@ export class OpenWallet implements AsyncDisposable {
       this.#options.events.emit({ type: "payment", payment });
     }
     this.#publishSnapshot();
+  }
+
+  #replay(record: PaymentRecord, watcher: WalletWatcher): void {
+    const isPrivate = record.state.kind === "prepared" && record.attempts.at(-1)?.isExposed === false;
+    watcher.payment(this.#paymentOf(record), isPrivate ? undefined : this.#exposeToWatchers(record));
+    if (!isPrivate) return;
+    // Another process may have discarded the payment since this one read it, so the store decides.
+    this.#pipeline.journal
+      .apply(record.id, { type: "exported" })
+      .then((stored) => {
+        if (this.#watchers.has(watcher) && stored.state.kind === "prepared")
+          watcher.payment(this.#paymentOf(stored), stored.attempts.at(-1)?.built);
+      })
+      .catch(() => {});
   }
 
   /** Returns a payment's newest transaction. The journal records the exposure before it handles any later `discard`. */

@@ -231,7 +231,10 @@ describe("a rejected payment without a key", () => {
       return mismatch;
     });
     const everything = { ...payment, amount: 6n * MOB - 400_000_000n };
-    await expect(wallet.send(everything, quickly)).rejects.toMatchObject({ code: "InsufficientFunds" });
+    await expect(wallet.send(everything, quickly)).rejects.toMatchObject({
+      code: "OutcomeUnknown",
+      cause: { code: "InsufficientFunds" },
+    });
     expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
   });
 

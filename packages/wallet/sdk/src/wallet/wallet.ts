@@ -3,6 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
+import { isGift } from "../gifts/gift.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { amountWithToken, optionalU64 } from "../payments/arguments.ts";
 import { historyMemos, type Intent } from "../payments/intent.ts";
@@ -71,6 +72,7 @@ export class Wallet {
       random,
       clock,
       tombstoneDistance,
+      earmarks: { has: isGift, refresh: async () => {} },
     });
   }
 
