@@ -8,6 +8,7 @@ import {
   pay,
   payConcurrently,
   payWithEmptyKey,
+  payWithoutKey,
   payWithSimpleWallet,
   prepare,
 } from "./actors/payments.ts";
@@ -62,6 +63,7 @@ function operationsOf(cast: Cast): Action[] {
     merges: [bySigner(merge)],
     adopt: [bySigner(adopt)],
     simpleWallet: [bySigner(payWithSimpleWallet)],
+    keyless: [bySigner(payWithoutKey)],
     gifts: [() => exchangeGift(cast)],
     swaps: [() => (random.once(3) ? makeOffer(cast) : acceptOffer(cast))],
     offline: [() => watcher && run(watcher, payOffline)],

@@ -36,6 +36,7 @@ const FEATURE_ODDS = {
   oldRelease: 10,
   offline: 25,
   simpleWallet: 40,
+  keyless: 8,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;

@@ -1,11 +1,13 @@
 /** Operations that pay invoices. */
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { type Payment, Wallet } from "@mobilecoin-ts/sdk";
 import type { TransferIntent } from "../oracle/intent.ts";
 import { openHelperWallet } from "../world/open-wallet.ts";
 import { ACCOUNT, PAYEES } from "../world/parties.ts";
 import { createGift } from "./gifts.ts";
 import { describeOptions, type Invoices, isGift } from "./invoices.ts";
 import type { Session } from "./session.ts";
+
+const MAX_SEND_ATTEMPTS = 4;
 
 /** Pays an intent and waits for the outcome. Returns the error code if it fails. */
 export async function payAndConfirm(
@@ -115,12 +117,36 @@ export async function payWithSimpleWallet(session: Session, invoices: Invoices):
   const payment = { to: holder.address, amount, tokenId };
   const { tombstoneDistance } = plan;
   const wallet = new Wallet({ account, ledger: access, gapLimit: 0n, random, clock, tombstoneDistance });
-  const { value: submitted } = world.random.once(2)
-    ? await session.attemptFor(intent, "Wallet.send", () => wallet.send(payment))
-    : await session.attemptFor(intent, "Wallet.submit", async () =>
-        wallet.submit(await wallet.prepare(payment)),
-      );
-  if (submitted !== undefined) await session.confirm(intent, submitted);
+  if (world.random.once(3)) {
+    const call = async () => wallet.submit(await wallet.prepare(payment));
+    const { value: submitted } = await session.attemptFor(intent, "Wallet.submit", call);
+    if (submitted !== undefined) await session.confirm(intent, submitted);
+    return;
+  }
+  await retryWithoutKey(session, intent, "Wallet.send", () => wallet.send(payment, waitOptions(session)));
+}
+
+/** Pays without an idempotency key. */
+export async function payWithoutKey(session: Session, invoices: Invoices): Promise<void> {
+  const intent = invoices.create("keyless", [session.world.random.pick(PAYEES)]);
+  const call = () => session.wallet.pay(invoices.payeesOf(intent), waitOptions(session));
+  await retryWithoutKey(session, intent, "pay without a key", call);
+}
+
+/** Runs the retry loop of the SDK's README. Each call is a new payment, so only an error's `retryable` prevents paying twice. */
+async function retryWithoutKey(
+  session: Session,
+  intent: TransferIntent,
+  label: string,
+  send: () => Promise<Pick<Payment, "confirmed">>,
+): Promise<void> {
+  session.request(intent);
+  for (let attempt = 0; attempt < MAX_SEND_ATTEMPTS; attempt++) {
+    const call = async () => (await send()).confirmed();
+    const { value: blockIndex, retryable } = await session.attempt(`${label} "${intent.key}"`, call);
+    if (blockIndex !== undefined) session.recordPaid(intent, blockIndex);
+    if (!retryable) return;
+  }
 }
 
 /** Merges outputs until one of them is worth more than any initial output. */

@@ -1,5 +1,6 @@
 import type { Clock, FogAccess, LedgerAccess, TransactionSigner } from "@mobilecoin-ts/sdk";
 import { FogViewAccountKey } from "../../../packages/wallet/sdk/src/signing/account-keys.ts";
+import { markLocal } from "../../../packages/wallet/sdk/src/signing/transaction-signer.ts";
 import { bareSigner, keyImagesFor } from "../bare-signer.ts";
 import { MortalProcess } from "../mortal-process.ts";
 import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
@@ -118,7 +119,7 @@ export class Program {
 
 function keysFor({ custody, usesFog }: Device) {
   const account = usesFog ? FOG_ACCOUNT : ACCOUNT;
-  if (custody === "spendKey") return { account, signer: bareSigner(ACCOUNT) };
+  if (custody === "spendKey") return { account, signer: markLocal(bareSigner(ACCOUNT)) };
   const viewKeys = ACCOUNT.viewAccountKey();
   const signer: TransactionSigner = {
     ...bareSigner(ACCOUNT),

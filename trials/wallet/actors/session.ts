@@ -19,8 +19,8 @@ interface SessionParts {
 
 /** The result of a call, or the code of the error that it threw. */
 export type Outcome<T> =
-  | { readonly value: T; readonly code?: undefined }
-  | { readonly value?: undefined; readonly code: string };
+  | { readonly value: T; readonly code?: undefined; readonly retryable?: undefined }
+  | { readonly value?: undefined; readonly code: string; readonly retryable?: boolean };
 
 /** Errors that are documented to mean that the payment can never land. */
 const VOID_CODES = ["TombstonePassed", "SpentByAnotherPayment"];
@@ -70,7 +70,7 @@ export class Session {
         return { code: "unexpected" };
       }
       this.log(`${label} throws ${error.code}`);
-      return { code: error.code };
+      return { code: error.code, retryable: error.retryable };
     }
   }
 

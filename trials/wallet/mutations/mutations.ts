@@ -176,4 +176,15 @@ export const MUTATIONS: readonly Mutation[] = [
       },
     ],
   },
+  {
+    name: "retry-after-rejection",
+    violates: "paidTwice",
+    edits: [
+      {
+        file: `${SDK}/payments/submission.ts`,
+        find: "this.intent?.hasGeneratedId === true && this.#rejection !== undefined",
+        replace: "false",
+      },
+    ],
+  },
 ];

@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from "node:util";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { txHash } from "@mobilecoin-ts/transaction";
 import { GIFT } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
-import { describeIntent, fulfills, type Intent } from "./intent.ts";
+import { describeIntent, fulfills, type Intent, paysExactly } from "./intent.ts";
 import { fingerprintOf, type LandedTx, type LedgerFacts } from "./read-ledger.ts";
 
 const fulfillsAny = (landed: LandedTx, intents: readonly Intent[]) =>
@@ -11,12 +12,30 @@ const fulfillsAny = (landed: LandedTx, intents: readonly Intent[]) =>
 const describeAny = (intents: readonly Intent[]) => intents.map(describeIntent).join(" or ");
 
 /** Checks that each `paid` report names a block in which the payees were paid. */
-export function* checkPaid({ paid }: History, { transactions }: LedgerFacts): Iterable<Violation> {
-  for (const { by, intents, blockIndex } of paid) {
-    if (transactions.some((one) => one.blockIndex === blockIndex && fulfillsAny(one, intents))) continue;
+export function* checkPaid(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
+  for (const { by, intents, blockIndex } of history.paid) {
+    const block = transactions.filter((one) => one.blockIndex === blockIndex);
+    if (block.some((one) => fulfillsAny(one, intents))) continue;
+    if (intents.some((intent) => isCopiedClaim(intent, block, history))) continue;
     const message = `${by} reported ${describeAny(intents)} as paid in block ${blockIndex}, which does not pay it`;
     yield { property: "falsePaid", message };
   }
+}
+
+/**
+ * Returns whether a block spends a gift and contains exact copies of all outputs of the account's claim. A block does not
+ * link inputs to outputs, so it then has everything that the claim itself would have added.
+ */
+function isCopiedClaim({ terms }: Intent, block: readonly LandedTx[], { exposures }: History): boolean {
+  if (terms.kind !== "collect" || !block.some(({ keyImages }) => keyImages.includes(terms.keyImage)))
+    return false;
+  const landed = block.flatMap(({ tx }) => tx.prefix.outputs);
+  return exposures.some(
+    ({ prefix, keyImages }) =>
+      keyImages.includes(terms.keyImage) &&
+      paysExactly(prefix, []) &&
+      prefix.outputs.every((txOut) => landed.some((one) => isDeepStrictEqual(one, txOut))),
+  );
 }
 
 /** Checks that each key paid at most once, and that the account spent nothing that was not requested. */

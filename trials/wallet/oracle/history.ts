@@ -1,4 +1,11 @@
-import type { Tx, TxOut, TxPrefix, TxSummaryReport } from "@mobilecoin-ts/transaction";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import {
+  keyImagesOf,
+  type Tx,
+  type TxOut,
+  type TxPrefix,
+  type TxSummaryReport,
+} from "@mobilecoin-ts/transaction";
 import type { Intent } from "./intent.ts";
 import { fingerprintOf } from "./read-ledger.ts";
 
@@ -30,6 +37,8 @@ export interface Exposure {
   readonly prefix: TxPrefix;
   readonly fingerprint: string;
   readonly isSigned: boolean;
+  /** In hex. Empty if the transaction is unsigned. */
+  readonly keyImages: readonly string[];
 }
 
 /** A status that a wallet reported. A lookup by key can refer to any of the intents that were requested under that key. */
@@ -116,12 +125,14 @@ export class History {
   }
 
   /** Records an exposure. Returns false if it was already recorded. */
-  addExposure(store: string, prefix: TxPrefix, isSigned: boolean): boolean {
+  addExposure(store: string, prefix: TxPrefix, signed: Tx | undefined): boolean {
+    const isSigned = signed !== undefined;
+    const keyImages = isSigned ? keyImagesOf(signed.signature).map((keyImage) => bytesToHex(keyImage)) : [];
     const fingerprint = fingerprintOf(prefix);
     const isKnown = this.exposures.some(
       (one) => one.fingerprint === fingerprint && one.store === store && one.isSigned === isSigned,
     );
-    if (!isKnown) this.exposures.push({ store, prefix, fingerprint, isSigned });
+    if (!isKnown) this.exposures.push({ store, prefix, fingerprint, isSigned, keyImages });
     return !isKnown;
   }
 }

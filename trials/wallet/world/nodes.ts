@@ -17,6 +17,7 @@ const FALSE_REJECTIONS = [
   "ContainsExistingOutputPublicKey",
   "TombstoneBlockExceeded",
   "TxFeeError",
+  "LedgerTxOutIndexOutOfBounds",
 ];
 
 export function remoteCallFrom(world: World, process: MortalProcess): RemoteCall {

@@ -15,6 +15,7 @@ export class PlainRecords {
 
   open(access: StoreAccess = async (operation) => operation()): WalletRecords {
     const records = this.#records;
+    const written = new WeakSet<Uint8Array>();
     return {
       get: (kind, id) => access(() => records.get(`${kind}\n${id}`)),
       update: (kind, id, change) =>
@@ -24,9 +25,13 @@ export class PlainRecords {
           else records.set(`${kind}\n${id}`, next);
           return next;
         }),
-      replace: (kind, id, pieces) =>
+      replace: (kind, id, pieces, keeps) =>
         access(() => {
-          records.set(`${kind}\n${id}`, concat(...pieces.map((piece) => piece.encode())));
+          const current = records.get(`${kind}\n${id}`);
+          if (current !== undefined && !written.has(current) && keeps?.(current)) return;
+          const next = concat(...pieces.map((piece) => piece.encode()));
+          written.add(next);
+          records.set(`${kind}\n${id}`, next);
         }),
       async *each(kind) {
         yield* await access(() =>

@@ -74,7 +74,7 @@ export class World {
 
   /** Records that a transaction left a wallet that uses `store`, and shows it to the adversaries. */
   expose(store: string, prefix: TxPrefix, signed?: Tx): void {
-    if (!this.history.addExposure(store, prefix, signed !== undefined)) return;
+    if (!this.history.addExposure(store, prefix, signed)) return;
     this.log(store, `releases ${this.nameOf(prefix)}${signed === undefined ? " unsigned" : ""}`);
     for (const eavesdrop of this.eavesdroppers) eavesdrop(prefix, signed);
   }
