@@ -64,9 +64,16 @@ export function requireFitsOutput(value: bigint): void {
     throw new SdkError("AmountTooLarge", "the amount exceeds 2^64 - 1 smallest units; split it");
 }
 
+/** Marks random keys, so that any later process can see that the caller's retry would be a new payment. */
+const GENERATED = "generated-";
+
+export function isGeneratedKey(key: string): boolean {
+  return key.startsWith(GENERATED) && key.length === GENERATED.length + 32;
+}
+
 /** Returns the caller's idempotency key, or a random one. @throws SdkError `InvalidPayment`. */
 export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): string {
-  if (key === undefined || key === null) return bytesToHex(random(16));
+  if (key === undefined || key === null) return GENERATED + bytesToHex(random(16));
   // Lone surrogates have no UTF-8 encoding, so two such keys could derive the same lock.
   if (typeof key === "string" && key !== "" && !/\p{Surrogate}/u.test(key)) return key;
   throw new SdkError(

@@ -156,11 +156,12 @@ export class Drafter {
     const unsigned = request.type === "prepared" ? request.unsigned : undefined;
     const fixed = this.#inputsToRespend(record, choice);
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
-    const plan = await planner.plan(intent, { fixed, isContested, ...unsigned });
+    const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
+    const plan = await planner.plan(intent, { fixed, isContested, expiry, ...unsigned });
     const { payment, outputs } = await buildUnsigned(this.#options, plan, choice);
     const attempt =
       unsigned === undefined
-        ? newAttempt(await this.#sign(plan, payment), outputs, !isLocal(this.#options.signer))
+        ? newAttempt(await this.#sign(plan, payment, signal), outputs, !isLocal(this.#options.signer))
         : newAttempt(payment, outputs);
 
     await journal.refresh((id) => journal.open.has(id));
@@ -186,10 +187,11 @@ export class Drafter {
     return [...new Set(keyImages.flatMap((keyImage) => outputs.find(keyImage) ?? []))];
   }
 
-  async #sign(plan: PaymentPlan, payment: UnsignedPayment): Promise<PreparedPayment> {
+  async #sign(plan: PaymentPlan, payment: UnsignedPayment, signal?: AbortSignal): Promise<PreparedPayment> {
     const { signer } = this.#options;
     if (signer === undefined) throw signerNeeded();
-    return signedPayment(payment, await signer.sign(payment.unsigned), plan.network);
+    const tx = await abortable(signer.sign(payment.unsigned, { signal }), signal);
+    return signedPayment(payment, tx, plan.network);
   }
 }
 

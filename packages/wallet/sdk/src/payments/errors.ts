@@ -15,6 +15,13 @@ export function rejected(result: string, message = result): SdkError {
   });
 }
 
+export function rejectedWithoutKey(result: string): SdkError {
+  const advice = "it may still have forwarded it, so retry only with the payment's id as the idempotency key";
+  return new SdkError("Rejected", `the node rejected the transaction (${result}), but ${advice}`, {
+    data: { result },
+  });
+}
+
 export function spentByAnother(): SdkError {
   return new SdkError(
     "SpentByAnotherPayment",

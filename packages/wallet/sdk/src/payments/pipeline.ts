@@ -5,10 +5,11 @@ import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
+import { isGeneratedKey } from "./arguments.ts";
 import { externalAttempt } from "./attempt.ts";
 import type { BuildContext } from "./build.ts";
 import { Drafter } from "./drafter.ts";
-import { discarded, keyReused, outcomeUnknown, rejected } from "./errors.ts";
+import { discarded, keyReused, outcomeUnknown, rejected, rejectedWithoutKey } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { Journal } from "./journal.ts";
 import { LedgerReader } from "./ledger-reader.ts";
@@ -139,7 +140,10 @@ export class Pipeline {
     }
     // Another process may have withdrawn the payment that this one was only tracking.
     const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
-    return running !== undefined && wasWithdrawn ? this.submit(id, waiting) : outcomeOf(submission);
+    if (running !== undefined && wasWithdrawn) return this.submit(id, waiting);
+    const { record } = submission;
+    if (record?.state.kind === "refused" && isGeneratedKey(id)) throw rejectedWithoutKey(record.state.result);
+    return outcomeOf(submission);
   }
 
   /**
@@ -165,10 +169,10 @@ export class Pipeline {
   /** Discards a payment. Throws the errors of `Journal.apply`. */
   async discard(id: string): Promise<PaymentRecord> {
     const { state, createdAt } = await this.journal.read(id);
-    if (state.kind === "prepared" && createdAt < this.#openedAt) {
-      // The store may be a backup from before the payment was submitted. If the ledger is unreadable, assume that it was.
+    if ((state.kind === "prepared" || state.kind === "unsigned") && createdAt < this.#openedAt) {
+      // The store may be a backup from before the payment was submitted. Unless the wallet can sync fully, assume that it was.
       await this.reload();
-      await this.sync().catch(() => this.journal.apply(id, { type: "exported" }));
+      if (!(await this.#syncFully().catch(() => false))) await this.journal.apply(id, { type: "exported" });
     }
     return this.journal.apply(id, { type: "discarded" });
   }
@@ -201,6 +205,10 @@ export class Pipeline {
         await pause(clock, pollInterval ?? sync.source.pollInterval, wake);
       }
       return ended;
+    } catch (error) {
+      // A retryable error would tell the caller that paying again is safe.
+      if (!(error instanceof SdkError && error.retryable)) throw error;
+      throw outcomeUnknown("the payment's status cannot be read", error);
     } finally {
       unsubscribe();
     }
@@ -221,6 +229,13 @@ export class Pipeline {
     }
     requireSameTerms(record, payment.terms);
     return record;
+  }
+
+  /** Syncs, and returns whether the wallet has reached the height of consensus. */
+  async #syncFully(): Promise<boolean> {
+    const { blockCount } = await this.#options.network.networkState();
+    await this.sync();
+    return this.ledger.owned.blockCount >= blockCount;
   }
 
   #requireSigner(): void {

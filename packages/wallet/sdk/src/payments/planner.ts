@@ -46,10 +46,14 @@ export interface PlanOptions {
   /** Selects at random instead of oldest first, because another device is competing for the same outputs. */
   readonly isContested?: boolean;
   readonly tombstoneDistance?: bigint | undefined;
+  /** The tombstone block of the transaction to replace. Its receipts name that block, so it is kept unless it has passed. */
+  readonly expiry?: bigint | undefined;
 }
 
 /** Selects the fee and the inputs of a payment from the account's synced state. */
 export class Planner {
+  /** The block count that consensus last reported. Fog can be behind it without knowing. */
+  consensusHeight = 0n;
   readonly #options: PlannerOptions;
 
   constructor(options: PlannerOptions) {
@@ -92,6 +96,7 @@ export class Planner {
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
     const network = await this.#options.network.networkState();
+    this.consensusHeight = network.blockCount;
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
     requireAcceptableFee(fee, intent);
     const isSweep = purpose === "claimGift" || purpose === "cancelGift" || purpose === "cancelSwap";
@@ -119,8 +124,10 @@ export class Planner {
     }
     requireFitsOutput(terms.amount);
     const nodeLag = this.#options.ledger.owned.blockCount - network.blockCount;
-    const tombstoneBlock =
-      intent.tombstoneBlock ?? network.blockCount + (nodeLag > 0n ? nodeLag : 0n) + tombstoneDistance;
+    const height = network.blockCount + (nodeLag > 0n ? nodeLag : 0n);
+    const { expiry = 0n } = options;
+    const keepsExpiry = height < expiry && expiry < height + tombstoneDistance;
+    const tombstoneBlock = intent.tombstoneBlock ?? (keepsExpiry ? expiry : height + tombstoneDistance);
     return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
   }
 

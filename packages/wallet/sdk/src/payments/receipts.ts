@@ -55,7 +55,7 @@ export type ReceiptStatus =
     } & Amount)
   /** The ledger does not hold what it speaks of, and may come to. Nothing says yet that it ever will. */
   | { readonly state: "pending" }
-  /** The ledger never will hold it. */
+  /** The transaction that the receipt was issued for can no longer land. If the payer pays again with the same idempotency key, the receipt can still become `received`. */
   | { readonly state: "expired" }
   | {
       readonly state: "invalid";

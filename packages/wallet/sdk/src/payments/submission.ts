@@ -128,11 +128,11 @@ export class Submission {
     });
   }
 
-  /** Ends the submission with `error`, unless a node may have accepted one of its transactions. */
-  async cancel(error: unknown): Promise<void> {
+  /** Ends the submission with `error`, unless a node may have accepted one of its transactions or `isWanted` returns true. */
+  async cancel(error: unknown, isWanted: () => boolean): Promise<void> {
     if (this.#mayBeTaken || this.#isResumed) return;
     await this.#steps.run(async () => {
-      if (this.hasEnded) return;
+      if (this.hasEnded || isWanted()) return;
       if (this.record === undefined) this.failure = { error };
       else await this.#withdraw(error);
     });

@@ -81,10 +81,13 @@ export class Tracker {
       const others = (this.#waiters.get(submission) ?? 1) - 1;
       if (others > 0) this.#waiters.set(submission, others);
       else this.#waiters.delete(submission);
-      const cancelled = others === 0 && signal.aborted ? submission.cancel(signal.reason) : undefined;
+      const cancelled =
+        others === 0 && signal.aborted
+          ? submission.cancel(signal.reason, () => this.hasWaiters(submission))
+          : undefined;
       // A closed wallet promises no outcome, so its callers need not wait for a proposal in progress.
       if (cancelled !== undefined && !this.closing.aborted) await cancelled;
-      if (others === 0 && this.find(submission.id) === submission) this.#track(submission);
+      if (!this.hasWaiters(submission) && this.find(submission.id) === submission) this.#track(submission);
     }
   }
 

@@ -142,10 +142,13 @@ export function takeSnapshot(
   account: AccountKeys,
   source: AccountSource,
   isReserved: (output: WalletTxOut) => boolean,
+  consensusHeight = 0n,
 ): Snapshot {
   const { blockCount, coverage, tokenIds, unverified } = source.outputs;
   return new Snapshot({
-    ...{ blockCount, coverage, tokenIds, unverified, heights: source.heights },
+    ...{ blockCount, coverage, tokenIds, unverified },
+    heights:
+      source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
     outputs: source.outputs.captureOutputs(),
     unspent: source.outputs.unspent(),
     spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),

@@ -168,7 +168,15 @@ export class OpenWallet implements AsyncDisposable {
   /** The account's state as of the last sync. */
   get snapshot(): Snapshot {
     const { account, source } = this.#options;
-    this.#snapshot ??= takeSnapshot(account, source, (output) => this.#pipeline.planner.isReserved(output));
+    const { planner } = this.#pipeline;
+    if (this.#snapshot === undefined || this.#snapshot.freshness.known < planner.consensusHeight) {
+      this.#snapshot = takeSnapshot(
+        account,
+        source,
+        (output) => planner.isReserved(output),
+        planner.consensusHeight,
+      );
+    }
     return this.#snapshot;
   }
 

@@ -1,0 +1,108 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { systemRandom } from "@mobilecoin-ts/curve";
+import { beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../error.ts";
+import { localSigner } from "../signing/transaction-signer.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+
+const shop = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const key = { idempotencyKey: "order-1", ...QUICKLY };
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+});
+
+/** Makes consensus report blocks that the wallet's source does not serve yet. */
+function lagBehindConsensus(): void {
+  const state = ledger.networkState.bind(ledger);
+  Object.assign(ledger, { heights: state });
+  vi.spyOn(ledger, "networkState").mockImplementation(async () => ({ ...(await state()), blockCount: 20n }));
+}
+
+test("a rejected submission of a payment without a key does not invite a new payment", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const payment = await wallet.prepare(invoice);
+  vi.spyOn(ledger, "propose").mockResolvedValue({
+    accepted: false,
+    result: "FeeMapDigestMismatch",
+    message: "",
+  });
+  await expect(wallet.submit(payment)).rejects.toMatchObject({ code: "Rejected", retryable: false });
+});
+
+test.each(["prepare", "prepareUnsigned"] as const)(
+  "discarding an earlier result of %s is not final while the wallet lags",
+  async (method) => {
+    const store = memoryStore();
+    {
+      await using earlier = await walletOf(shop, ledger, store);
+      await earlier[method](invoice, key);
+    }
+    lagBehindConsensus();
+    await using wallet = await walletOf(shop, ledger, store);
+    expect((await wallet.discard("order-1")).status).toEqual({ state: "abandoned" });
+  },
+);
+
+test("a snapshot reports lag once consensus has reported more blocks", async () => {
+  lagBehindConsensus();
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.sync();
+  await wallet.quote(invoice);
+  expect((await wallet.sync()).freshness).toMatchObject({ behind: 18n, isLagging: true });
+});
+
+test("aborting a payment releases a signer that does not respond", async () => {
+  const abort = new AbortController();
+  const sign = vi.fn(localSigner(shop, systemRandom).sign).mockImplementationOnce(() => {
+    abort.abort();
+    return new Promise(() => {});
+  });
+  await using wallet = await openWallet({ account: shop, network: ledger, signer: { sign } });
+  await expect(wallet.pay(invoice, { signal: abort.signal })).rejects.toMatchObject({ name: "AbortError" });
+  await (await wallet.pay(invoice, { ...key, signal: AbortSignal.timeout(5_000) })).confirmed(QUICKLY);
+  expect(sign.mock.calls[0]?.[1]?.signal?.aborted).toBe(true);
+});
+
+test("an automatic rebuild does not outlive the receipts of the first transaction", async () => {
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger);
+  const { tombstoneBlock } = await wallet.pay(invoice, key);
+  for (let block = 0; block < 10; block++) ledger.append([]);
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  await expect.poll(() => wallet.payment("order-1"), { timeout: 10_000 }).toMatchObject({ fee: 2n * FEE });
+  expect(await wallet.payment("order-1")).toMatchObject({ tombstoneBlock });
+});
+
+test("a store failure while waiting for a payment does not invite a retry", async () => {
+  const store = memoryStore();
+  await using wallet = await walletOf(shop, ledger, store);
+  const payment = await wallet.pay(invoice, QUICKLY);
+  await payment.confirmed(QUICKLY);
+  vi.spyOn(store, "get").mockRejectedValueOnce(new SdkError("StoreUnavailable", "busy", { retryable: true }));
+  await expect(payment.confirmed()).rejects.toMatchObject({ code: "OutcomeUnknown", retryable: false });
+});
+
+test("a retry does not inherit the abort of the previous call", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const [started, response] = [Promise.withResolvers<void>(), Promise.withResolvers<never>()];
+  vi.spyOn(ledger, "propose").mockImplementationOnce(() => {
+    started.resolve();
+    return response.promise;
+  });
+  const abort = new AbortController();
+  const first = wallet.pay(invoice, { ...key, signal: abort.signal }).catch(() => {});
+  await started.promise;
+  abort.abort();
+  const second = wallet.pay(invoice, key);
+  setTimeout(() => response.reject(new SdkError("NodeUnavailable", "down", { data: { taken: "no" } })), 100);
+  expect(await (await second).confirmed(QUICKLY)).toBe(2n);
+  await first;
+});
