@@ -30,7 +30,9 @@ export class ViewKeyHolder {
     this.#invoices = invoices;
     let replaysLeft = world.random.below(3);
     world.eavesdroppers.push((prefix) => {
-      if (world.faults.isActive && replaysLeft-- > 0) this.#replay(prefix);
+      // A claim pays only the change subaddress, so it is the one kind of transaction that can be copied in full.
+      const isClaim = prefix.outputs.every((txOut) => openOutput(txOut)?.holder === CHANGE);
+      if (world.faults.isActive && (isClaim || replaysLeft-- > 0)) this.#replay(prefix);
     });
   }
 

@@ -1,6 +1,7 @@
 import { AccountKey, CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { abortable } from "@mobilecoin-ts/runtime";
 import {
   blockVersion,
   feeMapDigest,
@@ -45,6 +46,7 @@ export async function buildUnsigned(
   context: BuildContext,
   plan: PaymentPlan,
   choice: LockChoice | undefined,
+  signal?: AbortSignal,
 ): Promise<{ readonly payment: UnsignedPayment; readonly outputs: readonly RecordedOutput[] }> {
   const { account, network, random, signer } = context;
   const { intent, fee, inputs, tombstoneBlock } = plan;
@@ -114,7 +116,9 @@ export async function buildUnsigned(
   let unsigned = builder.buildUnsigned();
   if (!(account instanceof AccountKey)) {
     const sender = intent.sender ?? DEFAULT_SUBADDRESS;
-    unsigned = await authenticateMemos(unsigned, sender, async (memo) => signer?.memoMac?.(memo));
+    unsigned = await authenticateMemos(unsigned, sender, (memo) =>
+      abortable(Promise.resolve(signer?.memoMac?.(memo, { signal })), signal),
+    );
   }
   if (isChangeLock && changeSubaddress !== CHANGE_SUBADDRESS) {
     unsigned = redirectOutput(unsigned, lock.publicKey, own.changeSubaddress, requested.changeSubaddress);

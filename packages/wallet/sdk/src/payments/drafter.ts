@@ -16,7 +16,7 @@ import type { LockChoice } from "./lock-layout.ts";
 import type { Earmarks, PaymentPlan, Planner } from "./planner.ts";
 import type { PreparedPayment } from "./prepared-payment.ts";
 import type { Settler } from "./settler.ts";
-import { liveAttempts, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
+import { isOpen, liveAttempts, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 export interface DrafterOptions extends BuildContext {
@@ -49,23 +49,32 @@ interface Job {
 export class Drafter {
   readonly #options: DrafterOptions;
   readonly #queue = new TaskQueue();
+  readonly #built = new Set<string>();
 
   constructor(options: DrafterOptions) {
     this.#options = options;
+    options.journal.subscribe((record) => {
+      if (!isOpen(record)) this.#built.delete(record.id);
+    });
+  }
+
+  /** Returns whether this process has built a transaction for an open payment. */
+  hasBuilt(id: string): boolean {
+    return this.#built.has(id);
   }
 
   /** Runs a task with up-to-date outputs and reservations, while no other task or payment selects inputs. */
-  exclusively<T>(task: () => Promise<T>): Promise<T> {
+  exclusively<T>(task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     return this.#queue.run(async () => {
-      await this.refresh();
+      await this.refresh(signal);
       return task();
     });
   }
 
   /** Syncs the account and brings the reservations up to date. */
-  async refresh(): Promise<void> {
+  async refresh(signal?: AbortSignal): Promise<void> {
     const { sync, settler, earmarks } = this.#options;
-    await sync.sync();
+    await sync.sync(signal && { signal });
     // If another payment cannot be settled now, its inputs simply stay reserved.
     await settler.settleAll(() => true).catch(() => {});
     await earmarks?.refresh();
@@ -86,7 +95,7 @@ export class Drafter {
    */
   async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
     const job: Job = { intent, request, signal, isStoring: false };
-    const draft = this.exclusively(() => this.#draft(job));
+    const draft = this.exclusively(() => this.#draft(job), signal);
     // Once the transaction is being stored, the caller has to learn about it even if it has given up.
     return abortable(draft, signal).catch((error: unknown) =>
       job.isStoring ? draft : Promise.reject(error),
@@ -158,7 +167,7 @@ export class Drafter {
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
     const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
     const plan = await planner.plan(intent, { fixed, isContested, expiry, ...unsigned });
-    const { payment, outputs } = await buildUnsigned(this.#options, plan, choice);
+    const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, signal);
     const attempt =
       unsigned === undefined
         ? newAttempt(await this.#sign(plan, payment, signal), outputs, !isLocal(this.#options.signer))
@@ -170,7 +179,9 @@ export class Drafter {
     signal?.throwIfAborted();
     job.isStoring = true;
     const event = { ...request, terms: intent.terms, attempt, generation: choice?.skipped.length };
-    return { record: await journal.apply(intent, event), network: plan.network };
+    const stored = await journal.apply(intent, event);
+    if (journal.open.get(intent.id)?.attempts.at(-1)?.id === attempt.id) this.#built.add(intent.id);
+    return { record: stored, network: plan.network };
   }
 
   /** A new transaction must conflict with every live attempt. It spends the inputs of those that do not have its lock. */

@@ -61,7 +61,11 @@ export class JournalStore {
           ? outcomeUnknown("the wallet's store failed", error)
           : error;
       });
-      if (!isSwapped || !equalBytes(stored ?? NOTHING, next)) throw error;
+      if (isSwapped && equalBytes(stored ?? NOTHING, next)) return true;
+      // Another process may already have continued the payment from what was written.
+      const mayBeSent =
+        isSwapped && record.state.kind === "pending" && !equalBytes(stored ?? NOTHING, expected);
+      throw mayBeSent ? outcomeUnknown("the wallet's store failed", error) : error;
     }
     return isSwapped;
   }

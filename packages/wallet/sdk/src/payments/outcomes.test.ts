@@ -1,12 +1,22 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import {
+  type DeviceMemo,
+  deviceMemoMac,
+  syncTxos,
+  type UnsyncedTxo,
+} from "@mobilecoin-ts/transaction/offline";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import { SealedStore } from "../store/sealed-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
+import { newAttempt } from "./attempt.ts";
+import { Journal } from "./journal.ts";
+import { PAYMENT } from "./journal-index.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -38,14 +48,13 @@ test("a rejected submission of a payment without a key does not invite a new pay
 });
 
 test.each(["prepare", "prepareUnsigned"] as const)(
-  "discarding an earlier result of %s is not final while the wallet lags",
+  "discarding an earlier result of %s is not final, because the store may be a backup",
   async (method) => {
     const store = memoryStore();
     {
       await using earlier = await walletOf(shop, ledger, store);
       await earlier[method](invoice, key);
     }
-    lagBehindConsensus();
     await using wallet = await walletOf(shop, ledger, store);
     expect((await wallet.discard("order-1")).status).toEqual({ state: "abandoned" });
   },
@@ -105,4 +114,52 @@ test("a retry does not inherit the abort of the previous call", async () => {
   setTimeout(() => response.reject(new SdkError("NodeUnavailable", "down", { data: { taken: "no" } })), 100);
   expect(await (await second).confirmed(QUICKLY)).toBe(2n);
   await first;
+});
+
+test.each(["keyImages", "memoMac"] as const)(
+  "aborting a payment releases a lost %s request",
+  async (method) => {
+    const abort = new AbortController();
+    const signer = {
+      sign: localSigner(shop, systemRandom).sign,
+      keyImages: vi.fn(async (txos: readonly UnsyncedTxo[]) =>
+        syncTxos(shop, { accountId: new Uint8Array(32), txos }).txos.map(({ keyImage }) => keyImage),
+      ),
+      memoMac: vi.fn(async (memo: DeviceMemo) => deviceMemoMac(shop, memo)),
+    };
+    signer[method].mockImplementationOnce(() => {
+      abort.abort();
+      return new Promise<never>(() => {});
+    });
+    await using wallet = await openWallet({ account: shop.viewAccountKey(), network: ledger, signer });
+    await expect(wallet.pay(invoice, { signal: abort.signal })).rejects.toMatchObject({ name: "AbortError" });
+    const retry = await wallet.pay(invoice, { ...key, signal: AbortSignal.timeout(5_000) });
+    expect(await retry.confirmed(QUICKLY)).toBe(2n);
+  },
+);
+
+test("a write that fails after another process has continued the payment has an unknown outcome", async () => {
+  const store = memoryStore();
+  const records = new SealedStore({ store, secret: new Uint8Array(32) });
+  const journal = new Journal(shop, records);
+  await using wallet = await walletOf(shop, ledger);
+  const built = await wallet.transaction((await wallet.prepare(invoice)).id);
+  const terms = { purpose: "pay", tokenId: 0n, amount: MOB, recipients: [invoice.to], detail: "" } as const;
+  const update = records.update.bind(records);
+  let hasFailed = false;
+  vi.spyOn(records, "update").mockImplementation(async (kind, id, change) => {
+    const result = await update(kind, id, change);
+    if (kind !== PAYMENT || hasFailed) return result;
+    hasFailed = true;
+    await new Journal(shop, records).apply(id, { type: "joined", sender: "other" });
+    throw new SdkError("StoreUnavailable", "timed out", { retryable: true });
+  });
+  const event = {
+    type: "started",
+    sender: "one",
+    terms,
+    attempt: newAttempt(built!, []),
+    generation: 0,
+  } as const;
+  await expect(journal.apply({ id: "a", terms }, event)).rejects.toMatchObject({ code: "OutcomeUnknown" });
 });

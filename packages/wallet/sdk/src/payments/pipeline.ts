@@ -1,4 +1,4 @@
-import { abortable, type Clock, pause, wallClock } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
@@ -47,7 +47,6 @@ export class Pipeline {
   readonly settler: Settler;
   readonly tracker: Tracker;
   readonly #options: PipelineOptions;
-  readonly #openedAt = BigInt(Math.floor(wallClock.now()));
 
   constructor(options: PipelineOptions) {
     const { account, network, sync, records, earmarks, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
@@ -168,11 +167,10 @@ export class Pipeline {
 
   /** Discards a payment. Throws the errors of `Journal.apply`. */
   async discard(id: string): Promise<PaymentRecord> {
-    const { state, createdAt } = await this.journal.read(id);
-    if ((state.kind === "prepared" || state.kind === "unsigned") && createdAt < this.#openedAt) {
-      // The store may be a backup from before the payment was submitted. Unless the wallet can sync fully, assume that it was.
-      await this.reload();
-      if (!(await this.#syncFully().catch(() => false))) await this.journal.apply(id, { type: "exported" });
+    const { kind } = (await this.journal.read(id)).state;
+    if ((kind === "prepared" || kind === "unsigned") && !this.drafter.hasBuilt(id)) {
+      // The store may be a backup from before the payment was submitted, and no sync can prove otherwise.
+      await this.journal.apply(id, { type: "exported" });
     }
     return this.journal.apply(id, { type: "discarded" });
   }
@@ -229,13 +227,6 @@ export class Pipeline {
     }
     requireSameTerms(record, payment.terms);
     return record;
-  }
-
-  /** Syncs, and returns whether the wallet has reached the height of consensus. */
-  async #syncFully(): Promise<boolean> {
-    const { blockCount } = await this.#options.network.networkState();
-    await this.sync();
-    return this.ledger.owned.blockCount >= blockCount;
   }
 
   #requireSigner(): void {

@@ -226,7 +226,7 @@ test("discarding a payment that an external signer has signed does not make it v
   expect((await wallet.discard(await wallet.prepare(invoice))).status).toEqual({ state: "abandoned" });
 });
 
-test("a payment that was made after a backup cannot be discarded from the backup", async () => {
+test("a payment that was made after a backup is paid even if it is discarded from the backup", async () => {
   const backup = memoryStore();
   {
     await using wallet = await walletOf(shop, ledger, store);
@@ -238,7 +238,8 @@ test("a payment that was made after a backup cannot be discarded from the backup
     await (await wallet.submit("order-1")).confirmed(QUICKLY);
   }
   await using restored = await walletOf(shop, ledger, backup);
-  await expect(restored.discard("order-1")).rejects.toMatchObject({ code: "InvalidPayment" });
+  expect((await restored.discard("order-1")).status).toEqual({ state: "abandoned" });
+  await restored.sync();
   expect((await restored.payment("order-1"))?.status.state).toBe("paid");
 });
 

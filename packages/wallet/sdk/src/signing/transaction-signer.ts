@@ -16,6 +16,7 @@ export interface SignerCallOptions {
 /**
  * Signs transactions where the spend key is: in this process, in another one, on a device. A wallet that has view keys only needs
  * more of it: without `keyImages` it cannot know what is spent, and without `memoMac` it does not tell recipients who paid.
+ * Each call must eventually resolve or reject. The wallet sets no deadline, because a signer may be waiting for its user.
  */
 export interface TransactionSigner {
   /** A transaction whose fee map digest is empty, as `signUnsignedTx` gives it. */

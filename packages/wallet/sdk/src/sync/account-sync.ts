@@ -1,4 +1,4 @@
-import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
@@ -64,7 +64,8 @@ export class AccountSync {
 
   /** Fetches new blocks or Fog records. Concurrent calls run one after another. */
   sync(options: SyncOptions = {}): Promise<void> {
-    return this.#syncs.run(async () => {
+    const sync = this.#syncs.run(async () => {
+      options.signal?.throwIfAborted();
       const { source, clock } = this.#options;
       const { known } = source.heights;
       const { blockCount, revision } = source.outputs;
@@ -80,6 +81,7 @@ export class AccountSync {
       }
       if (!this.#isSaved && clock.now() - this.#savedAt >= SAVE_INTERVAL_MS) this.#saveInBackground();
     });
+    return abortable(sync, options.signal);
   }
 
   /**

@@ -400,7 +400,7 @@ export class OpenWallet implements AsyncDisposable {
   /**
    * Discards a payment that was prepared but not submitted, and releases its inputs. It becomes `void` immediately, or
    * `abandoned` if its transaction has left the wallet through `transaction`, `signingRequest`, a watcher, an external
-   * signer or a node. A payment from before the wallet was opened is first checked against the ledger.
+   * signer or a node. A payment that another wallet instance built is always `abandoned`, because the store may be a backup.
    *
    * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`.
    */
