@@ -6,9 +6,24 @@ import type {
   SealedStore,
   Subaddresses,
 } from "@mobilecoin-ts/sdk";
-import type { Amount, BlockCount, BlockIndex, Memo, Tx, TxOut } from "@mobilecoin-ts/transaction";
-import type { SyncedTxo, UnsignedTx, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { BlockCount, BlockIndex, Tx } from "@mobilecoin-ts/transaction";
+import type { SyncedTxo, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { LedgerReads } from "./ledger-reads.ts";
+import type { Deposit, DepositCursor } from "./types/deposits.ts";
+import type { Page } from "./types/page.ts";
+import type {
+  BuiltTransaction,
+  LogFilter,
+  ServiceOrder,
+  SubmitOptions,
+  TransactionLog,
+} from "./types/payments.ts";
+import type { TokenBalance, Txo, TxoFilter } from "./types/txos.ts";
+
+export type * from "./types/deposits.ts";
+export type * from "./types/page.ts";
+export type * from "./types/payments.ts";
+export type * from "./types/txos.ts";
 
 /**
  * What the APIs of the wallet service stand on: many accounts, over one ledger and one store. Reads answer at once from memory, true
@@ -211,178 +226,4 @@ export interface AssignedAddress {
   readonly address: PublicAddress;
   readonly subaddressIndex: bigint;
   readonly comment: string;
-}
-
-/** All of it unless given. */
-export interface Page {
-  readonly offset?: number;
-  readonly limit?: number;
-}
-
-export type TxoStatus = "created" | "orphaned" | "pending" | "secreted" | "spent" | "unspent" | "unverified";
-
-/** What is in each state, as full-service means them; `maxSpendable` is what one payment can take, less its fee. */
-export type TokenBalance = Readonly<
-  Record<"maxSpendable" | "unverified" | "unspent" | "pending" | "spent" | "secreted" | "orphaned", bigint>
->;
-
-/** An output that an account received, or made for somebody. */
-export interface Txo {
-  readonly id: string;
-  readonly status: TxoStatus;
-  readonly amount: Amount;
-  readonly txOut: TxOut;
-  /** Who received it; undefined for what went to others. */
-  readonly accountId: string | undefined;
-  /** Undefined while it is not known, as for `orphaned`, and for what went to others. */
-  readonly subaddressIndex: bigint | undefined;
-  /** 32 bytes, where it is known. */
-  readonly keyImage: Uint8Array | undefined;
-  readonly receivedBlockIndex: BlockIndex | undefined;
-  readonly spentBlockIndex: BlockIndex | undefined;
-  /** Unix seconds, where the ledger tells. */
-  readonly receivedAt: bigint | undefined;
-  /** 32 bytes; of what the service's accounts made. */
-  readonly confirmationNumber: Uint8Array | undefined;
-  /** 32 bytes; undefined for what went to others. */
-  readonly sharedSecret: Uint8Array | undefined;
-  /** Undefined where there is none that is to be believed. */
-  readonly memo: Memo | undefined;
-}
-
-export interface TxoFilter extends Page {
-  readonly status?: TxoStatus;
-  readonly tokenId?: bigint;
-  readonly subaddressIndex?: bigint;
-  /** Received in these blocks, both included. */
-  readonly minReceivedBlockIndex?: BlockIndex;
-  readonly maxReceivedBlockIndex?: BlockIndex;
-  /** Spent in this block. */
-  readonly spentBlockIndex?: BlockIndex;
-  /** The last received first; those that no block holds yet stay last. */
-  readonly newestFirst?: boolean;
-}
-
-export interface ServiceOrder {
-  readonly payees: readonly { readonly to: PublicAddress; readonly amount: Amount }[];
-  /** Names the payment: it is made once. Random unless given. */
-  readonly idempotencyKey?: string;
-  /** Spends these outputs, by id, and no others. */
-  readonly inputs?: readonly string[];
-  /** Spends what this subaddress received, and brings the change back to it. */
-  readonly spendSubaddress?: bigint;
-  /** Brings the change to this subaddress instead. */
-  readonly changeSubaddress?: bigint;
-  /** The network's minimum in the token of the payment unless given. */
-  readonly fee?: Amount;
-  /** The first block that cannot hold the transaction any more; some fifty blocks ahead unless given. */
-  readonly tombstoneBlock?: BlockIndex;
-  /** Takes no output that is worth more. */
-  readonly maxSpendableValue?: bigint;
-  readonly memo?: OrderMemo;
-  readonly comment?: string;
-}
-
-/** What the outputs tell payee and payer. `history` unless given. */
-export type OrderMemo =
-  | {
-      readonly kind: "history";
-      readonly paymentRequestId?: bigint;
-      readonly paymentIntentId?: bigint;
-      /** The subaddress that the payee sees as the sender; that which pays, or the main one, unless given. */
-      readonly senderSubaddress?: bigint;
-    }
-  | { readonly kind: "none" }
-  /** 64 bytes for whoever gives something for what is burned; all payees have to be the burn address. */
-  | { readonly kind: "burn"; readonly redemptionMemo: Uint8Array };
-
-export interface SubmitOptions {
-  readonly comment?: string;
-  readonly signal?: AbortSignal;
-}
-
-export interface BuiltTransaction {
-  readonly log: TransactionLog;
-  /** Undefined where the spend key is elsewhere. */
-  readonly tx: Tx | undefined;
-  /** For the signer; undefined once there is `tx`. */
-  readonly unsigned: UnsignedTx | undefined;
-  readonly inputs: readonly Txo[];
-  readonly outputs: readonly BuiltOutput[];
-  readonly change: readonly BuiltOutput[];
-}
-
-/** An output of a transaction, as whoever made it knows it. */
-export interface BuiltOutput {
-  readonly txOut: TxOut;
-  readonly amount: Amount;
-  readonly recipient: PublicAddress;
-  /** 32 bytes. */
-  readonly confirmationNumber: Uint8Array;
-  /** 32 bytes: opens amount and memo. */
-  readonly sharedSecret: Uint8Array;
-}
-
-export type TransactionStatus = "built" | "signed" | "pending" | "succeeded" | "failed";
-
-export interface TransactionLog {
-  readonly id: string;
-  readonly accountId: string;
-  /** `failed` is final: the transaction can never be in the ledger, and the money may be paid again. */
-  readonly status: TransactionStatus;
-  readonly idempotencyKey: string;
-  readonly inputs: readonly LoggedTxo[];
-  readonly outputs: readonly LoggedOutput[];
-  readonly change: readonly LoggedOutput[];
-  readonly fee: Amount;
-  /** What was paid, without change, by token id. */
-  readonly values: ReadonlyMap<bigint, bigint>;
-  /** Number of blocks when it was submitted. */
-  readonly submittedBlockIndex: BlockIndex | undefined;
-  readonly tombstoneBlockIndex: BlockIndex | undefined;
-  readonly finalizedBlockIndex: BlockIndex | undefined;
-  /** Milliseconds since the Unix epoch. */
-  readonly createdAt: number;
-  readonly comment: string;
-}
-
-export interface LoggedTxo {
-  readonly txoId: string;
-  readonly amount: Amount;
-}
-
-export interface LoggedOutput extends LoggedTxo {
-  /** 32 bytes. */
-  readonly publicKey: Uint8Array;
-  readonly recipient: PublicAddress;
-  /** 32 bytes. */
-  readonly confirmationNumber: Uint8Array;
-}
-
-export interface LogFilter extends Page {
-  readonly accountId?: string;
-  readonly status?: TransactionStatus;
-  /** Each account has one log for it: that of the last attempt. */
-  readonly idempotencyKey?: string;
-  /** Submitted in these blocks, both included. */
-  readonly minBlockIndex?: BlockIndex;
-  readonly maxBlockIndex?: BlockIndex;
-}
-
-/** Where a reader of the feed is. To be kept as it is; nothing is to be read from it. */
-export type DepositCursor = string;
-
-export interface Deposit {
-  readonly cursor: DepositCursor;
-  readonly accountId: string;
-  readonly txoId: string;
-  readonly subaddressIndex: bigint;
-  /** What was assigned to the subaddress, such as the customer's name; empty for none. */
-  readonly comment: string;
-  readonly amount: Amount;
-  readonly blockIndex: BlockIndex;
-  /** Unix seconds, where the ledger tells. */
-  readonly receivedAt: bigint | undefined;
-  /** 32 bytes: by it anybody finds the output in the ledger. */
-  readonly publicKey: Uint8Array;
 }

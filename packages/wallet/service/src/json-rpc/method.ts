@@ -1,6 +1,7 @@
 import { at, type Document } from "@mobilecoin-ts/documents";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Scope } from "../guard/api-key.ts";
+import { METHOD_ACCESS, type MethodName } from "../guard/method-access.ts";
 import type { ServiceFacts } from "./service-facts.ts";
 import { type Json, type JsonSchema, jsonName } from "./values/json.ts";
 import type { Parameters, ValuesOf } from "./values/parameters.ts";
@@ -32,7 +33,6 @@ export interface Method {
 }
 
 export interface MethodOptions<Fields extends Parameters, Written extends Results> {
-  readonly scope: Scope;
   /** One sentence. */
   readonly summary: string;
   readonly params?: Fields;
@@ -46,10 +46,11 @@ export interface MethodOptions<Fields extends Parameters, Written extends Result
 
 /** States a method once: from this come its reading of parameters, its description and its help. */
 export function method<Fields extends Parameters, Written extends Results>(
-  name: string,
+  name: MethodName,
   options: MethodOptions<Fields, Written>,
 ): Method {
-  const { scope, summary, run } = options;
+  const { summary, run } = options;
+  const { scope } = METHOD_ACCESS[name];
   // Without fields there is nothing to name.
   const fields = options.params ?? ({} as Fields);
   const params = parameters.object(fields);

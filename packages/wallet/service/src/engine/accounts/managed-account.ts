@@ -31,9 +31,10 @@ import { required, transactionLogOf } from "../logs/transaction-logs.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { type AccountContext, AccountWallet } from "./account-wallet.ts";
 import { type AssignedAddresses, addressOf } from "./assigned-addresses.ts";
+import { listTxos } from "./list-txos.ts";
 import { walletOrderOf } from "./order-options.ts";
 import { accountIdOf } from "./txo-id.ts";
-import { madeTxo, receivedTxo } from "./txo-views.ts";
+import { receivedTxo } from "./txo-views.ts";
 
 const U64_LIMIT = 1n << 64n;
 
@@ -205,38 +206,8 @@ export class ManagedAccount implements ServiceAccount {
     return this.#opened.txos.balances(this.#context.fees(), subaddressIndex);
   }
 
-  txos({ offset = 0, limit = Number.POSITIVE_INFINITY, ...filter }: TxoFilter = {}): readonly Txo[] {
-    const found: Txo[] = [];
-    let left = offset;
-    for (const view of this.#txoViews(filter)) {
-      if (found.length >= limit) break;
-      if (left > 0) left--;
-      else found.push(view());
-    }
-    return found;
-  }
-
-  *#txoViews(filter: TxoFilter): Generator<() => Txo> {
-    const { logs } = this.#context;
-    for (const txo of this.#opened.txos.list(filter)) {
-      yield () => receivedTxo(this, txo, logs.made(txo.name));
-    }
-    const { status, tokenId, subaddressIndex, minReceivedBlockIndex, maxReceivedBlockIndex } = filter;
-    const asksForPlace = [
-      subaddressIndex,
-      minReceivedBlockIndex,
-      maxReceivedBlockIndex,
-      filter.spentBlockIndex,
-    ];
-    if (asksForPlace.some((place) => place !== undefined)) return;
-    for (const log of logs.list({ accountId: this.id })) {
-      for (const output of [...log.outputs, ...log.change]) {
-        if (this.#opened.txos.find(output.txOut.publicKey) !== undefined) continue;
-        if (tokenId !== undefined && output.tokenId !== tokenId) continue;
-        const txo = madeTxo({ log, output });
-        if (status === undefined || txo.status === status) yield () => txo;
-      }
-    }
+  txos(filter: TxoFilter = {}): readonly Txo[] {
+    return listTxos(this, this.#opened.txos, this.#context.logs, filter);
   }
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {

@@ -97,28 +97,24 @@ const importRequest = model(
 
 export const accountKeyMethods = [
   method("create_account", {
-    scope: "export",
     summary: "Makes an account of 24 new words.",
     params: { ...creation, ...withFog },
     result: { account: accountModel },
     run: async ({ engine }, params) => ({ account: await engine.createAccount(optionsOf(params)) }),
   }),
   method("import_account", {
-    scope: "export",
     summary: "Takes an account by its words.",
     params: { mnemonic: take.code, ...importing, ...withFog },
     result: { account: accountModel },
     run: ({ engine }, { mnemonic, ...params }) => importKeys(engine, { mnemonic }, params),
   }),
   method("import_account_from_legacy_root_entropy", {
-    scope: "export",
     summary: "Takes an account by the 32 bytes that old accounts were made from.",
     params: { entropy: take.bytes32, ...importing, ...withFog },
     result: { account: accountModel },
     run: ({ engine }, { entropy, ...params }) => importKeys(engine, { rootEntropy: entropy }, params),
   }),
   method("import_view_only_account", {
-    scope: "export",
     summary: "Watches an account whose spend key stays elsewhere.",
     params: {
       viewPrivateKey: key("a private key", Scalar.fromBytes),
@@ -142,7 +138,6 @@ export const accountKeyMethods = [
     },
   }),
   method("import_view_only_account_from_hardware_wallet", {
-    scope: "export",
     summary:
       "Refuses: no device is connected to the service. import_view_only_account takes the keys that a device tells.",
     params: { ...creation, firstBlockIndex, ...withFog },
@@ -155,14 +150,12 @@ export const accountKeyMethods = [
     },
   }),
   method("create_view_only_account_import_request", {
-    scope: "export",
     summary: "Writes the request by which another service watches an account.",
     params: { accountId: take.code },
     result: { jsonRpcRequest: importRequest },
     run: ({ engine }, { accountId }) => ({ jsonRpcRequest: engine.account(accountId) }),
   }),
   method("export_account_secrets", {
-    scope: "export",
     summary: "Tells the words and private keys of an account: whoever has them has its money.",
     params: { accountId: take.code },
     result: { accountSecrets: accountSecretsModel },

@@ -5,9 +5,8 @@ import * as take from "../values/parameters.ts";
 import { bool, decimal, listOf, mapOf, text } from "../values/results.ts";
 import { settled } from "./settled.ts";
 
-const accountStatus = (name: string, summary: string) =>
+const accountStatus = (name: "get_account_status" | "get_balance", summary: string) =>
   method(name, {
-    scope: "read",
     summary,
     params: { accountId: take.code },
     result: {
@@ -30,7 +29,6 @@ const accountStatus = (name: string, summary: string) =>
 
 export const accountMethods = [
   method("get_accounts", {
-    scope: "read",
     summary: "Lists the accounts, the oldest first.",
     params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
     result: { accountIds: listOf(text), accountMap: mapOf(accountModel) },
@@ -49,7 +47,6 @@ export const accountMethods = [
   ),
   accountStatus("get_balance", "Tells the same as get_account_status."),
   method("update_account_name", {
-    scope: "build",
     summary: "Names an account anew.",
     params: { accountId: take.code, name: take.text },
     result: { account: accountModel },
@@ -60,7 +57,6 @@ export const accountMethods = [
     },
   }),
   method("set_require_spend_subaddress", {
-    scope: "build",
     summary: "Has every payment of an account name the subaddress whose money it spends, or no longer.",
     params: { accountId: take.code, requireSpendSubaddress: take.bool },
     result: { account: accountModel },
@@ -71,7 +67,6 @@ export const accountMethods = [
     },
   }),
   method("resync_account", {
-    scope: "build",
     summary: "Reads the ledger anew for an account.",
     params: { accountId: take.code },
     async run({ engine }, { accountId }) {
@@ -80,7 +75,6 @@ export const accountMethods = [
     },
   }),
   method("remove_account", {
-    scope: "export",
     summary: "Forgets an account, its keys, addresses and transaction logs.",
     params: { accountId: take.code },
     result: { removed: bool },

@@ -45,7 +45,6 @@ const detailsModel = model(
 
 export const addressMethods = [
   method("assign_address_for_account", {
-    scope: "build",
     summary: "Assigns the next address of an account, for one customer, say.",
     params: { accountId: take.code, metadata: take.optional(take.text) },
     result: { address: addressModel },
@@ -54,14 +53,12 @@ export const addressMethods = [
     }),
   }),
   method("get_address", {
-    scope: "read",
     summary: "Tells whose an assigned address is.",
     params: { publicAddressB58: take.address },
     result: { address: addressModel },
     run: ({ engine }, { publicAddressB58 }) => ({ address: findAssigned(engine, publicAddressB58) }),
   }),
   method("get_address_for_account", {
-    scope: "read",
     summary: "Tells the assigned address of an account with an index.",
     params: { accountId: take.code, index: take.subaddressIndex },
     result: { address: addressModel },
@@ -70,7 +67,6 @@ export const addressMethods = [
     }),
   }),
   method("get_addresses", {
-    scope: "read",
     summary: "Lists the assigned addresses of an account, or of all.",
     params: {
       accountId: take.optional(take.code),
@@ -86,7 +82,6 @@ export const addressMethods = [
     },
   }),
   method("get_address_status", {
-    scope: "read",
     summary: "Tells what an assigned address has received, by token.",
     params: { address: take.address },
     result: {
@@ -110,14 +105,12 @@ export const addressMethods = [
     },
   }),
   method("get_address_details", {
-    scope: "read",
     summary: "Tells what stands in an address, whosoever it is.",
     params: { address: take.address },
     result: { details: detailsModel, addressHash: hex },
     run: (_context, { address }) => ({ details: address, addressHash: shortAddressHash(address) }),
   }),
   method("verify_address", {
-    scope: "read",
     summary: "Tells whether a text is an address.",
     params: { address: take.code },
     result: { verified: bool, addressHash: nullable(hex) },

@@ -93,7 +93,6 @@ const blueprintParameter = take.object(
 
 export const blueprintMethods = [
   method("build_tx_blueprint", {
-    scope: "build",
     summary: "Builds a payment to be looked at, which sign_and_submit_tx_blueprint sends.",
     params: { ...orderParameters, ...payeeParameters, ...memoParameters },
     result: { accountId: text, txBlueprintProposal: blueprintModel },
@@ -108,7 +107,6 @@ export const blueprintMethods = [
     },
   }),
   method("sign_and_submit_tx_blueprint", {
-    scope: "submit",
     summary: "Sends a payment of build_tx_blueprint; as often as one likes, it is made once.",
     params: { txBlueprintProposal: blueprintParameter },
     result: { transactionLog: nullable(transactionLogModel) },

@@ -7,7 +7,6 @@ import { formatAddress, mapOf, text } from "../values/results.ts";
 
 export const codeMethods = [
   method("create_payment_request", {
-    scope: "build",
     summary: "Writes a code by which others pay an amount to an assigned address.",
     params: {
       accountId: take.code,
@@ -23,7 +22,6 @@ export const codeMethods = [
     },
   }),
   method("check_b58_type", {
-    scope: "read",
     summary: "Tells what a printable code is, and what stands in it.",
     params: { b58Code: take.text },
     result: { b58Type: text, data: mapOf(text) },

@@ -101,7 +101,6 @@ const foundIn = (block: WholeBlock) => ({
 
 export const ledgerMethods = [
   method("get_block", {
-    scope: "read",
     summary: "Tells a block, by its index or by an output in it.",
     params: { blockIndex: take.optional(take.u64), txoPublicKey: take.optional(take.bytes32) },
     result: {
@@ -118,7 +117,6 @@ export const ledgerMethods = [
     },
   }),
   method("get_blocks", {
-    scope: "read",
     summary: `Tells consecutive blocks, at most ${MAX_BLOCKS}.`,
     params: { firstBlockIndex: take.u64, limit },
     result: blockList,
@@ -132,7 +130,6 @@ export const ledgerMethods = [
     },
   }),
   method("get_recent_blocks", {
-    scope: "read",
     summary: "Tells the last blocks, the newest first, and the state of the network.",
     params: { limit: take.withDefault(limit, RECENT_BLOCKS) },
     result: { ...blockList, networkStatus: networkStatusModel },
@@ -145,7 +142,6 @@ export const ledgerMethods = [
     },
   }),
   method("search_ledger", {
-    scope: "read",
     summary: "Finds the block of an output by its public key, or of a spent one by its key image.",
     params: { query: take.text },
     result: { results: listOf(searchResultModel) },
@@ -155,14 +151,12 @@ export const ledgerMethods = [
     },
   }),
   method("get_txo_block_index", {
-    scope: "read",
     summary: "Tells which block holds an output, whosoever it is.",
     params: { publicKey: take.bytes32 },
     result: { blockIndex: decimal },
     run: async ({ engine }, { publicKey }) => ({ blockIndex: await blockOf(engine, publicKey) }),
   }),
   method("get_txo_membership_proofs", {
-    scope: "read",
     summary: "Proves that outputs are in the ledger, for programs that build transactions themselves.",
     params: { outputs: take.listOf(txOutParameter, 1000) },
     result: { outputs: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },
@@ -175,7 +169,6 @@ export const ledgerMethods = [
     },
   }),
   method("sample_mixins", {
-    scope: "read",
     summary: "Chooses outputs to hide among, for programs that build transactions themselves.",
     params: { numMixins: take.count, excludedOutputs: take.listOf(txOutParameter, 1000) },
     result: { mixins: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },

@@ -43,7 +43,6 @@ export function knownBlocks({ heights: { network, local }, accounts }: WalletEng
 
 export const networkMethods = [
   method("get_wallet_status", {
-    scope: "read",
     summary: "Tells how far all accounts are, and what they have together.",
     result: {
       walletStatus: object({
@@ -59,19 +58,16 @@ export const networkMethods = [
     }),
   }),
   method("get_network_status", {
-    scope: "read",
     summary: "Tells blocks, fees and version of the network.",
     result: { networkStatus: networkStatusModel },
     run: async (context) => ({ networkStatus: await networkStatus(context) }),
   }),
   method("get_token_metadata", {
-    scope: "read",
     summary: "Reads the document that names the network's tokens, and checks its signature.",
     result: { verified: bool, metadata: text },
     run: ({ facts }) => facts.tokenMetadata(),
   }),
   method("version", {
-    scope: "read",
     summary: "Tells the version of the service.",
     result: { string: text, number: listOf(text), commit: text },
     run({ facts: { version, commit } }) {

@@ -47,7 +47,6 @@ const syncRequestModel = model(
 
 export const offlineSigningMethods = [
   method("build_unsigned_transaction", {
-    scope: "build",
     summary: "Builds a payment of an account whose spend key is elsewhere, to be signed there.",
     params: { ...orderParameters, ...payeeParameters },
     result: unsignedResult,
@@ -55,7 +54,6 @@ export const offlineSigningMethods = [
       buildUnsigned(await orderOf(engine, params, payeesOf(params), { kind: "none" })),
   }),
   method("build_unsigned_burn_transaction", {
-    scope: "build",
     summary:
       "Builds a transaction that destroys money of an account whose spend key is elsewhere, to be signed there.",
     params: { ...orderParameters, ...burnParameters },
@@ -66,7 +64,6 @@ export const offlineSigningMethods = [
     },
   }),
   method("create_view_only_account_sync_request", {
-    scope: "read",
     summary: "Lists the outputs whose key images are with whoever has the spend key.",
     params: { accountId: take.code },
     result: { txoSyncRequest: syncRequestModel },
@@ -76,7 +73,6 @@ export const offlineSigningMethods = [
     },
   }),
   method("sync_view_only_account", {
-    scope: "build",
     summary: "Takes key images, by which a view-only account knows what is spent.",
     params: {
       accountId: take.code,

@@ -107,7 +107,6 @@ function findTxo(engine: WalletEngine, publicKey: Uint8Array): Txo | undefined {
 
 export const receiptMethods = [
   method("create_receiver_receipts", {
-    scope: "build",
     summary: "Writes what the recipients of a transaction watch for it with.",
     params: { txProposal: txProposalParameter },
     result: { receiverReceipts: listOf(receiptModel) },
@@ -121,7 +120,6 @@ export const receiptMethods = [
     }),
   }),
   method("check_receiver_receipt_status", {
-    scope: "read",
     summary: "Tells whether what a receipt speaks of has been received.",
     params: { address: take.address, receiverReceipt: receiptParameter },
     result: { receiptTransactionStatus: statusModel, txo: nullable(txoModel) },

@@ -71,7 +71,6 @@ async function findOutput(ledger: LedgerReads, publicKey: Uint8Array): Promise<T
 
 export const reserveMethods = [
   method("validate_proof_of_reserve_sci", {
-    scope: "read",
     summary: "Tells whether somebody proves to hold an output, and what it is worth.",
     params: { sciProto: decoded(signedContingentInputCodec, MAX_PROOF_BYTES) },
     result: {

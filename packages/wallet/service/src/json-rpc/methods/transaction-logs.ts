@@ -21,14 +21,12 @@ async function confirmationsOf(engine: WalletEngine, logId: string) {
 
 export const transactionLogMethods = [
   method("get_transaction_log", {
-    scope: "read",
     summary: "Tells what became of a transaction.",
     params: { transactionLogId: take.code },
     result: { transactionLog: transactionLogModel },
     run: ({ engine }, { transactionLogId }) => ({ transactionLog: engine.transactionLog(transactionLogId) }),
   }),
   method("get_transaction_logs", {
-    scope: "read",
     summary:
       "Lists the transactions of an account, or of all, submitted from one block to another, the last first.",
     params: {
@@ -48,7 +46,6 @@ export const transactionLogMethods = [
     },
   }),
   method("get_confirmations", {
-    scope: "read",
     summary: "Tells by which numbers the recipients of a transaction see who made it.",
     params: { transactionLogId: take.code },
     result: { confirmations: listOf(confirmationModel) },
@@ -57,7 +54,6 @@ export const transactionLogMethods = [
     }),
   }),
   method("get_mc_protocol_transaction", {
-    scope: "read",
     summary: "Tells a transaction as nodes get it.",
     params: { transactionLogId: take.code },
     result: { transaction: txModel },

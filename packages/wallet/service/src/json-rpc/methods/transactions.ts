@@ -51,7 +51,6 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
 
 export const transactionMethods = [
   method("build_transaction", {
-    scope: "build",
     summary: "Builds and signs a payment, which submit_transaction sends.",
     params: paymentParameters,
     result: proposal,
@@ -59,7 +58,6 @@ export const transactionMethods = [
       build(await orderOf(engine, params, payeesOf(params), historyMemo(params))),
   }),
   method("build_burn_transaction", {
-    scope: "build",
     summary:
       "Builds and signs a transaction that destroys money, with a memo for whoever gives something for it.",
     params: { ...orderParameters, ...burnParameters },
@@ -70,7 +68,6 @@ export const transactionMethods = [
     },
   }),
   method("build_and_submit_transaction", {
-    scope: "submit",
     summary: "Pays; with an idempotency_key once, however often it is called.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
     result: { transactionLog: transactionLogModel, txProposal: txProposalModel },
@@ -84,7 +81,6 @@ export const transactionMethods = [
     },
   }),
   method("submit_transaction", {
-    scope: "submit",
     summary: "Sends a transaction that was built; as often as one likes, it is made once.",
     params: submitParameters,
     result: { transactionLog: nullable(transactionLogModel) },

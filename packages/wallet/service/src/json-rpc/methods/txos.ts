@@ -43,7 +43,6 @@ function isSentBy(engine: WalletEngine, txo: Txo, sender: Parameters<typeof vali
 
 export const txoMethods = [
   method("get_txo", {
-    scope: "read",
     summary: "Tells an output of the accounts, by its id or public key.",
     params: { txoId: take.optional(take.code), txoPublicKey: take.optional(take.bytes32) },
     result: { txo: txoModel },
@@ -54,7 +53,6 @@ export const txoMethods = [
     },
   }),
   method("get_txos", {
-    scope: "read",
     summary: "Lists the outputs of an address, of an account, or of all, the last received first.",
     params: {
       accountId: take.optional(take.code),
@@ -79,14 +77,12 @@ export const txoMethods = [
     },
   }),
   method("get_mc_protocol_txo", {
-    scope: "read",
     summary: "Tells an output of the accounts as it stands in the ledger.",
     params: { txoId: take.code },
     result: { txo: txOutModel },
     run: ({ engine }, { txoId }) => ({ txo: engine.txo({ id: txoId }).txOut }),
   }),
   method("validate_confirmation", {
-    scope: "read",
     summary: "Tells whether whoever has a confirmation number made an output.",
     params: { accountId: take.code, txoId: take.code, confirmation: take.bytes32 },
     result: { validated: bool },
@@ -97,7 +93,6 @@ export const txoMethods = [
     },
   }),
   method("validate_sender_memo", {
-    scope: "read",
     summary: "Tells whether the owner of an address sent an output, as its memo says.",
     params: { txoId: take.code, senderAddress: take.address },
     result: { validated: bool },

@@ -46,21 +46,18 @@ function balanceOf(
 
 export const accountMethodsV1 = [
   method("create_account", {
-    scope: "export",
     summary: "Makes an account of 24 new words.",
     params: { name: take.optional(take.text) },
     result: { account: accountV1Model },
     run: async ({ engine }, { name }) => ({ account: await engine.createAccount(known({ name })) }),
   }),
   method("get_account", {
-    scope: "read",
     summary: "Tells an account.",
     params: { accountId: take.code },
     result: { account: accountV1Model },
     run: ({ engine }, { accountId }) => ({ account: engine.account(accountId) }),
   }),
   method("get_balance_for_account", {
-    scope: "read",
     summary: "Tells what an account has of token 0.",
     params: { accountId: take.code },
     result: { balance: balanceModel },
@@ -70,7 +67,6 @@ export const accountMethodsV1 = [
     },
   }),
   method("get_balance_for_address", {
-    scope: "read",
     summary: "Tells what an assigned address has of token 0.",
     params: { address: take.address },
     result: { balance: balanceModel },
@@ -81,7 +77,6 @@ export const accountMethodsV1 = [
     },
   }),
   method("assign_address_for_account", {
-    scope: "build",
     summary: "Assigns the next address of an account.",
     params: { accountId: take.code, metadata: take.optional(take.text) },
     result: { address: addressV1Model },
@@ -90,7 +85,6 @@ export const accountMethodsV1 = [
     }),
   }),
   method("get_network_status", {
-    scope: "read",
     summary: "Tells blocks, fee and version of the network.",
     result: {
       networkStatus: object({
@@ -115,7 +109,6 @@ export const accountMethodsV1 = [
     },
   }),
   method("get_wallet_status", {
-    scope: "read",
     summary: "Tells how far all accounts are, and what they have together of token 0.",
     result: {
       walletStatus: object({

@@ -48,7 +48,6 @@ async function findGift(book: GiftBook, wanted: string): Promise<KeptGift> {
 
 export const giftCodeMethods = [
   method("build_gift_code", {
-    scope: "build",
     summary: "Builds the payment that makes a gift code, which submit_gift_code sends.",
     params: {
       accountId: take.code,
@@ -78,7 +77,6 @@ export const giftCodeMethods = [
     },
   }),
   method("submit_gift_code", {
-    scope: "submit",
     summary: "Pays for a gift code, and keeps it until remove_gift_code.",
     params: { fromAccountId: take.code, giftCodeB58: take.code, txProposal: txProposalV1Parameter },
     result: { giftCode: giftCodeModel },
@@ -94,7 +92,6 @@ export const giftCodeMethods = [
     },
   }),
   method("get_gift_code", {
-    scope: "export",
     summary: "Tells a gift code that was made here.",
     params: { giftCodeB58: take.code },
     result: { giftCode: giftCodeModel },
@@ -103,7 +100,6 @@ export const giftCodeMethods = [
     }),
   }),
   method("get_all_gift_codes", {
-    scope: "export",
     summary: "Lists the gift codes that were made here.",
     params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
     result: { giftCodes: listOf(giftCodeModel) },
@@ -113,7 +109,6 @@ export const giftCodeMethods = [
     },
   }),
   method("check_gift_code_status", {
-    scope: "read",
     summary: "Tells whether a gift code can be claimed, whosoever it is.",
     params: { giftCodeB58: take.code },
     result: { giftCodeStatus: text, giftCodeValue: nullable(integer), giftCodeMemo: text },
@@ -124,7 +119,6 @@ export const giftCodeMethods = [
     },
   }),
   method("claim_gift_code", {
-    scope: "submit",
     summary: "Takes the money of a gift code, less the fee; as often as one likes, it is taken once.",
     params: { giftCodeB58: take.code, accountId: take.code, address: take.optional(take.address) },
     result: { txoId: text },
@@ -138,7 +132,6 @@ export const giftCodeMethods = [
     },
   }),
   method("remove_gift_code", {
-    scope: "export",
     summary: "Forgets a gift code; its money stays with whoever has the code.",
     params: { giftCodeB58: take.code },
     result: { removed: bool },

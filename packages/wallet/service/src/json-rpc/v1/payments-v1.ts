@@ -44,7 +44,6 @@ function paymentOf(
 
 export const paymentMethodsV1 = [
   method("build_transaction", {
-    scope: "build",
     summary: "Builds and signs a payment, which submit_transaction sends.",
     params: paymentParameters,
     result: { txProposal: txProposalV1Model, transactionLogId: text },
@@ -54,7 +53,6 @@ export const paymentMethodsV1 = [
     },
   }),
   method("build_and_submit_transaction", {
-    scope: "submit",
     summary: "Pays.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
     result: { transactionLog: transactionLogV1Model, txProposal: txProposalV1Model },
@@ -68,7 +66,6 @@ export const paymentMethodsV1 = [
     },
   }),
   method("submit_transaction", {
-    scope: "submit",
     summary: "Sends a transaction that was built here; as often as one likes, it is made once.",
     params: {
       txProposal: txProposalV1Parameter,

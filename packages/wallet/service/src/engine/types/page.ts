@@ -1,0 +1,5 @@
+/** All of it unless given. */
+export interface Page {
+  readonly offset?: number;
+  readonly limit?: number;
+}
