@@ -1,10 +1,12 @@
+import type { z } from "zod";
 import type { JsonRpcApi } from "./api.ts";
-import type { Json, JsonSchema } from "./values/json.ts";
+import type { Json } from "./values/json.ts";
+import { jsonSchemaOf } from "./values/json-schema.ts";
 
-/** The API in the words of OpenRPC (https://spec.open-rpc.org), made from the methods themselves. */
+/** Returns the API's OpenRPC document (https://spec.open-rpc.org), derived from the methods' schemas. */
 export function openRpcDocument(api: JsonRpcApi, version: string): Json {
   const schemas: Record<string, Json> = {};
-  const described = (schema: JsonSchema) => withReferences(schema, schemas);
+  const described = (schema: z.ZodType) => withReferences(jsonSchemaOf(schema), schemas);
   const methods = Array.from(api.methods.values(), (method) => ({
     name: method.name,
     summary: method.summary,
@@ -25,7 +27,7 @@ export function openRpcDocument(api: JsonRpcApi, version: string): Json {
   };
 }
 
-/** What GET tells: how to call, and every method with its parameters; those in brackets may be left out. */
+/** Returns the response to GET: an example request and every method, with optional parameters in brackets. */
 export function helpText(api: JsonRpcApi, path: string): string {
   const methods = Array.from(api.methods.values(), (method) => {
     const params = method.params.map(({ name, isRequired }) => (isRequired ? name : `[${name}]`));
@@ -41,14 +43,17 @@ Methods:
 ${methods.join("\n")}`;
 }
 
-/** Moves what has a title to where it is described once. */
-function withReferences(value: Json | undefined, schemas: Record<string, Json>): Json {
-  if (typeof value !== "object" || value === null) return value ?? null;
-  if (Array.isArray(value)) return value.map((item: Json) => withReferences(item, schemas));
-  const { title, ...rest } = value as JsonSchema;
-  const members = Object.entries(rest).map(([name, member]) => [name, withReferences(member, schemas)]);
-  const schema: Json = Object.fromEntries(members);
-  if (typeof title !== "string") return schema;
+/** Moves every schema that has a title to `schemas`, and leaves a reference in its place. */
+function withReferences(value: unknown, schemas: Record<string, Json>): Json {
+  if (typeof value === "string" || typeof value === "number" || typeof value === "boolean") return value;
+  if (typeof value !== "object" || value === null) return null;
+  if (Array.isArray(value)) return value.map((item) => withReferences(item, schemas));
+  const members = Object.entries(value).map(
+    ([name, member]) => [name, withReferences(member, schemas)] as const,
+  );
+  const described = Object.fromEntries(members);
+  const { title, ...schema } = described;
+  if (typeof title !== "string") return described;
   schemas[title] = schema;
   return { $ref: `#/components/schemas/${title}` };
 }

@@ -13,6 +13,8 @@ export type RpcErrorCode =
   | "Resyncing"
   /** No gift code of this service. */
   | "GiftCodeNotFound"
+  /** The transaction that funds the gift code is not in the ledger yet. */
+  | "GiftCodeNotYetAvailable"
   /** What the service does not do: no device is connected, or the ledger does not tell. */
   | "Unavailable"
   /** The service failed by its own fault; its log says where. */

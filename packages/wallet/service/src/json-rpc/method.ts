@@ -1,42 +1,52 @@
-import { at, type Document } from "@mobilecoin-ts/documents";
+import type { Logger } from "@mobilecoin-ts/service";
+import { z } from "zod";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Scope } from "../guard/api-key.ts";
 import { METHOD_ACCESS, type MethodName } from "../guard/method-access.ts";
+import { RpcError } from "./error.ts";
 import type { ServiceFacts } from "./service-facts.ts";
-import { type Json, type JsonSchema, jsonName } from "./values/json.ts";
+import { IDEMPOTENCY_KEY, idempotencyKeyOf, isIdempotencyKeyName } from "./values/idempotency-key.ts";
+import { type Json, jsonName } from "./values/json.ts";
 import type { Parameters, ValuesOf } from "./values/parameters.ts";
 import * as parameters from "./values/parameters.ts";
 import type { Results, WrittenBy } from "./values/results.ts";
 import * as results from "./values/results.ts";
+import { UnknownParameterLog } from "./values/unknown-parameters.ts";
 
 export interface MethodContext {
-  /** As this caller may use it. */
+  /** The engine, restricted to what the caller's API key allows. */
   readonly engine: WalletEngine;
   readonly facts: ServiceFacts;
+  /** Receives the names of unknown parameters. */
+  readonly logger?: Logger;
 }
 
 interface DescribedParameter {
   readonly name: string;
   readonly isRequired: boolean;
-  readonly schema: JsonSchema;
+  readonly schema: z.ZodType;
 }
 
-/** A method as it is called, described and guarded. */
+/** A JSON-RPC method with its scope and schemas. */
 export interface Method {
   readonly name: string;
   readonly scope: Scope;
   readonly summary: string;
   readonly params: readonly DescribedParameter[];
-  readonly result: JsonSchema;
-  /** @throws DocumentError `InvalidField` for parameters that cannot be read, before anything is done */
-  call(context: MethodContext, params: Document | undefined): Promise<Json>;
+  readonly result: z.ZodType;
+  /**
+   * Validates `params`, in which an object may be a `Map` or a plain object, and runs the method.
+   *
+   * @throws RpcError `InvalidRequest` or `InvalidParams` for invalid parameters, before the method has any effect
+   */
+  call(context: MethodContext, params: unknown): Promise<Json>;
 }
 
 export interface MethodOptions<Fields extends Parameters, Written extends Results> {
   /** One sentence. */
   readonly summary: string;
   readonly params?: Fields;
-  /** The members of the result; it is null where there are none. */
+  /** The members of the result. Without them, the result is null. */
   readonly result?: Written;
   readonly run: (
     context: MethodContext,
@@ -44,28 +54,48 @@ export interface MethodOptions<Fields extends Parameters, Written extends Result
   ) => Promise<WrittenBy<Written>> | WrittenBy<Written>;
 }
 
-/** States a method once: from this come its reading of parameters, its description and its help. */
+/** Defines a method. Its parameter types, validation, OpenRPC description and help all derive from the schemas. */
 export function method<Fields extends Parameters, Written extends Results>(
   name: MethodName,
   options: MethodOptions<Fields, Written>,
 ): Method {
   const { summary, run } = options;
   const { scope } = METHOD_ACCESS[name];
-  // Without fields there is nothing to name.
+  // `Fields` is inferred from `params`, so it has no members if they are omitted.
   const fields = options.params ?? ({} as Fields);
-  const params = parameters.object(fields);
+  const schema = parameters.object(fields);
   const result = options.result === undefined ? undefined : results.object(options.result);
+  const params = Object.entries(fields).map(([name, schema]) => ({
+    name: jsonName(name),
+    isRequired: parameters.isRequired(schema),
+    schema,
+  }));
+  const names = params.map(({ name }) => name);
+  const unknownParameters = new UnknownParameterLog(name, names);
+  const takesKey = names.includes(IDEMPOTENCY_KEY);
+  const movesMoney = scope === "submit" || name.startsWith("build_");
+
+  /** Moves the idempotency key to its standard name. A caller relies on it to pay once, so it is never ignored. */
+  function withIdempotencyKey(members: ReadonlyMap<string, unknown>): ReadonlyMap<string, unknown> {
+    const key = takesKey || movesMoney ? idempotencyKeyOf(members) : undefined;
+    if (key === undefined) return members;
+    if (!takesKey) {
+      throw new RpcError(
+        "InvalidParams",
+        `${name} does not support idempotency_key; omit it, or use a method that does, such as build_and_submit_transaction`,
+      );
+    }
+    return new Map([...members].filter(([name]) => !isIdempotencyKeyName(name))).set(IDEMPOTENCY_KEY, key);
+  }
+
   return {
-    ...{ name, scope, summary },
-    params: Object.entries(fields).map(([name, { schema, isOptional }]) => ({
-      name: jsonName(name),
-      isRequired: isOptional !== true,
-      schema,
-    })),
-    result: result?.schema ?? { type: "null" },
+    ...{ name, scope, summary, params },
+    result: result?.schema ?? z.null(),
     async call(context, given) {
-      const values = at("params", () => params.read(given ?? new Map()));
-      const written = await run(context, values);
+      const sent = parameters.membersOf(given ?? {});
+      const members = sent && withIdempotencyKey(sent);
+      if (members && context.logger) unknownParameters.report(context.logger, members.keys());
+      const written = await run(context, parameters.parseParams(schema, members ?? given));
       return result === undefined ? null : result.write(written);
     },
   };

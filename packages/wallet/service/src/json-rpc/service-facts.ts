@@ -13,6 +13,8 @@ export interface ServiceFacts {
 }
 
 export interface NetworkFacts {
+  /** Whether the service runs without a connection to the network. */
+  readonly offline?: boolean;
   readonly chainId: string;
   /** URIs of the consensus nodes. */
   readonly peers: readonly string[];

@@ -18,8 +18,10 @@ export class ApiClient {
   /** All that was logged, and all errors. */
   readonly output: string[] = [];
   readonly #api: JsonRpcApi;
+  readonly #facts: typeof FULL_SERVICE_RESULTS;
 
   constructor(engine: WalletEngine, methods: readonly Method[] = METHODS_V2) {
+    this.#facts = methods === METHODS_V2 ? FULL_SERVICE_RESULTS : {};
     const destination = { write: (line: string) => this.output.push(line) };
     this.#api = new JsonRpcApi({
       methods,
@@ -33,12 +35,13 @@ export class ApiClient {
     });
   }
 
-  /** The result of a method, compared as a whole with what full-service's clients rely on, where that is stated. */
+  /** Returns a method's result, after checking it against the method's own schema and against full-service's format. */
   async call(method: string, params: object = {}): Promise<Answer> {
     const { result, error } = await this.#request(method, params);
     expect(error).toBeUndefined();
     this.called.add(method);
-    const fact = FULL_SERVICE_RESULTS[method];
+    expect(this.#api.methods.get(method)?.result.safeParse(result).error).toBeUndefined();
+    const fact = this.#facts[method];
     if (fact !== undefined) expect(mismatch(result, fact, method)).toBeUndefined();
     return result;
   }

@@ -1,6 +1,5 @@
 import { ViewAccountKey } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { refuseValue } from "@mobilecoin-ts/documents";
 import { base64 } from "@scure/base";
 import type { AccountOptions, ImportedKeys, ServiceAccount, WalletEngine } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
@@ -32,7 +31,8 @@ const withFog = { fogInfo: take.optional(fogInfo) };
 
 type Importing = Partial<ValuesOf<typeof importing & typeof withFog>>;
 
-function optionsOf({ fogInfo: fog, ...others }: Importing): AccountOptions {
+/** Returns the options of a new or imported account. */
+export function accountOptions({ fogInfo: fog, ...others }: Importing): AccountOptions {
   const options = known(others);
   if (fog === undefined || fog.reportUrl === "") return options;
   const { reportUrl, reportId = "", authoritySpki } = fog;
@@ -40,22 +40,22 @@ function optionsOf({ fogInfo: fog, ...others }: Importing): AccountOptions {
 }
 
 const importKeys = async (engine: WalletEngine, keys: ImportedKeys, importing: Importing) => ({
-  account: await engine.importAccount(keys, optionsOf(importing)),
+  account: await engine.importAccount(keys, accountOptions(importing)),
 });
 
-/** Reads 32 bytes that have to be of some kind. */
+/** Returns the schema of a 32-byte key that `decode` accepts. */
 function key<T>(wanted: string, decode: (bytes: Uint8Array) => T): Parameter<T> {
-  return {
-    schema: take.bytes32.schema,
-    read(value) {
-      const bytes = take.bytes32.read(value);
+  return take.converted(
+    take.bytes32,
+    (bytes) => {
       try {
         return decode(bytes);
       } catch {
-        throw refuseValue(`is not ${wanted}`);
+        return undefined;
       }
     },
-  };
+    `is not ${wanted}`,
+  );
 }
 
 const importRequest = model(
@@ -100,7 +100,7 @@ export const accountKeyMethods = [
     summary: "Makes an account of 24 new words.",
     params: { ...creation, ...withFog },
     result: { account: accountModel },
-    run: async ({ engine }, params) => ({ account: await engine.createAccount(optionsOf(params)) }),
+    run: async ({ engine }, params) => ({ account: await engine.createAccount(accountOptions(params)) }),
   }),
   method("import_account", {
     summary: "Takes an account by its words.",

@@ -1,4 +1,5 @@
 import { txPrefixCodec } from "@mobilecoin-ts/transaction";
+import { z } from "zod";
 import type { BuiltOutput, OrderMemo, ServiceAccount } from "../../engine/engine.ts";
 import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
@@ -51,7 +52,7 @@ const outputContextModel = model(
 
 /** What the outputs will say, as the reference's programs write it. */
 const memoPlanModel: Result<Pick<Blueprint, "account" | "memo">> = {
-  schema: { title: "MemoPlan", oneOf: [{ const: "Empty" }, { type: "object" }] },
+  schema: z.xor([z.literal("Empty"), z.looseObject({})]).meta({ title: "MemoPlan" }),
   write({ account, memo }): Json {
     if (memo.kind !== "history") return "Empty";
     const { senderSubaddress = 0n, paymentRequestId } = memo;

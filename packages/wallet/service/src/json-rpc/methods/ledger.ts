@@ -16,14 +16,13 @@ import { decimal, listOf, nullable, object, text } from "../values/results.ts";
 const MAX_BLOCKS = 100;
 const RECENT_BLOCKS = 10;
 
-const limit: take.Parameter<number> = {
-  schema: { type: "integer", maximum: MAX_BLOCKS },
-  read(value) {
-    const found = take.count.read(value);
-    if (found <= MAX_BLOCKS) return found;
+/** An excessive limit is reported as `InvalidParams`, as in full-service, and not as a malformed request. */
+const limit = take.count
+  .transform((count) => {
+    if (count <= MAX_BLOCKS) return count;
     throw new RpcError("InvalidParams", `limit is more than ${MAX_BLOCKS}`);
-  },
-};
+  })
+  .meta({ maximum: MAX_BLOCKS });
 
 interface WholeBlock extends LedgerBlock {
   readonly header: Block;
@@ -146,8 +145,8 @@ export const ledgerMethods = [
     params: { query: take.text },
     result: { results: listOf(searchResultModel) },
     async run({ engine }, { query }) {
-      const isKey = /^(0a20)?[0-9a-f]{64}$/i.test(query);
-      return { results: isKey ? await search(engine, take.bytes32.read(query)) : [] };
+      const key = take.bytes32.safeParse(query);
+      return { results: key.success ? await search(engine, key.data) : [] };
     },
   }),
   method("get_txo_block_index", {

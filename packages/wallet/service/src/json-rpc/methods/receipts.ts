@@ -1,17 +1,18 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import {
   checkReceipt,
   type MaskedAmount,
   type Receipt,
   receiptMatchesTxOut,
 } from "@mobilecoin-ts/transaction";
+import { z } from "zod";
 import type { Txo, WalletEngine } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
 import { method } from "../method.ts";
 import { txProposalParameter } from "../models/tx-proposal.ts";
 import { txoModel } from "../models/txo.ts";
-import type { Json } from "../values/json.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, hex, listOf, model, nullable, type Result, wrappedHex } from "../values/results.ts";
+import { decimal, hex, listOf, model, nullable, plain, serialized, wrappedHex } from "../values/results.ts";
 import { findAssigned } from "./addresses.ts";
 import { settled } from "./settled.ts";
 
@@ -21,10 +22,7 @@ const maskedAmountModel = model(
     commitment: hex,
     maskedValue: decimal,
     maskedTokenId: hex,
-    version: {
-      schema: { enum: ["V1", "V2"] },
-      write: (version: MaskedAmount["version"]): Json => `V${version}`,
-    },
+    version: serialized(z.enum(["V1", "V2"]), (version: MaskedAmount["version"]) => `V${version}` as const),
   },
   (amount: MaskedAmount) => amount,
 );
@@ -55,30 +53,28 @@ const receiptParameter = take.object(
   receiptModel.schema,
 );
 
-/** What a receipt turns out to be worth, in full-service's words. */
-type ReceiptStatus =
-  | "TransactionSuccess"
-  | "TransactionPending"
-  | "InvalidConfirmation"
-  | "FailedAmountDecryption"
-  | { readonly AmountMismatch: string };
+/** The status of a receipt, under full-service's names. */
+const statusSchema = z.xor([
+  z.enum(["TransactionSuccess", "TransactionPending", "InvalidConfirmation", "FailedAmountDecryption"]),
+  z.object({ AmountMismatch: z.string() }),
+]);
 
-const statusModel: Result<ReceiptStatus> = {
-  schema: {
-    oneOf: [
-      { enum: ["TransactionSuccess", "TransactionPending", "InvalidConfirmation", "FailedAmountDecryption"] },
-      { type: "object", required: ["AmountMismatch"] },
-    ],
-  },
-  write: (status) => status,
-};
+type ReceiptStatus = z.output<typeof statusSchema>;
+
+export const receiptStatusModel = plain(statusSchema);
 
 interface CheckedReceipt {
   readonly receiptTransactionStatus: ReceiptStatus;
   readonly txo: Txo | undefined;
 }
 
-function check(engine: WalletEngine, accountId: string, receipt: Receipt): CheckedReceipt {
+/** Checks a receipt with the keys of the account that owns `address`. */
+export function checkReceiptAt(
+  engine: WalletEngine,
+  address: PublicAddress,
+  receipt: Receipt,
+): CheckedReceipt {
+  const { accountId } = findAssigned(engine, address);
   const txo = findTxo(engine, receipt.publicKey);
   if (txo?.receivedBlockIndex === undefined) return { receiptTransactionStatus: "TransactionPending", txo };
   const { viewPrivateKey } = settled(engine, accountId).secrets().viewAccountKey;
@@ -96,7 +92,8 @@ function statusOf(
   return { AmountMismatch: `Expected: ${checked.amount.value}, Got: ${txo.amount.value}` };
 }
 
-function findTxo(engine: WalletEngine, publicKey: Uint8Array): Txo | undefined {
+/** Returns the output with this public key, or undefined if no account has it. */
+export function findTxo(engine: WalletEngine, publicKey: Uint8Array): Txo | undefined {
   try {
     return engine.txo({ publicKey });
   } catch (error) {
@@ -122,11 +119,10 @@ export const receiptMethods = [
   method("check_receiver_receipt_status", {
     summary: "Tells whether what a receipt speaks of has been received.",
     params: { address: take.address, receiverReceipt: receiptParameter },
-    result: { receiptTransactionStatus: statusModel, txo: nullable(txoModel) },
+    result: { receiptTransactionStatus: receiptStatusModel, txo: nullable(txoModel) },
     run({ engine }, { address, receiverReceipt: { amount, ...receipt } }) {
-      const { accountId } = findAssigned(engine, address);
       const maskedAmount: MaskedAmount = { ...amount, version: amount.version === "V1" ? 1 : 2 };
-      return check(engine, accountId, { ...receipt, maskedAmount });
+      return checkReceiptAt(engine, address, { ...receipt, maskedAmount });
     },
   }),
 ];

@@ -9,7 +9,8 @@ import { decimal, listOf, mapOf, object, text, wrappedHex } from "../values/resu
 
 const confirmationModel = object({ txoId: text, txoIndex: decimal, confirmation: wrappedHex });
 
-async function confirmationsOf(engine: WalletEngine, logId: string) {
+/** Returns the confirmation numbers of the payload outputs of a transaction that is in the ledger. */
+export async function confirmationsOf(engine: WalletEngine, logId: string) {
   const { outputs } = engine.transactionLog(logId);
   const found = await engine.ledger.proofs(outputs.map(({ publicKey }) => publicKey));
   return outputs.map(({ txoId, confirmationNumber: confirmation }, i) => ({

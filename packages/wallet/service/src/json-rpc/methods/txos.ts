@@ -12,7 +12,7 @@ import { findAssigned } from "./addresses.ts";
 import { pageOver } from "./page-over.ts";
 import { settled } from "./settled.ts";
 
-const TXO_STATUSES = [
+export const TXO_STATUSES = [
   "created",
   "orphaned",
   "pending",
@@ -41,6 +41,32 @@ function isSentBy(engine: WalletEngine, txo: Txo, sender: Parameters<typeof vali
   return validateSenderMemo(payload, sender, viewPrivateKey, txOut.publicKey);
 }
 
+const txoQuery = {
+  accountId: take.optional(take.code),
+  address: take.optional(take.address),
+  status: take.optional(take.oneOf(...TXO_STATUSES)),
+  tokenId: take.optional(take.u64),
+  minReceivedBlockIndex: take.optional(take.u64),
+  maxReceivedBlockIndex: take.optional(take.u64),
+  offset: take.optional(take.count),
+  limit: take.optional(take.count),
+};
+
+/** Lists the outputs of an address, of an account or of all accounts, newest first. */
+export function findTxos(
+  engine: WalletEngine,
+  query: Partial<take.ValuesOf<typeof txoQuery>>,
+): readonly Txo[] {
+  const { accountId, address, offset = 0, limit, ...filter } = query;
+  const assigned = address && findAssigned(engine, address);
+  const owner = assigned?.accountId ?? accountId;
+  const accounts = owner === undefined ? engine.accounts : [settled(engine, owner)];
+  const wanted = { ...filter, subaddressIndex: assigned?.subaddressIndex, newestFirst: true };
+  return pageOver(accounts, { offset, limit }, (account, page) =>
+    account.txos({ ...(known(wanted) satisfies TxoFilter), ...page }),
+  );
+}
+
 export const txoMethods = [
   method("get_txo", {
     summary: "Tells an output of the accounts, by its id or public key.",
@@ -54,25 +80,10 @@ export const txoMethods = [
   }),
   method("get_txos", {
     summary: "Lists the outputs of an address, of an account, or of all, the last received first.",
-    params: {
-      accountId: take.optional(take.code),
-      address: take.optional(take.address),
-      status: take.optional(take.oneOf(...TXO_STATUSES)),
-      tokenId: take.optional(take.u64),
-      minReceivedBlockIndex: take.optional(take.u64),
-      maxReceivedBlockIndex: take.optional(take.u64),
-      offset: take.withDefault(take.count, 0),
-      limit: take.optional(take.count),
-    },
+    params: txoQuery,
     result: { txoIds: listOf(text), txoMap: mapOf(txoModel) },
-    run({ engine }, { accountId, address, offset, limit, ...filter }) {
-      const assigned = address && findAssigned(engine, address);
-      const owner = assigned?.accountId ?? accountId;
-      const accounts = owner === undefined ? engine.accounts : [settled(engine, owner)];
-      const wanted = { ...filter, subaddressIndex: assigned?.subaddressIndex, newestFirst: true };
-      const found = pageOver(accounts, { offset, limit }, (account, page) =>
-        account.txos({ ...(known(wanted) satisfies TxoFilter), ...page }),
-      );
+    run({ engine }, query) {
+      const found = findTxos(engine, query);
       return { txoIds: found.map(({ id }) => id), txoMap: found.map((txo) => [txo.id, txo] as const) };
     },
   }),

@@ -1,26 +1,23 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { refuseValue } from "@mobilecoin-ts/documents";
 import { type Codec, WireError } from "@mobilecoin-ts/wire";
+import { z } from "zod";
 import { bytes, type Parameter } from "../values/parameters.ts";
-import { hex, type Result } from "../values/results.ts";
+import { hexSchema, type Result, serialized } from "../values/results.ts";
 
-/** The ledger's form of a message, in hex. */
+/** Returns the serializer of a protobuf message in hex. */
 export function encoded<T>(codec: Codec<T>): Result<T> {
-  return { schema: hex.schema, write: (value) => bytesToHex(codec.encode(value)) };
+  return serialized(hexSchema, (value: T) => bytesToHex(codec.encode(value)));
 }
 
-/** @throws DocumentError `InvalidField` for what is no such message */
+/** Returns the schema of a parameter that is a protobuf message in hex. */
 export function decoded<T>(codec: Codec<T>, maxBytes: number): Parameter<T> {
-  const digits = bytes(maxBytes);
-  return {
-    schema: digits.schema,
-    read(value) {
-      try {
-        return codec.decode(digits.read(value), { maxBytes });
-      } catch (error) {
-        if (!(error instanceof WireError)) throw error;
-        throw refuseValue(`cannot be decoded: ${error.message}`);
-      }
-    },
-  };
+  return bytes(maxBytes).transform((message, context) => {
+    try {
+      return codec.decode(message, { maxBytes });
+    } catch (error) {
+      if (!(error instanceof WireError)) throw error;
+      context.addIssue(`cannot be decoded: ${error.message}`);
+      return z.NEVER;
+    }
+  });
 }

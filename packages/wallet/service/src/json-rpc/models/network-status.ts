@@ -17,13 +17,14 @@ export const networkStatusModel = object(fields);
 /** As of now. @throws SdkError `NodeUnavailable` */
 export async function networkStatus({ engine, facts }: MethodContext): Promise<WrittenBy<typeof fields>> {
   const { blockCount, txOutCount, minimumFees, blockVersion } = await engine.networkState();
+  const { offline = false } = facts.network;
   return {
-    networkBlockHeight: blockCount,
+    networkBlockHeight: offline ? 0n : blockCount,
     localBlockHeight: engine.heights.local,
     localNumTxos: txOutCount,
     fees: minimumFees,
     blockVersion,
     maxTombstoneBlocks: MAX_TOMBSTONE_BLOCKS,
-    networkInfo: { offline: false, ...facts.network },
+    networkInfo: { ...facts.network, offline },
   };
 }

@@ -1,5 +1,6 @@
+import { z } from "zod";
 import type { LoggedOutput, LoggedTxo, TransactionLog } from "../../engine/engine.ts";
-import { address, decimal, hex, listOf, mapOf, model, nullable, text } from "../values/results.ts";
+import { address, decimal, hex, listOf, mapOf, model, nullable, plain, text } from "../values/results.ts";
 import { amountModel } from "./amounts.ts";
 
 const loggedInputModel = model(
@@ -30,15 +31,13 @@ export const transactionLogModel = model(
     submittedBlockIndex: nullable(decimal),
     tombstoneBlockIndex: nullable(decimal),
     finalizedBlockIndex: nullable(decimal),
-    status: {
-      schema: {
-        type: "string",
-        enum: ["built", "signed", "pending", "succeeded", "failed"],
-        description:
+    status: plain(
+      z
+        .enum(["built", "signed", "pending", "succeeded", "failed"])
+        .describe(
           "`failed` is final: the transaction can never be in the ledger, and the money may be paid again.",
-      },
-      write: (status: TransactionLog["status"]) => status,
-    },
+        ),
+    ),
     sentTime: nullable(text),
     comment: text,
     idempotencyKey: text,

@@ -1,22 +1,41 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Memo } from "@mobilecoin-ts/transaction";
+import { z } from "zod";
 import type { Txo } from "../../engine/engine.ts";
-import type { Json } from "../values/json.ts";
-import { decimal, model, nullable, type Result, text, wrappedHex } from "../values/results.ts";
+import {
+  decimal,
+  decimalSchema,
+  hexSchema,
+  model,
+  nullable,
+  serialized,
+  text,
+  wrappedHex,
+} from "../values/results.ts";
 
-const idOrNull = (id: bigint | undefined): Json => id?.toString() ?? null;
+const paymentIdFields = {
+  payment_request_id: decimalSchema.nullable(),
+  payment_intent_id: decimalSchema.nullable(),
+};
 
-/** `Unused` stands for memos of kinds that full-service does not know, too. */
-const memoModel: Result<Memo | undefined> = {
-  schema: {
-    title: "Memo",
-    oneOf: [
-      { const: "Unused" },
-      { type: "object", required: ["AuthenticatedSender"] },
-      { type: "object", required: ["Destination"] },
-    ],
-  },
-  write(memo) {
+const memoSchema = z.xor([
+  z.literal("Unused"),
+  z.object({ AuthenticatedSender: z.object({ sender_address_hash: hexSchema, ...paymentIdFields }) }),
+  z.object({
+    Destination: z.object({
+      recipient_address_hash: hexSchema,
+      num_recipients: decimalSchema,
+      fee: decimalSchema,
+      total_outlay: decimalSchema,
+      ...paymentIdFields,
+    }),
+  }),
+]);
+
+/** Memo types that full-service does not know are reported as `Unused`. */
+const memoModel = serialized(
+  memoSchema.meta({ title: "Memo" }),
+  (memo: Memo | undefined): z.output<typeof memoSchema> => {
     switch (memo?.kind) {
       case "authenticatedSender":
       case "authenticatedSenderWithPaymentRequestId":
@@ -40,12 +59,12 @@ const memoModel: Result<Memo | undefined> = {
         return "Unused";
     }
   },
-};
+);
 
-function paymentIds(memo: Memo): { readonly [name: string]: Json } {
+function paymentIds(memo: Memo) {
   return {
-    payment_request_id: idOrNull("paymentRequestId" in memo ? memo.paymentRequestId : undefined),
-    payment_intent_id: idOrNull("paymentIntentId" in memo ? memo.paymentIntentId : undefined),
+    payment_request_id: "paymentRequestId" in memo ? memo.paymentRequestId.toString() : null,
+    payment_intent_id: "paymentIntentId" in memo ? memo.paymentIntentId.toString() : null,
   };
 }
 

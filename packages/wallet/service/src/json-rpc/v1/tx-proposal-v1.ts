@@ -77,6 +77,6 @@ export const txProposalV1Parameter = take.object(
 export function paidPublicKeys({
   tx,
   outlayIndexToTxOutIndex,
-}: ReturnType<typeof txProposalV1Parameter.read>): readonly Uint8Array[] {
+}: ReturnType<typeof txProposalV1Parameter.parse>): readonly Uint8Array[] {
   return outlayIndexToTxOutIndex.flatMap(([, index]) => tx.prefix.outputs[index]?.publicKey ?? []);
 }

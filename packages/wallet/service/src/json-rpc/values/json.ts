@@ -28,6 +28,3 @@ function isList(value: object): value is readonly Json[] {
 export function jsonName(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
-
-/** As JSON Schema describes a value. Those with a title are described once, and referred to by it. */
-export type JsonSchema = { readonly [keyword: string]: Json | undefined };

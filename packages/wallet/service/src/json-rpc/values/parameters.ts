@@ -1,111 +1,110 @@
 import { AccountError, decodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import * as documents from "@mobilecoin-ts/documents";
-import { at, type Document, nearestNames, refuseValue } from "@mobilecoin-ts/documents";
-import { type JsonSchema, jsonName } from "./json.ts";
+import { nearestNames } from "@mobilecoin-ts/documents";
+import { z } from "zod";
+import { RpcError } from "../error.ts";
+import { jsonName } from "./json.ts";
+import { documentedAs } from "./json-schema.ts";
 
-/** A value that callers send: how it is read, and how that is described to them. */
-export interface Parameter<T> {
-  readonly schema: JsonSchema;
-  readonly isOptional?: boolean;
-  /** Takes undefined for one that is missing. @throws DocumentError `InvalidField` */
-  readonly read: (value: Document | undefined) => T;
-}
+// Zod schemas for request parameters. Each message continues the parameter's path, and none quotes the value, which may be a secret.
 
-/** By their names in code; callers write `account_id` for `accountId`. */
+/** The schema of a parameter that is parsed into a `T`. */
+export type Parameter<T> = z.ZodType<T>;
+
+/** Parameter schemas by camelCase name. Callers use snake_case: `account_id` for `accountId`. */
 export type Parameters = Readonly<Record<string, Parameter<unknown>>>;
 
-export type ValuesOf<Fields extends Parameters> = {
-  readonly [Name in keyof Fields]: Fields[Name] extends Parameter<infer T> ? T : never;
-};
+export type ValuesOf<Fields extends Parameters> = { readonly [Name in keyof Fields]: z.output<Fields[Name]> };
 
-/** Longest text that is kept for a caller: names, comments, memos. */
+/** The maximum length of a stored name, comment or memo. */
 const MAX_TEXT_LENGTH = 10_000;
-/** Longest id or code: an address with Fog has some 350 characters. */
+/** The maximum length of an id or code. A Fog address has about 350 characters. */
 const MAX_CODE_LENGTH = 2_000;
 const MAX_LIST_LENGTH = 100_000;
+const MAX_U64 = 2n ** 64n - 1n;
 
-function limitedText(limit: number): Parameter<string> {
-  return {
-    schema: { type: "string", maxLength: limit },
-    read(value) {
-      const found = documents.text.read(value);
-      if (found.length > limit) throw refuseValue(`has more than ${limit} characters`);
-      return found;
-    },
-  };
+const string = z.string("is not a string");
+
+export const text = string.max(MAX_TEXT_LENGTH, `has more than ${MAX_TEXT_LENGTH} characters`);
+/** An id, a printable code or a recovery phrase. */
+export const code = string.max(MAX_CODE_LENGTH, `has more than ${MAX_CODE_LENGTH} characters`);
+
+export const bool = z.boolean("is not true or false");
+
+const DECIMAL = /^[0-9]{1,20}$/;
+const NOT_U64 = `is not an integer in the range 0..${MAX_U64}`;
+
+const isInteger = (value: unknown): value is bigint | number =>
+  typeof value === "bigint" || Number.isSafeInteger(value);
+
+/** An amount or index as a decimal string. A JSON integer is accepted too. */
+export const u64: Parameter<bigint> = z
+  .preprocess(
+    (value) => (isInteger(value) ? value.toString() : value),
+    z.string(NOT_U64).regex(DECIMAL, NOT_U64),
+  )
+  .transform(BigInt)
+  .refine((value) => value <= MAX_U64, NOT_U64);
+
+/** A JSON integer. A decimal string is accepted too. */
+function integerFrom(min: bigint) {
+  const message = `is not an integer in the range ${min}..${MAX_U64}`;
+  return z.preprocess(
+    (value) =>
+      isInteger(value) || (typeof value === "string" && DECIMAL.test(value)) ? BigInt(value) : value,
+    z.bigint(message).refine((value) => value >= min && value <= MAX_U64, message),
+  );
 }
 
-export const text = limitedText(MAX_TEXT_LENGTH);
-/** An id, a code, a phrase. */
-export const code = limitedText(MAX_CODE_LENGTH);
+/** A subaddress index. full-service uses signed integers, so -2 is the change subaddress. */
+export const subaddressIndex: Parameter<bigint> = integerFrom(-(2n ** 63n)).transform((value) =>
+  BigInt.asUintN(64, value),
+);
 
-export const bool: Parameter<boolean> = { schema: { type: "boolean" }, read: documents.bool.read };
+/** A limit, offset or other number of items. */
+export const count: Parameter<number> = integerFrom(0n)
+  .transform((value) => Math.min(Number(value), Number.MAX_SAFE_INTEGER))
+  .meta({ minimum: 0 });
 
-/** Decimal digits in a text, as amounts and indices are written; an integer is taken too. */
-export const u64: Parameter<bigint> = {
-  schema: { type: "string", pattern: "^[0-9]{1,20}$" },
-  read(value) {
-    if (typeof value !== "string") return documents.u64.read(value);
-    if (!/^[0-9]{1,20}$/.test(value)) throw refuseValue("is not a text of decimal digits");
-    return documents.u64.read(BigInt(value));
-  },
-};
-
-/** A subaddress index. Old clients write those beyond 2^63 as negative numbers: -2 is the change address. */
-export const subaddressIndex: Parameter<bigint> = {
-  schema: { type: "integer" },
-  read(value) {
-    const isNegative = (typeof value === "number" || typeof value === "bigint") && value < 0;
-    if (!isNegative) return u64.read(value);
-    if (value < -(2n ** 63n)) throw refuseValue("is not a 64-bit integer");
-    return BigInt.asUintN(64, BigInt(value));
-  },
-};
-
-/** How many, or how many to leave out. */
-export const count: Parameter<number> = {
-  schema: { type: "integer", minimum: 0 },
-  read(value) {
-    const found = u64.read(value);
-    return found > Number.MAX_SAFE_INTEGER ? Number.MAX_SAFE_INTEGER : Number(found);
-  },
-};
-
+/** Returns the schema of a hex string of up to `maxLength` bytes. */
 export function bytes(maxLength: number): Parameter<Uint8Array> {
-  return {
-    schema: { type: "string", pattern: "^([0-9a-fA-F]{2})*$" },
-    read(value) {
-      const digits = documents.text.read(value);
-      if (digits.length > 2 * maxLength) throw refuseValue(`has more than ${maxLength} bytes`);
-      if (digits.length % 2 !== 0 || !/^[0-9a-fA-F]*$/.test(digits)) throw refuseValue("is not hex");
-      return hexToBytes(digits);
-    },
-  };
+  // The published pattern has a repeated group, which overflows the regex engine's stack on megabytes of input.
+  return string
+    .refine((digits) => digits.length <= 2 * maxLength, `has more than ${maxLength} bytes`)
+    .refine((digits) => digits.length % 2 === 0 && /^[0-9a-fA-F]*$/.test(digits), "is not hex")
+    .meta({ pattern: "^([0-9a-fA-F]{2})*$" })
+    .transform(hexToBytes);
 }
 
-/** 32 bytes, alone or as the one field of a protobuf message (0a20…), as some results have them. */
-export const bytes32: Parameter<Uint8Array> = {
-  schema: { type: "string", pattern: "^(0a20)?[0-9a-fA-F]{64}$" },
-  read(value) {
-    const found = bytes(34).read(value);
-    const isWrapped = found.length === 34 && found[0] === 0x0a && found[1] === 32;
-    if (found.length !== 32 && !isWrapped) throw refuseValue("is not 32 bytes in hex");
-    return found.slice(-32);
-  },
-};
+/** 32 bytes in hex, optionally with the protobuf prefix `0a20` that some results have. */
+export const bytes32: Parameter<Uint8Array> = z
+  .preprocess(
+    (value) => (typeof value === "string" && value.length === 68 ? value.toLowerCase() : value),
+    string.regex(/^(0a20)?[0-9a-fA-F]{64}$/, "is not 32 bytes in hex"),
+  )
+  .transform((digits) => hexToBytes(digits.slice(-64)));
 
-export const address: Parameter<PublicAddress> = {
-  schema: { type: "string", description: "A public address as a printable code." },
-  read(value) {
-    const found = readAddress(code.read(value));
-    if (found === undefined)
-      throw refuseValue("is not an address: it is incomplete, or has a wrong character");
-    return found;
-  },
-};
+/** Returns a schema that converts the value of `inner`, and fails with `message` if `convert` returns undefined. */
+export function converted<From, To>(
+  inner: Parameter<From>,
+  convert: (value: From) => To | undefined,
+  message: string,
+): Parameter<To> {
+  return inner.transform((value, context) => {
+    const result = convert(value);
+    if (result !== undefined) return result;
+    context.addIssue(message);
+    return z.NEVER;
+  });
+}
 
-/** Undefined for what is none. */
+export const address: Parameter<PublicAddress> = converted(
+  code,
+  readAddress,
+  "is not an address: it is incomplete, or has a wrong character",
+).meta({ description: "A public address as a printable code." });
+
+/** Decodes a printable address. Returns undefined if the string is not one. */
 export function readAddress(text: string): PublicAddress | undefined {
   try {
     const content = decodePrintable(text);
@@ -117,86 +116,80 @@ export function readAddress(text: string): PublicAddress | undefined {
 }
 
 export function oneOf<const Value extends string>(...values: readonly Value[]): Parameter<Value> {
-  return {
-    schema: { type: "string", enum: values },
-    read(value) {
-      const found = values.find((known) => known === value);
-      if (found === undefined) throw refuseValue(`is not one of ${values.join(", ")}`);
-      return found;
-    },
-  };
+  return z.enum(values, `is not one of ${values.join(", ")}`);
 }
 
-/** May be missing or null. */
+/** Makes a member optional. `object` treats null as absent. */
 export function optional<T>(inner: Parameter<T>): Parameter<T | undefined> {
-  return {
-    schema: inner.schema,
-    isOptional: true,
-    read: (value) => (value === undefined || value === null ? undefined : inner.read(value)),
-  };
+  return inner.optional();
 }
 
 export function withDefault<T>(inner: Parameter<T>, fallback: T): Parameter<T> {
-  return {
-    schema: inner.schema,
-    isOptional: true,
-    read: (value) => (value === undefined || value === null ? fallback : inner.read(value)),
-  };
+  return inner.optional().transform((value) => value ?? fallback);
 }
 
 export function listOf<T>(inner: Parameter<T>, maxItems = MAX_LIST_LENGTH): Parameter<readonly T[]> {
-  return {
-    schema: { type: "array", items: inner.schema, maxItems },
-    read(value) {
-      if (Array.isArray(value) && value.length > maxItems)
-        throw refuseValue(`has more than ${maxItems} items`);
-      return documents.list({ read: inner.read, write: () => null }).read(value);
-    },
-  };
+  // Zod's own `max` runs only after every item has been parsed.
+  return z.preprocess((value, context) => {
+    if (Array.isArray(value) && value.length > maxItems) context.addIssue(`has more than ${maxItems} items`);
+    return value;
+  }, z.array(inner, "is not an array").meta({ maxItems }));
 }
 
-/** Two values side by side. */
 export function pairOf<A, B>(first: Parameter<A>, second: Parameter<B>): Parameter<readonly [A, B]> {
-  return {
-    schema: { type: "array", prefixItems: [first.schema, second.schema], minItems: 2, maxItems: 2 },
-    read(value) {
-      if (!Array.isArray(value) || value.length !== 2) throw refuseValue("is not a list of two values");
-      return [at(0, () => first.read(value[0])), at(1, () => second.read(value[1]))];
-    },
-  };
+  return z.tuple([first, second], "is not an array of two values").meta({ minItems: 2 });
 }
 
-/** Names that it does not know are ignored. */
+/** Returns the members of a parsed JSON object, or undefined for any other value. */
+export function membersOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
+  if (value instanceof Map) return value;
+  const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
+  return isObject ? new Map(Object.entries(value)) : undefined;
+}
+
+export const isRequired = (parameter: Parameter<unknown>): boolean => !parameter.safeParse(undefined).success;
+
+/**
+ * Returns the schema of an object with snake_case members. Unknown members are ignored, and null counts as absent.
+ *
+ * @param published The schema to publish instead, if callers send back a result of which only some members are read.
+ */
 export function object<Fields extends Parameters>(
   fields: Fields,
-  schema: JsonSchema = objectSchema(fields),
+  published?: z.ZodType,
 ): Parameter<ValuesOf<Fields>> {
-  const entries = Object.entries(fields).map(([name, field]) => [name, jsonName(name), field] as const);
-  return {
-    schema,
-    read(value) {
-      const members = documents.mapOf(value);
-      const values = entries.map(([name, written, { isOptional = false, read }]) => {
-        const member = members.get(written);
-        if (member === undefined && !isOptional) throw at(written, () => refuseMissing(written, members));
-        return [name, at(written, () => read(member))] as const;
-      });
-      // Every field has its entry.
-      return Object.fromEntries(values) as ValuesOf<Fields>;
-    },
-  };
+  const entries = Object.entries(fields).map(([name, schema]) => ({ name, key: jsonName(name), schema }));
+  const required = entries.filter(({ schema }) => isRequired(schema)).map(({ key }) => key);
+  const shape = z.object(
+    Object.fromEntries(entries.map(({ key, schema }) => [key, schema])),
+    "is not an object",
+  );
+  const schema = z
+    .preprocess((value, context) => {
+      const members = membersOf(value);
+      if (members === undefined) return value;
+      const missing = required.find((key) => (members.get(key) ?? null) === null);
+      if (missing !== undefined) {
+        context.addIssue({ code: "custom", path: [missing], message: missingMessage(missing, members) });
+      }
+      return Object.fromEntries(entries.map(({ key }) => [key, members.get(key) ?? undefined]));
+    }, shape.meta({ required }))
+    // The cast is safe because each member was parsed by the schema of the same name.
+    .transform(
+      (parsed) => Object.fromEntries(entries.map(({ name, key }) => [name, parsed[key]])) as ValuesOf<Fields>,
+    );
+  return published === undefined ? schema : documentedAs(schema, published);
 }
 
-function refuseMissing(name: string, members: ReadonlyMap<string, Document>): never {
-  const [similar] = members.size > 100 ? [] : nearestNames(name, members.keys());
-  throw refuseValue(similar === undefined ? "is missing" : `is missing; is ${similar} meant for it?`);
+function missingMessage(key: string, members: ReadonlyMap<string, unknown>): string {
+  const [similar] = members.size > 100 || members.has(key) ? [] : nearestNames(key, members.keys());
+  return similar === undefined ? "is missing" : `is missing; is ${similar} meant for it?`;
 }
 
-function objectSchema(fields: Parameters): JsonSchema {
-  const entries = Object.entries(fields);
-  return {
-    type: "object",
-    properties: Object.fromEntries(entries.map(([name, { schema }]) => [jsonName(name), schema])),
-    required: entries.filter(([, { isOptional }]) => isOptional !== true).map(([name]) => jsonName(name)),
-  };
+/** Parses the `params` of a request. @throws RpcError `InvalidRequest`, naming the first invalid parameter */
+export function parseParams<T>(schema: Parameter<T>, params: unknown): T {
+  const parsed = schema.safeParse(params);
+  if (parsed.success) return parsed.data;
+  const { path = [], message = "is invalid" } = parsed.error.issues[0] ?? {};
+  throw new RpcError("InvalidRequest", `${z.core.toDotPath(["params", ...path])} ${message}`);
 }

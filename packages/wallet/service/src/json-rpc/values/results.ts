@@ -1,77 +1,89 @@
 import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type Json, type JsonSchema, jsonName } from "./json.ts";
+import { z } from "zod";
+import { type Json, jsonName } from "./json.ts";
+import { documentedAs } from "./json-schema.ts";
 
-/** A value that callers get: how it is written, and how that is described to them. */
+/**
+ * A serializer and the zod schema of its output. The schema types the serializer and is published in the OpenRPC document.
+ * Only tests validate responses against it: in production that would slow down large responses, and could turn a
+ * payment that was already submitted into an error.
+ */
 export interface Result<T> {
-  readonly schema: JsonSchema;
-  /** Whether the member is left out of an object where it is undefined. */
+  readonly schema: z.ZodType;
+  /** Whether an object omits this member if its value is undefined. */
   readonly isLeftOut?: boolean;
   readonly write: (value: T) => Json;
 }
 
-/** By their names in code; callers read `account_id` for `accountId`. */
+/** Serializers by camelCase name. Callers receive snake_case: `account_id` for `accountId`. */
 export type Results = Readonly<Record<string, Result<never>>>;
 
 export type WrittenBy<Fields extends Results> = {
   readonly [Name in keyof Fields]: Fields[Name] extends Result<infer T> ? T : never;
 };
 
-const plain = <T extends Json>(schema: JsonSchema): Result<T> => ({ schema, write: (value) => value });
+/** Pairs a schema with a serializer whose return type must match it. */
+export function serialized<T, Output extends Json>(
+  schema: z.ZodType<Output>,
+  write: (value: T) => NoInfer<Output>,
+): Result<T> {
+  return { schema, write };
+}
 
-export const text: Result<string> = plain({ type: "string" });
-export const bool: Result<boolean> = plain({ type: "boolean" });
+/** Returns the serializer of a value that is already JSON. */
+export function plain<T extends Json>(schema: z.ZodType<T>): Result<T> {
+  return { schema, write: (value) => value };
+}
 
-/** An integer as it stands in JSON, with every digit. */
-export const integer: Result<bigint | number> = plain({ type: "integer" });
+export const text = plain(z.string());
+export const bool = plain(z.boolean());
 
-/** Every integer of 64 bits is written as a text: programs that read numbers as floats would round it. */
-export const decimal: Result<bigint | number> = {
-  schema: { type: "string", pattern: "^[0-9]+$" },
-  write: (value) => value.toString(),
-};
+/** A JSON integer with all its digits. */
+export const integer = plain(documentedAs(z.union([z.bigint(), z.number()]), z.bigint()));
 
-export const hex: Result<Uint8Array> = {
-  schema: { type: "string", pattern: "^([0-9a-f]{2})*$" },
-  write: bytesToHex,
-};
+export const decimalSchema = z.string().regex(/^[0-9]+$/);
 
-/** Bytes as the one field of a protobuf message, which is how full-service keeps keys: 0a, their length, they themselves. */
-export const wrappedHex: Result<Uint8Array> = {
-  schema: { type: "string", pattern: "^0a([0-9a-f]{2})+$" },
-  write: (bytes) => `0a${bytes.length.toString(16).padStart(2, "0")}${bytesToHex(bytes)}`,
-};
+/** A 64-bit integer as a string, because clients that parse numbers as floats would round it. */
+export const decimal = serialized(decimalSchema, (value: bigint | number) => value.toString());
 
-export const address: Result<PublicAddress> = {
-  schema: { type: "string", description: "A public address as a printable code." },
-  write: formatAddress,
-};
+export const hexSchema = z.string().regex(/^([0-9a-f]{2})*$/);
+
+export const hex = serialized(hexSchema, (bytes: Uint8Array) => bytesToHex(bytes));
+
+/** Bytes as the only field of a protobuf message (`0a`, the length, the bytes), which is how full-service stores keys. */
+export const wrappedHex = serialized(
+  z.string().regex(/^0a([0-9a-f]{2})+$/),
+  (bytes: Uint8Array) => `0a${bytes.length.toString(16).padStart(2, "0")}${bytesToHex(bytes)}`,
+);
+
+export const address = serialized(
+  z.string().describe("A public address as a printable code."),
+  formatAddress,
+);
 
 export function formatAddress(address: PublicAddress): string {
   return encodePrintable({ kind: "publicAddress", address });
 }
 
-/** Null for undefined. */
+/** Writes null for undefined. */
 export function nullable<T>({ schema, write }: Result<T>): Result<T | undefined> {
-  return {
-    schema: { anyOf: [schema, { type: "null" }] },
-    write: (value) => (value === undefined ? null : write(value)),
-  };
+  return { schema: schema.nullable(), write: (value) => (value === undefined ? null : write(value)) };
 }
 
-/** Left out of an object for undefined. */
+/** Omits the member from its object if the value is undefined. */
 export function whereKnown<T>(inner: Result<T>): Result<T | undefined> {
-  return { ...nullable(inner), schema: inner.schema, isLeftOut: true };
+  return { ...nullable(inner), schema: inner.schema.optional(), isLeftOut: true };
 }
 
 export function listOf<T>({ schema, write }: Result<T>): Result<readonly T[]> {
-  return { schema: { type: "array", items: schema }, write: (values) => values.map(write) };
+  return { schema: z.array(schema), write: (values) => values.map(write) };
 }
 
-/** By name, id or token id. */
+/** Writes an object keyed by name, id or token id. */
 export function mapOf<T>({ schema, write }: Result<T>): Result<Iterable<readonly [string | bigint, T]>> {
   return {
-    schema: { type: "object", additionalProperties: schema },
+    schema: z.record(z.string(), schema),
     write: (entries) =>
       Object.fromEntries(Array.from(entries, ([name, value]) => [name.toString(), write(value)])),
   };
@@ -80,28 +92,25 @@ export function mapOf<T>({ schema, write }: Result<T>): Result<Iterable<readonly
 export function object<Fields extends Results>(fields: Fields): Result<WrittenBy<Fields>> {
   const entries = Object.entries(fields).map(([name, field]) => [name, jsonName(name), field] as const);
   return {
-    schema: {
-      type: "object",
-      properties: Object.fromEntries(entries.map(([, written, { schema }]) => [written, schema])),
-    },
+    schema: z.object(Object.fromEntries(entries.map(([, key, { schema }]) => [key, schema]))),
     write(value) {
       const members: Record<string, Json> = {};
-      for (const [name, written, { write, isLeftOut }] of entries) {
-        // Each value is written by the result of its own name.
+      for (const [name, key, { write, isLeftOut }] of entries) {
+        // The cast is safe because each member goes to the serializer of the same name.
         const member = value[name] as never;
-        if (member !== undefined || isLeftOut !== true) members[written] = write(member);
+        if (member !== undefined || isLeftOut !== true) members[key] = write(member);
       }
       return members;
     },
   };
 }
 
-/** An object that descriptions call by its title, written from something else. */
+/** Returns the serializer of an object that is a named component of the OpenRPC document. `view` selects its members. */
 export function model<Fields extends Results, T>(
   title: string,
   fields: Fields,
   view: (value: T) => WrittenBy<Fields>,
 ): Result<T> {
   const { schema, write } = object(fields);
-  return { schema: { title, ...schema }, write: (value) => write(view(value)) };
+  return { schema: schema.meta({ title }), write: (value) => write(view(value)) };
 }

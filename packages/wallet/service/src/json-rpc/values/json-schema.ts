@@ -1,0 +1,25 @@
+import { z } from "zod";
+
+const published = new WeakMap<z.core.$ZodType, z.ZodType>();
+
+/** Returns `schema`, which `jsonSchemaOf` from now on describes as `replacement`. */
+export function documentedAs<Schema extends z.ZodType>(schema: Schema, replacement: z.ZodType): Schema {
+  published.set(schema, replacement);
+  return schema;
+}
+
+/** Returns the JSON Schema of the JSON that `schema` accepts. */
+export function jsonSchemaOf(schema: z.ZodType): object {
+  const { $schema: _dialect, ...described } = z.toJSONSchema(schema, {
+    io: "input",
+    // A bigint is sent as a JSON integer with all its digits.
+    unrepresentable: ({ zodSchema }) => (zodSchema instanceof z.ZodBigInt ? { type: "integer" } : "throw"),
+    override({ zodSchema, jsonSchema }) {
+      const replacement = published.get(zodSchema);
+      if (replacement === undefined) return;
+      for (const keyword of Object.keys(jsonSchema)) delete jsonSchema[keyword];
+      Object.assign(jsonSchema, jsonSchemaOf(replacement));
+    },
+  });
+  return described;
+}

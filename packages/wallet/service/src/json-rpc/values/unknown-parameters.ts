@@ -1,0 +1,37 @@
+import type { Logger } from "@mobilecoin-ts/service";
+
+const WINDOW_MS = 10 * 60_000;
+const MAX_NAMES_PER_WINDOW = 10;
+/** Any other name could be a misplaced secret, such as a key in hex or a recovery phrase. */
+const LOGGABLE_NAME = /^(?![0-9a-f]{16})[\w.-]{1,40}$/i;
+
+/** Logs the names of one method's unknown parameters: each name once, and at most ten names, every ten minutes. */
+export class UnknownParameterLog {
+  readonly #method: string;
+  readonly #known: ReadonlySet<string>;
+  readonly #logged = new Set<string>();
+  #windowEnd = 0;
+
+  constructor(method: string, known: Iterable<string>) {
+    this.#method = method;
+    this.#known = new Set(known);
+  }
+
+  report(logger: Logger, names: Iterable<string>): void {
+    const now = performance.now();
+    if (now >= this.#windowEnd) {
+      this.#logged.clear();
+      this.#windowEnd = now + WINDOW_MS;
+    }
+    const parameters: string[] = [];
+    for (const name of names) {
+      if (this.#logged.size >= MAX_NAMES_PER_WINDOW) break;
+      if (this.#known.has(name)) continue;
+      const shown = LOGGABLE_NAME.test(name) ? name : "(name withheld)";
+      if (!this.#logged.has(shown)) parameters.push(shown);
+      this.#logged.add(shown);
+    }
+    if (parameters.length > 0)
+      logger.warn({ method: this.#method, parameters }, "ignored unknown parameters");
+  }
+}
