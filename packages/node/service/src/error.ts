@@ -3,6 +3,8 @@ import { CodedError } from "@mobilecoin-ts/runtime";
 export type ServiceErrorCode =
   /** The address cannot be listened on. */
   | "Listen"
+  /** An allowed host or origin is malformed and could never match. */
+  | "AccessPolicy"
   /** A certificate or key file is missing or unusable. */
   | "TlsFiles"
   /** The file of certificate authorities is missing or unusable. */

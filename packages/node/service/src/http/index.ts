@@ -1,0 +1,32 @@
+export {
+  type HttpApp,
+  type HttpContext,
+  type HttpEnv,
+  httpApp,
+  type NodeHandler,
+  nodeListener,
+  nodeRoute,
+  send,
+  sendJson,
+  sendText,
+} from "./app.ts";
+export { errorLocation, HttpError, type HttpErrorCode } from "./http-error.ts";
+export { readText, requireJsonType } from "./read-body.ts";
+export { type JsonLimits, parseJsonDocument, plainJson, readJson } from "./read-json.ts";
+export {
+  normalizeOrigin,
+  type RequestHead,
+  type RequestPolicy,
+  type RequestPolicyOptions,
+  requestPolicy,
+} from "./request-policy.ts";
+export {
+  type HttpServer,
+  type HttpServerOptions,
+  rejectConnection,
+  requireAllowedHost,
+  routePath,
+  startHttpServer,
+  type UpgradeListener,
+} from "./start-http-server.ts";
+export { u64Number, u64String, validate } from "./validate.ts";

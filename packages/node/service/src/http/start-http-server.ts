@@ -1,0 +1,165 @@
+import { createServer, type IncomingMessage, type Server, STATUS_CODES } from "node:http";
+import { type AddressInfo, isIPv6 } from "node:net";
+import type { Duplex } from "node:stream";
+import { ServiceError } from "../error.ts";
+import { type Logger, silentLogger } from "../logger.ts";
+import { type HttpApp, nodeListener, sendError } from "./app.ts";
+import { corsWriter } from "./cors.ts";
+import { errorLocation, HttpError } from "./http-error.ts";
+import { type RequestPolicy, type RequestPolicyOptions, requestPolicy } from "./request-policy.ts";
+
+/** Takes over a connection, as a WebSocket server does. */
+export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => unknown;
+
+export interface HttpServerOptions extends RequestPolicyOptions {
+  readonly host: string;
+  /** 0 selects a free port. */
+  readonly port: number;
+  /** Created by `httpApp`. */
+  readonly app: HttpApp;
+  /** Listeners by path. An upgrade offer on any other path, and every `h2c` offer, is ignored and the request is served normally. */
+  readonly upgrades?: Readonly<Record<string, UpgradeListener>> | undefined;
+  /** Additional CORS headers for allowed origins. */
+  readonly corsHeaders?: Readonly<Record<string, string>> | undefined;
+  /** Default: 1,000. */
+  readonly maxConnections?: number | undefined;
+  /** The time in which a whole request must arrive. Responses may take longer. Default: 60 s. */
+  readonly requestTimeoutMs?: number | undefined;
+  readonly logger?: Logger | undefined;
+}
+
+export interface HttpServer extends AsyncDisposable {
+  readonly port: number;
+  /** Without a trailing slash. */
+  readonly url: string;
+  /** Stops accepting requests, and closes the connections of those that are still running after `graceMs` (default: 10 s). */
+  close(options?: { readonly graceMs?: number }): Promise<void>;
+}
+
+const HEADERS_TIMEOUT_MS = 10_000;
+const MAX_HEADER_BYTES = 16 * 1024;
+const GRACE_MS = 10_000;
+
+const DEFAULT_HOST_POLICY = requestPolicy({ allowedOrigins: ["*"] });
+/** The host check of the server that accepted each connection. */
+const hostPolicies = new WeakMap<Duplex, RequestPolicy>();
+
+/**
+ * Serves an app over HTTP/1.1, behind the `Host` and `Origin` policy, CORS and an error boundary. Empty path segments are ignored, and
+ * `HEAD` works wherever `GET` does. Responses are not cacheable unless a route sets `cache-control`.
+ *
+ * @throws ServiceError `Listen`, `AccessPolicy`
+ */
+export async function startHttpServer(options: HttpServerOptions): Promise<HttpServer> {
+  const { host, requestTimeoutMs = 60_000, logger = silentLogger } = options;
+  const rejectionOf = requestPolicy(options);
+  const hostPolicy = requestPolicy({ allowedHosts: options.allowedHosts, allowedOrigins: ["*"] });
+  const writeCors = corsWriter(options.allowedOrigins, options.corsHeaders);
+  const serve = nodeListener(options.app, logger);
+  const upgrades = new Map(Object.entries(options.upgrades ?? {}).map(([path, to]) => [routePath(path), to]));
+  const upgradeOf = ({ url = "", headers }: IncomingMessage) =>
+    /^h2c?$/i.test(headers.upgrade ?? "") ? undefined : upgrades.get(routePath(url));
+  const sockets = new Set<Duplex>();
+
+  const server = createServer({
+    requestTimeout: requestTimeoutMs,
+    headersTimeout: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs),
+    connectionsCheckingInterval: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs) / 2,
+    maxHeaderSize: MAX_HEADER_BYTES,
+    shouldUpgradeCallback: (request) => request.method !== "CONNECT" && upgradeOf(request) !== undefined,
+  });
+  server.maxConnections = options.maxConnections ?? 1000;
+  server.on("connection", (socket) => {
+    hostPolicies.set(socket, hostPolicy);
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+  });
+  server.on("request", (request, response) => {
+    response.once("close", () => {
+      // A request that finishes during shutdown would leave its keep-alive connection open.
+      if (!server.listening) server.closeIdleConnections();
+    });
+    try {
+      response.setHeader("x-content-type-options", "nosniff");
+      response.setHeader("cache-control", "no-store");
+      const rejection = rejectionOf(request);
+      if (rejection !== undefined) throw new HttpError("Forbidden", rejection);
+      writeCors(request, response);
+      request.url = withoutEmptySegments(request.url ?? "/");
+      if (request.method === "OPTIONS") response.writeHead(204).end();
+      else void serve(request, response);
+    } catch (error) {
+      sendError(response, error, logger);
+    }
+  });
+  server.on("upgrade", async (request, socket, head) => {
+    socket.on("error", () => socket.destroy());
+    try {
+      const rejection = rejectionOf(request);
+      if (rejection !== undefined) rejectConnection(socket, 403, "text/plain", `${rejection}\n`);
+      else await upgradeOf(request)?.(request, socket, head);
+    } catch (error) {
+      logger.error({ at: errorLocation(error) }, "a connection upgrade failed unexpectedly");
+      socket.destroy();
+    }
+  });
+  await listen(server, host, options.port);
+  // For example, accepting a connection fails when the process runs out of file descriptors.
+  server.on("error", (error) =>
+    logger.error({ err: error }, "the HTTP server could not accept a connection"),
+  );
+
+  const { port } = server.address() as AddressInfo;
+  const close = async ({ graceMs = GRACE_MS }: { readonly graceMs?: number } = {}) => {
+    const closed = new Promise<void>((resolve) => server.close(() => resolve()));
+    const cutOff = setTimeout(() => {
+      for (const socket of sockets) socket.destroy();
+    }, graceMs);
+    await closed;
+    clearTimeout(cutOff);
+  };
+  const url = `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+  return { port, url, close, [Symbol.asyncDispose]: () => close() };
+}
+
+/**
+ * Applies the server's host check regardless of `acceptsAnyHost`, for routes that decide later whether a request needs it.
+ *
+ * @throws HttpError `Forbidden`
+ */
+export function requireAllowedHost(request: IncomingMessage): void {
+  const rejection = (hostPolicies.get(request.socket) ?? DEFAULT_HOST_POLICY)(request);
+  if (rejection !== undefined) throw new HttpError("Forbidden", rejection);
+}
+
+/** Responds to an upgrade request with an error and closes the connection. */
+export function rejectConnection(socket: Duplex, status: number, type: string, body: string): void {
+  const headers = `Connection: close\r\nContent-Type: ${type}\r\nContent-Length: ${Buffer.byteLength(body)}`;
+  socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n${headers}\r\n\r\n${body}`, () =>
+    socket.destroy(),
+  );
+}
+
+/** Returns the path of a URL as routes match it: without empty segments, a trailing slash or the query. */
+export function routePath(url: string): string {
+  const [path = ""] = url.split("?", 1);
+  return `/${path.split("/").filter(Boolean).join("/")}`;
+}
+
+function withoutEmptySegments(url: string): string {
+  if (!url.startsWith("/") || !url.includes("//")) return url;
+  return url.replace(/^[^?]*/, (path) => path.replace(/\/{2,}/g, "/"));
+}
+
+function listen(server: Server, host: string, port: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const fail = (cause: Error) => {
+      const message = `cannot listen on ${host}:${port}: ${cause.message}; free the port or choose another`;
+      reject(new ServiceError("Listen", message, cause));
+    };
+    server.once("error", fail).listen({ host, port }, () => {
+      server.off("error", fail);
+      resolve();
+    });
+  });
+}
