@@ -6,7 +6,7 @@ import {
   GiftCodeSenderMemoBuilder,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import { type AmountInput, idempotencyKeyOf, positiveAmount } from "../payments/arguments.ts";
+import { type AmountInput, idempotencyKeyOf, isGeneratedKey, positiveAmount } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
@@ -27,6 +27,8 @@ export interface GiftOptions extends WaitOptions {
 export interface ClaimOptions extends WaitOptions {
   /** As `GiftOptions.note`, at most 57 bytes. */
   readonly note?: string;
+  /** The subaddress that receives the gift. Defaults to the change subaddress. */
+  readonly subaddress?: bigint;
 }
 
 /** What became of a gift. */
@@ -59,7 +61,7 @@ export class Gifts {
     const id = idempotencyKeyOf(idempotencyKey, random);
     const intent: Intent = {
       id,
-      hasGeneratedId: id !== idempotencyKey,
+      hasGeneratedId: isGeneratedKey(id),
       terms: { purpose: "fundGift", tokenId, amount: value, recipients: [], detail: note },
       memoBuilder: () => new GiftCodeFundingMemoBuilder(note),
     };
@@ -116,11 +118,12 @@ export class Gifts {
    *
    * @throws SdkError `GiftUnavailable`, and as `inspect` and `OpenWallet.pay`
    */
-  async claim(code: string, { note = "", ...waiting }: ClaimOptions = {}): Promise<Payment> {
+  async claim(code: string, { note = "", subaddress, ...waiting }: ClaimOptions = {}): Promise<Payment> {
     const gift = await findGift(this.#core, code);
     if (gift === undefined) throw unavailable("pending");
     const intent = sweepIntent("claimGift", gift, () => new GiftCodeSenderMemoBuilder(note));
-    return this.#take(intent, code, waiting);
+    if (subaddress !== undefined) this.#core.source.lookAt(subaddress);
+    return this.#take({ ...intent, terms: { ...intent.terms, changeSubaddress: subaddress } }, code, waiting);
   }
 
   /** Takes back a gift that the account made and nobody has taken. Throws as `claim`. */

@@ -78,7 +78,7 @@ export async function buildUnsigned(
   const builtLegs = legs.map(({ role, amount, recipient }, i) => {
     const txPrivateKey = lock?.legKeys[i];
     if (role === "proceeds" || role === "swapLeg")
-      return builder.addChangeOutput(amount, own, { txPrivateKey });
+      return builder.addChangeOutput(amount, { ...own, changeSubaddress: recipient }, { txPrivateKey });
     const fogHintAddress = role === "gift" || role === "merged" ? own.primaryAddress : recipient;
     return builder.addOutput(amount, recipient, { txPrivateKey, fogHintAddress });
   });

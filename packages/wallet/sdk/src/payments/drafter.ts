@@ -168,6 +168,7 @@ export class Drafter {
     const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
     const plan = await planner.plan(intent, { fixed, isContested, expiry, ...unsigned });
     const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, signal);
+    await intent.authorize?.(payment, outputs);
     const attempt =
       unsigned === undefined
         ? newAttempt(await this.#sign(plan, payment, signal), outputs, !isLocal(this.#options.signer))

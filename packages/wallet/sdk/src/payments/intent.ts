@@ -5,8 +5,10 @@ import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { spentKeyImages } from "./attempt.ts";
 import type { PaymentInput, TakenOffer } from "./inputs.ts";
+import type { PaymentOutput } from "./outputs.ts";
 import type { PaymentRecord } from "./state.ts";
 import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
+import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /** A request to move money. The terms determine the outputs, and the other fields only affect how they are paid for. */
 export interface Intent extends NamedTerms {
@@ -26,6 +28,10 @@ export interface Intent extends NamedTerms {
   /** Restricts coin selection. */
   readonly isSelectable?: ((output: WalletTxOut) => boolean) | undefined;
   readonly tombstoneBlock?: bigint | undefined;
+  /** See `PayOptions.authorize`. */
+  readonly authorize?:
+    | ((built: UnsignedPayment, outputs: readonly PaymentOutput[]) => Promise<void> | undefined)
+    | undefined;
   /** The offer that a swap takes. */
   readonly taken?: TakenOffer | undefined;
 }
@@ -43,6 +49,7 @@ export function satisfiesIntent(
   const inputs = spentKeyImages(built, outputs).flatMap((keyImage) => outputs.find(keyImage) ?? []);
   return (
     intent.inputs === undefined &&
+    intent.authorize === undefined &&
     built.fee === fee &&
     built.fee <= maxFee &&
     built.tombstoneBlock <= tombstoneBlock &&

@@ -9,8 +9,10 @@ import {
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, optionalU64, positiveAmount } from "./arguments.ts";
+import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
+import type { PaymentOutput } from "./outputs.ts";
+import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /** A recipient and an amount. */
 export interface Payee {
@@ -27,7 +29,7 @@ export interface Payee {
 export interface PayOptions {
   /**
    * Identifies the payment, which is made at most once however often it is retried, on any device. It must not be empty.
-   * Defaults to a random key.
+   * Defaults to `generated-` and 32 random hex digits. For a key of that form, the SDK assumes that a retry would be a new payment.
    */
   readonly idempotencyKey?: string;
   /** In smallest units. Defaults to the network's minimum. */
@@ -49,6 +51,14 @@ export interface PayOptions {
   readonly maxInputValue?: bigint;
   /** The first block that can no longer contain the payment. Defaults to 50 blocks ahead. */
   readonly tombstoneBlock?: BlockIndex;
+  /**
+   * Called with every transaction that this call builds, including rebuilds, before it is signed or stored. If it throws,
+   * the transaction is dropped. The wallet builds nothing else in the meantime, so it must not wait for another payment.
+   */
+  readonly authorize?: (
+    built: UnsignedPayment,
+    outputs: readonly PaymentOutput[],
+  ) => Promise<void> | undefined;
 }
 
 /** Additional contents of a payment's memos. */
@@ -100,7 +110,7 @@ export function payIntent(
   const sender = (typeof memos === "object" && "sender" in memos ? memos.sender : undefined) ?? from;
   return {
     id,
-    hasGeneratedId: id !== options.idempotencyKey,
+    hasGeneratedId: isGeneratedKey(id),
     terms: { purpose: "pay", tokenId, amount, recipients, detail, changeSubaddress },
     fee: optionalU64(options.fee, "fee"),
     maxFee: optionalU64(options.maxFee, "maxFee"),
@@ -110,6 +120,7 @@ export function payIntent(
       (from === undefined || subaddressIndex === from) &&
       (maxInputValue === undefined || value <= maxInputValue),
     sender,
+    authorize: options.authorize,
     memoBuilder: () => memosOf(account, options, paymentRequestId),
   };
 }

@@ -40,7 +40,7 @@ export interface PaymentTerms {
   readonly recipients: readonly PublicAddress[];
   /** The amounts of a batch separated by spaces, the note of a gift, or the value and token that a swap receives. */
   readonly detail: string;
-  /** The subaddress that receives the change, or undefined for the change subaddress. Retries may use a different one. */
+  /** The subaddress that receives the change or a claimed gift, or undefined for the change subaddress. Retries may use a different one. */
   readonly changeSubaddress?: bigint | undefined;
 }
 
@@ -74,6 +74,8 @@ export function legsOf(account: AccountKeys, terms: PaymentTerms, fee: bigint): 
     }
     case "adopted":
       return [];
+    case "claimGift":
+      return own("proceeds", { value: value - fee, tokenId }, terms.changeSubaddress);
     default:
       return own(terms.purpose === "merge" ? "merged" : "proceeds", { value: value - fee, tokenId });
   }

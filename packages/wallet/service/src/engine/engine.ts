@@ -13,7 +13,10 @@ import type { Deposit, DepositCursor } from "./types/deposits.ts";
 import type { Page } from "./types/page.ts";
 import type {
   BuiltTransaction,
+  ClaimOptions,
+  FinishedTransaction,
   LogFilter,
+  Outflow,
   ServiceOrder,
   SubmitOptions,
   TransactionLog,
@@ -213,7 +216,15 @@ export interface ServiceAccount {
    *
    * @throws SdkError `InvalidGift`, `GiftUnavailable`, and as `pay`
    */
-  claimGift(code: string): Promise<TransactionLog>;
+  claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog>;
+  /** Stores a transaction that was built outside the engine, and returns its log, which `submit` takes. */
+  register(transaction: FinishedTransaction): Promise<TransactionLog>;
+  /** Returns the transaction of a log with its inputs and outputs. @throws WalletServiceError `TransactionLogNotFound` */
+  describe(logId: string): Promise<BuiltTransaction>;
+  /** Returns what the transaction of a log takes out of the account. @throws WalletServiceError `TransactionLogNotFound` */
+  outflowOf(logId: string): Outflow;
+  /** Returns whether the owner of an address wrote the sender memo of a received output. @throws WalletServiceError `ViewOnly` */
+  isSenderOf(txo: Txo, address: PublicAddress): boolean;
 
   /** Outputs whose key images are with whoever has the spend key; none for a full account. */
   unsyncedTxos(): readonly UnsyncedTxo[];

@@ -15,6 +15,8 @@ export type WalletServiceErrorCode =
   | "ViewOnly"
   /** The account pays from one subaddress at a time, and none was named. */
   | "SpendSubaddressRequired"
+  /** The account is behind the network, so the result could be wrong. The call can be retried. */
+  | "NotSynced"
   /** The transaction failed for good: build another. */
   | "TransactionFailed"
   /** The feed has no deposit of this cursor: it is of another store, or of a later state of this one. */

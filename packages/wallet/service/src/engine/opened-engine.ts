@@ -284,7 +284,12 @@ export class OpenedEngine implements WalletEngine {
     return {
       openWallet,
       logs: this.#logs,
+      ledger: this.ledger,
       heights: () => this.heights,
+      currentHeights: async () => {
+        await this.networkState().catch((error) => this.#noteFailure(error));
+        return this.heights;
+      },
       fees: () => this.#state?.minimumFees ?? new Map(),
       publicKeyOf: (txoId) => this.#publicKeyOf(txoId),
       openAddresses: (owner) => AssignedAddresses.open(records, owner),

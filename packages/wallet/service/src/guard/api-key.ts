@@ -1,5 +1,6 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { hexBytes, list, optional, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
+import { WalletServiceError } from "../engine/error.ts";
 import { address, milliseconds, oneOf, shortText, valuesByToken } from "../records/shapes.ts";
 
 /**
@@ -22,6 +23,8 @@ export interface ApiKeySettings {
   readonly approvalAbove: ReadonlyMap<bigint, bigint> | undefined;
   /** Whom the key may pay, beside the paying account itself, as printable codes; everybody unless given. */
   readonly allowedAddresses: readonly string[] | undefined;
+  /** The highest fee of a transaction, by token id. For a key with any payout rule, the default is ten times the network's minimum. */
+  readonly maxFees?: ReadonlyMap<bigint, bigint> | undefined;
 }
 
 export interface ApiKey extends ApiKeySettings {
@@ -43,6 +46,7 @@ const settingsFields = {
   dailyLimits: ["daily_limits", optional(valuesByToken)],
   approvalAbove: ["approval_above", optional(valuesByToken)],
   allowedAddresses: ["allowed_addresses", optional(list(text))],
+  maxFees: ["max_fees", optional(valuesByToken)],
 } as const;
 
 const keyFields = {
@@ -64,8 +68,19 @@ export const storedApiKey: Shape<StoredApiKey> = struct<StoredApiKey>({
 });
 
 /** Whether there are payments that the key may not make by itself. */
-export function hasPayoutRules({ dailyLimits, approvalAbove, allowedAddresses }: ApiKeySettings): boolean {
-  return dailyLimits !== undefined || approvalAbove !== undefined || allowedAddresses !== undefined;
+export function hasPayoutRules({
+  dailyLimits,
+  approvalAbove,
+  allowedAddresses,
+  maxFees,
+}: ApiKeySettings): boolean {
+  return [dailyLimits, approvalAbove, allowedAddresses, maxFees].some((rule) => rule !== undefined);
+}
+
+/** @throws WalletServiceError `Forbidden` if the key has payout rules. */
+export function requireUnrestricted(key: ApiKey, action: string): void {
+  if (!hasPayoutRules(key)) return;
+  throw new WalletServiceError("Forbidden", `API key ${key.id} has payout limits, so it may not ${action}`);
 }
 
 /** A new key as its holder sends it: `mc_ID_SECRET`. By the id it is found, and what follows has 32 bytes of chance. */

@@ -85,7 +85,7 @@ export class ApiKeys {
 
   /** Gives a key other settings. @throws WalletServiceError `ApiKeyNotFound`, `InvalidArgument` as `create` */
   async change(id: string, settings: ApiKeySettings): Promise<ApiKey> {
-    return this.#replace(id, (key) => ({ ...key, ...settings }));
+    return this.#replace(id, (key) => ({ ...key, maxFees: undefined, ...settings }));
   }
 
   /** @throws WalletServiceError `ApiKeyNotFound`, `InvalidArgument` as `create` */

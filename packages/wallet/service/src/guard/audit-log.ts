@@ -63,8 +63,8 @@ export class AuditLog {
     return this.#journal.read(from, limit);
   }
 
-  spentToday(by: string, tokenId: bigint): bigint {
-    return this.payouts.spentToday(by, tokenId, this.#clock.now());
+  spentToday(by: string, tokenId: bigint, except?: Payout): bigint {
+    return this.payouts.spentToday(by, tokenId, this.#clock.now(), except);
   }
 
   /** Those of the last days, in the order in which they were asked for. */

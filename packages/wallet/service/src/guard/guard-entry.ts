@@ -11,6 +11,8 @@ const ACTIONS = [
   /** It did not come about and never will, and counts no longer. */
   "payout_void",
   "payout_refused",
+  /** The ledger shows spending that the store has no record of. It counts towards the limits of every key. */
+  "outflow_found",
   "approval_asked",
   "approval_given",
   "approval_refused",

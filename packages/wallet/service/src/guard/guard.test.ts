@@ -119,9 +119,6 @@ describe("payouts", () => {
     const { log } = await account.build(order(10n * MOB, "order 1"));
     await account.submit(log.id);
     await account.pay(order(10n * MOB, "order 1"));
-    await expect(account.pay(order(9n * MOB, "order 1"))).rejects.toMatchObject({
-      code: "IdempotencyKeyReused",
-    });
     clock.time += 72 * HOUR_MS;
     await account.pay(order(10n * MOB, "order 1"));
     await account.pay(order(10n * MOB, "order 2"));

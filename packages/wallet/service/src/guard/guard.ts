@@ -2,13 +2,22 @@ import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import { type ApiKey, type ApiKeySettings, hasPayoutRules, type Scope } from "./api-key.ts";
+import {
+  type ApiKey,
+  type ApiKeySettings,
+  hasPayoutRules,
+  requireUnrestricted,
+  type Scope,
+} from "./api-key.ts";
 import { ApiKeys, type NewApiKey } from "./api-keys.ts";
 import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
 import { CallRates } from "./call-rates.ts";
+import { engineForKey } from "./engine-for-key.ts";
 import type { GuardEntry } from "./guard-entry.ts";
-import { guardedEngine } from "./guarded-engine.ts";
+import { accessOf } from "./method-access.ts";
+import { OfflineSpending } from "./offline-spending.ts";
+import { PaymentService } from "./payment-service.ts";
 import { PayoutGuard } from "./payout-guard.ts";
 
 export interface GuardOptions {
@@ -39,16 +48,27 @@ export class Guard implements Disposable {
   readonly #engine: WalletEngine;
   readonly #keys: ApiKeys;
   readonly #payouts: PayoutGuard;
+  readonly #payments: PaymentService;
+  readonly #offlineSpending: OfflineSpending;
   readonly #rates: CallRates;
   /** The engine as each key may use it, by the key as it is now. */
   readonly #engines = new WeakMap<ApiKey, WalletEngine>();
   readonly #unwatch: () => void;
 
-  private constructor(engine: WalletEngine, keys: ApiKeys, log: AuditLog, clock: Clock, logger: Logger) {
+  private constructor(
+    engine: WalletEngine,
+    keys: ApiKeys,
+    log: AuditLog,
+    offlineSpending: OfflineSpending,
+    clock: Clock,
+    logger: Logger,
+  ) {
     this.#engine = engine;
     this.#keys = keys;
     this.log = log;
-    this.#payouts = new PayoutGuard(engine, log);
+    this.#payouts = new PayoutGuard(engine, log, offlineSpending);
+    this.#payments = new PaymentService(engine, this.#payouts);
+    this.#offlineSpending = offlineSpending;
     this.#rates = new CallRates(clock);
     this.#unwatch = engine.watch((event) => {
       if (event.type !== "transactionLog" || event.log.status !== "failed") return;
@@ -69,9 +89,18 @@ export class Guard implements Disposable {
   }: GuardOptions): Promise<Guard> {
     const keys = await ApiKeys.open(engine.records, clock, apiKey);
     const log = await AuditLog.open(engine.records, clock);
-    const guard = new Guard(engine, keys, log, clock, logger);
+    const hasLimits = keys.all.some(
+      ({ dailyLimits, revokedAt }) => dailyLimits !== undefined && revokedAt === undefined,
+    );
+    const offlineSpending = await OfflineSpending.open({ engine, log, clock, hasLimits });
+    const guard = new Guard(engine, keys, log, offlineSpending, clock, logger);
     await guard.#payouts.voidFailed();
     return guard;
+  }
+
+  /** Checks that a caller has a valid key, before the request is read. @throws WalletServiceError `Unauthorized` */
+  authenticate(caller: Caller): void {
+    this.#keys.identify(caller.apiKey);
   }
 
   /**
@@ -82,7 +111,7 @@ export class Guard implements Disposable {
   async admit(call: GuardedCall): Promise<WalletEngine> {
     const key = await this.identify(call);
     await this.#noteCall(key, call);
-    const known = this.#engines.get(key) ?? guardedEngine(this.#engine, this.#payouts, key);
+    const known = this.#engines.get(key) ?? engineForKey(this.#engine, this.#payments, key);
     this.#engines.set(key, known);
     return known;
   }
@@ -91,32 +120,28 @@ export class Guard implements Disposable {
   async identify({ caller, method, scope }: GuardedCall): Promise<ApiKey> {
     const key = this.#keys.identify(caller.apiKey);
     this.#rates.count(key);
-    if (!key.scopes.includes(scope)) {
-      await this.log.add({ by: key.id, action: "called", method, refusal: "Forbidden" });
-      throw new WalletServiceError(
-        "Forbidden",
-        `API key ${key.id} has not the scope ${scope}, which ${method} takes`,
-      );
-    }
-    return key;
+    const hasScope = key.scopes.includes(scope);
+    if (hasScope && !(hasPayoutRules(key) && accessOf(method)?.needsUnrestrictedKey)) return key;
+    await this.log.add({ by: key.id, action: "called", method, refusal: "Forbidden" });
+    const needs = hasScope ? "a key without payout limits" : `the scope ${scope}`;
+    throw new WalletServiceError(
+      "Forbidden",
+      `API key ${key.id} may not call ${method}, which requires ${needs}`,
+    );
   }
 
   /**
-   * As `identify`, for APIs that build and send by themselves, beside the engine that `admit` gives: keys that may not pay everything
-   * may only look there.
+   * Works like `identify`, for an API that moves money without the engine that `admit` returns. Keys with payout rules
+   * may only read.
    *
-   * @throws WalletServiceError as `admit`
+   * @deprecated Use `admit`, whose engine enforces the key's rules.
+   * @throws WalletServiceError The errors of `admit`.
    */
   async admitOwner(call: GuardedCall): Promise<ApiKey> {
     const key = await this.identify(call);
-    if (call.scope === "read" || !hasPayoutRules(key)) {
-      await this.#noteCall(key, call);
-      return key;
-    }
-    throw new WalletServiceError(
-      "Forbidden",
-      `API key ${key.id} has limits that hold in the JSON-RPC API: pay by that, or take a key without them`,
-    );
+    if (call.scope !== "read") requireUnrestricted(key, `call ${call.method}`);
+    await this.#noteCall(key, call);
+    return key;
   }
 
   async #noteCall({ id }: ApiKey, { method, scope }: GuardedCall): Promise<void> {
@@ -171,5 +196,6 @@ export class Guard implements Disposable {
   /** Lets go of the engine, which stays open. */
   [Symbol.dispose](): void {
     this.#unwatch();
+    this.#offlineSpending[Symbol.dispose]();
   }
 }

@@ -1,7 +1,7 @@
 import type { JournalEntry } from "../records/journal.ts";
 import type { Approval } from "./approval.ts";
 import type { GuardEntry } from "./guard-entry.ts";
-import { isSamePayout, type Payout, valuesOf } from "./payout.ts";
+import { isApprovedBy, type Payout, valuesOf } from "./payout.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -10,6 +10,9 @@ const APPROVAL_MS = DAY_MS;
 
 /** What happened earlier changes nothing any more: neither sums of today nor approvals that can be used. */
 export const MEMORY_MS = 2 * DAY_MS;
+
+/** Stands for all API keys in the sums, for spending that cannot be attributed to one. */
+const EVERY_KEY = "*";
 
 export interface CountedPayout {
   readonly by: string;
@@ -33,6 +36,10 @@ export class PayoutBook {
     if (action === "payout_allowed" && payout !== undefined) {
       this.#count({ by, at, payout, approval });
       return this.#decide(approval, { status: "used" });
+    }
+    if (action === "outflow_found" && payout !== undefined) {
+      this.#count({ by: EVERY_KEY, at, payout, approval: undefined });
+      return undefined;
     }
     if (action === "payout_void" && payout !== undefined) {
       this.#discount(nameOf(by, payout));
@@ -59,6 +66,8 @@ export class PayoutBook {
   }
 
   #count(counted: CountedPayout): void {
+    // At most one transaction of a payment can land, so a more expensive one replaces the earlier one.
+    this.#discount(nameOf(counted.by, counted.payout));
     this.#counted.set(nameOf(counted.by, counted.payout), counted);
     this.#addToSums(counted, 1n);
   }
@@ -98,12 +107,15 @@ export class PayoutBook {
 
   /** All that count, for all API keys: one key may submit what another has built. */
   get allCounted(): readonly CountedPayout[] {
-    return [...this.#counted.values()];
+    return [...this.#counted.values()].filter(({ by }) => by !== EVERY_KEY);
   }
 
-  /** What an API key has paid in a token today (UTC). */
-  spentToday(by: string, tokenId: bigint, now: number): bigint {
-    return this.#spent.get(sumName(by, now, tokenId)) ?? 0n;
+  /** Returns how much of a token counts against an API key today (UTC), apart from the payment `except`. */
+  spentToday(by: string, tokenId: bigint, now: number, except?: Payout): bigint {
+    const sum = (key: string, at: number) => this.#spent.get(sumName(key, at, tokenId)) ?? 0n;
+    const own = except && this.#counted.get(nameOf(by, except));
+    const isToday = own !== undefined && dayOf(own.at) === dayOf(now);
+    return sum(by, now) + sum(EVERY_KEY, now) - ((isToday && valuesOf(own.payout).get(tokenId)) || 0n);
   }
 
   /** In the order in which they were asked for. */
@@ -111,16 +123,16 @@ export class PayoutBook {
     return Array.from(this.#approvals.values(), (approval) => withExpiry(approval, now));
   }
 
-  /** The approval that was asked for this payment last and may still stand for it. */
+  /** Returns an unused approval that covers a payment, or otherwise the latest request that would. */
   approvalFor(by: string, payout: Payout, now: number): Approval | undefined {
-    return this.approvals(now).findLast(
+    const matching = this.approvals(now).filter(
       (one) =>
         one.by === by &&
         one.status !== "used" &&
         one.status !== "expired" &&
-        one.payout.idempotencyKey === payout.idempotencyKey &&
-        isSamePayout(one.payout, payout),
+        isApprovedBy(one.payout, payout),
     );
+    return matching.find(({ status }) => status === "approved") ?? matching.at(-1);
   }
 }
 
@@ -129,8 +141,13 @@ function withExpiry(approval: Approval, now: number): Approval {
   return isOpen && now >= approval.expiresAt ? { ...approval, status: "expired" } : approval;
 }
 
+/** Returns the number of the UTC day of a time in milliseconds since the Unix epoch. */
+export function dayOf(at: number): number {
+  return Math.floor(at / DAY_MS);
+}
+
 function sumName(by: string, at: number, tokenId: bigint): string {
-  return `${by} ${Math.floor(at / DAY_MS)} ${tokenId}`;
+  return `${by} ${dayOf(at)} ${tokenId}`;
 }
 
 function nameOf(by: string, { accountId, idempotencyKey }: Payout): string {

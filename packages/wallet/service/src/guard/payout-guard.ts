@@ -1,57 +1,68 @@
-import { randomUUID } from "node:crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import type { WalletEngine } from "../engine/engine.ts";
+import type { Authorize, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import type { ApiKey } from "./api-key.ts";
+import { type ApiKey, hasPayoutRules } from "./api-key.ts";
 import type { Approval } from "./approval.ts";
 import type { AuditLog } from "./audit-log.ts";
-import { isSamePayout, type Payout } from "./payout.ts";
+import type { OfflineSpending } from "./offline-spending.ts";
+import { isAtMost, type Payout, type PayoutRequest, payoutOf } from "./payout.ts";
 import type { CountedPayout } from "./payout-book.ts";
-import { needsApproval, requireAllowedPayees, requireWithinLimits } from "./payout-rules.ts";
+import {
+  needsApproval,
+  requireAcceptableFee,
+  requireAllowedPayees,
+  requireWithinLimits,
+} from "./payout-rules.ts";
 
-/** A payment with the name under which it is made once. */
-interface NamedPayout extends Payout {
-  readonly idempotencyKey: string;
-}
+type Fees = ReadonlyMap<bigint, bigint>;
 
 /**
- * Holds each API key to what it may pay, before anything is built or sent. Decisions are made one after the other, and each is in the
+ * Holds each API key to what it may pay, before a transaction is signed or sent. Decisions are made one after the other, and each is in the
  * audit log before it is acted upon: they stand after a restart, and of two payments at the same moment the second knows the first.
  */
 export class PayoutGuard {
   readonly #engine: WalletEngine;
   readonly #log: AuditLog;
+  readonly #offlineSpending: OfflineSpending;
   readonly #decisions = new TaskQueue();
   /** How many calls are at work on each payment. */
   readonly #underWay = new Map<string, number>();
 
-  constructor(engine: WalletEngine, log: AuditLog) {
+  constructor(engine: WalletEngine, log: AuditLog, offlineSpending: OfflineSpending) {
+    this.#offlineSpending = offlineSpending;
     this.#engine = engine;
     this.#log = log;
   }
 
   /**
-   * Has a payment made, if the key may pay it.
+   * Runs a step of a payment. `step` must pass each transaction to `authorize` before that transaction can reach anyone.
    *
-   * @param make is given the idempotency key to make it under
-   * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`; SdkError `IdempotencyKeyReused`;
-   * what `make` throws
+   * @param idempotencyKey The key under which the payment is stored. `request` has the caller's, which approvals refer to.
+   * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`, `NotSynced`, and
+   * the errors of `step`.
    */
-  async pay<T>(key: ApiKey, wanted: Payout, make: (idempotencyKey: string) => Promise<T>): Promise<T> {
-    const payout = await this.#decisions.run(async () => {
-      const allowed = await this.#allow(key, wanted);
-      this.#countCalls(allowed, 1);
-      return allowed;
-    });
+  async run<T>(
+    key: ApiKey,
+    request: PayoutRequest,
+    idempotencyKey: string,
+    step: (authorize: Authorize) => Promise<T>,
+  ): Promise<T> {
+    const payment = { accountId: request.accountId, idempotencyKey };
+    const authorize: Authorize = async (outflow) => {
+      if (key.dailyLimits !== undefined) await this.#offlineSpending.count();
+      const minimumFees = hasPayoutRules(key) ? (await this.#engine.networkState()).minimumFees : undefined;
+      await this.#decisions.run(() =>
+        this.#allow(key, payoutOf(request, outflow), idempotencyKey, minimumFees),
+      );
+    };
+    this.#countCalls(payment, 1);
     try {
-      const made = await make(payout.idempotencyKey);
-      this.#countCalls(payout, -1);
-      return made;
+      return await step(authorize).finally(() => this.#countCalls(payment, -1));
     } catch (error) {
-      this.#countCalls(payout, -1);
-      // Where this cannot be stored, the payment goes on to count: nothing is paid beyond a limit by it.
-      await this.voidUnmade(payout).catch(() => {});
+      const mayBeSent = error instanceof SdkError && error.code === "OutcomeUnknown";
+      // If this cannot be stored, the payment continues to count, which errs on the safe side.
+      if (!mayBeSent) await this.voidUnmade(payment).catch(() => {});
       throw error;
     }
   }
@@ -112,35 +123,35 @@ export class PayoutGuard {
     });
   }
 
-  async #allow(key: ApiKey, wanted: Payout): Promise<NamedPayout> {
-    const { idempotencyKey = randomUUID() } = wanted;
+  /** @param minimumFees Undefined for a key without payout rules. */
+  async #allow(
+    key: ApiKey,
+    wanted: Payout,
+    idempotencyKey: string,
+    minimumFees: Fees | undefined,
+  ): Promise<void> {
     const payout = { ...wanted, idempotencyKey };
+    // The SDK rejects other payees under the same idempotency key, so only the fee can differ from what was counted.
     const counted = this.#log.payouts.counted(key.id, payout);
-    if (counted !== undefined && !isSamePayout(counted, payout)) {
-      throw new SdkError(
-        "IdempotencyKeyReused",
-        "the idempotency key stands for another payment, of another amount or to somebody else; take a new key for each payment",
-      );
-    }
-    if (counted !== undefined || this.#isSent(wanted)) return payout;
-    const approval = await this.#requireRules(key, wanted);
+    if (counted !== undefined && isAtMost(payout, counted)) return;
+    if (minimumFees !== undefined) await this.#requireRules(key, payout, minimumFees);
+    const approval = needsApproval(key, wanted) ? await this.#requireApproval(key, wanted) : undefined;
     await this.#log.add({ by: key.id, action: "payout_allowed", payout, approval: approval?.id });
-    return payout;
   }
 
-  async #requireRules(key: ApiKey, payout: Payout): Promise<Approval | undefined> {
+  async #requireRules(key: ApiKey, payout: Payout, minimumFees: Fees): Promise<void> {
     try {
       requireAllowedPayees(key, payout);
-      requireWithinLimits(key, payout, (tokenId) => this.#log.spentToday(key.id, tokenId));
+      requireAcceptableFee(key, payout, minimumFees);
+      requireWithinLimits(key, payout, (tokenId) => this.#log.spentToday(key.id, tokenId, payout));
     } catch (error) {
       if (!(error instanceof WalletServiceError)) throw error;
       // A log shows a failure shortly before the event that frees its amount arrives.
       if (error.code === "LimitExceeded" && (await this.#discountFailed()))
-        return this.#requireRules(key, payout);
+        return this.#requireRules(key, payout, minimumFees);
       await this.#log.add({ by: key.id, action: "payout_refused", refusal: error.code, payout });
       throw error;
     }
-    return needsApproval(key, payout) ? this.#requireApproval(key, payout) : undefined;
   }
 
   async #requireApproval(key: ApiKey, payout: Payout): Promise<Approval> {
@@ -163,16 +174,11 @@ export class PayoutGuard {
     await this.#log.add({ by, action: "payout_void", payout, approval });
   }
 
-  /** Whether the payment has left already, and nothing more of it can. */
-  #isSent(payout: Payout): boolean {
-    return this.#logsOf(payout).some(({ status }) => status === "pending" || status === "succeeded");
-  }
-
   #logsOf({ accountId, idempotencyKey }: Pick<Payout, "accountId" | "idempotencyKey">) {
     return idempotencyKey === undefined ? [] : this.#engine.transactionLogs({ accountId, idempotencyKey });
   }
 
-  #countCalls(payout: NamedPayout, change: number): void {
+  #countCalls(payout: Pick<Payout, "accountId" | "idempotencyKey">, change: number): void {
     const name = nameOf(payout);
     const calls = (this.#underWay.get(name) ?? 0) + change;
     if (calls === 0) this.#underWay.delete(name);

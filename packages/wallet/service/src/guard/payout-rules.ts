@@ -28,10 +28,30 @@ export function requireWithinLimits(
     if (spent + value <= limit) continue;
     throw new WalletServiceError(
       "LimitExceeded",
-      `API key ${id} may pay ${limit} of token ${tokenId} a day, and has paid ${spent} today: ${value} more is too much`,
+      `API key ${id} may spend ${limit} of token ${tokenId} a day and has spent ${spent} today; this payment needs ${value}, including the fee`,
       { data: { tokenId, limit, spent } },
     );
   }
+}
+
+/** How many times the network's minimum fee a key with payout rules may pay by default. */
+const DEFAULT_FEE_FACTOR = 10n;
+
+/** @throws WalletServiceError `LimitExceeded` */
+export function requireAcceptableFee(
+  key: ApiKey,
+  { fee }: Payout,
+  minimumFees: ReadonlyMap<bigint, bigint>,
+): void {
+  if (fee === undefined) return;
+  const { tokenId, value } = fee;
+  const limit = key.maxFees?.get(tokenId) ?? DEFAULT_FEE_FACTOR * (minimumFees.get(tokenId) ?? 0n);
+  if (value <= limit) return;
+  throw new WalletServiceError(
+    "LimitExceeded",
+    `API key ${key.id} may pay a fee of at most ${limit} in token ${tokenId}, but the fee is ${value}; lower it or raise the key's max_fees`,
+    { data: { tokenId, limit, fee: value } },
+  );
 }
 
 /** Whether another API key has to approve a payment. */

@@ -1,6 +1,8 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { list, optional, type Shape, struct, text } from "@mobilecoin-ts/documents";
 import type { Amount } from "@mobilecoin-ts/transaction";
-import type { ServiceOrder, TransactionLog, WalletEngine } from "../engine/engine.ts";
+import type { Outflow, ServiceOrder } from "../engine/engine.ts";
 import { amount, jsonLine, printableAddress, shortText } from "../records/shapes.ts";
 
 /** What leaves an account by one payment. */
@@ -10,12 +12,14 @@ export interface Payout {
   readonly idempotencyKey: string | undefined;
   /** Without those that are the paying account itself. */
   readonly payees: readonly Payee[];
-  /** Where the caller chose it. */
+  /** Release 9ddaf5b recorded it only if the caller chose it. */
   readonly fee: Amount | undefined;
+  /** In hex. It determines who is credited for a burn. */
+  readonly redemptionMemo?: string | undefined;
 }
 
 interface Payee {
-  /** As a printable code. */
+  /** A printable address, `gift code` or `unknown`. */
   readonly address: string;
   readonly amount: Amount;
 }
@@ -27,23 +31,30 @@ export const payout: Shape<Payout> = struct<Payout>({
   idempotencyKey: ["idempotency_key", optional(shortText(10_000))],
   payees: ["payees", list(payee)],
   fee: ["fee", optional(amount)],
+  redemptionMemo: ["redemption_memo", optional(text)],
 });
 
-export function payoutOfOrder(engine: WalletEngine, accountId: string, order: ServiceOrder): Payout {
-  const { idempotencyKey, payees, fee } = order;
-  return { accountId, idempotencyKey, payees: leaving(engine, accountId, payees), fee };
+/** Stands for the address of a new gift code, which differs in every request. */
+const GIFT = "gift code";
+const UNKNOWN = "unknown";
+
+/** The parts of a request that its transaction does not show. */
+export interface PayoutRequest extends Pick<ServiceOrder, "memo" | "isGift"> {
+  readonly accountId: string;
+  readonly idempotencyKey?: string | undefined;
 }
 
-export function payoutOfLog(engine: WalletEngine, log: TransactionLog): Payout {
-  const { accountId, idempotencyKey, outputs, fee } = log;
-  const payees = outputs.map(({ recipient, amount }) => ({ to: recipient, amount }));
-  return { accountId, idempotencyKey, payees: leaving(engine, accountId, payees), fee };
-}
-
-function leaving(engine: WalletEngine, accountId: string, payees: ServiceOrder["payees"]): readonly Payee[] {
-  return payees
-    .filter(({ to }) => engine.findAddress(to)?.accountId !== accountId)
-    .map(({ to, amount }) => ({ address: printableAddress(to), amount }));
+export function payoutOf(
+  { accountId, idempotencyKey, memo, isGift }: PayoutRequest,
+  { payees, fee }: Outflow,
+): Payout {
+  const addressOf = (to: PublicAddress | undefined) =>
+    to === undefined ? UNKNOWN : isGift ? GIFT : printableAddress(to);
+  return {
+    ...{ accountId, idempotencyKey, fee },
+    payees: payees.map(({ to, amount }) => ({ address: addressOf(to), amount })),
+    ...(memo?.kind === "burn" && { redemptionMemo: bytesToHex(memo.redemptionMemo) }),
+  };
 }
 
 /** What is paid in each token. */
@@ -58,9 +69,21 @@ export function valuesOf({ payees, fee }: Payout): ReadonlyMap<bigint, bigint> {
   return values;
 }
 
-/** Whether both pay the same to the same, in whichever order. */
-export function isSamePayout(a: Payout, b: Payout): boolean {
-  return a.accountId === b.accountId && payeesText(a) === payeesText(b);
+/** Returns whether an approval of `approved` covers `wanted`: the same terms, and no higher fee. */
+export function isApprovedBy(approved: Payout, wanted: Payout): boolean {
+  return (
+    approved.accountId === wanted.accountId &&
+    approved.idempotencyKey === wanted.idempotencyKey &&
+    approved.redemptionMemo === wanted.redemptionMemo &&
+    payeesText(approved) === payeesText(wanted) &&
+    isAtMost(wanted, approved)
+  );
+}
+
+/** Returns whether `payout` takes no more of any token than `other`. */
+export function isAtMost(payout: Payout, other: Payout): boolean {
+  const limits = valuesOf(other);
+  return [...valuesOf(payout)].every(([tokenId, value]) => value <= (limits.get(tokenId) ?? 0n));
 }
 
 function payeesText({ payees }: Payout): string {

@@ -1,36 +1,40 @@
-import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
-import { WalletServiceError, type WalletServiceErrorCode } from "../engine/error.ts";
-import type { Scope } from "../guard/api-key.ts";
+import {
+  Code,
+  ConnectError,
+  createContextKey,
+  type HandlerContext,
+  type Interceptor,
+} from "@connectrpc/connect";
+import type { WalletEngine } from "../engine/engine.ts";
 import type { Guard } from "../guard/guard.ts";
+import { accessOf } from "../guard/method-access.ts";
 
-const STATUSES: Partial<Record<WalletServiceErrorCode, Code>> = {
-  Unauthorized: Code.Unauthenticated,
-  Forbidden: Code.PermissionDenied,
-  RateLimited: Code.ResourceExhausted,
-};
+/** Services that need no API key. */
+const PUBLIC_SERVICES: ReadonlySet<string> = new Set(["grpc.health.v1.Health", "build_info.BuildInfoApi"]);
 
-/** Has calls of mobilecoind's API bring an API key as `x-api-key`, where the service has any. */
+const callerEngine = createContextKey<WalletEngine | undefined>(undefined);
+
+/** Checks the `x-api-key` of each call against the method's scope, and provides the engine as that key may use it. */
 export function guardCalls(guard: Guard): Interceptor {
   return (next) => async (request) => {
-    const { name } = request.method;
-    const apiKey = request.header.get("x-api-key") ?? undefined;
-    // Health and version are everybody's.
-    if (request.service.typeName !== "mobilecoind_api.MobilecoindAPI") return next(request);
-    try {
-      await guard.admitOwner({ caller: { apiKey }, method: name, scope: scopeOf(name) });
-    } catch (error) {
-      const status = error instanceof WalletServiceError ? STATUSES[error.code] : undefined;
-      throw status === undefined ? error : new ConnectError((error as Error).message, status);
+    if (PUBLIC_SERVICES.has(request.service.typeName)) return next(request);
+    const { name: method } = request.method;
+    const scope = accessOf(method)?.scope;
+    if (scope === undefined) throw new ConnectError(`${method} has no access rule`, Code.PermissionDenied);
+    // mobilecoind's messages have no place for one, and ignoring it would turn a retry into a second payment.
+    if (scope !== "read" && request.header.has("idempotency-key")) {
+      throw new ConnectError(
+        "idempotency-key is not supported; set tx_private_key in the outlay",
+        Code.InvalidArgument,
+      );
     }
+    const caller = { apiKey: request.header.get("x-api-key") ?? undefined };
+    request.contextValues.set(callerEngine, await guard.admit({ caller, method, scope }));
     return next(request);
   };
 }
 
-function scopeOf(method: string): Scope {
-  // These take or tell the keys of accounts.
-  if (/^(AddMonitor|RemoveMonitor|GetMonitorStatus|SetDbPassword|UnlockDb)$/.test(method)) return "export";
-  if (/^(SubmitTx|SendPayment|PayAddressCode)$/.test(method)) return "submit";
-  return method.startsWith("Generate") && method !== "GenerateRootEntropy" && method !== "GenerateMnemonic"
-    ? "build"
-    : "read";
+/** Returns the engine through which a call must move money: the caller's, or `engine` if the API has no guard. */
+export function payingEngine({ values }: HandlerContext, engine: WalletEngine): WalletEngine {
+  return values.get(callerEngine) ?? engine;
 }

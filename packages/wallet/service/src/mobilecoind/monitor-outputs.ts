@@ -1,16 +1,5 @@
 import type { Txo, TxoFilter, WalletEngine } from "../engine/engine.ts";
-import { WalletServiceError } from "../engine/error.ts";
 import { isWatched, type Monitor } from "./monitor.ts";
-
-/** The output with this public key, 32 bytes, if an account has it. */
-export function findTxo(engine: WalletEngine, publicKey: Uint8Array): Txo | undefined {
-  try {
-    return engine.txo({ publicKey });
-  } catch (error) {
-    if (error instanceof WalletServiceError && error.code === "TxoNotFound") return undefined;
-    throw error;
-  }
-}
 
 /** What the monitor received and the ledger does not hold as spent, also what a payment under way spends. */
 export function unspentOutputs(

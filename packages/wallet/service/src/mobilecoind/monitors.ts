@@ -14,25 +14,32 @@ const INDEX_LIMIT = 1n << 64n;
 export class Monitors {
   readonly #engine: WalletEngine;
   /** By id in hex. */
-  readonly #monitors: Map<string, Monitor>;
+  readonly #monitors: Map<string, { readonly monitor: Monitor; readonly account: ServiceAccount }> =
+    new Map();
   readonly #turns = new TaskQueue();
 
-  private constructor(engine: WalletEngine, monitors: readonly Monitor[]) {
+  private constructor(engine: WalletEngine) {
     this.#engine = engine;
-    this.#monitors = new Map(monitors.map((monitor) => [bytesToHex(monitor.id), monitor]));
   }
 
   static async load(engine: WalletEngine): Promise<Monitors> {
     const bytes = await engine.records.get(RECORDS, MONITORS);
-    return new Monitors(engine, bytes === undefined ? [] : monitorsCodec.decode(bytes).monitors);
+    const monitors = new Monitors(engine);
+    for (const monitor of bytes === undefined ? [] : monitorsCodec.decode(bytes).monitors) {
+      const account = engine.accounts.find(({ id }) => id === monitor.accountId);
+      if (account !== undefined) await monitors.#watch(monitor, account);
+    }
+    return monitors;
   }
 
   get list(): readonly Monitor[] {
-    return [...this.#monitors.values()];
+    return [...this.#monitors.values()].flatMap(({ monitor }) => this.find(monitor.id) ?? []);
   }
 
+  /** A monitor ends when another API removes its account. */
   find(id: Uint8Array): Monitor | undefined {
-    return this.#monitors.get(bytesToHex(id));
+    const found = this.#monitors.get(bytesToHex(id));
+    return found !== undefined && this.#engine.accounts.includes(found.account) ? found.monitor : undefined;
   }
 
   /** @throws ConnectError INTERNAL `MonitorIdNotFound` */
@@ -72,9 +79,8 @@ export class Monitors {
       if (siblings.some((sibling) => overlap(sibling, range))) {
         throw failed("SubaddressSPKIdExists", "another monitor has some of these subaddresses already");
       }
-      await account.lookAt({ from: firstSubaddress, to: firstSubaddress + numSubaddresses }, firstBlock);
       const ownsAccount = isNew || siblings.some((sibling) => sibling.ownsAccount);
-      this.#monitors.set(bytesToHex(id), { id, accountId: account.id, ...range, name, ownsAccount });
+      await this.#watch({ id, accountId: account.id, ...range, name, ownsAccount }, account);
       await this.#store();
       return { id, isNew: true };
     });
@@ -89,6 +95,12 @@ export class Monitors {
       const isLast = this.list.every((other) => other.accountId !== accountId);
       if (ownsAccount && isLast) await this.#engine.removeAccount(accountId);
     });
+  }
+
+  async #watch(monitor: Monitor, account: ServiceAccount): Promise<void> {
+    const { id, firstSubaddress: from, numSubaddresses, firstBlock } = monitor;
+    await account.lookAt({ from, to: from + numSubaddresses }, firstBlock);
+    this.#monitors.set(bytesToHex(id), { monitor, account });
   }
 
   async #accountOf(accountKey: AccountKey, firstBlockIndex: bigint) {

@@ -15,21 +15,32 @@ export function failed(name: string, message: string): ConnectError {
   return new ConnectError(`${name}: ${message}`, Code.Internal);
 }
 
-/** Names by which clients know what is here called otherwise. */
+/** The reference's names and texts for errors of the engine. Its clients match on both. */
 const REFERENCE_NAMES: Partial<Record<string, string>> = {
-  WouldNeedDefragmentation: "InsufficientFundsFragmentedUtxos",
-  NotEnoughMixins: "InsufficientTxOuts",
+  InsufficientFunds: "InsufficientFunds: Insufficient funds",
+  WouldNeedDefragmentation: "InsufficientFundsFragmentedUtxos: Insufficient funds due to UTXO fragmentation",
+  NotEnoughMixins: "InsufficientTxOuts: The ledger does not contain enough tx outs for rings",
   FogKeyUnavailable: "Fog",
   WrongPassphrase: "InvalidPassword",
+  SpentByAnotherPayment: "ContainsSpentKeyImage",
+  TombstonePassed: "TombstoneBlockExceeded",
 };
 
-/** Failures that come with a code are INTERNAL, as the reference has it, and tell why; of all others nothing is told. */
+const STATUSES: Partial<Record<string, Code>> = {
+  Unauthorized: Code.Unauthenticated,
+  Forbidden: Code.PermissionDenied,
+  RateLimited: Code.ResourceExhausted,
+};
+
+/** Converts errors that have a code. Like in the reference, they are INTERNAL, except for those about the API key. */
 export const statuses: Interceptor = (next) => async (request) => {
   try {
     return await next(request);
   } catch (error) {
     if (!(error instanceof CodedError)) throw error;
-    const { code, message }: CodedError<string> = error;
-    throw failed(REFERENCE_NAMES[code] ?? code, message);
+    const { code, message, data }: CodedError<string> = error;
+    const status = STATUSES[code];
+    if (status !== undefined) throw new ConnectError(message, status);
+    throw failed(code === "Rejected" ? String(data.result) : (REFERENCE_NAMES[code] ?? code), message);
   }
 };

@@ -1,20 +1,19 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import type { WalletEngine } from "../engine/engine.ts";
-import { findTxo } from "./monitor-outputs.ts";
+import type { Txo, WalletEngine } from "../engine/engine.ts";
 
 /** A submitted transaction that spends an output. */
 export interface SpendAttempt {
-  /** Number of blocks when a node accepted it. */
+  /** The block count at submission. */
   readonly height: BlockCount;
-  /** The first block that cannot hold it. */
+  /** The first block that cannot contain the transaction. */
   readonly tombstone: bigint;
 }
 
-/** The attempt by which an output was to be spent. */
+/** An attempt, with the output that it spends. */
 export interface SpentInput extends SpendAttempt {
-  /** Of the output, 32 bytes. */
+  /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
 }
 
@@ -32,15 +31,18 @@ const attemptsCodec: Codec<{ readonly attempts: readonly SpentInput[] }> = messa
 const RECORDS = "mobilecoind";
 const ATTEMPTS = "spend-attempts";
 
-/** Which unspent outputs were last tried to be spent, and until when that may still succeed. */
+/**
+ * Reports which outputs a submitted transaction is spending. The engine's pending payments are the source. Only attempts
+ * without a transaction are stored here: those from a migrated mobilecoind database or from release 9ddaf5b.
+ */
 export class SpendAttempts {
   readonly #engine: WalletEngine;
   /** By public key in hex. */
-  readonly #attempts: Map<string, SpentInput>;
+  readonly #imported: Map<string, SpentInput>;
 
   private constructor(engine: WalletEngine, attempts: readonly SpentInput[]) {
     this.#engine = engine;
-    this.#attempts = new Map(attempts.map((attempt) => [bytesToHex(attempt.publicKey), attempt]));
+    this.#imported = new Map(attempts.map((attempt) => [bytesToHex(attempt.publicKey), attempt]));
   }
 
   static async load(engine: WalletEngine): Promise<SpendAttempts> {
@@ -48,31 +50,20 @@ export class SpendAttempts {
     return new SpendAttempts(engine, bytes === undefined ? [] : attemptsCodec.decode(bytes).attempts);
   }
 
-  /** The last of the output with this public key. */
-  of(publicKey: Uint8Array): SpendAttempt | undefined {
-    return this.#attempts.get(bytesToHex(publicKey));
+  /** Returns the latest attempt to spend an output. */
+  of(txo: Txo): SpendAttempt | undefined {
+    const { status, txOut } = txo;
+    const pending = status === "pending" ? this.#engine.transactionLogs({ status }) : [];
+    const log = pending.find(({ inputs }) => inputs.some((input) => input.txoId === txo.id));
+    if (log === undefined) return this.#imported.get(bytesToHex(txOut.publicKey));
+    return { height: (log.submittedBlockIndex ?? 0n) + 0n, tombstone: log.tombstoneBlockIndex ?? 0n };
   }
 
-  /** To be called once a node has accepted the transaction. Does not fail. */
-  async note(publicKeys: readonly Uint8Array[], attempt: SpendAttempt): Promise<void> {
-    for (const [name, { publicKey }] of this.#attempts) {
-      if (this.#isOver(publicKey)) this.#attempts.delete(name);
-    }
-    // The transaction is out: a client that is told of a failure now would pay again. The next attempt stores this one, too.
-    await this.add(publicKeys.map((publicKey) => ({ publicKey, ...attempt }))).catch(() => {});
-  }
-
-  /** Adds attempts, also of outputs that are not known yet. @throws SdkError as the store's */
+  /** Stores the attempts of a migrated database. @throws SdkError The store's errors. */
   async add(inputs: readonly SpentInput[]): Promise<void> {
-    for (const input of inputs) this.#attempts.set(bytesToHex(input.publicKey), input);
+    for (const input of inputs) this.#imported.set(bytesToHex(input.publicKey), input);
     await this.#engine.records.update(RECORDS, ATTEMPTS, () =>
-      attemptsCodec.encode({ attempts: [...this.#attempts.values()] }),
+      attemptsCodec.encode({ attempts: [...this.#imported.values()] }),
     );
-  }
-
-  /** Whether the output is spent, or no account's any more. */
-  #isOver(publicKey: Uint8Array): boolean {
-    const txo = findTxo(this.#engine, publicKey);
-    return txo === undefined || txo.status === "spent";
   }
 }

@@ -3,6 +3,7 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { type Amount, type Tx, txFromApi, txOutHash } from "@mobilecoin-ts/transaction";
 import type { SignedContingentInput } from "@mobilecoin-ts/transaction/swaps";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import type { FinishedTransaction } from "../engine/engine.ts";
 import { addressFromApi, offerFromApi, offerToApi, txToApi } from "./api-messages.ts";
 import { failed } from "./refusals.ts";
 import { type UnspentTxOut, unspentTxOutFromApi, unspentTxOutToApi } from "./unspent-tx-out.ts";
@@ -109,6 +110,16 @@ export function txProposalFromApi(message: Api.TxProposal | undefined): TxPropos
     tx,
     offers: message.scis.map(takenOfferFromApi),
   };
+}
+
+/** Returns the transaction of a proposal with the outputs that its outlays name. */
+export function paymentOf({ tx, outlays }: TxProposal): Pick<FinishedTransaction, "tx" | "payees"> {
+  const payees = outlays.map(
+    ({ amount, receiver, txOutIndex, confirmationNumber = new Uint8Array(KEY_LENGTH) }) => ({
+      ...{ txOut: tx.prefix.outputs[txOutIndex]!, recipient: receiver, amount, confirmationNumber },
+    }),
+  );
+  return { tx, payees };
 }
 
 /** What sender and receivers ask by what became of a submitted transaction. */

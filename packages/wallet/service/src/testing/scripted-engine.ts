@@ -11,6 +11,8 @@ import type {
 } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 
+const NO_FEE = { value: 0n, tokenId: 0n };
+
 /**
  * What guards and feeds need of an engine, without a ledger: records that are stored for real, one account whose payments succeed at
  * once, and deposits as the test brings them. Another one over the same store knows what that holds.
@@ -31,9 +33,13 @@ export class ScriptedEngine {
     const submit = async (id: string) => this.setStatus(id, "pending");
     const build = async (order: ServiceOrder) => ({ log: await this.#build(order) });
     const pay = async (order: ServiceOrder) => submit((await this.#build(order)).id);
+    const outflowOf = (id: string) => ({
+      payees: this.#log(id).outputs.map(({ recipient: to, amount }) => ({ to, amount })),
+      fee: NO_FEE,
+    });
     const secrets = () => ({ name: "", accountKey: "spend key", viewAccountKey: "view key" });
     // Tests call nothing else of it.
-    this.account = { id: "a1", build, pay, submit, secrets } as unknown as ServiceAccount;
+    this.account = { id: "a1", build, pay, submit, secrets, outflowOf } as unknown as ServiceAccount;
   }
 
   /** As those who use it see it. */
@@ -41,7 +47,7 @@ export class ScriptedEngine {
     const { records, account } = this;
     const engine: Partial<WalletEngine> = {
       ...{ records, accounts: [account], account: () => account },
-      findAddress: () => undefined,
+      networkState: async () => ({ blockCount: 0n, txOutCount: 0n, blockVersion: 4, minimumFees: new Map() }),
       transactionLog: (id) => this.#log(id),
       transactionLogs: (filter = {}) => this.logs.filter((log) => isOf(log, filter)),
       watch: (listener) => {
@@ -80,12 +86,13 @@ export class ScriptedEngine {
     return log;
   }
 
-  async #build({ payees, idempotencyKey = "" }: ServiceOrder): Promise<TransactionLog> {
+  async #build({ payees, idempotencyKey = "", authorize }: ServiceOrder): Promise<TransactionLog> {
     const { failure } = this;
     this.failure = undefined;
-    if (failure !== undefined) throw failure;
     const made = this.logs.find((log) => log.idempotencyKey === idempotencyKey && log.status !== "failed");
     if (made !== undefined) return made;
+    await authorize?.({ payees, fee: NO_FEE });
+    if (failure !== undefined) throw failure;
     const outputs = payees.map(({ to, amount }) => ({ recipient: to, amount }));
     const known = {
       id: `log${this.logs.length}`,
@@ -94,7 +101,7 @@ export class ScriptedEngine {
       idempotencyKey,
       outputs,
     };
-    const log = { ...known, fee: { value: 400n, tokenId: 0n } } as unknown as TransactionLog;
+    const log = { ...known, fee: NO_FEE } as unknown as TransactionLog;
     this.logs.push(log);
     return log;
   }

@@ -4,6 +4,7 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import type { EngineHeights, TransactionLog } from "../engine.ts";
+import type { LedgerReads } from "../ledger-reads.ts";
 import { type BuiltPayment, logOfPayment, spentBy, txOutsOf } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
 import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
@@ -16,6 +17,7 @@ export interface AccountContext {
     options: Pick<OpenWalletOptions, "account" | "firstBlock" | "readsAnew" | "subaddresses">,
   ) => Promise<OpenWallet>;
   readonly logs: TransactionLogs;
+  readonly ledger: LedgerReads;
   readonly heights: () => EngineHeights;
   /** Told of each output that an account has received. */
   readonly onTxo: (txo: OwnTxo) => void;
@@ -101,20 +103,24 @@ export class AccountWallet {
 
   /** Logs how a payment stands; resolves when that is stored. */
   note(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
+    const { logs, ledger, heights, onLog } = this.#context;
+    // By the time that the queue runs, the payment may already be in a block.
+    const blockCount = max(heights().network, this.blockCount);
     return this.#notes.run(async () => {
-      const { logs, heights, onLog } = this.#context;
       const known = logs.ofPayment(this.owner.id, payment.id);
-      const now = await logOfPayment({ ...this.owner, txos: this.txos }, payment, built);
+      const now = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
       const isSubmitted = now.status === "pending" || now.status === "succeeded";
       // Whom a transaction pays that another program has built only its log tells.
       const isBuiltHere = built !== undefined && payment.purpose !== "adopted";
-      const { id, inputs, outputs, change } = isBuiltHere || known === undefined ? now : known;
+      const isKnown = known !== undefined && (payment.purpose === "adopted" || now.outputs.length === 0);
+      const { id, inputs, outputs, change } = isKnown && !isBuiltHere ? known : now;
       // One that had failed is paid again.
       const submittedBefore = known?.status === "failed" ? undefined : known?.submittedBlockIndex;
       const log: LogRecord = {
         ...now,
         ...{ id, inputs, outputs, change },
-        submittedBlockIndex: submittedBefore ?? (isSubmitted ? max(heights().network - 1n, 0n) : undefined),
+        submittedBlockIndex:
+          submittedBefore ?? (isSubmitted ? (now.finalizedBlockIndex ?? blockCount) : undefined),
         comment: this.#comments.get(payment.id) ?? known?.comment ?? "",
       };
       if (known?.status !== "succeeded") this.#count(log);

@@ -1,20 +1,18 @@
-import { AccountKey, FIRST_RESERVED_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { systemRandom } from "@mobilecoin-ts/curve";
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Subaddresses } from "@mobilecoin-ts/sdk";
-import { type BlockIndex, keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
-import {
-  type SyncedTxo,
-  txoSyncResponseFile,
-  txSignRequestFile,
-  txSignResponseFile,
-  type UnsyncedTxo,
-} from "@mobilecoin-ts/transaction/offline";
+import type { BlockIndex, Tx } from "@mobilecoin-ts/transaction";
+import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
+import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type {
   AccountSecrets,
   AssignedAddress,
   BuiltTransaction,
+  ClaimOptions,
+  EngineHeights,
+  FinishedTransaction,
+  Outflow,
   Page,
   ServiceAccount,
   ServiceOrder,
@@ -25,20 +23,18 @@ import type {
   TxoFilter,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { builtOutputsOf } from "../logs/log-of-payment.ts";
-import type { LogRecord } from "../logs/log-record.ts";
-import { required, transactionLogOf } from "../logs/transaction-logs.ts";
+import { AccountPayments } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { type AccountContext, AccountWallet } from "./account-wallet.ts";
 import { type AssignedAddresses, addressOf } from "./assigned-addresses.ts";
 import { listTxos } from "./list-txos.ts";
-import { walletOrderOf } from "./order-options.ts";
 import { accountIdOf } from "./txo-id.ts";
-import { receivedTxo } from "./txo-views.ts";
 
 const U64_LIMIT = 1n << 64n;
 
 export interface ManagedAccountContext extends AccountContext {
+  /** Queries the network, and returns the last known heights if it is unreachable. */
+  readonly currentHeights: () => Promise<EngineHeights>;
   /** The fees of payments, by token id. */
   readonly fees: () => ReadonlyMap<bigint, bigint>;
   /** @throws WalletServiceError `TxoNotFound` */
@@ -59,6 +55,7 @@ export class ManagedAccount implements ServiceAccount {
   readonly mainAddress: PublicAddress;
   readonly assigned: AssignedAddresses;
   readonly #context: ManagedAccountContext;
+  readonly #payments: AccountPayments;
   readonly #turns = new TaskQueue();
   #record: AccountRecord;
   #opened: AccountWallet;
@@ -71,6 +68,7 @@ export class ManagedAccount implements ServiceAccount {
   ) {
     this.#record = record;
     this.#context = context;
+    this.#payments = new AccountPayments(this, context);
     this.assigned = assigned;
     this.#opened = opened;
     this.id = opened.owner.id;
@@ -210,78 +208,53 @@ export class ManagedAccount implements ServiceAccount {
     return listTxos(this, this.#opened.txos, this.#context.logs, filter);
   }
 
-  async build(order: ServiceOrder): Promise<BuiltTransaction> {
-    const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    const { wallet, txos } = this.#opened;
-    const log = await this.#opened.logOf(idempotencyKey, order.comment, () =>
-      this.kind === "full" ? wallet.prepare(payees, options) : wallet.prepareUnsigned(payees, options),
-    );
-    const [payment, built] = await Promise.all([
-      wallet.payment(idempotencyKey),
-      wallet.transaction(idempotencyKey),
-    ]);
-    if (payment === undefined || built === undefined) {
+  build(order: ServiceOrder): Promise<BuiltTransaction> {
+    return this.#payments.build(order);
+  }
+
+  acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
+    return this.#payments.acceptSigned(logId, tx);
+  }
+
+  submit(logId: string, options?: SubmitOptions): Promise<TransactionLog> {
+    return this.#payments.submit(logId, options);
+  }
+
+  pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog> {
+    return this.#payments.pay(order, options);
+  }
+
+  claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog> {
+    return this.#payments.claimGift(code, options);
+  }
+
+  register(transaction: FinishedTransaction): Promise<TransactionLog> {
+    return this.#payments.register(transaction);
+  }
+
+  describe(logId: string): Promise<BuiltTransaction> {
+    return this.#payments.describe(logId);
+  }
+
+  outflowOf(logId: string): Outflow {
+    return this.#payments.outflowOf(logId);
+  }
+
+  isSenderOf({ txOut, subaddressIndex, sharedSecret }: Txo, address: PublicAddress): boolean {
+    if (!(this.keys instanceof AccountKey)) {
       throw new WalletServiceError(
-        "InvalidArgument",
-        "this payment was made elsewhere under the same idempotency key",
+        "ViewOnly",
+        "a sender memo can be checked only with the account's spend key",
       );
     }
-    const { inputs } = log;
-    return {
-      log: transactionLogOf(log),
-      tx: "tx" in built ? built.tx : undefined,
-      unsigned: "unsigned" in built ? built.unsigned : undefined,
-      inputs: inputs.map(({ txoId }) =>
-        receivedTxo(this, txos.find(this.#context.publicKeyOf(txoId))!, undefined),
-      ),
-      ...builtOutputsOf({ ...this.#opened.owner, txos }, payment, await payment.outputs(), built),
-    };
-  }
-
-  async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
-    const { idempotencyKey } = this.#log(logId);
-    const { wallet } = this.#opened;
-    const payment = await wallet.payment(idempotencyKey);
-    const built = await wallet.transaction(idempotencyKey);
-    if (payment === undefined || built === undefined || "tx" in built) {
-      throw new WalletServiceError("InvalidArgument", "this transaction does not await a signature");
-    }
-    const { accountId } = txSignRequestFile.parse(await payment.signingRequest());
-    const keyImages = keyImagesOf(tx.signature);
-    const txos = built.inputs.flatMap((txOutPublicKey, i) => {
-      const keyImage = keyImages[i];
-      return keyImage === undefined ? [] : [{ txOutPublicKey, keyImage }];
-    });
-    const signed = { ...tx, feeMapDigest: new Uint8Array(0) };
-    const answer = txSignResponseFile.format({ accountId, tx: signed, txos });
-    return this.#told(idempotencyKey, undefined, () => wallet.acceptSigned(answer));
-  }
-
-  async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
-    const { idempotencyKey, status } = this.#log(logId);
-    if (status === "failed") {
-      throw new WalletServiceError(
-        "TransactionFailed",
-        "this transaction can never be made any more, and its money was not paid: build another",
-        { data: { id: logId } },
-      );
-    }
-    const waiting = signal === undefined ? {} : { signal };
-    return this.#told(idempotencyKey, comment, (wallet) => wallet.submit(idempotencyKey, waiting));
-  }
-
-  async pay(order: ServiceOrder, how: SubmitOptions = {}): Promise<TransactionLog> {
-    if (this.kind === "viewOnly") throw viewOnly();
-    const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    const waiting = how.signal === undefined ? {} : { signal: how.signal };
-    return this.#told(idempotencyKey, how.comment ?? order.comment, (wallet) =>
-      wallet.pay(payees, { ...options, ...waiting }),
+    if (subaddressIndex === undefined || sharedSecret === undefined) return false;
+    const viewPrivateKey = this.keys.subaddressViewPrivateKey(subaddressIndex);
+    return validateSenderMemo(
+      decryptMemo(txOut.eMemo, sharedSecret),
+      address,
+      viewPrivateKey,
+      txOut.publicKey,
     );
-  }
-
-  async claimGift(code: string): Promise<TransactionLog> {
-    if (this.kind === "viewOnly") throw viewOnly();
-    return this.#told("", undefined, (wallet) => wallet.gifts.claim(code));
   }
 
   unsyncedTxos(): readonly UnsyncedTxo[] {
@@ -296,32 +269,6 @@ export class ManagedAccount implements ServiceAccount {
     await this.#opened.wallet.acceptKeyImages(
       txoSyncResponseFile.format({ accountId: hexToBytes(accountId), txos }),
     );
-  }
-
-  #log(logId: string): LogRecord {
-    const log = this.#context.logs.find(logId);
-    return required(log?.accountId === this.id ? log : undefined, logId);
-  }
-
-  async #told(...making: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
-    return transactionLogOf(await this.#opened.logOf(...making));
-  }
-
-  /** @throws WalletServiceError `SpendSubaddressRequired`, and as `walletOrderOf` */
-  async #walletOrder(order: ServiceOrder) {
-    const { spendSubaddress, changeSubaddress, idempotencyKey = bytesToHex(systemRandom(16)) } = order;
-    if (this.requiresSpendSubaddress && spendSubaddress === undefined) {
-      throw new WalletServiceError(
-        "SpendSubaddressRequired",
-        "this account pays from one subaddress at a time: say from which, so that the others keep what they hold",
-      );
-    }
-    // Change has to be found again, when the ledger is read anew, too.
-    for (const index of [spendSubaddress, changeSubaddress]) {
-      const isKnown = index === undefined || index < this.assigned.next || index >= FIRST_RESERVED_SUBADDRESS;
-      if (!isKnown) await this.lookAt(index);
-    }
-    return { ...walletOrderOf(order, idempotencyKey, this.#context.publicKeyOf), idempotencyKey };
   }
 
   async #change(changes: Partial<AccountRecord>): Promise<void> {
@@ -373,11 +320,4 @@ function withRange(ranges: readonly Range[], { first, last }: Range): readonly R
 
 function noSubaddress(): WalletServiceError {
   return new WalletServiceError("InvalidArgument", "subaddresses have indices from 0 to 2^64-1");
-}
-
-function viewOnly(): WalletServiceError {
-  return new WalletServiceError(
-    "ViewOnly",
-    "this account has view keys only: build a transaction, have it signed where the spend key is, and submit it",
-  );
 }

@@ -1,5 +1,5 @@
 import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
+import { blake2b256, bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import type { PaidOutput, Payment, PreparedPayment, UnsignedPayment } from "@mobilecoin-ts/sdk";
 import {
@@ -14,16 +14,21 @@ import type { AccountTxos, OwnTxo } from "../accounts/account-txos.ts";
 import { type AddressOwner, addressOf } from "../accounts/assigned-addresses.ts";
 import { txoIdOf } from "../accounts/txo-id.ts";
 import type { BuiltOutput, TransactionStatus } from "../engine.ts";
+import type { LedgerReads } from "../ledger-reads.ts";
 import type { LogOutput, LogRecord } from "./log-record.ts";
 
 export type BuiltPayment = PreparedPayment | UnsignedPayment;
 
 export interface PayingAccount extends AddressOwner {
   readonly txos: AccountTxos;
+  readonly ledger: LedgerReads;
 }
 
 /** What a transaction spends of an account. */
-export function spentBy(txos: AccountTxos, built: BuiltPayment): readonly OwnTxo[] {
+export function spentBy(
+  txos: AccountTxos,
+  built: Pick<PreparedPayment, "tx"> | UnsignedPayment,
+): readonly OwnTxo[] {
   const found =
     "tx" in built
       ? keyImagesOf(built.tx.signature).map((keyImage) => txos.spentBy(keyImage))
@@ -44,23 +49,23 @@ export interface BuiltOutputs {
 
 /** The outputs of a payment, with what its account knows of them. Locks, and outputs of swaps that others made, are omitted. */
 export function builtOutputsOf(
-  account: PayingAccount,
+  account: AddressOwner,
   payment: Payment,
   paid: readonly PaidOutput[],
-  built: BuiltPayment,
+  txOuts: readonly TxOut[],
 ): BuiltOutputs {
   const outputs: BuiltOutput[] = [];
   const change: BuiltOutput[] = [];
   const changeAddress = addressOf(account, payment.changeSubaddress ?? CHANGE_SUBADDRESS);
   const locks = payment.transactionOutputs.filter(({ role }) => role === "lock");
-  for (const txOut of txOutsOf(built)) {
+  for (const txOut of txOuts) {
     if (locks.some(({ publicKey }) => equalBytes(publicKey, txOut.publicKey))) continue;
     const output = paid.find(({ publicKey }) => equalBytes(publicKey, txOut.publicKey));
     if (output !== undefined) {
       const { recipient, value, tokenId, sharedSecret, confirmationNumber } = output;
       outputs.push({ txOut, recipient, amount: { value, tokenId }, sharedSecret, confirmationNumber });
     } else {
-      const own = openOwn(account, txOut);
+      const own = openWithViewKey(account, txOut);
       if (own !== undefined) change.push({ txOut, recipient: changeAddress, ...own });
     }
   }
@@ -73,8 +78,8 @@ function positionOf(paid: readonly PaidOutput[], { txOut }: BuiltOutput): number
   return paid.findIndex(({ publicKey }) => equalBytes(publicKey, txOut.publicKey));
 }
 
-/** What the account's view key tells of an output; undefined where that was made for somebody else. */
-function openOwn({ keys }: AddressOwner, { maskedAmount, publicKey }: TxOut) {
+/** Opens an output with the account's view key. Returns undefined if it was made for another key. */
+export function openWithViewKey({ keys }: AddressOwner, { maskedAmount, publicKey }: TxOut) {
   if (maskedAmount === undefined) return undefined;
   const sharedSecret = recoverSharedSecret(keys.viewPrivateKey, Point.decode(publicKey));
   try {
@@ -93,20 +98,22 @@ export async function logOfPayment(
   built: BuiltPayment | undefined,
 ): Promise<Omit<LogRecord, "submittedBlockIndex" | "comment">> {
   const paid = await payment.outputs();
-  const { outputs, change } =
-    built === undefined ? { outputs: [], change: [] } : builtOutputsOf(account, payment, paid, built);
+  const txOuts = built === undefined ? await outputsInLedger(account.ledger, payment) : txOutsOf(built);
+  const { outputs, change } = builtOutputsOf(account, payment, paid, txOuts);
   const names = paid.map(({ publicKey }) => publicKey).sort(compareBytes);
   return {
-    id: bytesToHex(names[0] ?? built?.outputPublicKey ?? new Uint8Array(32)),
+    id: bytesToHex(
+      names[0] ??
+        built?.outputPublicKey ??
+        txOuts[0]?.publicKey ??
+        blake2b256("", new TextEncoder().encode(payment.id)),
+    ),
     accountId: account.id,
     idempotencyKey: payment.id,
     status: statusOf(payment),
-    inputs: (built === undefined ? [] : spentBy(account.txos, built)).map(({ id, found }) => {
-      const { value, tokenId } = found.output.amount;
-      return { txoId: id, value, tokenId };
-    }),
-    outputs: outputs.map((output) => logged(output, isAddressOf(account, output.recipient))),
-    change: change.map((output) => logged(output, true)),
+    inputs: (built === undefined ? [] : spentBy(account.txos, built)).map(loggedInputOf),
+    outputs: outputs.map((output) => loggedOutputOf(output, isAddressOf(account, output.recipient))),
+    change: change.map((output) => loggedOutputOf(output, true)),
     fee: payment.fee ?? 0n,
     feeTokenId: payment.tokenId,
     tombstoneBlockIndex: payment.tombstoneBlock,
@@ -115,7 +122,27 @@ export async function logOfPayment(
   };
 }
 
-function logged({ txOut, amount, recipient, confirmationNumber }: BuiltOutput, isOwn: boolean): LogOutput {
+/** Returns the outputs of a payment whose transaction was built elsewhere, or before a restore. */
+async function outputsInLedger(
+  ledger: LedgerReads,
+  { status, transactionOutputs }: Payment,
+): Promise<readonly TxOut[]> {
+  if (status.state !== "paid") return [];
+  const { outputs } = await ledger.block(status.blockIndex);
+  return outputs.filter((txOut) =>
+    transactionOutputs.some(({ publicKey }) => equalBytes(publicKey, txOut.publicKey)),
+  );
+}
+
+export function loggedInputOf({ id, found }: OwnTxo): LogRecord["inputs"][number] {
+  const { value, tokenId } = found.output.amount;
+  return { txoId: id, value, tokenId };
+}
+
+export function loggedOutputOf(
+  { txOut, amount, recipient, confirmationNumber }: Omit<BuiltOutput, "sharedSecret">,
+  isOwn: boolean,
+): LogOutput {
   return { txoId: txoIdOf(txOut), txOut, ...amount, recipient, confirmationNumber, isOwn };
 }
 

@@ -19,6 +19,7 @@ export class TransactionLogs {
   /** Positions of those that were submitted, the last one last. */
   readonly #submitted: number[] = [];
   readonly #unsubmitted = new Set<number>();
+  readonly #pending = new Set<number>();
   /** By the ids and, in hex, public keys of the outputs. */
   readonly #made = new Map<string, MadeOutput>();
 
@@ -102,7 +103,11 @@ export class TransactionLogs {
     }
   }
 
-  #candidates({ accountId, idempotencyKey, minBlockIndex: min, maxBlockIndex: max }: LogFilter) {
+  #candidates({ accountId, idempotencyKey, status, minBlockIndex: min, maxBlockIndex: max }: LogFilter) {
+    if (status === "pending" && min === undefined && max === undefined) {
+      const pending = [...this.#pending].flatMap((position) => this.#at(position) ?? []);
+      return pending.reverse().sort((a, b) => Number(submissionOf(b) - submissionOf(a)));
+    }
     const isOfPayment = accountId !== undefined && idempotencyKey !== undefined;
     if (!isOfPayment || min !== undefined || max !== undefined) return this.#newestFirst(min, max);
     // However many logs there are: the guard of payouts asks this at each payment.
@@ -127,6 +132,7 @@ export class TransactionLogs {
 
   #index(log: LogRecord, position: number): void {
     this.#byId.set(log.id, position);
+    if (log.status === "pending") this.#pending.add(position);
     this.#byKey.set(keyOf(log.accountId, log.idempotencyKey), position);
     for (const output of [...log.outputs, ...log.change]) {
       const made = { log, output };
@@ -151,6 +157,7 @@ export class TransactionLogs {
       this.#made.delete(bytesToHex(txOut.publicKey));
     }
     this.#unsubmitted.delete(position);
+    this.#pending.delete(position);
     const place = this.#submitted.lastIndexOf(position);
     if (place >= 0) this.#submitted.splice(place, 1);
   }
@@ -166,7 +173,9 @@ export function required(log: LogRecord | undefined, id: string): LogRecord {
 
 /** A log as the APIs get it. */
 export function transactionLogOf(log: LogRecord): TransactionLog {
-  const { fee, feeTokenId, createdAt, status, inputs, outputs, change, ...rest } = log;
+  const { fee, feeTokenId, createdAt, status, inputs, ...rest } = log;
+  // Claims and merges pay only the account itself. Clients expect every log to have an output.
+  const [outputs, change] = log.outputs.length > 0 ? [log.outputs, log.change] : [log.change, []];
   const values = new Map<bigint, bigint>();
   for (const { tokenId, value } of outputs) values.set(tokenId, (values.get(tokenId) ?? 0n) + value);
   return {

@@ -22,6 +22,34 @@ export interface ServiceOrder {
   readonly maxSpendableValue?: bigint;
   readonly memo?: OrderMemo;
   readonly comment?: string;
+  /** Whether the payee is a new gift code, whose address differs in every request. */
+  readonly isGift?: boolean;
+  readonly authorize?: Authorize;
+}
+
+/** Everything that a transaction takes out of its account. Outputs that the account can spend are not included. */
+export interface Outflow {
+  /** `to` is undefined for value whose destination is unknown. */
+  readonly payees: readonly { readonly to: PublicAddress | undefined; readonly amount: Amount }[];
+  readonly fee: Amount;
+}
+
+/** Called for each transaction before it is stored or sent. It throws to prevent that. */
+export type Authorize = (outflow: Outflow) => Promise<void>;
+
+/** A signed transaction that did not come from `ServiceAccount.build`. */
+export interface FinishedTransaction
+  extends Pick<ServiceOrder, "changeSubaddress" | "memo" | "isGift" | "authorize"> {
+  readonly tx: Tx;
+  /** The outputs that are not change. */
+  readonly payees: readonly Omit<BuiltOutput, "sharedSecret">[];
+  /** `service` means that this process built the transaction, so `payees` is known to be true. */
+  readonly origin: "service" | "caller";
+}
+
+export interface ClaimOptions {
+  /** The subaddress that receives the gift. Defaults to 0. */
+  readonly subaddress?: bigint;
 }
 
 /** What the outputs tell payee and payer. `history` unless given. */
@@ -44,7 +72,7 @@ export interface SubmitOptions {
 
 export interface BuiltTransaction {
   readonly log: TransactionLog;
-  /** Undefined where the spend key is elsewhere. */
+  /** Undefined if the transaction is unsigned, or if the payment was made elsewhere or before a restore. */
   readonly tx: Tx | undefined;
   /** For the signer; undefined once there is `tx`. */
   readonly unsigned: UnsignedTx | undefined;
@@ -78,7 +106,7 @@ export interface TransactionLog {
   readonly fee: Amount;
   /** What was paid, without change, by token id. */
   readonly values: ReadonlyMap<bigint, bigint>;
-  /** Number of blocks when it was submitted. */
+  /** The block count at submission, which is the index of the first block that can contain the transaction. */
   readonly submittedBlockIndex: BlockIndex | undefined;
   readonly tombstoneBlockIndex: BlockIndex | undefined;
   readonly finalizedBlockIndex: BlockIndex | undefined;

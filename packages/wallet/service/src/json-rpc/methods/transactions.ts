@@ -1,8 +1,6 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { SdkError } from "@mobilecoin-ts/sdk";
-import type { Tx } from "@mobilecoin-ts/transaction";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
-import { WalletServiceError } from "../../engine/error.ts";
+import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { transactionLogModel } from "../models/transaction-log.ts";
@@ -39,13 +37,32 @@ async function build(order: AccountOrder) {
   return { txProposal, transactionLogId: txProposal.log.id };
 }
 
-/** @throws RpcError `InvalidParams` where the spend key is elsewhere */
+/** @throws RpcError `InvalidParams` if the account is view-only, or if the idempotency key was paid elsewhere. */
 export async function buildSigned({ account, order }: AccountOrder): Promise<SignedTransaction> {
-  const built = account.kind === "full" ? await account.build(order) : undefined;
-  if (built?.tx !== undefined) return { ...built, tx: built.tx };
+  if (account.kind !== "full") throw viewOnly();
+  const built = await account.build(order);
+  if (built.tx !== undefined) return { ...built, tx: built.tx };
   throw new RpcError(
     "InvalidParams",
-    "the account has view keys only: build_unsigned_transaction builds what its owner can sign",
+    `this idempotency_key has already been paid, and its transaction is not stored here; see transaction log ${built.log.id}`,
+  );
+}
+
+/** Pays. The proposal is undefined if the idempotency key was paid elsewhere or before a restore. */
+export async function buildAndSubmit(
+  { account, order }: AccountOrder,
+  comment: string | undefined,
+): Promise<{ readonly transactionLog: TransactionLog; readonly txProposal: SignedTransaction | undefined }> {
+  if (account.kind !== "full") throw viewOnly();
+  const { id } = await account.pay(order, known({ comment }));
+  const built = await account.describe(id);
+  return { transactionLog: built.log, txProposal: built.tx && { ...built, tx: built.tx } };
+}
+
+function viewOnly(): RpcError {
+  return new RpcError(
+    "InvalidParams",
+    "the account is view-only; use build_unsigned_transaction and sign the result",
   );
 }
 
@@ -70,14 +87,10 @@ export const transactionMethods = [
   method("build_and_submit_transaction", {
     summary: "Pays; with an idempotency_key once, however often it is called.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
-    result: { transactionLog: transactionLogModel, txProposal: txProposalModel },
+    result: { transactionLog: transactionLogModel, txProposal: nullable(txProposalModel) },
     async run({ engine }, { comment, ...params }) {
       const order = await orderOf(engine, params, payeesOf(params), historyMemo(params));
-      const txProposal = await buildSigned(order);
-      return {
-        transactionLog: await order.account.submit(txProposal.log.id, known({ comment })),
-        txProposal,
-      };
+      return buildAndSubmit(order, comment);
     },
   }),
   method("submit_transaction", {
@@ -88,48 +101,17 @@ export const transactionMethods = [
   }),
 ];
 
-/** Programs get the log only where they name its account. */
+/** Like full-service, this returns the log only if the caller names its account. */
 async function submit(
   engine: WalletEngine,
-  { txProposal: { txProto: tx }, comment, accountId, idempotencyKey }: ValuesOf<typeof submitParameters>,
+  { txProposal: { txProto: tx, payloadTxos }, ...options }: ValuesOf<typeof submitParameters>,
 ): Promise<TransactionLog | undefined> {
-  const log = findLog(engine, tx);
-  if (log === undefined) {
-    if (accountId === undefined) return sendForeign(engine, tx);
-    throw new RpcError(
-      "InvalidParams",
-      "no account here has built this transaction: leave account_id out to send it",
-    );
-  }
-  const account = engine.account(accountId ?? log.accountId);
-  if (account.id !== log.accountId) {
-    throw new RpcError("InvalidParams", "account_id is not the account that the transaction was built for");
-  }
-  if (idempotencyKey !== undefined && idempotencyKey !== log.idempotencyKey) {
-    throw new RpcError("InvalidParams", "idempotency_key is not the one that the transaction was built with");
-  }
-  if (log.status === "built") await account.acceptSigned(log.id, tx);
-  const submitted = await account.submit(log.id, known({ comment }));
-  return accountId === undefined ? undefined : submitted;
-}
-
-/** By the transaction itself, whatever a proposal says of it: a log has the id of one of its outputs. */
-function findLog(engine: WalletEngine, { prefix }: Tx): TransactionLog | undefined {
-  for (const { publicKey } of prefix.outputs) {
-    try {
-      return engine.transactionLog(bytesToHex(publicKey));
-    } catch (error) {
-      if (!(error instanceof WalletServiceError && error.code === "TransactionLogNotFound")) throw error;
-    }
-  }
-  return undefined;
-}
-
-/** Sends what was built elsewhere, and keeps nothing of it. */
-async function sendForeign(engine: WalletEngine, tx: Tx): Promise<undefined> {
-  const outcome = await engine.network.propose(tx);
-  if (outcome.accepted) return undefined;
-  throw new SdkError("Rejected", `the network refuses the transaction: ${outcome.message}`, {
-    data: { result: outcome.result },
-  });
+  const payees = payloadTxos.flatMap(
+    ({ txOutProto, recipientPublicAddressB58: recipient, amount, confirmationNumber }) => {
+      const txOut = tx.prefix.outputs.find(({ publicKey }) => equalBytes(publicKey, txOutProto.publicKey));
+      return txOut && recipient && amount ? [{ txOut, recipient, amount, confirmationNumber }] : [];
+    },
+  );
+  const log = await submitTransaction(engine, { ...options, tx, payees });
+  return options.accountId === undefined ? undefined : log;
 }

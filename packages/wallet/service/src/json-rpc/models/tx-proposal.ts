@@ -5,7 +5,7 @@ import type { BuiltOutput, BuiltTransaction, Txo } from "../../engine/engine.ts"
 import { RpcError } from "../error.ts";
 import * as take from "../values/parameters.ts";
 import { address, decimal, hex, listOf, model, nullable } from "../values/results.ts";
-import { amountModel } from "./amounts.ts";
+import { amountModel, amountParameter } from "./amounts.ts";
 import { decoded, encoded } from "./encoded.ts";
 
 const spentTxo = {
@@ -101,7 +101,12 @@ export const txProposalParameter = take.object(
   {
     txProto: decoded(txCodec, MAX_TX_BYTES),
     payloadTxos: take.listOf(
-      take.object({ txOutProto: decoded(txOutCodec, 1024), confirmationNumber: take.bytes32 }),
+      take.object({
+        txOutProto: decoded(txOutCodec, 1024),
+        confirmationNumber: take.bytes32,
+        recipientPublicAddressB58: take.optional(take.address),
+        amount: take.optional(amountParameter),
+      }),
       MAX_OUTPUTS,
     ),
   },

@@ -65,8 +65,10 @@ export const giftCodeMethods = [
         to: AccountKey.fromMnemonic(mnemonic).defaultSubaddress,
         amount: { value, tokenId: MOB_TOKEN_ID },
       };
-      const order = await orderOf(engine, { ...params, feeValue: fee }, [payee], { kind: "history" });
-      const txProposal = await buildSigned(order);
+      const { account, order } = await orderOf(engine, { ...params, feeValue: fee }, [payee], {
+        kind: "history",
+      });
+      const txProposal = await buildSigned({ account, order: { ...order, isGift: true } });
       const payload: TransferPayload = {
         entropy: { kind: "bip39Entropy", bytes: mnemonicEntropy(mnemonic) },
         // It pays the gift alone.

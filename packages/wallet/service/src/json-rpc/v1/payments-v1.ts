@@ -2,7 +2,7 @@ import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { method } from "../method.ts";
 import { type AccountOrder, orderOf, payeesOf } from "../methods/orders.ts";
-import { buildSigned } from "../methods/transactions.ts";
+import { buildAndSubmit, buildSigned } from "../methods/transactions.ts";
 import { logIdOf } from "../models/tx-proposal.ts";
 import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
@@ -55,14 +55,10 @@ export const paymentMethodsV1 = [
   method("build_and_submit_transaction", {
     summary: "Pays.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
-    result: { transactionLog: transactionLogV1Model, txProposal: txProposalV1Model },
+    result: { transactionLog: transactionLogV1Model, txProposal: nullable(txProposalV1Model) },
     async run({ engine }, { comment, ...params }) {
       const order = await paymentOf(engine, params);
-      const txProposal = await buildSigned(order);
-      return {
-        transactionLog: await order.account.submit(txProposal.log.id, known({ comment })),
-        txProposal,
-      };
+      return buildAndSubmit(order, comment);
     },
   }),
   method("submit_transaction", {

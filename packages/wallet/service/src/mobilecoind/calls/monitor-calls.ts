@@ -127,7 +127,7 @@ async function outputsOf(
   const monitor = monitors.find(monitorId);
   if (monitor === undefined) return [];
   return unspentOutputs(engine, monitor, filter).map((txo) =>
-    unspentTxOutToApi(unspentTxOutOf(txo, attempts.of(txo.txOut.publicKey))),
+    unspentTxOutToApi(unspentTxOutOf(txo, attempts.of(txo))),
   );
 }
 

@@ -1,18 +1,21 @@
+import type { HandlerContext } from "@connectrpc/connect";
 import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { TransactionLog } from "../../engine/engine.ts";
+import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
+import { payingEngine } from "../guard-calls.ts";
 import { memoBuilderOf, memoFromApi } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
 import { failed, invalidArgument } from "../refusals.ts";
-import { submitProposal } from "../submit-proposal.ts";
 import {
   type Outlay,
   outlayFromApi,
+  paymentOf,
   receiptsToApi,
   type TxProposal,
   txProposalFromApi,
@@ -26,52 +29,56 @@ type PaymentOptions = Omit<SendPaymentRequest, "$typeName" | "$unknown" | "outla
 
 /** Calls that pay. */
 export function paymentCalls(daemon: Daemon) {
-  const send = async (options: PaymentOptions, outlays: readonly Outlay[]) => {
+  const send = async (options: PaymentOptions, outlays: readonly Outlay[], context: HandlerContext) => {
     const open = await daemon.opened();
+    const payer = payingEngine(context, open.engine);
     const monitor = open.monitors.get(options.senderMonitorId);
     if (outlays.length === 0) throw failed("TxBuild", "Must have at least one destination");
     if (!isWatched(monitor, options.senderSubaddress)) {
       throw failed("InsufficientFunds", "sender_subaddress is none of the monitor's");
     }
     const proposal = outlays.some(({ txPrivateKey }) => txPrivateKey !== undefined)
-      ? await payOnce(open, monitor, options, outlays)
-      : await pay(open, monitor, options, outlays);
+      ? await payOnce(open, payer, monitor, options, outlays)
+      : await pay(payer, monitor, options, outlays);
     return { ...receiptsToApi(proposal), txProposal: txProposalToApi(proposal) };
   };
 
   return {
-    sendPayment: (request) =>
+    sendPayment: (request, context) =>
       send(
         request,
         request.outlayList.map((outlay) => outlayFromApi(outlay, request.tokenId)),
+        context,
       ),
 
-    async payAddressCode({ amount: value, receiverB58Code, ...options }) {
+    async payAddressCode({ amount: value, receiverB58Code, ...options }, context) {
       if (value === 0n) throw invalidArgument("amount");
       const receiver = valid("receiver_b58_code", () => addressOfPrintable(receiverB58Code));
       if (receiver === undefined) throw invalidArgument("Neither payment request nor public address");
-      return send(options, [
-        { amount: { value, tokenId: options.tokenId }, receiver, txPrivateKey: undefined },
-      ]);
+      return send(
+        options,
+        [{ amount: { value, tokenId: options.tokenId }, receiver, txPrivateKey: undefined }],
+        context,
+      );
     },
 
-    async submitTx({ txProposal }) {
+    async submitTx({ txProposal }, context) {
       const proposal = txProposalFromApi(txProposal);
-      await submitProposal(await daemon.opened(), proposal);
+      await submitTransaction(payingEngine(context, (await daemon.opened()).engine), paymentOf(proposal));
       return receiptsToApi(proposal);
     },
   } satisfies Calls;
 }
 
-/** Pays by the engine: the payment goes on when the service is killed meanwhile. */
+/** Pays with the engine's coin selection, which waits for change if necessary. */
 async function pay(
-  { engine, monitors, attempts }: OpenDaemon,
+  engine: WalletEngine,
   monitor: Monitor,
   options: PaymentOptions,
   outlays: readonly Outlay[],
 ): Promise<TxProposal> {
   const { fee, tokenId, tombstone, maxInputUtxoValue, overrideChangeSubaddress } = options;
-  const log = await monitors.accountOf(monitor).pay({
+  const log = await engine.account(monitor.accountId).pay({
     payees: outlays.map(({ receiver, amount }) => ({ to: receiver, amount })),
     spendSubaddress: options.senderSubaddress,
     ...(overrideChangeSubaddress ? { changeSubaddress: options.changeSubaddress } : {}),
@@ -80,16 +87,13 @@ async function pay(
     ...(maxInputUtxoValue === 0n ? {} : { maxSpendableValue: maxInputUtxoValue }),
     memo: memoFromApi(options.memo),
   });
-  const proposal = await proposalOf(engine, log, outlays);
-  const publicKeys = proposal.inputs.map(({ txOut }) => txOut.publicKey);
-  const height: bigint = log.submittedBlockIndex ?? engine.heights.network;
-  await attempts.note(publicKeys, { height, tombstone: proposal.tx.prefix.tombstoneBlock });
-  return proposal;
+  return proposalOf(engine, log, outlays);
 }
 
 /** Outlays with private keys of the client's choice are paid once by those, whoever submits them how often. */
 async function payOnce(
   open: OpenDaemon,
+  payer: WalletEngine,
   monitor: Monitor,
   options: PaymentOptions,
   outlays: readonly Outlay[],
@@ -99,24 +103,28 @@ async function payOnce(
     .filter(({ status, amount }) => {
       return status === "unspent" && (maxInputUtxoValue === 0n || amount.value <= maxInputUtxoValue);
     })
-    .map((txo) => unspentTxOutOf(txo, open.attempts.of(txo.txOut.publicKey)));
+    .map((txo) => unspentTxOutOf(txo, open.attempts.of(txo)));
   const account = open.monitors.keyOf(monitor);
+  const memo = memoFromApi(options.memo);
   const order = {
     account,
     outlays,
     feeTokenId: tokenId,
     terms: await networkTerms(open.engine, tokenId, options.fee, options.tombstone),
     changeSubaddress: options.overrideChangeSubaddress ? options.changeSubaddress : subaddressIndex,
-    memoBuilder: memoBuilderOf(memoFromApi(options.memo), account),
+    memoBuilder: memoBuilderOf(memo, account),
   };
   const proposal = await buildFromSome(open.engine, order, utxos);
-  await submitProposal(open, proposal);
+  const paying = payer.account(monitor.accountId);
+  const { changeSubaddress } = order;
+  const log = await paying.register({ ...paymentOf(proposal), origin: "service", changeSubaddress, memo });
+  await paying.submit(log.id);
   return proposal;
 }
 
 /** A payment of the engine as its client knows it. */
 async function proposalOf(
-  engine: OpenDaemon["engine"],
+  engine: WalletEngine,
   log: TransactionLog,
   outlays: readonly Outlay[],
 ): Promise<TxProposal> {

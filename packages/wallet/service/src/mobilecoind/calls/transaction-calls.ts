@@ -1,3 +1,4 @@
+import type { HandlerContext } from "@connectrpc/connect";
 import {
   AccountKey,
   burnAddress,
@@ -7,22 +8,29 @@ import {
   type PublicAddress,
 } from "@mobilecoin-ts/account";
 import { txOutFromApi } from "@mobilecoin-ts/transaction";
-import { BurnRedemptionMemoBuilder, type MemoBuilder } from "@mobilecoin-ts/transaction/memos";
+import {
+  BurnRedemptionMemoBuilder,
+  DefragmentationMemoBuilder,
+  type MemoBuilder,
+} from "@mobilecoin-ts/transaction/memos";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { WalletEngine } from "../../engine/engine.ts";
+import type { FinishedTransaction, OrderMemo, WalletEngine } from "../../engine/engine.ts";
+import { findTxo } from "../../engine/find-txo.ts";
 import { accountKeyFromApi, addressFromApi, offerToApi } from "../api-messages.ts";
 import { buildFromSome, buildProposal, type ProposalOrder } from "../building/build-proposal.ts";
 import { buildSwap } from "../building/build-swap.ts";
 import { chooseUtxosToMerge, sumOf } from "../building/choose-utxos.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
+import { payingEngine } from "../guard-calls.ts";
 import { memoBuilderOf, memoFromApi, REDEMPTION_MEMO_LENGTH } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
-import { findTxo, unspentOutputs } from "../monitor-outputs.ts";
+import { unspentOutputs } from "../monitor-outputs.ts";
 import { failed, invalidArgument } from "../refusals.ts";
 import {
   type Outlay,
   outlayFromApi,
+  paymentOf,
   type TxProposal,
   takenOfferFromApi,
   txProposalToApi,
@@ -40,8 +48,10 @@ type SpendingRequest = Pick<
 export function transactionCalls(daemon: Daemon) {
   const generate = async (
     request: SpendingRequest,
+    context: HandlerContext,
     outlays: readonly Outlay[],
-    memoBuilder: (account: AccountKey) => MemoBuilder,
+    { memo, isGift = false }: { readonly memo: OrderMemo; readonly isGift?: boolean },
+    memoBuilder = (account: AccountKey): MemoBuilder => memoBuilderOf(memo, account),
   ): Promise<TxProposal> => {
     const { tokenId, changeSubaddress, fee, tombstone } = request;
     const { open, monitor, account } = await senderOf(daemon, request);
@@ -49,34 +59,43 @@ export function transactionCalls(daemon: Daemon) {
     if (outlays.length === 0) throw failed("TxBuild", "Must have at least one destination");
     const terms = await networkTerms(open.engine, tokenId, fee, tombstone);
     const order = { account, outlays, feeTokenId: tokenId, terms, changeSubaddress };
-    return buildFromSome(open.engine, { ...order, memoBuilder: memoBuilder(account) }, utxos);
+    const proposal = await buildFromSome(open.engine, { ...order, memoBuilder: memoBuilder(account) }, utxos);
+    await release(payingEngine(context, open.engine), monitor, proposal, { changeSubaddress, memo, isGift });
+    return proposal;
   };
 
   return {
-    async generateTx(request) {
+    async generateTx(request, context) {
       const outlays = request.outlayList.map((outlay) => outlayFromApi(outlay, request.tokenId));
-      const memo = memoFromApi(request.memo);
-      const proposal = await generate(request, outlays, (account) => memoBuilderOf(memo, account));
+      const proposal = await generate(request, context, outlays, { memo: memoFromApi(request.memo) });
       return { txProposal: txProposalToApi(proposal) };
     },
 
-    async generateBurnRedemptionTx(request) {
+    async generateBurnRedemptionTx(request, context) {
       const { burnAmount: value, tokenId, redemptionMemo, enableDestinationMemo } = request;
       const memo = redemptionMemo.length === 0 ? new Uint8Array(REDEMPTION_MEMO_LENGTH) : redemptionMemo;
       if (memo.length !== REDEMPTION_MEMO_LENGTH) throw invalidArgument("redemption_memo");
       const outlay = { amount: { value, tokenId }, receiver: burnAddress(), txPrivateKey: undefined };
       const options = { destinationMemo: enableDestinationMemo };
-      const proposal = await generate(request, [outlay], () => new BurnRedemptionMemoBuilder(memo, options));
+      const proposal = await generate(
+        request,
+        context,
+        [outlay],
+        { memo: { kind: "burn", redemptionMemo: memo } },
+        () => new BurnRedemptionMemoBuilder(memo, options),
+      );
       return { txProposal: txProposalToApi(proposal) };
     },
 
-    async generateTransferCodeTx(request) {
+    async generateTransferCodeTx(request, context) {
       const { value, tokenId, memo } = request;
       const mnemonic = generateMnemonic();
       const receiver = AccountKey.fromMnemonic(mnemonic).defaultSubaddress;
       const outlay = { amount: { value, tokenId }, receiver, txPrivateKey: undefined };
-      const history = memoFromApi(undefined);
-      const proposal = await generate(request, [outlay], (account) => memoBuilderOf(history, account));
+      const proposal = await generate(request, context, [outlay], {
+        memo: memoFromApi(undefined),
+        isGift: true,
+      });
       const txOutPublicKey = proposal.tx.prefix.outputs[proposal.outlays[0]!.txOutIndex]!.publicKey;
       const bip39Entropy = mnemonicEntropy(mnemonic);
       const payload = {
@@ -104,23 +123,23 @@ export function transactionCalls(daemon: Daemon) {
       return { txProposal: txProposalToApi(await buildFromSome(open.engine, order, utxos)) };
     },
 
-    async generateOptimizationTx({ monitorId, subaddress: subaddressIndex, fee, tokenId }) {
+    async generateOptimizationTx({ monitorId, subaddress: subaddressIndex, fee, tokenId }, context) {
       const { engine, monitors, attempts } = await daemon.opened();
       const monitor = monitors.get(monitorId);
       const account = monitors.keyOf(monitor);
       const terms = await networkTerms(engine, tokenId, fee);
       const free = unspentOutputs(engine, monitor, { subaddressIndex, tokenId })
         .filter(({ status }) => status === "unspent")
-        .map((txo) => unspentTxOutOf(txo, attempts.of(txo.txOut.publicKey)))
+        .map((txo) => unspentTxOutOf(txo, attempts.of(txo)))
         .filter(({ attempt }) => attempt === undefined || attempt.tombstone <= engine.heights.local);
       const inputs = chooseUtxosToMerge(free, terms.fee);
       const receiver = account.subaddress(subaddressIndex);
-      return spendAll(
-        engine,
-        { account, terms, tokenId, changeSubaddress: subaddressIndex },
-        inputs,
-        receiver,
-      );
+      // The memo tells the deposit feed of any service with these keys that the output is not a deposit.
+      const memoBuilder = new DefragmentationMemoBuilder();
+      const order = { account, terms, tokenId, memoBuilder, changeSubaddress: subaddressIndex };
+      const proposal = await spendAll(engine, order, inputs, receiver);
+      await release(payingEngine(context, engine), monitor, proposal, {});
+      return { txProposal: txProposalToApi(proposal) };
     },
 
     async generateTxFromTxOutList({ accountKey, inputList, receiver, fee, tokenId }) {
@@ -136,12 +155,10 @@ export function transactionCalls(daemon: Daemon) {
       });
       const { engine } = await daemon.opened();
       const terms = await networkTerms(engine, tokenId, fee);
-      return spendAll(
-        engine,
-        { account, terms, tokenId, changeSubaddress: 0n },
-        inputs,
-        addressFromApi(receiver),
-      );
+      const senderSubaddress = inputs[0]?.subaddressIndex ?? 0n;
+      const memoBuilder = memoBuilderOf({ kind: "history", senderSubaddress }, account);
+      const order = { account, terms, tokenId, memoBuilder, changeSubaddress: 0n };
+      return { txProposal: txProposalToApi(await spendAll(engine, order, inputs, addressFromApi(receiver))) };
     },
 
     async generateSwap(request) {
@@ -167,16 +184,27 @@ export function transactionCalls(daemon: Daemon) {
 /** Pays all that the inputs are worth, less the fee, to one address. */
 async function spendAll(
   engine: WalletEngine,
-  from: Pick<ProposalOrder, "account" | "terms" | "changeSubaddress"> & { readonly tokenId: bigint },
+  from: Pick<ProposalOrder, "account" | "terms" | "changeSubaddress" | "memoBuilder"> & {
+    readonly tokenId: bigint;
+  },
   inputs: readonly UnspentTxOut[],
   receiver: PublicAddress,
-) {
+): Promise<TxProposal> {
   const { tokenId, terms, ...order } = from;
   const value = sumOf(inputs) - terms.fee;
   if (value < 0n) throw failed("InsufficientFunds", "the inputs are worth less than the fee");
   const outlays = [{ amount: { value, tokenId }, receiver, txPrivateKey: undefined }];
-  const proposal = await buildProposal(engine, { ...order, terms, outlays, feeTokenId: tokenId }, inputs);
-  return { txProposal: txProposalToApi(proposal) };
+  return buildProposal(engine, { ...order, terms, outlays, feeTokenId: tokenId }, inputs);
+}
+
+/** Has a signed transaction checked against the caller's limits and stored. This must precede handing it to the caller. */
+async function release(
+  engine: WalletEngine,
+  monitor: Monitor,
+  proposal: TxProposal,
+  details: Pick<FinishedTransaction, "changeSubaddress" | "memo" | "isGift">,
+): Promise<void> {
+  await engine.account(monitor.accountId).register({ ...paymentOf(proposal), ...details, origin: "service" });
 }
 
 /** Who spends, where change is to go to one of the monitor's subaddresses. */
@@ -208,6 +236,6 @@ function ownOutputs(
     }
     if (tokenId !== undefined && txo.amount.tokenId !== tokenId)
       throw invalidArgument(`input_list[${i}].token_id`);
-    return unspentTxOutOf(txo, attempts.of(publicKey));
+    return unspentTxOutOf(txo, attempts.of(txo));
   });
 }

@@ -1,0 +1,278 @@
+import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
+import { bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
+import { type PaymentOutput, SdkError, type UnsignedPayment } from "@mobilecoin-ts/sdk";
+import { keyImagesOf, type Tx, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
+import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
+import type { OwnTxo } from "../accounts/account-txos.ts";
+import type { AccountWallet } from "../accounts/account-wallet.ts";
+import type { ManagedAccount, ManagedAccountContext } from "../accounts/managed-account.ts";
+import { walletOrderOf } from "../accounts/order-options.ts";
+import { receivedTxo } from "../accounts/txo-views.ts";
+import type {
+  BuiltTransaction,
+  ClaimOptions,
+  FinishedTransaction,
+  Outflow,
+  ServiceOrder,
+  SubmitOptions,
+  TransactionLog,
+} from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+import { builtOutputsOf, loggedInputOf, loggedOutputOf, spentBy } from "../logs/log-of-payment.ts";
+import type { LogRecord } from "../logs/log-record.ts";
+import { required, transactionLogOf } from "../logs/transaction-logs.ts";
+import { type Movement, openOwnOutput, outflowOf, type Spender } from "./outflow.ts";
+import { generatedKey, keyOfTransaction } from "./payment-ids.ts";
+
+/** Errors that more blocks can resolve. */
+const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
+
+/** Implements the payment methods of `ServiceAccount` on the SDK's payment pipeline. */
+export class AccountPayments {
+  readonly #account: ManagedAccount;
+  readonly #context: ManagedAccountContext;
+
+  constructor(account: ManagedAccount, context: ManagedAccountContext) {
+    this.#account = account;
+    this.#context = context;
+  }
+
+  async build(order: ServiceOrder): Promise<BuiltTransaction> {
+    const { payees, options, idempotencyKey } = await this.#walletOrder(order);
+    const { id } = await this.#logged(idempotencyKey, order.comment, (wallet) =>
+      this.#account.kind === "full"
+        ? wallet.prepare(payees, options)
+        : wallet.prepareUnsigned(payees, options),
+    );
+    return this.describe(id);
+  }
+
+  async pay(
+    order: ServiceOrder,
+    { comment = order.comment, signal }: SubmitOptions = {},
+  ): Promise<TransactionLog> {
+    this.#requireSpendKey();
+    const { payees, options, idempotencyKey } = await this.#walletOrder(order);
+    return this.#logged(idempotencyKey, comment, (wallet) =>
+      wallet.pay(payees, { ...options, ...(signal && { signal }) }),
+    );
+  }
+
+  async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
+    const { idempotencyKey, status } = this.#log(logId);
+    if (status === "failed") {
+      throw new WalletServiceError(
+        "TransactionFailed",
+        "this transaction can no longer enter the ledger, and it paid nothing; build a new one",
+        { data: { id: logId } },
+      );
+    }
+    return this.#logged(idempotencyKey, comment, (wallet) =>
+      wallet.submit(idempotencyKey, signal && { signal }),
+    );
+  }
+
+  async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
+    this.#requireSpendKey();
+    await this.#track(subaddress);
+    return this.#logged("", undefined, (wallet) => wallet.gifts.claim(code, { subaddress }));
+  }
+
+  async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
+    const { idempotencyKey } = this.#log(logId);
+    const { wallet } = this.#account.opened;
+    const payment = await wallet.payment(idempotencyKey);
+    const built = await wallet.transaction(idempotencyKey);
+    if (payment === undefined || built === undefined || "tx" in built) {
+      throw new WalletServiceError("InvalidArgument", "this transaction does not need a signature");
+    }
+    const { accountId } = txSignRequestFile.parse(await payment.signingRequest());
+    const keyImages = keyImagesOf(tx.signature);
+    const txos = built.inputs.flatMap((txOutPublicKey, i) => {
+      const keyImage = keyImages[i];
+      return keyImage === undefined ? [] : [{ txOutPublicKey, keyImage }];
+    });
+    const file = txSignResponseFile.format({
+      accountId,
+      tx: { ...tx, feeMapDigest: new Uint8Array(0) },
+      txos,
+    });
+    return this.#logged(idempotencyKey, undefined, () => wallet.acceptSigned(file));
+  }
+
+  async register(finished: FinishedTransaction): Promise<TransactionLog> {
+    const { tx, payees, changeSubaddress, authorize } = finished;
+    const { id: accountId, opened } = this.#account;
+    const { logs } = this.#context;
+    const idempotencyKey = keyOfTransaction(tx);
+    const inputs = spentBy(opened.txos, { tx });
+    const spender = this.#spender(inputs, changeSubaddress);
+    const movement = movementOf(spender, tx.prefix, inputs, payees);
+    await authorize?.(outflowOf(spender, movement));
+    // Transactions with a caller's `tx_private_key` share an output key, but each needs its own log.
+    const [first] = payees.map(({ txOut }) => txOut.publicKey).sort(compareBytes);
+    const isTaken = first === undefined || logs.find(bytesToHex(first)) !== undefined;
+    await logs.addNew([
+      {
+        ...{ id: bytesToHex(isTaken ? txHash(tx) : first), accountId, idempotencyKey, status: "signed" },
+        inputs: inputs.map(loggedInputOf),
+        outputs: payees.map((payee) =>
+          loggedOutputOf(payee, openOwnOutput(spender, payee.txOut) !== undefined),
+        ),
+        change: movement.ownOutputs.map((output) => loggedOutputOf(output, true)),
+        ...{
+          fee: tx.prefix.fee,
+          feeTokenId: tx.prefix.feeTokenId,
+          tombstoneBlockIndex: tx.prefix.tombstoneBlock,
+        },
+        ...{ submittedBlockIndex: undefined, finalizedBlockIndex: undefined },
+        ...{ createdAt: BigInt(Date.now()), comment: "" },
+      },
+    ]);
+    return this.#logged(idempotencyKey, undefined, (wallet) =>
+      wallet.adopt(idempotencyKey, tx, { isSent: false }),
+    );
+  }
+
+  async describe(logId: string): Promise<BuiltTransaction> {
+    const { idempotencyKey } = this.#log(logId);
+    const { wallet, txos, owner } = this.#account.opened;
+    const built = await wallet.transaction(idempotencyKey);
+    const payment = await wallet.payment(idempotencyKey);
+    const log = transactionLogOf(required(this.#context.logs.ofPayment(owner.id, idempotencyKey), logId));
+    if (payment === undefined || built === undefined) {
+      return { log, tx: undefined, unsigned: undefined, inputs: [], outputs: [], change: [] };
+    }
+    const { outputs } = "tx" in built ? built.tx.prefix : built.unsigned.txPrefix;
+    return {
+      log,
+      tx: "tx" in built ? built.tx : undefined,
+      unsigned: "unsigned" in built ? built.unsigned : undefined,
+      inputs: spentBy(txos, built).map((txo) => receivedTxo(owner, txo, undefined)),
+      ...builtOutputsOf(owner, payment, await payment.outputs(), outputs),
+    };
+  }
+
+  outflowOf(logId: string): Outflow {
+    const { inputs, outputs, change, fee, feeTokenId } = this.#log(logId);
+    const spent = inputs.flatMap(({ txoId }) => this.#find(txoId) ?? []);
+    return outflowOf(this.#spender(spent), {
+      ...{ inputs, change, fee: { value: fee, tokenId: feeTokenId } },
+      payees: outputs.map(({ txOut, recipient, value, tokenId }) => ({
+        txOut,
+        recipient,
+        amount: { value, tokenId },
+      })),
+    });
+  }
+
+  /** @throws WalletServiceError `SpendSubaddressRequired`, `InvalidArgument`, and the errors of `walletOrderOf`. */
+  async #walletOrder(order: ServiceOrder) {
+    const {
+      spendSubaddress,
+      changeSubaddress = spendSubaddress,
+      idempotencyKey = generatedKey(),
+      authorize,
+    } = order;
+    if (this.#account.requiresSpendSubaddress && spendSubaddress === undefined) {
+      throw new WalletServiceError(
+        "SpendSubaddressRequired",
+        "this account pays from one subaddress at a time; set spend_subaddress",
+      );
+    }
+    const { payees, options } = walletOrderOf(order, idempotencyKey, this.#context.publicKeyOf);
+    const isElsewhere = (txoId: string) => this.#find(txoId)?.subaddressIndex !== spendSubaddress;
+    const stray = spendSubaddress === undefined ? undefined : order.inputs?.find(isElsewhere);
+    if (stray !== undefined) {
+      throw new WalletServiceError("InvalidArgument", `input ${stray} does not belong to spend_subaddress`);
+    }
+    for (const index of [spendSubaddress, changeSubaddress]) await this.#track(index);
+    const check = (built: UnsignedPayment, outputs: readonly PaymentOutput[]) =>
+      authorize?.(this.#outflowOfUnsigned(built, outputs, changeSubaddress));
+    return { payees, options: { ...options, ...(authorize && { authorize: check }) }, idempotencyKey };
+  }
+
+  #outflowOfUnsigned(
+    built: UnsignedPayment,
+    outputs: readonly PaymentOutput[],
+    changeSubaddress?: bigint,
+  ): Outflow {
+    const { txPrefix } = built.unsigned;
+    const inputs = spentBy(this.#account.opened.txos, built);
+    const payees = outputs.flatMap(({ publicKey, recipient, amount }) => {
+      const txOut = txPrefix.outputs.find((one) => equalBytes(one.publicKey, publicKey));
+      return txOut && recipient && amount ? [{ txOut, recipient, amount }] : [];
+    });
+    const spender = this.#spender(inputs, changeSubaddress);
+    return outflowOf(spender, movementOf(spender, txPrefix, inputs, payees));
+  }
+
+  #spender(inputs: readonly OwnTxo[], changeSubaddress?: bigint): Spender {
+    const { id, keys, mainAddress, assigned } = this.#account;
+    const used = [changeSubaddress, ...inputs.map(({ subaddressIndex }) => subaddressIndex)];
+    return {
+      id,
+      keys,
+      mainAddress,
+      assigned,
+      otherSubaddresses: used.filter((index) => index !== undefined),
+    };
+  }
+
+  /** Makes sure that a rescan finds outputs of this subaddress too. */
+  async #track(index: bigint | undefined): Promise<void> {
+    if (index === undefined || index < this.#account.assigned.next || index >= FIRST_RESERVED_SUBADDRESS)
+      return;
+    await this.#account.lookAt(index);
+  }
+
+  #find(txoId: string): OwnTxo | undefined {
+    return this.#account.opened.txos.find(this.#context.publicKeyOf(txoId));
+  }
+
+  #log(logId: string): LogRecord {
+    const log = this.#context.logs.find(logId);
+    return required(log?.accountId === this.#account.id ? log : undefined, logId);
+  }
+
+  /** Runs a step of a payment and returns its log. @throws WalletServiceError `NotSynced` if lag may explain missing funds. */
+  async #logged(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
+    try {
+      return transactionLogOf(await this.#account.opened.logOf(...step));
+    } catch (error) {
+      if (!(error instanceof SdkError && FUNDS_ERRORS.has(error.code))) throw error;
+      const scanned = this.#account.nextBlockIndex;
+      const { network } = await this.#context.currentHeights();
+      if (scanned >= network) throw error;
+      throw new WalletServiceError(
+        "NotSynced",
+        `the account is synced to ${scanned} of ${network} blocks, and the funds found so far do not cover the payment; retry when it has caught up`,
+        { retryable: true, cause: error },
+      );
+    }
+  }
+
+  #requireSpendKey(): void {
+    if (this.#account.kind === "full") return;
+    throw new WalletServiceError(
+      "ViewOnly",
+      "this account is view-only; build an unsigned transaction, sign it with the spend key, and then submit it",
+    );
+  }
+}
+
+function movementOf(
+  spender: Spender,
+  prefix: TxPrefix,
+  inputs: readonly OwnTxo[],
+  payees: Movement["payees"],
+) {
+  const ownOutputs = prefix.outputs
+    .filter(({ publicKey }) => !payees.some(({ txOut }) => equalBytes(txOut.publicKey, publicKey)))
+    .flatMap((txOut) => openOwnOutput(spender, txOut) ?? []);
+  return {
+    ...{ payees, ownOutputs, change: ownOutputs.map(({ amount }) => amount) },
+    inputs: inputs.map(({ found }) => found.output.amount),
+    fee: { value: prefix.fee, tokenId: prefix.feeTokenId },
+  };
+}

@@ -1,0 +1,105 @@
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { retry } from "@mobilecoin-ts/runtime";
+import { SdkError } from "@mobilecoin-ts/sdk";
+import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
+import type { FinishedTransaction, TransactionLog, WalletEngine } from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+import { findTxo } from "../find-txo.ts";
+import { isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
+
+export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
+  /** The paying account. Defaults to the one that built the transaction or owns its inputs. */
+  readonly accountId?: string | undefined;
+  /** If it is set, the transaction must have been built under this key. */
+  readonly idempotencyKey?: string | undefined;
+  readonly comment?: string | undefined;
+}
+
+/** The waits before a relayed transaction is proposed again, in milliseconds (docs/protocol, 03 section 2.16.8). */
+const RELAY_DELAYS_MS = [50, 500, 500, 750, 1000];
+
+/** The rejections of a transaction that is already in the ledger. */
+const ALREADY_LANDED: ReadonlySet<string> = new Set([
+  "ContainsSpentKeyImage",
+  "ContainsExistingOutputPublicKey",
+]);
+
+/**
+ * Submits a signed transaction that a caller supplies, wherever it was built, and returns its log. Returns undefined if it
+ * belongs to none of the accounts: it is then relayed to a node and not tracked.
+ *
+ * @throws WalletServiceError `InvalidArgument`, and the errors of `ServiceAccount.submit`.
+ */
+export async function submitTransaction(
+  engine: WalletEngine,
+  submission: Submission,
+): Promise<TransactionLog | undefined> {
+  const { tx, payees, idempotencyKey, comment } = submission;
+  const known = findLog(engine, tx);
+  if (idempotencyKey !== undefined && idempotencyKey !== known?.idempotencyKey) {
+    throw new WalletServiceError(
+      "InvalidArgument",
+      "the transaction was not built with this idempotency_key",
+    );
+  }
+  const payer = known?.accountId ?? ownerOfInputs(engine, tx);
+  const accountId = submission.accountId ?? payer;
+  if (accountId === undefined) return relay(engine, tx);
+  const account = engine.account(accountId);
+  // A view-only account does not recognize its inputs before it has their key images.
+  if (payer === undefined ? account.kind === "full" && !isBehind(engine, accountId) : payer !== accountId) {
+    throw new WalletServiceError("InvalidArgument", "the transaction does not spend funds of account_id");
+  }
+  const log = known ?? (await account.register({ tx, payees, origin: "caller" }));
+  if (log.status === "built") await account.acceptSigned(log.id, tx);
+  return account.submit(log.id, comment === undefined ? {} : { comment });
+}
+
+/** Finds a log by the transaction itself, because a caller's description of it cannot be trusted. */
+function findLog(engine: WalletEngine, tx: Tx): TransactionLog | undefined {
+  const idempotencyKey = keyOfTransaction(tx);
+  const [registered] = engine.accounts.flatMap(({ id }) =>
+    engine.transactionLogs({ accountId: id, idempotencyKey }),
+  );
+  if (registered !== undefined) return registered;
+  // The id of any other log is the public key of one of its outputs.
+  for (const { publicKey } of tx.prefix.outputs) {
+    try {
+      const log = engine.transactionLog(bytesToHex(publicKey));
+      if (!isKeyOfTransaction(log.idempotencyKey)) return log;
+    } catch (error) {
+      if (!(error instanceof WalletServiceError && error.code === "TransactionLogNotFound")) throw error;
+    }
+  }
+  return undefined;
+}
+
+function ownerOfInputs(engine: WalletEngine, { prefix, signature }: Tx): string | undefined {
+  const keyImages = keyImagesOf(signature);
+  for (const { publicKey } of prefix.inputs.flatMap(({ ring }) => ring)) {
+    const { keyImage, accountId } = findTxo(engine, publicKey) ?? {};
+    if (keyImage !== undefined && keyImages.some((spent) => equalBytes(spent, keyImage))) return accountId;
+  }
+  return undefined;
+}
+
+function isBehind(engine: WalletEngine, accountId: string): boolean {
+  return engine.account(accountId).nextBlockIndex < engine.heights.network;
+}
+
+async function relay({ network }: WalletEngine, tx: Tx): Promise<undefined> {
+  let mayHaveLanded = false;
+  const outcome = await retry(
+    (attempt) =>
+      network.propose(tx, { attempt: attempt - 1 }).catch((error: unknown) => {
+        mayHaveLanded ||= !(error instanceof SdkError && error.data.taken === "no");
+        throw error;
+      }),
+    { delays: () => RELAY_DELAYS_MS, maxAttempts: RELAY_DELAYS_MS.length + 1 },
+    { isRetryable: (error) => !(error instanceof WalletServiceError) },
+  );
+  if (outcome.accepted || (mayHaveLanded && ALREADY_LANDED.has(outcome.result))) return undefined;
+  throw new SdkError("Rejected", `the node rejected the transaction: ${outcome.message}`, {
+    data: { result: outcome.result },
+  });
+}

@@ -1,0 +1,119 @@
+/**
+ * The engine as one API key may use it. Every member is listed here, so the compiler requires a decision about each new one,
+ * and everything that moves money goes through the payment service.
+ */
+import type { PaymentAccess } from "@mobilecoin-ts/sdk";
+import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
+import { WalletServiceError } from "../engine/error.ts";
+import { type ApiKey, hasPayoutRules, requireUnrestricted } from "./api-key.ts";
+import type { PaymentService } from "./payment-service.ts";
+
+export function engineForKey(engine: WalletEngine, payments: PaymentService, key: ApiKey): WalletEngine {
+  const views = new WeakMap<ServiceAccount, ServiceAccount>();
+  const viewOf = (account: ServiceAccount): ServiceAccount => {
+    const view = views.get(account) ?? accountForKey(account, payments, key);
+    views.set(account, view);
+    return view;
+  };
+  return {
+    get heights() {
+      return engine.heights;
+    },
+    get accounts() {
+      return engine.accounts.map(viewOf);
+    },
+    get ledger() {
+      return engine.ledger;
+    },
+    get records() {
+      return engine.records;
+    },
+    get network() {
+      return {
+        networkState: (...args) => engine.network.networkState(...args),
+        provenTxOuts: (...args) => engine.network.provenTxOuts(...args),
+        ...(engine.network.fogResolver && { fogResolver: engine.network.fogResolver.bind(engine.network) }),
+        propose: (...args) => payments.relay(key, ...args),
+      } satisfies PaymentAccess;
+    },
+    networkState: () => engine.networkState(),
+    account: (id) => viewOf(engine.account(id)),
+    createAccount: async (options) => viewOf(await engine.createAccount(options)),
+    importAccount: async (keys, options) => viewOf(await engine.importAccount(keys, options)),
+    async removeAccount(id) {
+      requireUnrestricted(key, "remove an account");
+      await engine.removeAccount(id);
+    },
+    findAddress: (address) => engine.findAddress(address),
+    txo: (by) => engine.txo(by),
+    transactionLog: (id) => engine.transactionLog(id),
+    transactionLogs: (filter) => engine.transactionLogs(filter),
+    transaction: (logId) => payments.transaction(key, logId),
+    deposits: (...args) => engine.deposits(...args),
+    nextDeposit: (...args) => engine.nextDeposit(...args),
+    watch: (listener) => engine.watch(listener),
+    takeOver: operatorOnly,
+    changePassphrase: operatorOnly,
+    close: operatorOnly,
+    [Symbol.asyncDispose]: operatorOnly,
+  };
+}
+
+function accountForKey(account: ServiceAccount, payments: PaymentService, key: ApiKey): ServiceAccount {
+  const { id, kind, keyDerivationVersion, mainAddress, hasFog } = account;
+  return {
+    ...{ id, kind, keyDerivationVersion, mainAddress, hasFog },
+    get name() {
+      return account.name;
+    },
+    get requiresSpendSubaddress() {
+      return account.requiresSpendSubaddress;
+    },
+    get firstBlockIndex() {
+      return account.firstBlockIndex;
+    },
+    get nextBlockIndex() {
+      return account.nextBlockIndex;
+    },
+    get nextSubaddressIndex() {
+      return account.nextSubaddressIndex;
+    },
+    get isResyncing() {
+      return account.isResyncing;
+    },
+
+    build: (order) => payments.build(key, id, order),
+    pay: (order, options) => payments.pay(key, id, order, options),
+    register: (transaction) => payments.register(key, id, transaction),
+    submit: (logId, options) => payments.submit(key, id, logId, options),
+    claimGift: (code, options) => payments.claimGift(key, id, code, options),
+    describe: (logId) => payments.describe(key, id, logId),
+    secrets() {
+      const secrets = account.secrets();
+      // The spend key would bypass every limit.
+      if (!hasPayoutRules(key)) return secrets;
+      return { name: secrets.name, accountKey: undefined, viewAccountKey: secrets.viewAccountKey };
+    },
+
+    rename: (name) => account.rename(name),
+    requireSpendSubaddress: (isRequired) => account.requireSpendSubaddress(isRequired),
+    resync: () => account.resync(),
+    assignAddress: (comment) => account.assignAddress(comment),
+    lookAt: (...args) => account.lookAt(...args),
+    addressAt: (index) => account.addressAt(index),
+    assignedAddress: (index) => account.assignedAddress(index),
+    addresses: (page) => account.addresses(page),
+    balances: () => account.balances(),
+    balancesOf: (index) => account.balancesOf(index),
+    txos: (filter) => account.txos(filter),
+    outflowOf: (logId) => account.outflowOf(logId),
+    isSenderOf: (txo, address) => account.isSenderOf(txo, address),
+    acceptSigned: (logId, tx) => account.acceptSigned(logId, tx),
+    unsyncedTxos: () => account.unsyncedTxos(),
+    acceptKeyImages: (txos) => account.acceptKeyImages(txos),
+  };
+}
+
+async function operatorOnly(): Promise<never> {
+  throw new WalletServiceError("Forbidden", "this operation is not available through an API key");
+}

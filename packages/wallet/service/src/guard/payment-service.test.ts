@@ -1,0 +1,244 @@
+import { AccountKey, burnAddress, type PublicAddress } from "@mobilecoin-ts/account";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
+import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import type { ServiceOrder } from "../engine/engine.ts";
+import { submitTransaction } from "../engine/payments/submit-transaction.ts";
+import { openGuarded } from "../open-guarded.ts";
+import { printableAddress } from "../records/shapes.ts";
+import { eventually } from "../testing/eventually.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
+import type { ApiKeySettings } from "./api-key.ts";
+
+const accountKey = AccountKey.random();
+const customer = AccountKey.random().defaultSubaddress;
+const mob = (value: bigint) => ({ value, tokenId: 0n });
+const limit = (value: bigint) => new Map([[0n, value]]);
+const order = (
+  value: bigint,
+  more: Partial<ServiceOrder> = {},
+  to: PublicAddress = customer,
+): ServiceOrder => ({
+  payees: [{ to, amount: mob(value) }],
+  ...more,
+});
+
+let network: MemoryLedger;
+
+beforeEach(() => {
+  network = ledgerOfStrangers();
+  network.fund(accountKey.defaultSubaddress, [10n * MOB, 10n * MOB, 10n * MOB]);
+});
+
+async function openService(store: Store = memoryStore()) {
+  const engine = await testEngine({ network, store });
+  const guarded = await openGuarded({ engine, apiKey: "operator" });
+  const { guard } = guarded;
+  const close = async () => {
+    await guarded.close();
+    await engine.close();
+  };
+  onTestFinished(close);
+  const { id } = engine.accounts[0] ?? (await engine.importAccount({ accountKey }));
+  await inStep(engine, network);
+  const operator = await guard.identify({ caller: { apiKey: "operator" }, method: "", scope: "manage" });
+  const engineOf = (apiKey: string) => guard.admit({ caller: { apiKey }, method: "", scope: "read" });
+  const newKey = async (settings: Partial<ApiKeySettings>) => {
+    const none = {
+      callsPerMinute: undefined,
+      dailyLimits: undefined,
+      approvalAbove: undefined,
+      allowedAddresses: undefined,
+    };
+    return (
+      await guard.createKey(operator, { name: "test", scopes: ["read", "submit"], ...none, ...settings })
+    ).secret;
+  };
+  const accountOf = async (apiKey: string) => (await engineOf(apiKey)).account(id);
+  return {
+    ...{ engine, guard, close, newKey, engineOf, accountOf, account: engine.account(id) },
+    restricted: async (settings: Partial<ApiKeySettings>) => accountOf(await newKey(settings)),
+    approveLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, true),
+    paid: (logId: string) => eventually(() => expect(engine.transactionLog(logId).status).toBe("succeeded")),
+  };
+}
+
+async function copyOf(store: Store): Promise<Store> {
+  const copy = memoryStore();
+  for (const name of await store.names("")) {
+    const record = await store.get(name);
+    await copy.update(name, () => record);
+  }
+  return copy;
+}
+
+describe("daily limits", () => {
+  const exceeded = { code: "LimitExceeded" };
+
+  test("include the fee, hold across a restart, and release a payment that expired", async () => {
+    const store = memoryStore();
+    const first = await openService(store);
+    const secret = await first.newKey({ dailyLimits: limit(5n * MOB + 2n * FEE) });
+    const account = await first.accountOf(secret);
+    await expect(account.pay(order(5n * MOB + 2n * FEE))).rejects.toMatchObject(exceeded);
+    const paid = await account.pay(order(4n * MOB, { idempotencyKey: "1" }));
+    expect(await account.pay(order(4n * MOB, { idempotencyKey: "1" }))).toMatchObject({ id: paid.id });
+    const reused = account.pay(order(3n * MOB, { idempotencyKey: "1" }));
+    await expect(reused).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+    const { log } = await account.build(order(MOB, { tombstoneBlock: 5n }));
+    await first.close();
+
+    const second = await openService(store);
+    const again = await second.accountOf(secret);
+    await expect(again.pay(order(1n))).rejects.toMatchObject(exceeded);
+    for (let block = 0; block < 5; block++) network.fund(customer, [1n]);
+    await eventually(() => expect(second.engine.transactionLog(log.id).status).toBe("failed"));
+    await expect(again.pay(order(MOB))).resolves.toBeDefined();
+  });
+
+  test("apply to a retry with a higher fee", async () => {
+    const service = await openService();
+    const account = await service.restricted({ dailyLimits: limit(2n * MOB), maxFees: limit(9n * MOB) });
+    const rejected = account.pay(order(MOB, { idempotencyKey: "1", fee: mob(1n) }));
+    await expect(rejected).rejects.toMatchObject({ code: "Rejected" });
+    await expect(account.pay(order(MOB, { idempotencyKey: "1", fee: mob(2n * MOB) }))).rejects.toMatchObject(
+      exceeded,
+    );
+    await expect(account.pay(order(MOB, { idempotencyKey: "1", fee: mob(MOB) }))).resolves.toBeDefined();
+  });
+
+  test("count payments that a restored backup does not know of", async () => {
+    const store = memoryStore();
+    const original = await openService(store);
+    const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
+    const backup = await copyOf(store);
+    const withdrawal = order(4n * MOB, { idempotencyKey: "1" });
+    await original.paid((await (await original.accountOf(secret)).pay(withdrawal)).id);
+    await original.close();
+
+    const account = await (await openService(backup)).accountOf(secret);
+    await expect(account.pay(order(MOB))).rejects.toMatchObject(exceeded);
+    expect(await account.pay(withdrawal)).toMatchObject({
+      status: "succeeded",
+      outputs: [{ amount: mob(4n * MOB) }],
+    });
+    await expect(account.pay(order(MOB - 2n * FEE))).resolves.toBeDefined();
+  });
+
+  test("exempt only outputs that the account can spend", async () => {
+    const account = await (await openService()).restricted({ dailyLimits: limit(MOB) });
+    const own = accountKey.defaultSubaddress;
+    const double = (key: Uint8Array) => Point.decode(key).multiply(Scalar.fromBigInt(2n)).encode();
+    const lookalikes = [
+      { ...own, viewPublicKey: customer.viewPublicKey },
+      { ...own, spendPublicKey: customer.spendPublicKey },
+      { ...own, viewPublicKey: double(own.viewPublicKey), spendPublicKey: double(own.spendPublicKey) },
+    ];
+    for (const to of lookalikes)
+      await expect(account.pay(order(9n * MOB, {}, to))).rejects.toMatchObject(exceeded);
+    await expect(account.pay(order(9n * MOB, {}, own))).resolves.toBeDefined();
+  });
+
+  test("apply to a transaction that another key built, however it is reached", async () => {
+    const service = await openService();
+    const big = order(9n * MOB, { idempotencyKey: "1" });
+    const { log, tx } = await service.account.build(big);
+    const engine = await service.engineOf(await service.newKey({ dailyLimits: limit(MOB) }));
+    const account = engine.account(log.accountId);
+    const calls = [
+      () => account.build(big),
+      () => account.pay(big),
+      () => account.submit(log.id),
+      () => account.describe(log.id),
+      () => engine.transaction(log.id),
+      () => submitTransaction(engine, { tx: tx!, payees: [] }),
+    ];
+    for (const call of calls) await expect(call()).rejects.toMatchObject(exceeded);
+    await expect(engine.network.propose(tx!)).rejects.toMatchObject({ code: "Forbidden" });
+    expect(network.proposed).toEqual([]);
+  });
+});
+
+test("a key with any payout rule has a fee cap", async () => {
+  const account = await (await openService()).restricted({ allowedAddresses: [printableAddress(customer)] });
+  await expect(account.pay(order(1n, { fee: mob(10n * FEE + 1n) }))).rejects.toMatchObject({
+    code: "LimitExceeded",
+  });
+  await expect(account.pay(order(1n, { fee: mob(10n * FEE) }))).resolves.toBeDefined();
+});
+
+test("a read key gets a transaction only after it has been submitted", async () => {
+  const service = await openService();
+  const { log } = await service.account.build(order(MOB));
+  const reader = await service.engineOf(await service.newKey({ scopes: ["read"] }));
+  await expect(reader.transaction(log.id)).rejects.toMatchObject({ code: "Forbidden" });
+  await service.account.submit(log.id);
+  await expect(reader.transaction(log.id)).resolves.toBeDefined();
+});
+
+describe("an approval", () => {
+  const needed = { code: "ApprovalNeeded" };
+
+  test("does not cover a higher fee or another redemption memo", async () => {
+    const service = await openService();
+    const account = await service.restricted({ approvalAbove: limit(MOB) });
+    const burn = (byte: number, fee: bigint) =>
+      order(
+        2n * MOB,
+        { fee: mob(fee), memo: { kind: "burn", redemptionMemo: new Uint8Array(64).fill(byte) } },
+        burnAddress(),
+      );
+    await expect(account.pay(burn(1, FEE))).rejects.toMatchObject(needed);
+    await service.approveLast();
+    await expect(account.pay(burn(1, 2n * FEE))).rejects.toMatchObject(needed);
+    await expect(account.pay(burn(2, FEE))).rejects.toMatchObject(needed);
+    await expect(account.pay(burn(1, FEE))).resolves.toBeDefined();
+  });
+
+  test("of a gift covers a gift with a new address, but no other payee", async () => {
+    const service = await openService();
+    const account = await service.restricted({ approvalAbove: limit(MOB) });
+    const gift = () => order(2n * MOB, { isGift: true }, AccountKey.random().defaultSubaddress);
+    await expect(account.build(gift())).rejects.toMatchObject(needed);
+    await service.approveLast();
+    await expect(account.build(order(2n * MOB))).rejects.toMatchObject(needed);
+    await expect(account.submit((await account.build(gift())).log.id)).resolves.toBeDefined();
+  });
+});
+
+describe("a payment", () => {
+  test("that was built elsewhere is logged and tracked, but not for a key with limits", async () => {
+    const [signer, service] = [await openService(), await openService()];
+    const { tx, outputs: payees } = await signer.account.build(order(MOB));
+    const limited = await service.engineOf(await service.newKey({ dailyLimits: limit(9n * MOB) }));
+    await expect(submitTransaction(limited, { tx: tx!, payees })).rejects.toMatchObject({
+      code: "Forbidden",
+    });
+    const log = await submitTransaction(await service.engineOf("operator"), {
+      tx: tx!,
+      payees,
+      comment: "cold",
+    });
+    expect(log).toMatchObject({ comment: "cold", submittedBlockIndex: 2n, outputs: [{ amount: mob(MOB) }] });
+    await service.paid(log!.id);
+    expect(await submitTransaction(service.engine, { tx: tx!, payees })).toMatchObject({ id: log!.id });
+  });
+
+  test("cannot name inputs of another subaddress than spend_subaddress", async () => {
+    const { account } = await openService();
+    const inputs = [account.txos()[0]!.id];
+    await expect(account.pay(order(MOB, { inputs, spendSubaddress: 1n }))).rejects.toMatchObject({
+      code: "InvalidArgument",
+    });
+  });
+
+  test("reports lag instead of insufficient funds", async () => {
+    Object.assign(network, { heights: network.networkState.bind(network) });
+    const { account } = await openService();
+    await expect(account.pay(order(40n * MOB))).rejects.toMatchObject({ code: "InsufficientFunds" });
+    const state = await network.networkState();
+    vi.spyOn(network, "networkState").mockResolvedValue({ ...state, blockCount: 9n });
+    await expect(account.pay(order(40n * MOB))).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+  });
+});

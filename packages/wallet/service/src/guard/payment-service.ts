@@ -1,0 +1,124 @@
+import type { PaymentAccess } from "@mobilecoin-ts/sdk";
+import type { Tx } from "@mobilecoin-ts/transaction";
+import type {
+  BuiltTransaction,
+  ClaimOptions,
+  FinishedTransaction,
+  ServiceOrder,
+  SubmitOptions,
+  TransactionLog,
+  WalletEngine,
+} from "../engine/engine.ts";
+import { WalletServiceError } from "../engine/error.ts";
+import { generatedKey, keyOfTransaction } from "../engine/payments/payment-ids.ts";
+import { type ApiKey, requireUnrestricted } from "./api-key.ts";
+import type { PayoutGuard } from "./payout-guard.ts";
+
+/**
+ * The one way in which the APIs move money or reveal a transaction that could. Every method takes the caller's API key,
+ * and otherwise works like the engine's method of the same name. They throw the errors of `PayoutGuard.run` too.
+ */
+export class PaymentService {
+  readonly #engine: WalletEngine;
+  readonly #guard: PayoutGuard;
+
+  constructor(engine: WalletEngine, guard: PayoutGuard) {
+    this.#engine = engine;
+    this.#guard = guard;
+  }
+
+  async build(key: ApiKey, accountId: string, order: ServiceOrder): Promise<BuiltTransaction> {
+    const built = await this.#order(key, accountId, order, (checked) =>
+      this.#engine.account(accountId).build(checked),
+    );
+    // The idempotency key may name a transaction that another API key built.
+    return this.#withLog(key, built.log, async () => built);
+  }
+
+  pay(key: ApiKey, accountId: string, order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog> {
+    return this.#order(key, accountId, order, (checked) =>
+      this.#engine.account(accountId).pay(checked, options),
+    );
+  }
+
+  async register(key: ApiKey, accountId: string, transaction: FinishedTransaction): Promise<TransactionLog> {
+    // Only a transaction's builder knows who its outputs pay.
+    if (transaction.origin === "caller")
+      requireUnrestricted(key, "submit a transaction that was built elsewhere");
+    return this.#guard.run(
+      key,
+      { ...transaction, accountId },
+      keyOfTransaction(transaction.tx),
+      (authorize) => this.#engine.account(accountId).register({ ...transaction, authorize }),
+    );
+  }
+
+  async submit(
+    key: ApiKey,
+    accountId: string,
+    logId: string,
+    options?: SubmitOptions,
+  ): Promise<TransactionLog> {
+    const log = this.#engine.transactionLog(logId);
+    return this.#withLog(key, log, () => this.#engine.account(accountId).submit(logId, options));
+  }
+
+  /** A claim spends only the gift, so no limit applies. */
+  claimGift(_key: ApiKey, accountId: string, code: string, options?: ClaimOptions): Promise<TransactionLog> {
+    return this.#engine.account(accountId).claimGift(code, options);
+  }
+
+  /** Proposes a transaction that belongs to none of the accounts, as far as the service can see. */
+  async relay(
+    key: ApiKey,
+    ...proposal: Parameters<PaymentAccess["propose"]>
+  ): ReturnType<PaymentAccess["propose"]> {
+    requireUnrestricted(key, "submit a transaction that was built elsewhere");
+    return this.#engine.network.propose(...proposal);
+  }
+
+  transaction(key: ApiKey, logId: string): Promise<Tx | undefined> {
+    return this.#reveal(key, logId, () => this.#engine.transaction(logId));
+  }
+
+  describe(key: ApiKey, accountId: string, logId: string): Promise<BuiltTransaction> {
+    return this.#reveal(key, logId, () => this.#engine.account(accountId).describe(logId));
+  }
+
+  #order<T>(
+    key: ApiKey,
+    accountId: string,
+    order: ServiceOrder,
+    step: (checked: ServiceOrder) => Promise<T>,
+  ): Promise<T> {
+    const { idempotencyKey = generatedKey() } = order;
+    return this.#guard.run(key, { ...order, accountId }, idempotencyKey, (authorize) =>
+      step({ ...order, idempotencyKey, authorize }),
+    );
+  }
+
+  /** Anyone who has a signed transaction can send it, so reading one before it is submitted amounts to building it. */
+  async #reveal<T>(key: ApiKey, logId: string, read: () => Promise<T>): Promise<T> {
+    const log = this.#engine.transactionLog(logId);
+    if (log.status === "signed" && !key.scopes.includes("build") && !key.scopes.includes("submit")) {
+      throw new WalletServiceError(
+        "Forbidden",
+        `this transaction has not been submitted, so API key ${key.id} needs the scope build or submit to read it`,
+      );
+    }
+    return log.status === "signed" ? this.#withLog(key, log, read) : read();
+  }
+
+  /** Runs a step for a stored transaction. If it has not been submitted yet, it counts against the key first. */
+  #withLog<T>(
+    key: ApiKey,
+    { id, accountId, idempotencyKey, status }: TransactionLog,
+    step: () => Promise<T>,
+  ): Promise<T> {
+    if (status !== "built" && status !== "signed") return step();
+    return this.#guard.run(key, { accountId, idempotencyKey }, idempotencyKey, async (authorize) => {
+      await authorize(this.#engine.account(accountId).outflowOf(id));
+      return step();
+    });
+  }
+}
