@@ -151,6 +151,7 @@ export const METHOD_ACCESS = {
   "GET /approvals/pending": scope("read"),
   "GET /audit-log": scope("manage"),
   "GET /deposits": scope("read"),
+  "GET /deposits/uncertain": scope("read"),
   "GET /keys": scope("manage"),
   "GET /webhooks": scope("manage"),
   "POST /approvals": scope("approve"),

@@ -99,7 +99,7 @@ export class TransactionLogs {
     for (const log of this.#candidates(filter)) {
       if (accountId !== undefined && log.accountId !== accountId) continue;
       if (status !== undefined && log.status !== status) continue;
-      if (idempotencyKey === undefined || log.idempotencyKey === idempotencyKey) yield log;
+      if (idempotencyKey === undefined ? !isClaim(log) : log.idempotencyKey === idempotencyKey) yield log;
     }
   }
 
@@ -194,6 +194,11 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
 function loggedOutputOf(output: LogOutput): LoggedOutput {
   const { txoId, value, tokenId, txOut, recipient, confirmationNumber } = output;
   return { txoId, amount: { value, tokenId }, publicKey: txOut.publicKey, recipient, confirmationNumber };
+}
+
+/** Clients show every listed log as money sent, so a gift claim appears only as a received output, as in full-service. */
+function isClaim({ idempotencyKey }: LogRecord): boolean {
+  return /^claimGift [0-9a-f]{64}$/.test(idempotencyKey);
 }
 
 function keyOf(accountId: string, idempotencyKey: string): string {
