@@ -25,9 +25,17 @@ export function withEnvironment(
 export function letVariablesSayNo(command: Command): void {
   for (const option of command.options) {
     const isFlag = !option.required && !option.optional;
-    if (isFlag && NO.test(process.env[option.envVar ?? ""] ?? "yes")) delete option.envVar;
+    if (isFlag && NO.test(process.env[option.envVar ?? ""]?.trim() ?? "yes")) delete option.envVar;
   }
   for (const inner of command.commands) letVariablesSayNo(inner);
+}
+
+/** Treats blank variables as unset, because container templates define every variable whether or not it has a value. */
+export function ignoreBlankVariables(command: Command, except: readonly string[]): void {
+  for (const option of command.options) {
+    const { envVar = "" } = option;
+    if (process.env[envVar]?.trim() === "" && !except.includes(envVar)) delete option.envVar;
+  }
 }
 
 /** An argument that a variable can give too. */

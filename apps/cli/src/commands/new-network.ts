@@ -77,6 +77,6 @@ The second line of the file is the key as consensus-node takes it.
       ),
     )
     .action((user: string, { clientAuthTokenSecret }: { readonly clientAuthTokenSecret: string }) =>
-      printClientToken(terminal, clientAuthTokenSecret, user),
+      printClientToken(terminal, clientAuthTokenSecret.trim(), user),
     );
 }

@@ -107,7 +107,7 @@ export function addTokenOptions(command: Command): Command {
 /** The secret that tokens are made with, where they are asked for. @throws CliError where it is none */
 export function tokenSecretOf({ clientAuthTokenSecret: text }: TokenOptions): Uint8Array | undefined {
   if (text === undefined) return undefined;
-  if (/^[0-9a-fA-F]{64}$/.test(text)) return hexToBytes(text);
+  if (/^[0-9a-fA-F]{64}$/.test(text.trim())) return hexToBytes(text.trim());
   throw new CliError("the secret for client tokens is not 64 hex digits", {
     advice: "make one with: openssl rand -hex 32",
   });

@@ -6,7 +6,7 @@ import {
 import type { Command } from "commander";
 import { printLine, printTable, type Terminal } from "../terminal.ts";
 import { readForeignWallet } from "../wallet-service/foreign-wallet.ts";
-import { readNewPassphrase, readPassphrase } from "../wallet-service/passphrase.ts";
+import { readNewPassphrase, readPassphrases, tryPassphrases } from "../wallet-service/passphrase.ts";
 
 /** Options of the service itself. */
 interface FolderOptions {
@@ -44,9 +44,11 @@ export function addWalletServiceKeepingCommands(service: Command, terminal: Term
     .option("--new-passphrase-file <file>", "has it; else MC_CHANGED_PASSWORD has it, or it is asked for")
     .action(async (_options: unknown, command: Command) => {
       const options = command.optsWithGlobals<PassphraseOptions>();
-      const current = await readPassphrase(options.walletDb, options.passphraseFile, terminal);
+      const current = await readPassphrases(options.walletDb, options.passphraseFile, terminal);
       const next = await readNewPassphrase(options.newPassphraseFile, terminal);
-      await changeWalletServicePassphrase(options.walletDb, current, next);
+      await tryPassphrases(current, (passphrase) =>
+        changeWalletServicePassphrase(options.walletDb, passphrase, next),
+      );
       printLine(terminal, "changed; backups from before open by the former passphrase");
     });
   service
@@ -56,8 +58,8 @@ export function addWalletServiceKeepingCommands(service: Command, terminal: Term
     .action((path: string) => preview(path, terminal));
 }
 
-function preview(path: string, terminal: Terminal): void {
-  using wallet = readForeignWallet(path);
+async function preview(path: string, terminal: Terminal): Promise<void> {
+  using wallet = await readForeignWallet(path);
   const { accounts, gifts, monitors } = wallet;
   printLine(terminal, `${accounts.length} accounts, ${gifts.length} gift codes, ${monitors.length} monitors`);
   const rows = accounts.map(({ id, summary }) => [

@@ -12,6 +12,7 @@ interface NewKeyOptions extends RunningServiceOptions {
   readonly scopes: readonly string[];
   readonly callsPerMinute?: number;
   readonly dailyLimit?: Readonly<Record<string, string>>;
+  readonly maxFee?: Readonly<Record<string, string>>;
   readonly approvalAbove?: Readonly<Record<string, string>>;
   readonly allow?: readonly string[];
 }
@@ -51,6 +52,11 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
       "most that it pays a day, in smallest units: 0:5000000000000",
       valueOfToken,
     )
+    .option(
+      "--max-fee <token:value...>",
+      "highest fee for one transaction, in smallest units: 0:4000000000",
+      valueOfToken,
+    )
     .option("--approval-above <token:value...>", "what another key has to approve", valueOfToken)
     .option("--allow <address...>", "whom it may pay; everybody unless given", collectList())
     .action(async (name: string, options: NewKeyOptions) => {
@@ -59,6 +65,7 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
         scopes: options.scopes,
         calls_per_minute: options.callsPerMinute,
         daily_limits: options.dailyLimit,
+        max_fees: options.maxFee,
         approval_above: options.approvalAbove,
         allowed_addresses: options.allow,
       });

@@ -1,19 +1,17 @@
-import { type EngineOptions, startWalletService } from "@mobilecoin-ts/wallet-service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../command-context.ts";
-import { collectList, logOption, withEnvironment } from "../environment.ts";
-import { printLine } from "../terminal.ts";
+import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../environment.ts";
 import { userPath } from "../user-path.ts";
-import { readForeignWallet } from "../wallet-service/foreign-wallet.ts";
+import { allowedHostOption, allowedOriginOption } from "../wallet-service/allowed-callers.ts";
 import { networkInEnvironment } from "../wallet-service/network-in-environment.ts";
 import {
-  type NetworkSourceOptions,
-  networkNamed,
-  openNetworkSource,
-} from "../wallet-service/network-source.ts";
-import { readPassphrase } from "../wallet-service/passphrase.ts";
-import { runServer } from "./server-options.ts";
+  conflictOf,
+  runWalletService,
+  type WalletServiceOptions,
+  warnAboutEnvFile,
+} from "../wallet-service/run-service.ts";
+import { impliedNetwork } from "../wallet-service/service-network.ts";
 import { uriOf } from "./service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "./shared-options.ts";
 import { addApprovalCommands } from "./wallet-service-approvals.ts";
@@ -21,28 +19,11 @@ import { addWalletServiceKeepingCommands } from "./wallet-service-keeping.ts";
 import { addWalletServiceKeyCommands } from "./wallet-service-keys.ts";
 import { addWebhookCommands } from "./wallet-service-webhooks.ts";
 
-type MergingLimits = NonNullable<EngineOptions["merging"]>;
-
-interface WalletServiceOptions extends NetworkSourceOptions {
-  readonly network: string;
-  readonly peer: readonly string[];
-  readonly passphraseFile?: string;
-  readonly standby: boolean;
-  readonly takeOver?: string;
-  readonly listenHost: string;
-  readonly listenPort: number;
-  readonly allowedOrigin: readonly string[];
-  readonly depositsWebhookUrl?: string;
-  readonly merge?: MergingLimits;
-  readonly mobilecoind: boolean;
-  readonly mobilecoindListenUri: ServiceUri;
-  readonly mobilecoindJsonPort: number;
-  readonly log: string;
-}
+type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
 
 const MOBILECOIND_URI = "insecure-mobilecoind://127.0.0.1:4444/";
 
-/** `mobilecoin wallet-service`: full-service and mobilecoind in one; names of options and variables are theirs. */
+/** Adds `mobilecoin wallet-service`, which replaces full-service and mobilecoind and accepts full-service's options and variables. */
 export function addWalletServiceCommand(program: Command, { terminal }: CommandContext): void {
   const command = withEnvironment(program.command("wallet-service"), {
     "--network": "MC_WALLET_NETWORK",
@@ -55,7 +36,13 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--poll-interval": "MC_POLL_INTERVAL",
     "--listen-host": "MC_LISTEN_HOST",
     "--listen-port": "MC_LISTEN_PORT",
-    "--allowed-origin": "MC_ALLOWED_ORIGIN",
+    "--chain-id": "MC_CHAIN_ID",
+    "--offline": "MC_OFFLINE",
+    "--ledger-db-bootstrap": "MC_LEDGER_DB_BOOTSTRAP",
+    "--watcher-db": "MC_WATCHER_DB",
+    "--fog-ingest-enclave-css": "MC_FOG_INGEST_ENCLAVE_CSS",
+    "--validator": "MC_VALIDATOR",
+    "--t3-api-key": "T3_API_KEY",
     "--deposits-webhook-url": "MC_DEPOSITS_WEBHOOK_URL",
   })
     .description(
@@ -63,55 +50,79 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .option(
       "--network <name>",
-      "mainnet, testnet, local (that of: mobilecoin devnet), or a file that describes another",
+      "mainnet, testnet, local (a running devnet), or a file that describes a network (default: inferred from --chain-id or --peer)",
     )
-    .option("--wallet-db <folder>", "everything that the service keeps, encrypted", "wallet-service")
-    .option("--passphrase-file <file>", "has the passphrase; else MC_PASSWORD has it, or it is asked for")
-    .option("--standby", "wait while another service has the folder, and then go on with it", false)
+    .option("--chain-id <id>", "the network's chain id, such as main or test", (text: string) => text.trim())
+    .option("--wallet-db <folder>", "directory of the encrypted wallet store", "wallet-service")
+    .option(
+      "--passphrase-file <file>",
+      "read the passphrase from this file (default: $MC_PASSWORD, or prompt)",
+    )
+    .option("--standby", "wait until no other service uses the wallet directory, then start", false)
     .option(
       "--take-over <path>",
-      "take over accounts, history and payments under way from full-service's database file or mobilecoind's folder; MC_TAKE_OVER_PASSWORD has its password",
+      "migrate accounts, history and pending payments from full-service's database file or mobilecoind's directory (password: $MC_TAKE_OVER_PASSWORD)",
     )
     .option(
       "--tx-source-url <archive...>",
-      "archive of blocks, from which the service keeps a ledger of its own; not trusted; may be repeated",
+      "sync a local ledger from this block archive, which need not be trusted; may be repeated",
       collectList(userPath),
       [],
     )
-    .option("--ledger-db <folder>", "where that ledger is; without archives, one that another process keeps")
+    .option(
+      "--ledger-db <folder>",
+      "directory of the ledger; without --tx-source-url, another process must sync it",
+    )
+    .option("--ledger-db-bootstrap <folder>", "if the ledger is empty, initialize it with a copy of this one")
+    .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
+    .option(
+      "--offline",
+      "run without a network: read the local ledger and build transactions, but do not submit them",
+    )
     .option(
       "--peer <uri...>",
-      "consensus nodes in place of the network's own; may be repeated",
+      "consensus node to use instead of the network's defaults; may be repeated",
       collectList(),
       [],
     )
-    .option("--quorum-set <json>", "which nodes have to agree on blocks, as for ledger-sync (default: all)")
-    .option("--poll-interval <seconds>", "between questions for new blocks", parseSeconds, 1)
-    .option("--listen-host <host>", "address to listen on; whoever reaches it may pay", "127.0.0.1")
-    .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9090)
+    .option("--quorum-set <json>", "the nodes that must agree on a block, as for ledger-sync (default: all)")
+    .option("--validator <uri>", "not supported; use --ledger-db with mobilecoin ledger-sync")
     .option(
-      "--allowed-origin <origin...>",
-      "web page that may call, or * for all; may be repeated",
-      collectList(),
-      [],
+      "--fog-ingest-enclave-css <file>",
+      "SIGSTRUCT of the Fog ingest enclave to trust (default: the network's)",
     )
-    .option("--deposits-webhook-url <url>", "is told which accounts have received something")
+    .option("--poll-interval <seconds>", "time between checks for new blocks", parseSeconds, 1)
+    .option(
+      "--listen-host <host>",
+      "address to listen on; without an API key, any client that reaches it can spend",
+      "127.0.0.1",
+    )
+    .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9090)
+    .addOption(allowedHostOption())
+    .addOption(allowedOriginOption())
+    .option("--deposits-webhook-url <url>", "notify this URL of the accounts that have received funds")
     .addOption(
-      new Option("--mobilecoind-listen-uri <uri>", "where mobilecoind's API is served by gRPC")
+      new Option("--t3-uri <uri>", "report received payments to this T3 server")
+        .env("T3_URI")
+        .argParser(uriOf("t3")),
+    )
+    .option("--t3-api-key <key>", "API key for the T3 server")
+    .addOption(
+      new Option("--mobilecoind-listen-uri <uri>", "where to serve mobilecoind's gRPC API")
         .env("MC_LISTEN_URI")
         .default(new ServiceUri("mobilecoind", MOBILECOIND_URI), MOBILECOIND_URI)
         .argParser(uriOf("mobilecoind")),
     )
     .option(
       "--mobilecoind-json-port <port>",
-      "where the same is served as JSON, on the host of --listen-host",
+      "port of mobilecoind's JSON API, on the address of --listen-host",
       parseWholeNumber(0, 65_535),
       4445,
     )
-    .option("--no-mobilecoind", "without mobilecoind's API")
+    .option("--no-mobilecoind", "do not serve mobilecoind's APIs")
     .option(
       "--merge <token:payable:fees...>",
-      "merge small outputs, so that an account can always pay so much at once, for so much in fees a day, in smallest units: 0:500000000000000:8000000000",
+      "merge small outputs until one transaction can pay this amount, within this daily fee budget, in smallest units: 0:500000000000000:8000000000",
       mergingLimit,
     )
     .addOption(logOption())
@@ -122,18 +133,24 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
           "      --tx-source-url https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node1.test.mobilecoin.com/",
         "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
       )}
-Without a ledger, Fog is asked: only accounts whose addresses name it are paid then.
-MC_API_KEY has the one key that may do everything. Keys with fewer rights: mobilecoin wallet-service new-key --help
+Without a ledger the service uses Fog, which finds payments only to accounts with Fog addresses.
+MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobilecoin wallet-service new-key --help
 `,
     )
-    // Its own commands do without a network.
-    .hook("preAction", (_, acting) => {
-      if (acting !== command || command.getOptionValue("network") !== undefined) return;
-      const network = networkInEnvironment();
-      if (network === undefined) command.error("error: required option '--network <name>' not specified");
-      command.setOptionValueWithSource("network", network, "env");
-    })
-    .action((options: WalletServiceOptions) => run(options, terminal));
+    .action((given: WalletServiceOptions) => {
+      warnAboutEnvFile(terminal);
+      const conflict = conflictOf(given);
+      if (conflict !== undefined) command.error(`error: ${conflict}`);
+      const network = given.network ?? networkInEnvironment() ?? impliedNetwork(given);
+      if (network === undefined && given.offline !== true) {
+        command.error(
+          "error: required option '--network <name>' not specified, and --chain-id is not main, test or local",
+        );
+      }
+      return runWalletService(network === undefined ? given : { ...given, network }, terminal);
+    });
+  // Falling back to a default for one of these would silently open another wallet or ledger.
+  ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
   addWalletServiceKeepingCommands(command, terminal);
   addWalletServiceKeyCommands(command, terminal);
   addApprovalCommands(command, terminal);
@@ -148,45 +165,4 @@ function mergingLimit(text: string, before: MergingLimits = new Map()): MergingL
   }
   const [tokenId = 0n, payable = 0n, dailyFees = 0n] = text.split(":").map(BigInt);
   return new Map([...before, [tokenId, { payable, dailyFees }]]);
-}
-
-async function run(options: WalletServiceOptions, terminal: CommandContext["terminal"]): Promise<void> {
-  const { walletDb, peer, listenHost: host, listenPort: port, txSourceUrl, depositsWebhookUrl } = options;
-  const named = await networkNamed(options.network);
-  const network = peer.length === 0 ? named : { ...named, consensus: peer };
-  const passphrase = await readPassphrase(walletDb, options.passphraseFile, terminal);
-  const apiKey = process.env.MC_API_KEY;
-  await runServer({
-    logName: "mc_wallet_service",
-    name: "Wallet Service",
-    program: "mobilecoind",
-    id: walletDb,
-    options,
-    config: {},
-    async start({ keep, stop, logger, metrics }) {
-      using takesOver = options.takeOver === undefined ? undefined : readForeignWallet(options.takeOver);
-      if (options.standby) printLine(terminal, `Standby: begins when no other service has ${walletDb}`);
-      const { access } = keep(openNetworkSource(network, options, logger, metrics));
-      const service = keep(
-        await startWalletService({
-          ...{ folder: walletDb, passphrase, network: access, logger, metrics },
-          ...{ host, port, allowedOrigins: options.allowedOrigin },
-          facts: { chainId: network.chainId, peers: network.consensus, txSources: txSourceUrl },
-          ...(options.standby ? { standby: { signal: stop } } : {}),
-          ...(takesOver === undefined ? {} : { takesOver }),
-          ...(apiKey ? { apiKey } : {}),
-          ...(options.merge === undefined ? {} : { merging: options.merge }),
-          ...(depositsWebhookUrl === undefined ? {} : { depositsWebhookUrl }),
-          ...(options.mobilecoind
-            ? {
-                mobilecoind: options.mobilecoindListenUri,
-                mobilecoindJson: { host, port: options.mobilecoindJsonPort },
-              }
-            : {}),
-        }),
-      );
-      printLine(terminal, `Wallet service for ${network.name} at ${service.url}/wallet/v2 (Ctrl-C ends)`);
-      return undefined;
-    },
-  });
 }

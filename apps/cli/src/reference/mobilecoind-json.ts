@@ -10,6 +10,7 @@ import { uriOf } from "../commands/service-options.ts";
 import { parseWholeNumber } from "../commands/shared-options.ts";
 import { logOption, withEnvironment } from "../environment.ts";
 import { printLine } from "../terminal.ts";
+import { allowedHostOption } from "../wallet-service/allowed-callers.ts";
 
 const MOBILECOIND = "insecure-mobilecoind://127.0.0.1/";
 
@@ -38,8 +39,9 @@ export function addGatewayOptions(command: Command): Command {
 export function addMobilecoindJsonCommand(program: Command, { terminal }: CommandContext): void {
   addGatewayOptions(program.command("mobilecoind-json"))
     .description("serve the API of a mobilecoind as JSON; the wallet service does so by itself")
-    .action(async (options: GatewayOptions) => {
-      const { listenHost: host, listenPort: port, mobilecoindUri } = options;
+    .addOption(allowedHostOption())
+    .action(async (options: GatewayOptions & { readonly allowedHost: readonly string[] }) => {
+      const { listenHost: host, listenPort: port, mobilecoindUri, allowedHost: allowedHosts } = options;
       await runServer({
         logName: "mc_mobilecoind_json",
         name: "mobilecoind JSON",
@@ -48,7 +50,7 @@ export function addMobilecoindJsonCommand(program: Command, { terminal }: Comman
         config: {},
         async start({ keep, logger }) {
           const client = createClient(MobilecoindAPI, keep(grpcTransport(mobilecoindUri)));
-          const { url } = keep(await startMobilecoindJson({ client, host, port, logger }));
+          const { url } = keep(await startMobilecoindJson({ client, ...{ host, port, allowedHosts }, logger }));
           printLine(terminal, `JSON of ${mobilecoindUri.href} at ${url} (Ctrl-C ends)`);
           return undefined;
         },

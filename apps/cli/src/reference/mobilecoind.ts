@@ -1,12 +1,7 @@
-import { copyOriginLedger, LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { archiveSource, Watcher, WatcherDb, type WatcherOptions } from "@mobilecoin-ts/ledger-sync";
-import { type LedgerAccess, type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
-import { StoreAccess } from "@mobilecoin-ts/sdk/files";
-import type { Closeable } from "@mobilecoin-ts/service";
+import { copyOriginLedger } from "@mobilecoin-ts/ledger-store";
 import { startMobilecoindService } from "@mobilecoin-ts/wallet-service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
-import { archiveUrl } from "../archive-url.ts";
 import { CliError } from "../cli-error.ts";
 import type { CommandContext } from "../command-context.ts";
 import { runServer } from "../commands/server-options.ts";
@@ -14,9 +9,13 @@ import { required, uriOf } from "../commands/service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "../commands/shared-options.ts";
 import { collectList, logOption, withEnvironment } from "../environment.ts";
 import { IdleOption } from "../idle-option.ts";
+import { normalizeApiKey } from "../secret-text.ts";
 import { printLine } from "../terminal.ts";
 import { userPath } from "../user-path.ts";
+import { allowedHostOption } from "../wallet-service/allowed-callers.ts";
+import { watchArchives } from "../wallet-service/archive-watcher.ts";
 import { openNetworkSource } from "../wallet-service/network-source.ts";
+import { OfflineLedger } from "../wallet-service/offline-ledger.ts";
 import { networkOption, trustedNetwork } from "./trusted-network.ts";
 
 const MOST_THREADS = 1_024;
@@ -32,6 +31,7 @@ interface MobilecoindOptions {
   readonly pollInterval: number;
   readonly mobilecoindDb?: string;
   readonly listenUri?: ServiceUri;
+  readonly allowedHost: readonly string[];
   readonly numWorkers?: number;
   readonly offline?: boolean;
   readonly fogIngestEnclaveCss?: string;
@@ -87,6 +87,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
         .env("MC_LISTEN_URI")
         .argParser(uriOf("mobilecoind")),
     )
+    .addOption(allowedHostOption())
     .option(
       "--num-workers <n>",
       "threads that look for payments (default: as many as there are processors)",
@@ -146,25 +147,22 @@ async function run(options: MobilecoindOptions, say: (line: string) => void): Pr
           ? keep(new OfflineLedger(ledgerDb))
           : keep(openNetworkSource(network, { ...options, walletDb: options.ledgerDb }, logger, metrics));
       if (options.watcherDb !== undefined) {
-        const { ledger } = "ledger" in access ? access : {};
-        const watched = {
-          log: logger,
-          metrics,
-          ...(ledger && { ledgerBlockCount: () => ledger.blockCount() }),
-        };
-        keep(watch(options.watcherDb, options, watched));
+        const ledger = "ledger" in access ? access.ledger : undefined;
+        keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger }));
       }
       if (folder === undefined || listen === undefined) {
         say(`Keeping ${ledgerDb} in step with ${chainId} (Ctrl-C ends)`);
         return undefined;
       }
-      const { t3Uri: uri, t3ApiKey: apiKey } = options;
+      const { t3Uri: uri } = options;
+      const apiKey = normalizeApiKey(options.t3ApiKey, "--t3-api-key");
       const service = keep(
         await startMobilecoindService({
           ...{
             folder,
             listen,
             chainId,
+            allowedHosts: options.allowedHost,
             logger,
             metrics,
             network: "access" in access ? access.access : access,
@@ -201,50 +199,4 @@ function requireWhatBelongsTogether(options: MobilecoindOptions): void {
   if (options.t3Uri !== undefined && options.mobilecoindDb === undefined)
     refuse("--t3-uri needs --mobilecoind-db");
   if (options.t3Uri !== undefined && options.offline) refuse("--t3-uri is no use with --offline");
-}
-
-/** Records who signed the blocks of each archive (03 section 2.13). */
-function watch(
-  folder: string,
-  { txSourceUrl, pollInterval }: MobilecoindOptions,
-  observed: Pick<WatcherOptions, "log" | "metrics" | "ledgerBlockCount">,
-): Closeable {
-  const urls = txSourceUrl.map(archiveUrl);
-  const db = new WatcherDb(folder, urls);
-  const stop = new AbortController();
-  const watcher = new Watcher({ db, sources: urls.map((url) => archiveSource(url)), ...observed });
-  const watching = watcher.run(stop.signal, pollInterval * 1_000);
-  return {
-    async close() {
-      stop.abort();
-      await watching;
-      await db.close();
-    },
-  };
-}
-
-/** A ledger as it is; nobody takes payments. */
-class OfflineLedger extends StoreAccess implements LedgerAccess, Closeable {
-  readonly store: LedgerStore;
-
-  constructor(folder: string) {
-    super();
-    this.store = LedgerStore.open(folder, { readOnly: true });
-  }
-
-  async networkState(): Promise<NetworkState> {
-    const { blockCount, txOutCount } = await this.heights();
-    const { version } = this.store.latestBlock();
-    return { blockCount, txOutCount, blockVersion: version, minimumFees: new Map([[0n, 400_000_000n]]) };
-  }
-
-  async propose(): Promise<never> {
-    throw new SdkError("NodeUnavailable", "no payment is sent: mobilecoind was started with --offline", {
-      data: { code: "unavailable", taken: "no" },
-    });
-  }
-
-  async close(): Promise<void> {
-    await this.store.close();
-  }
 }

@@ -24,8 +24,12 @@ export function networkOption(): Option {
 /** What is trusted, with the nodes that the options name. Throws as `networkNamed`; CliError for a file that states no enclave */
 export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Network> {
   const { chainId, network = ["main", "test"].includes(chainId) ? chainId : "local" } = options;
-  const { peer = [], fogIngestEnclaveCss: css } = options;
-  const known = await networkNamed(network);
+  return withOverrides(await networkNamed(network), options);
+}
+
+/** Returns a network with the chain id, nodes and Fog ingest enclave that the options specify. @throws CliError for an invalid SIGSTRUCT. */
+export function withOverrides(known: Network, options: TrustedNetworkOptions): Network {
+  const { chainId, peer = [], fogIngestEnclaveCss: css } = options;
   return {
     ...known,
     chainId,

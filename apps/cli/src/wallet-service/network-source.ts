@@ -72,18 +72,23 @@ export function openNetworkSource(
   return { access: connection, close: () => connection.close() };
 }
 
+/** Returns the directory of the ledger that the service syncs itself, or reads in offline mode. */
+export function ledgerDirectoryOf({ walletDb, ledgerDb }: NetworkSourceOptions): string {
+  return ledgerDb ?? join(walletDb, "ledger");
+}
+
 function threadsOf({ numWorkers }: NetworkSourceOptions) {
   return numWorkers === undefined ? {} : { scanThreads: nodeThreads(numWorkers) };
 }
 
 function followedLedger(network: Network, options: NetworkSourceOptions, log: Logger) {
-  const { walletDb, ledgerDb = join(walletDb, "ledger"), txSourceUrl, pollInterval } = options;
+  const { txSourceUrl, pollInterval } = options;
   const sources = openBlockSources({
     peers: network.consensus,
     archives: txSourceUrl,
     quorumSet: options.quorumSet,
   });
-  const store = LedgerStore.open(ledgerDb, { create: true });
+  const store = LedgerStore.open(ledgerDirectoryOf(options), { create: true });
   const stop = new AbortController();
   const following = followLedger({
     ...{ store, log, signal: stop.signal, acceptOrigin: true, pollIntervalMs: pollInterval * 1_000 },

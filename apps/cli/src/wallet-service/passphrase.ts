@@ -1,45 +1,93 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { WalletServiceError } from "@mobilecoin-ts/wallet-service";
 import { CliError } from "../cli-error.ts";
+import { normalizePassphrase } from "../secret-text.ts";
 import type { Terminal } from "../terminal.ts";
 import { readSecret } from "../wallet/secret-input.ts";
 
-/** Full-service's variables. */
+/** full-service's variables. */
 const VARIABLE = "MC_PASSWORD";
 const NEW_VARIABLE = "MC_CHANGED_PASSWORD";
 
+/** Passphrases to try in order. A new store is encrypted with the first. */
+export type Passphrases = readonly [string, ...string[]];
+
 /**
- * The passphrase of a wallet service's folder: from a file, the environment or the terminal, where that of a new folder is asked for
- * twice. Never from the command line, which other users of the machine can read.
+ * Reads the passphrase of a wallet service from a file, the environment or the terminal. It is never an argument, which other users of
+ * the machine could read. Returns the normalized passphrase, followed by the form that release 9ddaf5b encrypted stores with.
  *
- * @throws CliError where there is none to be had
+ * @throws CliError if there is no passphrase, or if a file or the terminal supplies an empty one for a new store.
  */
-export async function readPassphrase(
-  folder: string,
+export async function readPassphrases(
+  directory: string,
   file: string | undefined,
   terminal: Terminal,
-): Promise<string> {
-  if (file !== undefined) return withoutLineEnd(readTextFile(file));
-  const given = process.env[VARIABLE];
-  if (given !== undefined) return given;
-  if (process.stdin.isTTY !== true) {
+): Promise<Passphrases> {
+  const variable = file === undefined ? process.env[VARIABLE] : undefined;
+  const isNew = !existsSync(join(directory, "wallet"));
+  let text: string;
+  if (file !== undefined) text = withoutLineEnd(readTextFile(file));
+  else if (variable !== undefined) text = variable;
+  else if (process.stdin.isTTY !== true) {
     throw new CliError("the wallet service has no passphrase", {
-      advice: `name a file that has it with --passphrase-file, or set ${VARIABLE}`,
+      advice: `pass --passphrase-file, or set ${VARIABLE}`,
     });
+  } else if (isNew) text = await askTwice("Passphrase for the new wallet service: ", terminal);
+  else text = await ask("Passphrase: ", terminal);
+
+  const passphrase = normalizePassphrase(text);
+  if (passphrase === "") {
+    // An empty variable is how full-service is configured to run without encryption.
+    if (isNew && variable === undefined) throw emptyPassphrase(file);
+    terminal.err.write(
+      "warning: the passphrase is empty, so anyone who can read the wallet's files can spend its funds; " +
+        "set one with: mobilecoin wallet-service change-passphrase\n",
+    );
   }
-  if (existsSync(join(folder, "wallet"))) return ask("Passphrase: ", terminal);
-  return askTwice("Passphrase for the new wallet service: ", terminal);
+  return passphrase === text ? [passphrase] : [passphrase, text];
 }
 
-/** The passphrase that is to take the place of another, from the same places. @throws CliError where there is none to be had */
+/** Reads the passphrase that replaces the current one. @throws CliError if it is missing or empty. */
 export async function readNewPassphrase(file: string | undefined, terminal: Terminal): Promise<string> {
-  if (file !== undefined) return withoutLineEnd(readTextFile(file));
-  const given = process.env[NEW_VARIABLE];
-  if (given !== undefined) return given;
-  if (process.stdin.isTTY === true) return askTwice("New passphrase: ", terminal);
-  throw new CliError("there is no new passphrase", {
-    advice: `name a file that has it with --new-passphrase-file, or set ${NEW_VARIABLE}`,
+  let text = file === undefined ? process.env[NEW_VARIABLE] : readTextFile(file);
+  if (text === undefined && process.stdin.isTTY === true) text = await askTwice("New passphrase: ", terminal);
+  if (text === undefined) {
+    throw new CliError("there is no new passphrase", {
+      advice: `pass --new-passphrase-file, or set ${NEW_VARIABLE}`,
+    });
+  }
+  const passphrase = normalizePassphrase(text);
+  if (passphrase === "") throw emptyPassphrase(file);
+  return passphrase;
+}
+
+/** Returns the passphrase to change to at startup. As in full-service, that requires both variables to be set. */
+export function changedPassphrase(file: string | undefined): string | undefined {
+  const [current, changed] = [VARIABLE, NEW_VARIABLE].map((name) =>
+    normalizePassphrase(process.env[name] ?? ""),
+  );
+  return file === undefined && current !== "" && changed !== "" ? changed : undefined;
+}
+
+/** Calls `open` with each passphrase until one is correct, and returns its result. Throws the error of the last call. */
+export async function tryPassphrases<T>(
+  [passphrase, next, ...rest]: Passphrases,
+  open: (passphrase: string) => T | Promise<T>,
+): Promise<T> {
+  try {
+    return await open(passphrase);
+  } catch (error) {
+    const isWrong = error instanceof WalletServiceError && error.code === "WrongPassphrase";
+    if (!isWrong || next === undefined) throw error;
+    return tryPassphrases([next, ...rest], open);
+  }
+}
+
+function emptyPassphrase(file: string | undefined): CliError {
+  return new CliError(`the passphrase${file === undefined ? "" : ` in ${file}`} is empty`, {
+    advice: "choose a passphrase, because it encrypts the wallet's keys; nothing was changed",
   });
 }
 

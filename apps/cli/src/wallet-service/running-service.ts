@@ -1,5 +1,6 @@
 import { type Command, Option } from "commander";
 import { CliError } from "../cli-error.ts";
+import { normalizeApiKey } from "../secret-text.ts";
 
 export interface RunningServiceOptions {
   readonly url: string;
@@ -22,7 +23,7 @@ export async function callService<Answer extends object>(
   page: string,
   body?: object,
 ): Promise<Answer> {
-  const key = process.env.MC_API_KEY;
+  const key = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
   const [method = "", path = ""] = page.split(" ");
   let response: Response;
   try {

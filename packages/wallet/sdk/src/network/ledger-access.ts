@@ -23,6 +23,8 @@ export interface NetworkState extends LedgerHeights {
   readonly blockVersion: number;
   /** Minimum fee of each token that may pay fees, in its smallest unit, by token id. */
   readonly minimumFees: ReadonlyMap<bigint, bigint>;
+  /** Set if no node reported `minimumFees`. Transactions then omit the fee map digest, because nodes reject one that differs from theirs. */
+  readonly areFeesAssumed?: boolean;
 }
 
 /** The public part of a block that a wallet scans. */

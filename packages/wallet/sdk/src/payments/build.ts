@@ -149,9 +149,9 @@ export async function buildUnsigned(
 export function signedPayment(
   { fee, tombstoneBlock, outputPublicKey, confirmationNumber }: UnsignedPayment,
   signed: Tx,
-  { minimumFees }: Pick<NetworkState, "minimumFees">,
+  { minimumFees, areFeesAssumed }: Pick<NetworkState, "minimumFees" | "areFeesAssumed">,
 ): PreparedPayment {
-  const tx = { ...signed, feeMapDigest: feeMapDigest(minimumFees) };
+  const tx = { ...signed, feeMapDigest: areFeesAssumed ? new Uint8Array(0) : feeMapDigest(minimumFees) };
   return { tx, txHash: txHash(tx), fee, tombstoneBlock, outputPublicKey, confirmationNumber };
 }
 

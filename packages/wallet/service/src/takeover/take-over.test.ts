@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -85,6 +85,12 @@ describe("full-service", () => {
     expect(() => readFullService(path, "another")).toThrow(
       expect.objectContaining({ code: "WrongPassphrase" }),
     );
+  });
+
+  test("finds the write-ahead log next to the target of a symbolic link", () => {
+    symlinkSync(join(FIXTURES, "full-service.db"), join(folder, "current.db"));
+    using wallet = readFullService(join(folder, "current.db"), "it's a secret");
+    expect(wallet.gifts.map(({ code }) => code)).toEqual(["first", "second"]);
   });
 });
 

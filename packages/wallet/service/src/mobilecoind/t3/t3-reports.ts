@@ -4,10 +4,11 @@ import { type Shape, struct, u32, u64 } from "@mobilecoin-ts/documents";
 import { grpcTransport, type Logger, PeriodicTask } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { TransactionService } from "@mobilecoin-ts/wire/gen/t3_pb";
+import { ReportedDirection, TransactionService } from "@mobilecoin-ts/wire/gen/t3_pb";
+import type { ServiceAccount, Txo, WalletEngine } from "../../engine/engine.ts";
 import { StoredValue } from "../../records/stored-value.ts";
 import type { Mobilecoind } from "../mobilecoind.ts";
-import { isWatched, type Monitor } from "../monitor.ts";
+import { isWatched } from "../monitor.ts";
 import { transparentTransaction } from "./transparent-transaction.ts";
 
 /** Reports between two pauses. */
@@ -15,7 +16,10 @@ const MAX_REPORTS = 10;
 const CALL_TIMEOUT_MS = 30_000;
 
 export interface T3ReportOptions {
-  readonly mobilecoind: Mobilecoind;
+  /** Reports the payments of this mobilecoind's monitors. */
+  readonly mobilecoind?: Mobilecoind;
+  /** Reports the payments that this engine's accounts receive, as full-service does. */
+  readonly engine?: WalletEngine;
   /** `t3://…` */
   readonly uri: ServiceUri;
   /** As secret as the account at T3. */
@@ -25,7 +29,7 @@ export interface T3ReportOptions {
   readonly logger?: Logger;
 }
 
-/** Which outputs of a monitor were reported, or need not be: those before this block, and so many of it. */
+/** Which outputs of a source were reported, or need not be: those before this block, and so many of it. */
 interface Progress {
   readonly block: BlockIndex;
   readonly outputs: number;
@@ -33,20 +37,26 @@ interface Progress {
 
 const progressShape: Shape<Progress> = struct<Progress>({ block: ["block", u64], outputs: ["outputs", u32] });
 
-/**
- * Reports to T3 what the monitors receive, from their first blocks on: each output until T3 has taken it, so that it learns all, and some
- * of it twice where an answer is lost.
- */
+/** A monitor or an account whose outputs are reported. */
+interface Source {
+  readonly account: ServiceAccount;
+  readonly firstBlock: BlockIndex;
+  readonly progress: StoredValue<Progress>;
+  readonly includes: (txo: Txo) => boolean;
+  readonly reportsSent: boolean;
+}
+
+/** Reports payments to T3, from each source's first block on. Delivery is at least once: a report is repeated if its response is lost. */
 export function startT3Reports(options: T3ReportOptions): AsyncDisposable {
-  const { mobilecoind, uri, apiKey, intervalMs = 5_000, logger } = options;
+  const { uri, apiKey, intervalMs = 5_000, logger } = options;
   const transport = grpcTransport(uri, { timeoutMs: CALL_TIMEOUT_MS });
   const client = createClient(TransactionService, transport);
   const headers = { authorization: `ApiKey ${apiKey}` };
   const task = new PeriodicTask(
     async (signal) => {
       let left = MAX_REPORTS;
-      for (const monitor of (await mobilecoind.daemon.opened()).monitors.list) {
-        left -= await reportOf(mobilecoind, monitor, left, (report) =>
+      for (const source of [...(await monitorSources(options)), ...accountSources(options)]) {
+        left -= await reportOf(source, left, (report) =>
           client.createTransaction({ transaction: report }, { headers, signal }),
         );
       }
@@ -63,31 +73,44 @@ export function startT3Reports(options: T3ReportOptions): AsyncDisposable {
 
 type Report = NonNullable<ReturnType<typeof transparentTransaction>>;
 
-/** Sends what is new of a monitor, up to a number of reports; gives how many they were. */
+async function monitorSources({ mobilecoind }: T3ReportOptions): Promise<readonly Source[]> {
+  if (mobilecoind === undefined) return [];
+  const { engine, monitors } = await mobilecoind.daemon.opened();
+  return monitors.list.map((monitor) => ({
+    account: monitors.accountOf(monitor),
+    firstBlock: monitor.firstBlock,
+    progress: new StoredValue(engine.records, ["mobilecoind", `t3-${bytesToHex(monitor.id)}`], progressShape),
+    includes: ({ subaddressIndex }) => isWatched(monitor, subaddressIndex),
+    reportsSent: true,
+  }));
+}
+
+function accountSources({ engine }: T3ReportOptions): readonly Source[] {
+  if (engine === undefined) return [];
+  return engine.accounts.map((account) => ({
+    account,
+    firstBlock: account.firstBlockIndex,
+    progress: new StoredValue(engine.records, ["t3", account.id], progressShape),
+    includes: ({ subaddressIndex }) => subaddressIndex !== undefined,
+    reportsSent: false,
+  }));
+}
+
+/** Sends at most `limit` reports for a source's new outputs, and returns how many were sent. */
 async function reportOf(
-  mobilecoind: Mobilecoind,
-  monitor: Monitor,
+  { account, firstBlock, progress: stored, includes, reportsSent }: Source,
   limit: number,
   send: (report: Report) => Promise<unknown>,
 ): Promise<number> {
-  const { engine, monitors } = await mobilecoind.daemon.opened();
-  const stored = new StoredValue(
-    engine.records,
-    ["mobilecoind", `t3-${bytesToHex(monitor.id)}`],
-    progressShape,
-  );
-  const before = (await stored.get()) ?? { block: monitor.firstBlock, outputs: 0 };
-  const account = monitors.accountOf(monitor);
-  const received = account
-    .txos({ minReceivedBlockIndex: before.block })
-    .filter(({ subaddressIndex }) => isWatched(monitor, subaddressIndex));
+  const before = (await stored.get()) ?? { block: firstBlock, outputs: 0 };
+  const received = account.txos({ minReceivedBlockIndex: before.block }).filter(includes);
   let progress = before;
   let sent = 0;
   try {
     for (const txo of received.slice(before.outputs)) {
       const { receivedBlockIndex: block = progress.block, subaddressIndex = 0n } = txo;
       const report = transparentTransaction(txo, account.addressAt(subaddressIndex));
-      if (report !== undefined) {
+      if (report !== undefined && (reportsSent || report.reportedDirection === ReportedDirection.RECEIVE)) {
         if (sent === limit) break;
         await send(report);
         sent++;

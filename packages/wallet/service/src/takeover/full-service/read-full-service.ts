@@ -1,3 +1,4 @@
+import { realpathSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { WalletServiceError } from "../../engine/error.ts";
 import type { KeptGift } from "../../json-rpc/v1/gift-book.ts";
@@ -19,11 +20,13 @@ export function readFullService(path: string, passphrase = ""): ForeignWallet {
   using parts = new DisposableStack();
   const copy = parts.use(new PrivateCopy());
   const file = `${copy.folder}/wallet.db`;
-  if (isPlainDatabase(path)) {
-    copy.add(path, "wallet.db");
-    copy.add(`${path}-wal`, "wallet.db-wal");
+  // SQLite resolves symbolic links, so the write-ahead log is next to the target.
+  const source = realpathSync(path);
+  if (isPlainDatabase(source)) {
+    copy.add(source, "wallet.db");
+    copy.add(`${source}-wal`, "wallet.db-wal");
   } else {
-    decryptDatabase(path, file, passphrase);
+    decryptDatabase(source, file, passphrase);
   }
   const database = parts.adopt(new DatabaseSync(file), (opened) => opened.close());
   requireKnownTables(database);

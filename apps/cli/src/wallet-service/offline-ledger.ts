@@ -1,0 +1,45 @@
+import { LedgerError } from "@mobilecoin-ts/ledger";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
+import { StoreAccess } from "@mobilecoin-ts/sdk/files";
+import type { Closeable } from "@mobilecoin-ts/service";
+import { DEFAULT_MINIMUM_FEE, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
+
+/** The minimum fees of MOB and eUSD on the public networks. full-service assumes the same ones while it is offline. */
+const ASSUMED_FEES: ReadonlyMap<bigint, bigint> = new Map([
+  [0n, DEFAULT_MINIMUM_FEE],
+  [1n, 2_560n],
+]);
+
+/** A local ledger without a network connection. Transactions can be built from it, but not submitted. */
+export class OfflineLedger extends StoreAccess implements Closeable {
+  readonly store: LedgerStore;
+
+  /** @param create Whether to create an empty ledger if the directory has none, which is enough to create accounts and addresses. */
+  constructor(directory: string, { create = false } = {}) {
+    super();
+    try {
+      this.store = LedgerStore.open(directory, { readOnly: true });
+    } catch (error) {
+      if (!(create && error instanceof LedgerError && error.code === "NotFound")) throw error;
+      this.store = LedgerStore.open(directory, { create });
+    }
+  }
+
+  async networkState(): Promise<NetworkState> {
+    const { blockCount, txOutCount } = await this.heights();
+    const blockVersion = blockCount === 0n ? MAX_BLOCK_VERSION : this.store.latestBlock().version;
+    return { blockCount, txOutCount, blockVersion, minimumFees: ASSUMED_FEES, areFeesAssumed: true };
+  }
+
+  async propose(): Promise<never> {
+    // Clients of full-service match on the first sentence.
+    const message =
+      "Cannot complete this action in offline mode. Submit the transaction through a service that runs without --offline.";
+    throw new SdkError("NodeUnavailable", message, { data: { code: "unavailable", taken: "no" } });
+  }
+
+  close(): Promise<void> {
+    return this.store.close();
+  }
+}
