@@ -1,7 +1,7 @@
 import { MAX_INPUTS, RING_SIZE, selectInputs } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { insufficientFunds } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
@@ -22,7 +22,9 @@ const MAX_VALUE = (1n << 64n) - 1n;
 
 export interface InputChoiceOptions {
   /** Unspent outputs of the token that no other payment spends, oldest first. */
-  readonly free: readonly WalletTxOut[];
+  readonly free: readonly UnverifiedTxOut[];
+  /** Groups of outputs to add, one group after another, while the outputs so far cannot pay the amount. */
+  readonly fallbacks?: readonly (readonly UnverifiedTxOut[])[];
   /** What the payment spends in any case. */
   readonly fixed: readonly PaymentInput[];
   readonly tokenId: bigint;
@@ -47,19 +49,37 @@ export interface InputChoiceOptions {
  * enough (`merges`), what to pay in the first (`mergeAmount`) and the fee of each (`mergeFee`).
  */
 export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput[] {
-  const { free, fixed, tokenId, amount, fee, mergeFee = fee, otherInputs = 0, txOutCount } = options;
-  const candidates = free.filter((output) => output.amount.value > 0n && !fixed.includes(output));
+  const {
+    free,
+    fallbacks = [],
+    fixed,
+    tokenId,
+    amount,
+    fee,
+    mergeFee = fee,
+    otherInputs = 0,
+    txOutCount,
+  } = options;
   const target = amount + fee - sumOf(fixed);
   if (target <= 0n) return fixed;
-  const values = candidates.map((output) => output.amount.value);
   const limit = Math.max(1, mostInputs(txOutCount) - otherInputs - fixed.length);
-  const narrow = selectInputs(values, target, limit);
+  const isCandidate = (output: UnverifiedTxOut) => output.amount.value > 0n && !fixed.includes(output);
+  const preferred = free.filter(isCandidate);
+  let candidates = preferred;
+  let values = candidates.map((output) => output.amount.value);
+  let narrow = selectInputs(values, target, limit);
+  for (const group of fallbacks) {
+    if (narrow.result === "selected") break;
+    candidates = [...candidates, ...group.filter(isCandidate)];
+    values = candidates.map((output) => output.amount.value);
+    narrow = selectInputs(values, target, limit);
+  }
   const merging = narrow.result === "wouldNeedDefragmentation" && mergingFor(values, target, mergeFee, limit);
   // Where a small ledger is all that stands in the way, choosing rings says so.
   const selection = merging === undefined ? selectInputs(values, target, MAX_INPUTS - otherInputs) : narrow;
   if (selection.result === "selected") {
     const chosen = [...fixed, ...selection.positions.map((position) => candidates[position]!)];
-    return [...chosen, ...worthMerging(candidates, chosen, options)];
+    return [...chosen, ...worthMerging(preferred, chosen, options)];
   }
   const data = { tokenId, outputs: candidates.length };
   if (merging === undefined || merging === false) {
@@ -83,10 +103,10 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
 
 /** The smallest outputs beyond those an account keeps, as far as rings take up no more than half of the ledger. */
 function worthMerging(
-  candidates: readonly WalletTxOut[],
+  candidates: readonly UnverifiedTxOut[],
   chosen: readonly PaymentInput[],
   { amount, fee, otherInputs = 0, locks = 0, txOutCount }: InputChoiceOptions,
-): readonly WalletTxOut[] {
+): readonly UnverifiedTxOut[] {
   const others = candidates.filter((output) => !chosen.includes(output));
   const outputCount = 2 + locks;
   const proven = chosen.length + otherInputs + outputCount;
@@ -104,8 +124,8 @@ function worthMerging(
 }
 
 /** So many of the least value, in order; of the same value, the oldest. An account may have very many. */
-function smallest(outputs: readonly WalletTxOut[], count: number): readonly WalletTxOut[] {
-  const found: WalletTxOut[] = [];
+function smallest(outputs: readonly UnverifiedTxOut[], count: number): readonly UnverifiedTxOut[] {
+  const found: UnverifiedTxOut[] = [];
   for (const output of outputs) {
     const last = found.at(-1);
     if (found.length === count && last !== undefined && last.amount.value <= output.amount.value) continue;

@@ -193,10 +193,14 @@ export class Drafter {
       const lock = choice && new PaymentKeys(account, record).lockPublicKey(choice.skipped.length);
       return lock !== undefined && attempt.outputs.some(({ publicKey }) => equalBytes(publicKey, lock));
     };
-    const keyImages = liveAttempts(record).flatMap((attempt) =>
-      hasLock(attempt) ? [] : spentKeyImages(attempt.built, outputs),
-    );
-    return [...new Set(keyImages.flatMap((keyImage) => outputs.find(keyImage) ?? []))];
+    const inputs = liveAttempts(record)
+      .filter((attempt) => !hasLock(attempt))
+      .flatMap(({ built }): readonly (PaymentInput | undefined)[] =>
+        "unsigned" in built
+          ? built.inputs.map((publicKey) => outputs.received(publicKey))
+          : spentKeyImages(built, outputs).map((keyImage) => outputs.find(keyImage)),
+      );
+    return [...new Set(inputs.filter((input) => input !== undefined))];
   }
 
   async #sign(plan: PaymentPlan, payment: UnsignedPayment, signal?: AbortSignal): Promise<PreparedPayment> {

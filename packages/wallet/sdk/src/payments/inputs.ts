@@ -9,10 +9,10 @@ import {
 } from "@mobilecoin-ts/transaction";
 import type { ProvenTxOut } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 
-/** An output that a payment spends: the account's, or one whose keys the account was given. */
-export type PaymentInput = WalletTxOut | GiftOutput;
+/** An output that a payment spends: the account's, or a gift. Only an unsigned payment can spend one without a key image. */
+export type PaymentInput = WalletTxOut | UnverifiedTxOut | GiftOutput;
 
 /** An output that whoever has its code may spend. */
 export interface GiftOutput extends Pick<WalletTxOut, "globalIndex" | "keyImage"> {

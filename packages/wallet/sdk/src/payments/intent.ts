@@ -2,9 +2,9 @@ import { AccountKey, DEFAULT_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts
 import { type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { spentKeyImages } from "./attempt.ts";
-import type { PaymentInput, TakenOffer } from "./inputs.ts";
+import type { GiftOutput, PaymentInput, TakenOffer } from "./inputs.ts";
 import type { PaymentOutput } from "./outputs.ts";
 import type { PaymentRecord } from "./state.ts";
 import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
@@ -26,7 +26,9 @@ export interface Intent extends NamedTerms {
   /** Returns the exact outputs to spend. It is called after a sync. */
   readonly inputs?: (() => readonly PaymentInput[]) | undefined;
   /** Restricts coin selection. */
-  readonly isSelectable?: ((output: WalletTxOut) => boolean) | undefined;
+  readonly isSelectable?: ((output: UnverifiedTxOut) => boolean) | undefined;
+  /** Whether coin selection may fall back to outputs whose key images are unknown. */
+  readonly spendsUnverified?: boolean;
   readonly tombstoneBlock?: bigint | undefined;
   /** See `PayOptions.authorize`. */
   readonly authorize?:
@@ -61,7 +63,7 @@ export function satisfiesIntent(
 /** Returns the intent to move one particular output, less the fee, to the account's change subaddress. */
 export function sweepIntent(
   purpose: PaymentPurpose,
-  input: PaymentInput,
+  input: WalletTxOut | GiftOutput,
   memoBuilder: () => MemoBuilder,
 ): Intent {
   const { tokenId, value } = input.amount;

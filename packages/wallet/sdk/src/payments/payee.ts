@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import type { PaymentOutput } from "./outputs.ts";
@@ -88,7 +88,7 @@ export function payIntent(
   payees: readonly Payee[],
   id: string,
   options: PayOptions,
-  find: (publicKey: Uint8Array) => WalletTxOut | undefined,
+  find: (publicKey: Uint8Array) => UnverifiedTxOut | undefined,
 ): Intent {
   const { from, changeTo: changeSubaddress = from, inputs, maxInputValue, memos } = options;
   const resolved = payees.map(resolvePayee);
@@ -138,7 +138,10 @@ function memosOf(
 }
 
 /** @throws SdkError `UnknownOutput`, `InvalidPayment` */
-function inputsAmong(found: readonly (WalletTxOut | undefined)[], tokenId: bigint): readonly WalletTxOut[] {
+function inputsAmong(
+  found: readonly (UnverifiedTxOut | undefined)[],
+  tokenId: bigint,
+): readonly UnverifiedTxOut[] {
   const inputs = found
     .filter((output) => output !== undefined)
     .filter(({ amount }) => amount.tokenId === tokenId);

@@ -32,6 +32,7 @@ export interface PipelineOptions extends BuildContext {
   readonly earmarks?: Earmarks;
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
+  readonly softReservations?: boolean | undefined;
 }
 
 /**
@@ -53,7 +54,7 @@ export class Pipeline {
     this.#options = options;
     const journal = new Journal(account, records);
     const ledger = new LedgerReader(sync.source, network);
-    const reservations = new Reservations(journal, ledger.owned);
+    const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
     const planner = new Planner({ ...options, ledger, reservations, earmarks, tombstoneDistance });
     const settler = new Settler(account, ledger, journal);
     const drafter = new Drafter({ ...options, journal, settler, planner, earmarks });

@@ -2,7 +2,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "./arguments.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import { insufficientFunds, spentByAnother } from "./errors.ts";
@@ -103,15 +103,11 @@ export class Planner {
     // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.
     const amount = isSweep ? 0n : purpose === "merge" ? terms.amount - fee : terms.amount;
     const cost = { tokenId, amount, fee: taken === undefined ? fee : 0n };
-    const free =
-      named === undefined
-        ? this.available(tokenId, intent.id).filter(intent.isSelectable ?? (() => true))
-        : [];
     const inputs =
       named === undefined
         ? chooseInputs({
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
-            free: isContested ? shuffled(free, this.#options.random) : free,
+            ...this.#candidates(intent, isContested),
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
             locks: intent.isUnkeyed ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
             otherInputs: taken === undefined ? 0 : 1,
@@ -131,8 +127,36 @@ export class Planner {
     return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
   }
 
+  /** Groups the selectable outputs by preference: verified ones, then unverified ones, then those that are reserved softly. */
+  #candidates(
+    { id, terms: { tokenId }, isSelectable = () => true, spendsUnverified }: Intent,
+    isContested: boolean,
+  ) {
+    const { ledger, reservations, random } = this.#options;
+    // The older an unverified output is, the more likely it has been spent.
+    const unverified = spendsUnverified
+      ? ledger.owned.unverified.filter(({ amount }) => amount.tokenId === tokenId).reverse()
+      : [];
+    const held: { readonly output: UnverifiedTxOut; readonly since: bigint }[] = [];
+    const unreserved = (outputs: readonly UnverifiedTxOut[]) =>
+      outputs.filter(isSelectable).filter((output) => {
+        const holder = reservations.softHolderOf(output);
+        if (holder === undefined || holder.id === id) return true;
+        held.push({ output, since: holder.createdAt });
+        return false;
+      });
+    const free = unreserved(this.available(tokenId, id));
+    const freeUnverified = unreserved(unverified);
+    // The older a reservation is, the more likely its transaction has been abandoned.
+    held.sort((a, b) => Number(a.since - b.since));
+    return {
+      free: isContested ? shuffled(free, random) : free,
+      fallbacks: [freeUnverified, held.map(({ output }) => output)].filter((group) => group.length > 0),
+    };
+  }
+
   async #requireUnspent(inputs: readonly PaymentInput[], { taken }: Intent): Promise<void> {
-    const keyImages = inputs.map(({ keyImage }) => keyImage);
+    const keyImages = inputs.flatMap((input) => ("keyImage" in input ? [input.keyImage] : []));
     if (taken !== undefined) keyImages.push(sciKeyImage(taken.offer));
     for (const keyImage of keyImages) {
       if ((await this.#options.ledger.spentIn(keyImage)) !== undefined) throw spentByAnother();

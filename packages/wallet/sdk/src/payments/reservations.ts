@@ -6,53 +6,85 @@ import type { PaymentInput } from "./inputs.ts";
 import type { Journal } from "./journal.ts";
 import { liveAttempts, type PaymentRecord } from "./state.ts";
 
-interface Holders {
-  readonly blockCount: BlockCount;
-  /** By key image in hex. */
-  readonly records: ReadonlyMap<string, PaymentRecord>;
-  /** The first bytes of those key images, so that few outputs of a large account have to be converted to hex. */
-  readonly prefixes: ReadonlySet<number>;
+/** Payments by key image or public key. */
+class HolderIndex {
+  readonly #records = new Map<string, PaymentRecord>();
+  /** The first bytes of the keys, so that few outputs of a large account have to be converted to hex. */
+  readonly #prefixes = new Set<number>();
+
+  add(key: Uint8Array, record: PaymentRecord): void {
+    this.#records.set(bytesToHex(key), record);
+    this.#prefixes.add(prefixOf(key));
+  }
+
+  get(key: Uint8Array): PaymentRecord | undefined {
+    return this.#prefixes.has(prefixOf(key)) ? this.#records.get(bytesToHex(key)) : undefined;
+  }
 }
 
-/** Derives from the journal which outputs are reserved. Pending payments and those of offline signers reserve their inputs. */
+interface Holders {
+  readonly blockCount: BlockCount;
+  /** By key image. */
+  readonly exclusive: HolderIndex;
+  /** By key image for a signed transaction, and by public key for an unsigned one, whose key images may be unknown. */
+  readonly soft: HolderIndex;
+}
+
+/**
+ * Derives from the journal which outputs are reserved. Pending payments always reserve their inputs exclusively. By default, so do the
+ * payments of offline signers. With soft reservations, those and prepared payments only make coin selection prefer other outputs.
+ */
 export class Reservations {
   readonly #journal: Journal;
   readonly #outputs: OwnedOutputs;
+  readonly #isSoft: boolean;
   #holders: Holders | undefined;
 
-  constructor(journal: Journal, outputs: OwnedOutputs) {
+  constructor(journal: Journal, outputs: OwnedOutputs, isSoft: boolean) {
     this.#journal = journal;
     this.#outputs = outputs;
+    this.#isSoft = isSoft;
     journal.subscribe(() => {
       this.#holders = undefined;
     });
   }
 
-  /** Returns the payment that has reserved an output. */
-  holderOf({ keyImage }: Pick<PaymentInput, "keyImage">): PaymentRecord | undefined {
+  /** Returns the payment that has reserved an output exclusively. */
+  holderOf(input: PaymentInput): PaymentRecord | undefined {
+    return "keyImage" in input ? this.#current.exclusive.get(input.keyImage) : undefined;
+  }
+
+  /** Returns the last payment that has reserved an output softly. */
+  softHolderOf(input: PaymentInput): PaymentRecord | undefined {
+    const { soft } = this.#current;
+    const signed = "keyImage" in input ? soft.get(input.keyImage) : undefined;
+    return signed ?? ("txOut" in input ? soft.get(input.txOut.publicKey) : undefined);
+  }
+
+  get #current(): Holders {
     if (this.#holders?.blockCount !== this.#outputs.blockCount) this.#holders = this.#collect();
-    const { records, prefixes } = this.#holders;
-    return prefixes.has(prefixOf(keyImage)) ? records.get(bytesToHex(keyImage)) : undefined;
+    return this.#holders;
   }
 
   #collect(): Holders {
     const { blockCount } = this.#outputs;
-    const records = new Map<string, PaymentRecord>();
-    const prefixes = new Set<number>();
+    const exclusive = new HolderIndex();
+    const soft = new HolderIndex();
     for (const record of this.#journal.open.values()) {
       const { kind } = record.state;
+      const isSoft = this.#isSoft && (kind === "prepared" || kind === "unsigned");
       const isSigned = kind === "prepared" && record.attempts.at(-1)?.isSignedOffline === true;
-      if (kind !== "pending" && kind !== "unsigned" && !isSigned) continue;
-      const unexpired = liveAttempts(record).filter(({ built }) => built.tombstoneBlock > blockCount);
-      for (const keyImage of unexpired.flatMap(({ built }) => spentKeyImages(built, this.#outputs))) {
-        records.set(bytesToHex(keyImage), record);
-        prefixes.add(prefixOf(keyImage));
+      if (!isSoft && kind !== "pending" && kind !== "unsigned" && !isSigned) continue;
+      for (const { built } of liveAttempts(record)) {
+        if (built.tombstoneBlock <= blockCount) continue;
+        const keys = isSoft && "unsigned" in built ? built.inputs : spentKeyImages(built, this.#outputs);
+        for (const key of keys) (isSoft ? soft : exclusive).add(key, record);
       }
     }
-    return { blockCount, records, prefixes };
+    return { blockCount, exclusive, soft };
   }
 }
 
-function prefixOf(keyImage: Uint8Array): number {
-  return keyImage[0]! | (keyImage[1]! << 8) | (keyImage[2]! << 16);
+function prefixOf(key: Uint8Array): number {
+  return key[0]! | (key[1]! << 8) | (key[2]! << 16);
 }

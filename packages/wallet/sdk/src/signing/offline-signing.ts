@@ -3,6 +3,7 @@ import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
 import type { PaymentRecord } from "../payments/state.ts";
+import type { AccountSync } from "../sync/account-sync.ts";
 import { keyImageRequestOf, readSignedPayment } from "./signer-files.ts";
 
 /** Blocks that a payment may take, unless told, which somebody carries to its signer and back: about half of what nodes allow. */
@@ -34,7 +35,8 @@ export async function prepareUnsigned(
   try {
     return await pipeline.prepare(intent, { tombstoneDistance });
   } catch (error) {
-    const isShort = error instanceof SdkError && error.code === "InsufficientFunds";
+    const isShort =
+      error instanceof SdkError && error.code === "InsufficientFunds" && !intent.spendsUnverified;
     const { tokenId } = intent.terms;
     if (!isShort || !source.outputs.unverified.some(({ amount }) => amount.tokenId === tokenId)) throw error;
     throw new SdkError(
@@ -49,14 +51,19 @@ export async function prepareUnsigned(
 /** As `OpenWallet.acceptSigned`. */
 export async function acceptSigned(
   { account, network, pipeline, source }: PaymentContext,
+  sync: AccountSync,
   file: string,
 ): Promise<PaymentRecord> {
   // Another process may have asked.
   await pipeline.resume();
-  const { payment, event } = readSignedPayment(file, pipeline.journal.open.values(), {
+  const { payment, event, newKeyImages } = readSignedPayment(file, pipeline.journal.open.values(), {
     keys: account,
     outputs: source.outputs,
     network: await network.networkState(),
   });
+  if (newKeyImages.length > 0) {
+    // The signed transaction names its inputs by key image, so the wallet must know these before it stores the transaction.
+    await sync.addKeyImages(newKeyImages);
+  }
   return event === undefined ? payment : pipeline.journal.apply(payment.id, event);
 }

@@ -55,6 +55,8 @@ export interface SigningContext {
 export interface SignedAnswer {
   readonly payment: PaymentRecord;
   readonly event: PaymentEvent | undefined;
+  /** The key images of inputs that were unverified when the payment was built. */
+  readonly newKeyImages: readonly SyncedTxo[];
 }
 
 /**
@@ -75,12 +77,15 @@ export function readSignedPayment(
       const attempt = payment.attempts.find(({ built }) => equalBytes(txPrefixHash(prefixOf(built)), hash));
       if (attempt === undefined || payment.state.kind === "abandoned") continue;
       const { id: unsignedId, built } = attempt;
-      if ("tx" in built) return { payment, event: undefined };
+      if ("tx" in built) return { payment, event: undefined, newKeyImages: [] };
       if (payment.state.kind !== "unsigned" || attempt !== payment.attempts.at(-1)) continue;
       const signed = acceptSignedTx(txSignRequest(built.unsigned, accountIdOf(keys)), answer);
       // The signer's file is a complete transaction.
       const signedAttempt = newAttempt(signedPayment(built, signed, network), attempt.outputs, true);
-      return { payment, event: { type: "signed", unsignedId, attempt: signedAttempt } };
+      const newKeyImages = answer.txos.filter(
+        ({ txOutPublicKey }) => !outputs.findByPublicKey(txOutPublicKey),
+      );
+      return { payment, event: { type: "signed", unsignedId, attempt: signedAttempt }, newKeyImages };
     }
     throw new SdkError(
       "ForeignAnswer",

@@ -27,7 +27,7 @@ export function acceptanceIntent(
 }
 
 /** Returns whether an output is a member of the offer's ring. A transaction that takes the offer cannot spend it. */
-function isInRing({ globalIndex }: WalletTxOut, offer: SignedContingentInput): boolean {
+function isInRing({ globalIndex }: Pick<WalletTxOut, "globalIndex">, offer: SignedContingentInput): boolean {
   return offer.txOutGlobalIndices.includes(globalIndex);
 }
 

@@ -36,6 +36,17 @@ export interface OpenWalletOptions {
   readonly readsAnew?: boolean;
   /** Blocks that a payment may take before it expires. */
   readonly tombstoneDistance?: bigint;
+  /**
+   * Makes prepared and unsigned payments reserve their inputs softly: coin selection prefers other outputs, but uses these if it has to,
+   * and then only one of the two transactions can land. By default, unsigned payments reserve their inputs until they are discarded or
+   * expire, and prepared payments reserve nothing. Use this option if callers may abandon a transaction without discarding it.
+   */
+  readonly softReservations?: boolean;
+  /**
+   * Lets `prepareUnsigned` spend outputs whose key images are unknown, if the others do not cover the payment. If such an output turns
+   * out to be spent, the network rejects the transaction. Implies `softReservations`.
+   */
+  readonly spendsUnverified?: boolean;
   /** Signs in place of the account's own keys, or for them where `account` has view keys only. */
   readonly signer?: TransactionSigner;
   readonly random?: RandomBytes;
@@ -75,6 +86,8 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     ...{ firstBlock: options.firstBlock ?? firstBlockOf(options.account), readsAnew: options.readsAnew },
     access: connection ?? (network as FogAccess | LedgerAccess),
     tombstoneDistance: options.tombstoneDistance,
+    softReservations: options.softReservations || options.spendsUnverified,
+    spendsUnverified: options.spendsUnverified,
     damaged,
     disconnect: async () => connection?.[Symbol.asyncDispose](),
   });

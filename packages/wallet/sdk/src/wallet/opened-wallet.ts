@@ -58,6 +58,8 @@ export interface OpenedWalletOptions {
   readonly random: RandomBytes;
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
+  readonly softReservations?: boolean | undefined;
+  readonly spendsUnverified?: boolean | undefined;
   /** The kinds of records that were found damaged and are being rebuilt. */
   readonly damaged: ReadonlySet<string>;
   readonly disconnect: () => Promise<void>;
@@ -337,7 +339,8 @@ export class OpenWallet implements AsyncDisposable {
    * errors of `pay`.
    */
   async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
-    const record = await prepareUnsigned(this.#core, this.#intentOf(to, options), options.tombstoneDistance);
+    const intent = this.#intentOf(to, options, this.#options.spendsUnverified);
+    const record = await prepareUnsigned(this.#core, intent, options.tombstoneDistance);
     return this.#paymentOf(record);
   }
 
@@ -347,7 +350,7 @@ export class OpenWallet implements AsyncDisposable {
    * @throws SdkError `ForeignAnswer`.
    */
   async acceptSigned(file: string): Promise<Payment> {
-    return this.#paymentOf(await acceptSigned(this.#core, file));
+    return this.#paymentOf(await acceptSigned(this.#core, this.#sync, file));
   }
 
   /**
@@ -566,15 +569,15 @@ export class OpenWallet implements AsyncDisposable {
     if (events.isHeard) events.emit({ type: "snapshot", snapshot: this.snapshot });
   }
 
-  #intentOf(to: Payee | readonly Payee[], options: PayOptions): Intent {
+  #intentOf(to: Payee | readonly Payee[], options: PayOptions, spendsUnverified = false): Intent {
     const id = idempotencyKeyOf(options.idempotencyKey, this.#options.random);
     const { account, source } = this.#options;
     for (const index of [options.from, options.changeTo]) {
       if (index !== undefined) this.addressAt(index);
     }
-    return payIntent(account, [to].flat(), id, options, (publicKey) =>
-      source.outputs.findByPublicKey(publicKey),
-    );
+    const find = (publicKey: Uint8Array) =>
+      spendsUnverified ? source.outputs.received(publicKey) : source.outputs.findByPublicKey(publicKey);
+    return { ...payIntent(account, [to].flat(), id, options, find), spendsUnverified };
   }
 
   async #withSigner(record: Promise<PaymentRecord>): Promise<Payment> {
