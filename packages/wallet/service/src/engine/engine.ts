@@ -9,7 +9,7 @@ import type {
 import type { BlockCount, BlockIndex, Tx } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { LedgerReads } from "./ledger-reads.ts";
-import type { Deposit, DepositCursor } from "./types/deposits.ts";
+import type { Deposit, DepositCursor, UncertainDeposit } from "./types/deposits.ts";
 import type { Page } from "./types/page.ts";
 import type {
   BuiltTransaction,
@@ -21,11 +21,13 @@ import type {
   SubmitOptions,
   TransactionLog,
 } from "./types/payments.ts";
+import type { SyncStatus } from "./types/sync.ts";
 import type { TokenBalance, Txo, TxoFilter } from "./types/txos.ts";
 
 export type * from "./types/deposits.ts";
 export type * from "./types/page.ts";
 export type * from "./types/payments.ts";
+export type * from "./types/sync.ts";
 export type * from "./types/txos.ts";
 
 /**
@@ -36,6 +38,8 @@ export type * from "./types/txos.ts";
  */
 export interface WalletEngine extends AsyncDisposable {
   readonly heights: EngineHeights;
+  /** Whether balances and the deposit feed are current. */
+  readonly syncStatus: SyncStatus;
   /** Fees, block version and size of the ledger, as of now. @throws SdkError `NodeUnavailable` */
   networkState(): Promise<NetworkState>;
 
@@ -45,7 +49,12 @@ export interface WalletEngine extends AsyncDisposable {
   account(id: string): ServiceAccount;
   /** Of new words. */
   createAccount(options?: AccountOptions): Promise<ServiceAccount>;
-  /** @throws WalletServiceError `AccountExists`; AccountError for keys that are none */
+  /**
+   * Imports an account, and scans the ledger from its first block.
+   *
+   * @throws WalletServiceError `AccountExists` if an account has the same keys, whatever its Fog settings or kind;
+   * `InvalidArgument` for an account without Fog on a service without a ledger; AccountError for invalid keys
+   */
   importAccount(keys: ImportedKeys, options?: AccountOptions): Promise<ServiceAccount>;
   /**
    * Takes an account over from another wallet program, with its past: payments that may still be made are followed to their end. What is
@@ -73,13 +82,24 @@ export interface WalletEngine extends AsyncDisposable {
   readonly records: Pick<SealedStore, "get" | "update">;
 
   /**
-   * What was paid to any account from outside, each deposit once, whatever is closed, restored or read anew. In the order of the
-   * ledger, but for those to addresses and accounts that came later: they follow when they are found.
+   * Returns the deposits that the reader of a cursor has not received. docs/wallet-service/deposits.md defines a deposit.
+   * They are in ledger order, except that deposits that are found late are appended.
    *
-   * @param after the cursor of the last deposit that was seen; from the first one unless given
-   * @throws WalletServiceError `UnknownCursor`
+   * @param after The cursor of the last deposit that was processed. Defaults to the start of the feed.
+   * @throws WalletServiceError `UnknownCursor` if deposits would be skipped or repeated. `data.recovery` is `wait` while the
+   * service is catching up, and `redeliver` afterwards.
    */
   deposits(after?: DepositCursor, limit?: number): readonly Deposit[];
+  /** The cursor after which only future deposits follow; undefined while the feed is empty. */
+  readonly lastDepositCursor: DepositCursor | undefined;
+  /**
+   * Returns the outputs that may be either deposits or change, in ledger order. One that turns out to be a deposit moves to
+   * the feed.
+   *
+   * @throws WalletServiceError `UnknownCursor`
+   */
+  uncertainDeposits(after?: string, limit?: number): readonly UncertainDeposit[];
+  readonly uncertainDepositCount: number;
   /** Resolves when there are deposits after the cursor. @throws the signal's reason; WalletServiceError `UnknownCursor`, `Closed` */
   nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void>;
 
@@ -95,7 +115,7 @@ export interface WalletEngine extends AsyncDisposable {
 export interface EngineHeights {
   /** What nodes have, as far as is known. */
   readonly network: BlockCount;
-  /** What was read here. */
+  /** The block count of the local ledger. Over Fog, the highest block count that Fog has served to an account. */
   readonly local: BlockCount;
 }
 

@@ -2,7 +2,7 @@ import { CodedError, type CodedErrorOptions } from "@mobilecoin-ts/runtime";
 
 export type WalletServiceErrorCode =
   | "AccountNotFound"
-  /** The account is here already. */
+  /** An account with the same keys exists. */
   | "AccountExists"
   /** No account has assigned this address. */
   | "AddressNotFound"
@@ -19,7 +19,7 @@ export type WalletServiceErrorCode =
   | "NotSynced"
   /** The transaction failed for good: build another. */
   | "TransactionFailed"
-  /** The feed has no deposit of this cursor: it is of another store, or of a later state of this one. */
+  /** The cursor is malformed, or resuming from it would skip or repeat events. */
   | "UnknownCursor"
   /** Another process runs a wallet service on the same folder. */
   | "InUse"

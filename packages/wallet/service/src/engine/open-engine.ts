@@ -47,6 +47,8 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
       openWallet({
         ...account,
         ...{ network: readable, store, clock, gapLimit: 0n },
+        softReservations: true,
+        spendsUnverified: true,
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     merging: options.merging ?? new Map(),

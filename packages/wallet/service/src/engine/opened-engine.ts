@@ -5,6 +5,7 @@ import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogAccess, LedgerAccess, NetworkState } from "@mobilecoin-ts/sdk";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { AccountContext } from "./accounts/account-wallet.ts";
+import { requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
 import { AssignedAddresses } from "./accounts/assigned-addresses.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
@@ -13,6 +14,8 @@ import { TxoIds } from "./accounts/txo-ids.ts";
 import { madeTxo, receivedTxo } from "./accounts/txo-views.ts";
 import { DepositCollector } from "./deposits/deposit-collector.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
+import type { DepositRecord } from "./deposits/deposit-record.ts";
+import { listUncertain } from "./deposits/uncertain-deposits.ts";
 import type {
   AccountOptions,
   AssignedAddress,
@@ -22,9 +25,11 @@ import type {
   EngineHeights,
   ImportedKeys,
   LogFilter,
+  SyncStatus,
   TakenAccount,
   TransactionLog,
   Txo,
+  UncertainDeposit,
   WalletEngine,
 } from "./engine.ts";
 import { WalletServiceError } from "./error.ts";
@@ -40,12 +45,16 @@ import {
   storedKeys,
 } from "./store/account-record.ts";
 import { type EngineRecords, PagedTable } from "./store/paged-table.ts";
+import { SyncMonitor } from "./sync-monitor.ts";
 
 /** Addresses that full-service assigns to a new account: the main one, and where change went long ago. */
 const FIRST_ASSIGNED = 2n;
 
 /** Milliseconds between questions what the network asks for and how far it is. */
 const STATE_INTERVAL_MS = 2_000;
+
+/** `migrated` accounts come from another program, which may have had the same keys twice. */
+type AccountOrigin = "created" | "imported" | "migrated";
 
 export interface OpenedEngineOptions {
   readonly records: EngineRecords;
@@ -70,6 +79,7 @@ export class OpenedEngine implements WalletEngine {
   readonly #feed: DepositFeed;
   readonly #collector: DepositCollector;
   readonly #merging: AutoMerging;
+  readonly #monitor: SyncMonitor;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
   readonly #syncing = new Set<ManagedAccount>();
   /** Accounts come and go one after another. */
@@ -85,15 +95,18 @@ export class OpenedEngine implements WalletEngine {
     options: OpenedEngineOptions,
     table: PagedTable<AccountRecord>,
     logs: TransactionLogs,
-    feed: DepositFeed,
+    deposits: PagedTable<DepositRecord>,
   ) {
     this.#options = options;
     this.#table = table;
     this.#logs = logs;
-    this.#feed = feed;
-    feed.commentOf = (accountId, subaddress) =>
-      this.accounts.find(({ id }) => id === accountId)?.assigned.commentOf(subaddress) ?? "";
-    this.#collector = new DepositCollector(feed);
+    this.#feed = new DepositFeed(deposits, {
+      commentOf: ({ accountId, subaddressIndex }) =>
+        this.accounts.find(({ id }) => id === accountId)?.assigned.commentOf(subaddressIndex) ?? "",
+      isSynced: () => this.syncStatus.isSynced,
+    });
+    this.#collector = new DepositCollector(this.#feed);
+    this.#monitor = new SyncMonitor(options.clock);
     this.#merging = new AutoMerging(options.merging, logs);
   }
 
@@ -101,7 +114,7 @@ export class OpenedEngine implements WalletEngine {
     const { records } = options;
     const table = await PagedTable.open(records, "accounts", accountRecordCodec);
     const logs = await TransactionLogs.open(records);
-    const engine = new OpenedEngine(options, table, logs, await DepositFeed.open(records));
+    const engine = new OpenedEngine(options, table, logs, await DepositFeed.load(records));
     try {
       for (const [position, record] of table.rows.entries()) {
         if (record !== undefined) await engine.#open(record, position);
@@ -116,11 +129,22 @@ export class OpenedEngine implements WalletEngine {
 
   get heights(): EngineHeights {
     const network = this.#state?.blockCount ?? 0n;
-    return { local: this.#local, network: network > this.#local ? network : this.#local };
+    const known = network > this.#local ? network : this.#local;
+    if (!this.#isOverFog || this.#accounts.size === 0) return { local: this.#local, network: known };
+    // Over Fog, `#local` is the height of consensus. Only the accounts show how far Fog itself is.
+    let served = 0n;
+    for (const { nextBlockIndex } of this.#accounts.values())
+      if (nextBlockIndex > served) served = nextBlockIndex;
+    return { local: served < known ? served : known, network: known };
+  }
+
+  get syncStatus(): SyncStatus {
+    return this.#updateSyncStatus();
   }
 
   async networkState(): Promise<NetworkState> {
     this.#state = await this.#options.network.networkState();
+    this.#monitor.noteResponse();
     return this.#state;
   }
 
@@ -136,17 +160,18 @@ export class OpenedEngine implements WalletEngine {
 
   async createAccount(options: AccountOptions = {}): Promise<ManagedAccount> {
     const firstBlockIndex = await this.#readHeight();
-    return this.#add({ mnemonic: generateMnemonic() }, { firstBlockIndex, ...options }, true);
+    return this.#add({ mnemonic: generateMnemonic() }, { firstBlockIndex, ...options }, "created");
   }
 
   importAccount(keys: ImportedKeys, options: AccountOptions = {}): Promise<ManagedAccount> {
-    return this.#add(keys, options, false);
+    return this.#add(keys, options, "imported");
   }
 
   async takeOver({ keys, options, comments, transactions }: TakenAccount): Promise<ManagedAccount> {
     const record = newRecord(keys, options, false);
     const { mainAddress } = record;
     const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
+    if (this.#isOverFog) requireVisibleToFog(owner);
     const logs: LogRecord[] = [];
     const open: { readonly log: LogRecord; readonly tx: Tx }[] = [];
     for (const { log: told, tx } of transactions) {
@@ -154,12 +179,11 @@ export class OpenedEngine implements WalletEngine {
       logs.push(log);
       if (log.status === "pending" || log.status === "signed") open.push({ log, tx });
     }
-    // Before the first block is read: what the account has paid itself would count as deposits.
     const added = await this.#logs.addNew(logs);
     const known = this.accounts.find(({ id }) => id === owner.id);
-    const account = known ?? (await this.#add(keys, options, false));
+    const account = known ?? (await this.#add(keys, options, "migrated"));
     await account.assigned.takeOver(comments);
-    account.opened.wallet.lookAt({ from: 0n, to: account.assigned.next });
+    account.opened.lookAt({ from: 0n, to: account.assigned.next });
     await account.opened.takeOver(open, known === undefined ? [] : added);
     return account;
   }
@@ -226,6 +250,18 @@ export class OpenedEngine implements WalletEngine {
     return this.#feed.list(after, limit);
   }
 
+  get lastDepositCursor(): DepositCursor | undefined {
+    return this.#feed.lastCursor;
+  }
+
+  uncertainDeposits(after?: string, limit = 100): readonly UncertainDeposit[] {
+    return listUncertain(this.accounts, this.#feed, after, limit);
+  }
+
+  get uncertainDepositCount(): number {
+    return this.accounts.reduce((count, { opened }) => count + opened.deposits.uncertain.size, 0);
+  }
+
   nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void> {
     return this.#feed.next(after, signal);
   }
@@ -254,27 +290,52 @@ export class OpenedEngine implements WalletEngine {
     return this.close();
   }
 
-  #add(imported: ImportedKeys, options: AccountOptions, isNew: boolean): Promise<ManagedAccount> {
+  get #isOverFog(): boolean {
+    return "openAccount" in this.#options.network;
+  }
+
+  #updateSyncStatus(): SyncStatus {
+    const { accounts, heights } = this;
+    const hasBacklog =
+      this.#collector.hasBacklog(accounts) || accounts.some(({ opened }) => opened.needsSync);
+    return this.#monitor.update({ heights, accounts, hasBacklog });
+  }
+
+  #add(imported: ImportedKeys, options: AccountOptions, origin: AccountOrigin): Promise<ManagedAccount> {
     return this.#changes.run(async () => {
       if (this.#closing.signal.aborted) {
         throw new WalletServiceError("Closed", "the wallet service is being closed");
       }
+      const isNew = origin === "created";
       const record = newRecord(imported, options, isNew);
-      const id = accountIdOf(record.mainAddress);
-      if (this.accounts.some((account) => account.id === id)) {
-        throw new WalletServiceError("AccountExists", "the service has this account already", {
-          data: { id },
-        });
-      }
+      const { mainAddress } = record;
+      const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
+      const others = this.accounts.filter(({ id }) => origin !== "migrated" || id === owner.id);
+      requireNewKeys(owner, others);
+      if (this.#isOverFog) requireVisibleToFog(owner);
       const position = this.#table.add(record);
-      // A new account's keys are nowhere else.
-      await this.#table.flush();
-      return this.#open(record, position, options.nextSubaddressIndex);
+      try {
+        // A new account's keys are nowhere else.
+        await this.#table.flush();
+        // A removed account leaves its synced state behind, and that may start at a later block.
+        return await this.#open(record, position, options.nextSubaddressIndex, !isNew);
+      } catch (error) {
+        // An account that cannot be opened would prevent the next start.
+        this.#table.set(position, undefined);
+        await this.#table.flush();
+        await (await AssignedAddresses.open(this.#options.records, owner)).clear();
+        throw error;
+      }
     });
   }
 
-  async #open(record: AccountRecord, position: number, next = FIRST_ASSIGNED): Promise<ManagedAccount> {
-    const account = await ManagedAccount.open(record, this.#context(), next);
+  async #open(
+    record: AccountRecord,
+    position: number,
+    next = FIRST_ASSIGNED,
+    rescans = false,
+  ): Promise<ManagedAccount> {
+    const account = await ManagedAccount.open(record, this.#context(), next, rescans);
     this.#accounts.set(position, account);
     return account;
   }
@@ -346,12 +407,14 @@ export class OpenedEngine implements WalletEngine {
       try {
         this.#local = await this.#readHeight();
         for (const account of this.#accounts.values()) {
-          if (account.opened.blockCount < this.#local) void this.#sync(account);
+          const { blockCount, needsSync } = account.opened;
+          if (blockCount < this.#local || needsSync || !account.isInStep) void this.#sync(account);
         }
         await this.#tell();
       } catch (error) {
         this.#noteFailure(error);
       }
+      this.#updateSyncStatus();
       await pause(clock, pollInterval, signal);
     }
     while (this.#syncing.size > 0) await pause(clock, 1);
@@ -406,7 +469,7 @@ function noTxo(id: string): WalletServiceError {
   return new WalletServiceError("TxoNotFound", "no account has an output of this id", { data: { id } });
 }
 
-function newRecord(imported: ImportedKeys, options: AccountOptions, isInStep: boolean): AccountRecord {
+function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boolean): AccountRecord {
   const { name = "", firstBlockIndex = 0n, requireSpendSubaddress = false, fog } = options;
   const keys = importedKeys(imported, fog);
   return {
@@ -419,7 +482,8 @@ function newRecord(imported: ImportedKeys, options: AccountOptions, isInStep: bo
     requiresSpendSubaddress: requireSpendSubaddress,
     lookedAt: [],
     isResyncing: false,
-    isInStep,
+    isInStep: isNew,
+    isImported: !isNew,
   };
 }
 

@@ -1,9 +1,14 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { Deposit, WalletEngine } from "../engine/engine.ts";
+import type { Deposit, UncertaintyReason, WalletEngine } from "../engine/engine.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /** Deposits of which one message to full-service's webhook tells. */
 const MAX_AT_ONCE = 1000;
+
+const REASONS: Readonly<Record<UncertaintyReason, string>> = {
+  unknownSpends: "unknown_spends",
+  ambiguous: "ambiguous",
+};
 
 /** The deposits of an engine. */
 export function depositSource(engine: WalletEngine): FeedSource {
@@ -15,7 +20,7 @@ export function depositSource(engine: WalletEngine): FeedSource {
         cursor: deposit.cursor,
         json: JSON.stringify(depositModel(deposit)),
       })),
-    last: () => engine.deposits(undefined, Number.MAX_SAFE_INTEGER).at(-1)?.cursor,
+    last: () => engine.lastDepositCursor,
     next: (after, signal) => engine.nextDeposit(after, signal),
   };
 }
@@ -33,6 +38,14 @@ export function accountSource(engine: WalletEngine): FeedSource {
       return [{ id: `accounts_${last.txoId}`, cursor: last.cursor, json: JSON.stringify({ accounts }) }];
     },
   };
+}
+
+/** Returns a page of the outputs that may be either deposits or change. @throws WalletServiceError `UnknownCursor` */
+export function uncertainDepositsPage(engine: WalletEngine, after: string | undefined, limit: number) {
+  const deposits = engine
+    .uncertainDeposits(after, limit)
+    .map((deposit) => ({ ...depositModel(deposit), reason: REASONS[deposit.reason] }));
+  return { deposits, cursor: deposits.at(-1)?.cursor ?? after ?? null };
 }
 
 /** As full-service writes such things: integers of 64 bits are texts. */

@@ -16,6 +16,16 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
     return view;
   };
   return {
+    get syncStatus() {
+      return engine.syncStatus;
+    },
+    get lastDepositCursor() {
+      return engine.lastDepositCursor;
+    },
+    get uncertainDepositCount() {
+      return engine.uncertainDepositCount;
+    },
+    uncertainDeposits: (after, limit) => engine.uncertainDeposits(after, limit),
     get heights() {
       return engine.heights;
     },

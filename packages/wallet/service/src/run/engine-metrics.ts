@@ -10,6 +10,20 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   const pending = new Set(engine.transactionLogs({ status: "pending" }).map(({ id }) => id));
   gauge("network_blocks", "Blocks that the network has", () => Number(engine.heights.network));
   gauge("local_blocks", "Blocks that are read here", () => Number(engine.heights.local));
+  const status = () => engine.syncStatus;
+  gauge("synced_blocks", "Blocks that every account has scanned", () => Number(status().syncedBlockCount));
+  gauge("blocks_behind", "Blocks of the network that some account has not scanned", () =>
+    Number(status().blocksBehind),
+  );
+  gauge("lag_seconds", "Seconds for which a known block has remained unscanned", () => status().lagSeconds);
+  gauge("ready", "1 if the service is keeping up with the network, otherwise 0", () =>
+    Number(status().isReady),
+  );
+  gauge(
+    "uncertain_deposits",
+    "Outputs that may be either deposits or change",
+    () => engine.uncertainDepositCount,
+  );
   gauge("accounts", "Accounts of the service", () => engine.accounts.length);
   gauge("pending_payments", "Payments that were sent and are in no block yet", () => pending.size);
   const deposits = metrics.counter({

@@ -62,6 +62,7 @@ export class ScriptedEngine {
           signal?.addEventListener("abort", () => reject(signal.reason));
         }),
     };
+    Object.defineProperty(engine, "lastDepositCursor", { get: () => this.#deposits.at(-1)?.cursor });
     return engine as WalletEngine;
   }
 

@@ -25,6 +25,12 @@ export function ledgerOfStrangers(outputs = 60): MemoryLedger {
   return ledger;
 }
 
+/** Resolves when balances and the deposit feed include all blocks. */
+export async function synced(engine: WalletEngine, ledger: MemoryLedger): Promise<void> {
+  await inStep(engine, ledger);
+  while (!engine.syncStatus.isSynced) await new Promise((resolve) => setTimeout(resolve, 2));
+}
+
 /** Resolves when all accounts know all blocks. */
 export async function inStep(engine: WalletEngine, ledger: MemoryLedger): Promise<void> {
   const { blockCount } = await ledger.networkState();

@@ -1,11 +1,11 @@
-import { AccountKey, FIRST_RESERVED_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
+import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, TransactionLog } from "../engine.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
-import { type BuiltPayment, logOfPayment, spentBy, txOutsOf } from "../logs/log-of-payment.ts";
+import { type BuiltPayment, logOfPayment, spentBy } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
 import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
@@ -31,6 +31,8 @@ export interface WalletOwner {
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
   readonly firstBlock: bigint;
+  /** Whether the account may have received funds before `firstBlock`. */
+  readonly hasUnscannedPast: boolean;
   readonly subaddresses: readonly Subaddresses[];
 }
 
@@ -39,14 +41,14 @@ export class AccountWallet {
   readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress">;
   readonly wallet: OpenWallet;
   readonly txos = new AccountTxos();
+  readonly deposits: AccountDeposits;
   readonly #context: AccountContext;
   readonly #notes = new TaskQueue();
   readonly #syncs = new TaskQueue();
   readonly #closing = new AbortController();
-  /** What was received, and may be deposits that are not told yet. */
-  #arrivals: OwnTxo[] = [];
-  /** Public keys, in hex, of what the account made itself. */
-  readonly #made = new Set<string>();
+  #needsSync = true;
+  /** Counts calls of `lookAt`, so that a sync notices one that happens while it runs. */
+  #lookups = 0;
   /** What callers say of payments that are being made, by idempotency key. */
   readonly #comments = new Map<string, string>();
 
@@ -54,18 +56,18 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
+    this.deposits = new AccountDeposits(owner, this.txos);
     for (const log of context.logs.all) if (log.accountId === owner.id) this.#count(log);
     wallet.watch({
       output: (found) => {
-        const { txo, isNew, isPlaced } = this.txos.put(found);
-        if (isPlaced) this.#arrivals.push(txo);
+        const previous = this.txos.find(found.output.txOut.publicKey)?.found;
+        const { txo, isNew } = this.txos.put(found);
+        this.deposits.note(txo, previous);
         if (isNew) context.onTxo(txo);
       },
       payment: (payment, built) => {
         const isUnderWay = payment.status.state === "underWay" && built !== undefined;
         this.txos.hold(payment.id, isUnderWay ? spentBy(this.txos, built) : []);
-        for (const { publicKey } of built === undefined ? [] : txOutsOf(built))
-          this.#made.add(bytesToHex(publicKey));
         this.note(payment, built).catch(context.onFailure);
       },
     });
@@ -84,21 +86,26 @@ export class AccountWallet {
     return this.wallet.blockCount;
   }
 
+  /** Whether a sync can find outputs even without a new block, as it can over Fog after subaddresses were added. */
+  get needsSync(): boolean {
+    return this.#needsSync;
+  }
+
+  /** Tracks these subaddresses, and finds earlier payments to them by the next sync. */
+  lookAt(subaddresses: Subaddresses): void {
+    this.wallet.lookAt(subaddresses);
+    this.#lookups++;
+    this.#needsSync = true;
+  }
+
   /** Reads the blocks that are new. @throws SdkError as `OpenWallet.sync` */
   sync(): Promise<void> {
     return this.#syncs.run(async () => {
-      if (!this.#closing.signal.aborted) await this.wallet.catchUp({ signal: this.#closing.signal });
+      if (this.#closing.signal.aborted) return;
+      const lookups = this.#lookups;
+      await this.wallet.catchUp({ signal: this.#closing.signal });
+      this.#needsSync = this.#lookups !== lookups;
     });
-  }
-
-  /** What came since this was called last, but for what the account paid itself. */
-  takeArrivals(): readonly OwnTxo[] {
-    const arrivals = this.#arrivals;
-    this.#arrivals = [];
-    return arrivals.filter(
-      ({ subaddressIndex = FIRST_RESERVED_SUBADDRESS, name }) =>
-        subaddressIndex < FIRST_RESERVED_SUBADDRESS && !this.#made.has(name),
-    );
   }
 
   /** Logs how a payment stands; resolves when that is stored. */
@@ -188,8 +195,7 @@ export class AccountWallet {
     await this.#notes.run(async () => {});
   }
 
-  #count({ status, outputs, change }: LogRecord): void {
-    for (const { txOut } of [...outputs, ...change]) this.#made.add(bytesToHex(txOut.publicKey));
+  #count({ status, outputs }: LogRecord): void {
     if (status !== "succeeded") return;
     for (const output of outputs) if (!output.isOwn) this.txos.countSecreted(output, "add");
   }

@@ -76,17 +76,21 @@ export class ManagedAccount implements ServiceAccount {
     this.mainAddress = record.mainAddress;
   }
 
-  /** @param nextSubaddressIndex addresses below it count as assigned */
+  /**
+   * @param nextSubaddressIndex Addresses below it count as assigned.
+   * @param rescans Whether to discard any synced state that is stored for these keys.
+   */
   static async open(
     record: AccountRecord,
     context: ManagedAccountContext,
     nextSubaddressIndex = 0n,
+    rescans = false,
   ): Promise<ManagedAccount> {
     const { mainAddress } = record;
     const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
     const assigned = await context.openAddresses(owner);
     await assigned.assignBefore(nextSubaddressIndex);
-    const opened = await AccountWallet.open(walletOwner(record, owner, assigned), context);
+    const opened = await AccountWallet.open(walletOwner(record, owner, assigned), context, rescans);
     return new ManagedAccount(record, context, assigned, opened);
   }
 
@@ -169,7 +173,7 @@ export class ManagedAccount implements ServiceAccount {
 
   async assignAddress(comment = ""): Promise<AssignedAddress> {
     const assigned = await this.assigned.assign(comment);
-    this.#opened.wallet.addressAt(assigned.subaddressIndex);
+    this.#opened.lookAt(assigned.subaddressIndex);
     return assigned;
   }
 
@@ -178,7 +182,7 @@ export class ManagedAccount implements ServiceAccount {
     await this.#turns.run(async () => {
       const lookedAt = withRange(this.#record.lookedAt, range);
       if (firstBlockIndex < this.firstBlockIndex) return this.#readAnew({ lookedAt, firstBlockIndex });
-      this.#opened.wallet.lookAt(subaddresses);
+      this.#opened.lookAt(subaddresses);
       if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
     });
   }
@@ -285,13 +289,14 @@ export class ManagedAccount implements ServiceAccount {
 }
 
 function walletOwner(
-  { firstBlockIndex, lookedAt }: AccountRecord,
+  { firstBlockIndex, lookedAt, isImported }: AccountRecord,
   { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
   assigned: AssignedAddresses,
 ) {
   const subaddresses = lookedAt.map(({ first, last }) => ({ from: first, to: last + 1n }));
   return {
     ...{ id, keys, mainAddress, firstBlock: firstBlockIndex },
+    hasUnscannedPast: isImported && firstBlockIndex > 0n,
     subaddresses: [{ from: 0n, to: assigned.next }, ...subaddresses],
   };
 }

@@ -1,86 +1,81 @@
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { returnMemoOf } from "@mobilecoin-ts/sdk";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { OwnTxo } from "../accounts/account-txos.ts";
 import type { ManagedAccount } from "../accounts/managed-account.ts";
 import type { Deposit } from "../engine.ts";
+import type { AccountDeposits } from "./account-deposits.ts";
 import type { DepositFeed } from "./deposit-feed.ts";
-import type { DepositRecord } from "./deposit-record.ts";
 
 interface Arrival {
   readonly account: ManagedAccount;
+  /** A rescan replaces the account's tracker, and reports all outputs again. */
+  readonly tracker: AccountDeposits;
   readonly txo: OwnTxo;
 }
 
-/** Deposits of earlier blocks that are taken before newer ones get a turn. */
+/** The number of outputs from earlier blocks that are classified before newer outputs get a turn. */
 const LATE_PER_TURN = 128;
 
-/** Brings what accounts have received into the feed, in the order of the ledger. */
+/** Classifies the outputs that accounts receive, and appends the deposits to the feed in ledger order. */
 export class DepositCollector {
   readonly #feed: DepositFeed;
-  readonly #turns = new TaskQueue();
+  readonly #queue = new TaskQueue();
+  /** Outputs of blocks that some synced account has not scanned yet. */
   #waiting: readonly Arrival[] = [];
-  /** Those of blocks that were told before, as of an account that was imported: the next one last. */
+  /** Outputs of blocks that the feed has already passed, for example after an import. The next one is last. */
   #late: Arrival[] = [];
 
   constructor(feed: DepositFeed) {
     this.#feed = feed;
   }
 
-  /** Whether there are more to be collected at once. */
+  /** Whether `collect` should be called again immediately. */
   get hasLate(): boolean {
     return this.#late.length > 0;
   }
 
+  /** Returns whether any received output has yet to be classified and stored. */
+  hasBacklog(accounts: readonly ManagedAccount[]): boolean {
+    return (
+      this.hasLate ||
+      this.#waiting.length > 0 ||
+      this.#feed.hasUnpublished ||
+      accounts.some(({ opened }) => opened.deposits.hasArrivals)
+    );
+  }
+
   /**
-   * Has the feed take all of which it is known that nothing comes before, and some that are late.
+   * Appends the deposits of blocks that all synced accounts have scanned, and some late ones. Returns the new deposits.
    *
-   * @param told number of blocks of which all deposits were told that were to be expected
-   * @returns what is new
+   * @param passed The number of blocks that the feed has already passed.
    */
-  collect(accounts: readonly ManagedAccount[], told: BlockCount): Promise<readonly Deposit[]> {
-    return this.#turns.run(async () => {
-      const arrivals = accounts.flatMap((account) =>
-        account.opened.takeArrivals().map((txo) => ({ account, txo })),
-      );
-      // After a restart, all that was ever received arrives again.
-      const news = arrivals.filter(({ txo }) => !this.#feed.has(txo.name));
-      const isKept = ({ account }: Arrival) => accounts.includes(account);
-      const isLate = ({ txo }: Arrival) => txo.found.output.blockIndex < told;
-      const late = news.filter(isLate);
-      if (late.length > 0) this.#late = [...this.#late, ...late].filter(isKept).sort(byPlace).reverse();
+  collect(accounts: readonly ManagedAccount[], passed: BlockCount): Promise<readonly Deposit[]> {
+    return this.#queue.run(() => {
+      const arrivals = accounts.flatMap((account) => {
+        const tracker = account.opened.deposits;
+        // After a restart or a rescan, every output arrives again.
+        const txos = tracker.takeArrivals().filter(({ name }) => !this.#feed.has(name));
+        return txos.map((txo) => ({ account, tracker, txo }));
+      });
+      const trackers = new Set(accounts.map(({ opened }) => opened.deposits));
+      const isCurrent = ({ tracker }: Arrival) => trackers.has(tracker);
+      const isLate = ({ txo }: Arrival) => txo.found.output.blockIndex < passed;
+      const late = arrivals.filter(isLate);
+      if (late.length > 0)
+        this.#late = [...this.#late, ...late].filter(isCurrent).sort(inLedgerOrder).reverse();
 
       const heights = accounts.filter(({ isInStep }) => isInStep).map(({ nextBlockIndex }) => nextBlockIndex);
       const isDue = ({ account, txo }: Arrival) =>
         [...heights, account.nextBlockIndex].every((next) => txo.found.output.blockIndex < next);
-      const waiting = [...this.#waiting, ...news.filter((arrival) => !isLate(arrival))].filter(isKept);
-      const due = waiting.filter(isDue).sort(byPlace);
-      const next = this.#late.splice(-LATE_PER_TURN).reverse();
-      const deposits = await this.#feed.add([...due, ...next].filter(isFromOutside).map(depositOf));
+      const waiting = [...this.#waiting, ...arrivals.filter((arrival) => !isLate(arrival))].filter(isCurrent);
+      const due = waiting.filter(isDue).sort(inLedgerOrder);
       this.#waiting = waiting.filter((arrival) => !isDue(arrival));
-      return deposits;
+      const next = this.#late.splice(-LATE_PER_TURN).reverse().filter(isCurrent);
+      return this.#feed.add([...next, ...due].flatMap(({ tracker, txo }) => tracker.classify(txo) ?? []));
     });
   }
 }
 
-function byPlace(a: Arrival, b: Arrival): number {
+function inLedgerOrder(a: Arrival, b: Arrival): number {
   return Number(a.txo.found.output.globalIndex - b.txo.found.output.globalIndex);
-}
-
-/** Change that came back to the subaddress that had paid is no deposit. */
-function isFromOutside({ account, txo }: Arrival): boolean {
-  const { state, output } = txo.found;
-  if (state === "unclaimed" || returnMemoOf(output) === undefined) return true;
-  return !account.opened.txos.wasSpentFrom(output.subaddressIndex, output.blockIndex);
-}
-
-function depositOf({ account, txo }: Arrival): DepositRecord {
-  const { txOut, amount, blockIndex, receivedAt } = txo.found.output;
-  return {
-    accountId: account.id,
-    txoId: txo.id,
-    publicKey: txOut.publicKey,
-    subaddressIndex: txo.subaddressIndex ?? 0n,
-    ...{ value: amount.value, tokenId: amount.tokenId, blockIndex, receivedAt },
-  };
 }

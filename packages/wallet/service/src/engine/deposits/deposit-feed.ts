@@ -3,41 +3,56 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import type { Deposit, DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
-import { type DepositRecord, depositRecordCodec } from "./deposit-record.ts";
-
-/** Place in the feed, and the beginning of the output's public key, by which a cursor of another feed is known. */
-const CURSOR = /^(\d{1,15})-([0-9a-f]{16})$/;
+import { type DepositRecord, depositOf, depositRecordCodec } from "./deposit-record.ts";
+import { FeedOrder } from "./feed-order.ts";
 
 const DEFAULT_LIMIT = 100;
 
-/** Deposits in the order in which they were found, each once. They are stored before anybody is told. */
+export interface FeedContext {
+  /** Returns the comment of a subaddress, or an empty string. */
+  readonly commentOf: (record: DepositRecord) => string;
+  /** Returns whether the feed has every deposit that the service can currently find. */
+  readonly isSynced: () => boolean;
+}
+
+/** An append-only list of deposits in the order in which they were found. Each is stored before it is published. */
 export class DepositFeed {
   readonly #table: PagedTable<DepositRecord>;
-  /** What was assigned to a subaddress; empty for nothing. */
-  commentOf: (accountId: string, subaddressIndex: bigint) => string = () => "";
-  /** Public keys, in hex. */
+  readonly #context: FeedContext;
+  readonly #published: FeedOrder;
+  /** The public keys of all rows, in hex. */
   readonly #known = new Set<string>();
-  /** How many are stored, and may be told. */
-  #length: number;
   #wait = Promise.withResolvers<void>();
   #isClosed = false;
 
-  private constructor(table: PagedTable<DepositRecord>) {
+  constructor(table: PagedTable<DepositRecord>, context: FeedContext) {
     this.#table = table;
-    this.#length = table.length;
+    this.#context = context;
+    this.#published = new FeedOrder(context.isSynced);
     for (const row of table.rows) if (row !== undefined) this.#known.add(bytesToHex(row.publicKey));
+    this.#publish(table.length);
   }
 
-  static async open(records: EngineRecords): Promise<DepositFeed> {
-    return new DepositFeed(await PagedTable.open(records, "deposits", depositRecordCodec));
+  /** Loads the table that the constructor takes. */
+  static load(records: EngineRecords): Promise<PagedTable<DepositRecord>> {
+    return PagedTable.open(records, "deposits", depositRecordCodec);
   }
 
-  /** Whether it has the output with this public key, in hex. */
+  get lastCursor(): DepositCursor | undefined {
+    return this.#published.lastCursor;
+  }
+
+  /** Whether some deposits are not stored yet, for example because a write failed. */
+  get hasUnpublished(): boolean {
+    return this.#table.length > this.#published.length;
+  }
+
+  /** Returns whether the feed has the output with this public key, in hex. */
   has(publicKey: string): boolean {
     return this.#known.has(publicKey);
   }
 
-  /** Takes deposits, passes over those that it has, and gives the others once they are stored. */
+  /** Appends the deposits that are new, and returns them once they are stored. Calls must not overlap. */
   async add(deposits: readonly DepositRecord[]): Promise<readonly Deposit[]> {
     for (const deposit of deposits) {
       const publicKey = bytesToHex(deposit.publicKey);
@@ -45,24 +60,25 @@ export class DepositFeed {
       this.#known.add(publicKey);
       this.#table.add(deposit);
     }
+    if (!this.hasUnpublished) return [];
     const { length } = this.#table;
-    if (length === this.#length) return [];
     await this.#table.flush();
-    const added = this.#from(this.#length, length);
-    this.#length = length;
+    const before = this.lastCursor;
+    this.#publish(length);
     this.#wake();
-    return added;
+    return this.list(before, length);
   }
 
-  /** As `WalletEngine.deposits`. */
+  /** Implements `WalletEngine.deposits`. */
   list(after: DepositCursor | undefined, limit = DEFAULT_LIMIT): readonly Deposit[] {
-    const from = this.#positionAfter(after);
-    return this.#from(from, Math.min(from + limit, this.#length));
+    return this.#published
+      .read(after, limit)
+      .map(({ record, cursor }) => depositOf(record, cursor, this.#context.commentOf(record)));
   }
 
-  /** As `WalletEngine.nextDeposit`. */
+  /** Implements `WalletEngine.nextDeposit`. */
   async next(after: DepositCursor | undefined, signal?: AbortSignal): Promise<void> {
-    while (this.#positionAfter(after) >= this.#length) {
+    while (this.#published.read(after, 1).length === 0) {
       if (this.#isClosed) throw new WalletServiceError("Closed", "the wallet service is being closed");
       await abortable(this.#wait.promise, signal);
     }
@@ -73,35 +89,21 @@ export class DepositFeed {
     this.#wake();
   }
 
+  #publish(length: number): void {
+    for (const row of this.#table.rows.slice(this.#published.length, length)) {
+      if (row === undefined) {
+        throw new WalletServiceError(
+          "StoreDamaged",
+          "a deposit is missing from the stored feed: restore the store from a backup",
+        );
+      }
+      this.#published.append(row);
+    }
+  }
+
   #wake(): void {
     const { resolve } = this.#wait;
     this.#wait = Promise.withResolvers();
     resolve();
   }
-
-  #from(start: number, end: number): readonly Deposit[] {
-    return this.#table.rows.slice(start, end).flatMap((row, i) => {
-      if (row === undefined) return [];
-      const { value, tokenId, ...deposit } = row;
-      const comment = this.commentOf(row.accountId, row.subaddressIndex);
-      return [{ ...deposit, cursor: cursorOf(start + i, row), comment, amount: { value, tokenId } }];
-    });
-  }
-
-  #positionAfter(cursor: DepositCursor | undefined): number {
-    if (cursor === undefined) return 0;
-    const position = Number(CURSOR.exec(cursor)?.[1] ?? -1);
-    const row = position < this.#length ? this.#table.rows[position] : undefined;
-    if (row !== undefined && cursorOf(position, row) === cursor) return position + 1;
-    throw new WalletServiceError(
-      "UnknownCursor",
-      "there is no deposit of this cursor: it is of another store or, where this one was restored from a backup, of a deposit that has " +
-        "yet to be found again",
-      { retryable: position >= this.#length },
-    );
-  }
-}
-
-function cursorOf(position: number, { publicKey }: DepositRecord): DepositCursor {
-  return `${position}-${bytesToHex(publicKey.subarray(0, 8))}`;
 }

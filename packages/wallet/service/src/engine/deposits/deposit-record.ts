@@ -1,6 +1,8 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import type { OwnTxo } from "../accounts/account-txos.ts";
+import type { Deposit, DepositCursor } from "../engine.ts";
 
-/** What is stored of a deposit; its position is its place in the feed. */
+/** A stored deposit. Its row number is its position in the feed. */
 export interface DepositRecord {
   readonly accountId: string;
   readonly txoId: string;
@@ -11,6 +13,10 @@ export interface DepositRecord {
   readonly tokenId: bigint;
   readonly blockIndex: bigint;
   readonly receivedAt: bigint | undefined;
+  /** The output's position in the ledger. Undefined in records that release 9ddaf5b wrote. */
+  readonly globalIndex: bigint | undefined;
+  /** Whether the account appears to have made the transaction. Release 9ddaf5b omitted those that it had made itself. */
+  readonly isOwnTransfer: boolean;
 }
 
 export const depositRecordCodec: Codec<DepositRecord> = message("Deposit", {
@@ -22,4 +28,28 @@ export const depositRecordCodec: Codec<DepositRecord> = message("Deposit", {
   tokenId: f.uint64(6),
   blockIndex: f.uint64(7),
   receivedAt: f.uint64(8, { optional: true }),
+  globalIndex: f.uint64(9, { optional: true }),
+  isOwnTransfer: f.bool(10),
 });
+
+export function depositRecordOf(accountId: string, txo: OwnTxo, isOwnTransfer = false): DepositRecord {
+  const { txOut, amount, blockIndex, receivedAt, globalIndex } = txo.found.output;
+  return {
+    accountId,
+    txoId: txo.id,
+    publicKey: txOut.publicKey,
+    subaddressIndex: txo.subaddressIndex ?? 0n,
+    value: amount.value,
+    tokenId: amount.tokenId,
+    blockIndex,
+    receivedAt,
+    globalIndex,
+    isOwnTransfer,
+  };
+}
+
+export function depositOf(record: DepositRecord, cursor: DepositCursor, comment: string): Deposit {
+  const { accountId, txoId, publicKey, subaddressIndex, value, tokenId, blockIndex, receivedAt } = record;
+  const amount = { value, tokenId };
+  return { cursor, accountId, txoId, subaddressIndex, comment, amount, blockIndex, receivedAt, publicKey };
+}

@@ -31,6 +31,8 @@ export interface AccountRecord {
   readonly isResyncing: boolean;
   /** Whether all blocks have been read for it since it came, or since the ledger was read anew. */
   readonly isInStep: boolean;
+  /** Whether the keys existed before the account was added, so that it may have funds before its first block. */
+  readonly isImported: boolean;
 }
 
 export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
@@ -45,6 +47,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   lookedAt: f.repeated(9, message("Subaddresses", { first: f.uint64(1), last: f.uint64(2) })),
   isResyncing: f.bool(10),
   isInStep: f.bool(11),
+  isImported: f.bool(12),
 });
 
 /** @throws WireError */

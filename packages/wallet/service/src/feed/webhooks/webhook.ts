@@ -15,9 +15,11 @@ export interface WebhookSettings {
   readonly redirects: number;
   /** The cursor after which it begins; only what is new from now on unless given, and all from the first for an empty text. */
   readonly after: string | undefined;
+  /** Whether to send all events again, under the same ids, if `after` cannot be resumed exactly. */
+  readonly redeliver?: boolean | undefined;
 }
 
-export interface Webhook extends Omit<WebhookSettings, "after"> {
+export interface Webhook extends Omit<WebhookSettings, "after" | "redeliver"> {
   readonly id: string;
   /** Milliseconds since the Unix epoch. */
   readonly createdAt: number;
@@ -70,6 +72,7 @@ const webhookFields = {
 export const webhookSettings: Shape<WebhookSettings> = struct<WebhookSettings>({
   ...targetFields,
   after: ["after", optional(text)],
+  redeliver: ["redeliver", optional(bool)],
 });
 export const webhook: Shape<Webhook> = struct<Webhook>(webhookFields);
 export const storedWebhook: Shape<StoredWebhook> = struct<StoredWebhook>({

@@ -5,6 +5,7 @@ import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { WalletServiceError } from "../../engine/error.ts";
 import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
 import type { FeedSource } from "../feed-source.ts";
+import { startingCursor } from "../starting-cursor.ts";
 import { Delivery, startingAfter } from "./delivery.ts";
 import { isPrivateUrl, requireWebUrl } from "./post.ts";
 import { newWebhookSecret } from "./signature.ts";
@@ -69,12 +70,13 @@ export class Webhooks implements AsyncDisposable {
    */
   async add({
     after,
+    redeliver = false,
     ...target
   }: WebhookSettings): Promise<{ readonly webhook: Webhook; readonly secret: string }> {
     requireUrl(target);
     const source = this.#options.sources[target.topic];
-    const cursor = after === undefined ? source.last() : after || undefined;
-    source.read(cursor, 1);
+    const cursor =
+      after === undefined ? source.last() : startingCursor(source, after || undefined, redeliver);
     const secret = newWebhookSecret();
     const id = randomBytes(6).toString("hex");
     const webhook = { ...target, id, createdAt: this.#options.clock.now(), secret };

@@ -1,0 +1,56 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { WalletServiceError } from "../error.ts";
+import type { AccountKeys } from "../store/account-record.ts";
+import type { AddressOwner } from "./assigned-addresses.ts";
+
+/**
+ * Returns whether a service that has no ledger would miss payments to an account. View-only accounts are not affected,
+ * because they scan all blocks from Fog's ledger service.
+ */
+export function isInvisibleToFog({ keys, mainAddress }: AddressOwner): boolean {
+  return keys instanceof AccountKey && mainAddress.fogReportUrl === "";
+}
+
+/** Checks that a service without a ledger can serve an account. @throws WalletServiceError `InvalidArgument` */
+export function requireVisibleToFog(owner: AddressOwner): void {
+  if (!isInvisibleToFog(owner)) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    "this service has no ledger and finds payments through Fog, so it would never see payments to an account without Fog: " +
+      "pass `fog_info` with the network's Fog report URL and authority key, or start the service with `--ledger-db`",
+  );
+}
+
+/**
+ * Checks that no existing account has the same keys. Both would find the same outputs, and count them twice.
+ *
+ * @throws WalletServiceError `AccountExists`, with the existing account's id in `data.id`
+ */
+export function requireNewKeys(owner: AddressOwner, accounts: readonly AddressOwner[]): void {
+  const existing =
+    accounts.find(({ id }) => id === owner.id) ??
+    accounts.find(({ keys }) => isSameAccount(keys, owner.keys));
+  if (existing === undefined) return;
+  const differences = [
+    ...(existing.id === owner.id ? [] : ["with different Fog settings"]),
+    ...(kindOf(existing.keys) === kindOf(owner.keys) ? [] : [`as a ${kindOf(existing.keys)} account`]),
+  ];
+  const how = differences.length === 0 ? "" : ` ${differences.join(" and ")}`;
+  throw new WalletServiceError(
+    "AccountExists",
+    `these keys are already imported${how}: use the existing account, or remove it and import the keys again`,
+    { data: { id: existing.id } },
+  );
+}
+
+function isSameAccount(a: AccountKeys, b: AccountKeys): boolean {
+  return a.viewPrivateKey.equals(b.viewPrivateKey) && spendPublicKeyOf(a).equals(spendPublicKeyOf(b));
+}
+
+function spendPublicKeyOf(keys: AccountKeys) {
+  return (keys instanceof AccountKey ? keys.viewAccountKey() : keys).spendPublicKey;
+}
+
+function kindOf(keys: AccountKeys): string {
+  return keys instanceof AccountKey ? "full" : "view-only";
+}

@@ -1,0 +1,162 @@
+import {
+  AccountKey,
+  CHANGE_SUBADDRESS,
+  FIRST_RESERVED_SUBADDRESS,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
+import { LruMap } from "@mobilecoin-ts/runtime";
+import type { AccountOutput, UnverifiedTxOut } from "@mobilecoin-ts/sdk";
+import { type BlockIndex, validateSenderMemo } from "@mobilecoin-ts/transaction";
+import type { AccountTxos, OwnTxo } from "../accounts/account-txos.ts";
+import { type AddressOwner, addressOf } from "../accounts/assigned-addresses.ts";
+import type { UncertaintyReason } from "../engine.ts";
+import { BlockClassifier } from "./block-classifier.ts";
+import { type DepositRecord, depositRecordOf } from "./deposit-record.ts";
+import { UnknownFunds } from "./unknown-funds.ts";
+
+const MAX_CACHED_ADDRESS_HASHES = 10_000;
+
+export interface DepositOwner extends AddressOwner {
+  /** Whether the account may have received funds before its first block. */
+  readonly hasUnscannedPast: boolean;
+}
+
+/** Tracks which of an account's outputs await classification, and the facts that classify them. It stores nothing. */
+export class AccountDeposits {
+  readonly #owner: DepositOwner;
+  readonly #txos: AccountTxos;
+  #arrivals: OwnTxo[] = [];
+  /** The outputs that each block spent. */
+  readonly #spends = new Map<BlockIndex, OwnTxo[]>();
+  /** By `fundsKey`. */
+  readonly #unknownFunds = new Map<string, UnknownFunds>();
+  readonly #uncertain = new Map<OwnTxo, UncertaintyReason>();
+  /** The uncertain outputs that are not already queued to be classified again. */
+  readonly #parked = new Set<OwnTxo>();
+  #hasNewFacts = false;
+  readonly #addressHashes = new LruMap<Uint8Array>(MAX_CACHED_ADDRESS_HASHES);
+  /** The classifiers of the block that was used last, by token. Outputs are classified in ledger order. */
+  #block: { readonly index: BlockIndex; readonly classifiers: Map<bigint, BlockClassifier> } | undefined;
+
+  constructor(owner: DepositOwner, txos: AccountTxos) {
+    this.#owner = owner;
+    this.#txos = txos;
+  }
+
+  /** The outputs that may be either deposits or change. */
+  get uncertain(): ReadonlyMap<OwnTxo, UncertaintyReason> {
+    return this.#uncertain;
+  }
+
+  get hasArrivals(): boolean {
+    return this.#arrivals.length > 0 || (this.#hasNewFacts && this.#parked.size > 0);
+  }
+
+  /** Records an output's new state. `previous` is undefined if the output is new. */
+  note(txo: OwnTxo, previous: AccountOutput | undefined): void {
+    const { found, spentIn } = txo;
+    this.#block = undefined;
+    if (previous?.state !== found.state) {
+      if (previous !== undefined) for (const funds of this.#fundsOf(previous)) funds.invalidate();
+      for (const funds of this.#fundsOf(found)) funds.add(txo);
+      // An ordinary new block cannot change a verdict, but an output that was unknown until now can.
+      if (previous !== undefined || spentIn !== undefined) this.#hasNewFacts = true;
+    }
+    const wasSpent = previous?.state === "owned" && previous.output.spentIn !== undefined;
+    if (spentIn !== undefined && !wasSpent) {
+      const spends = this.#spends.get(spentIn);
+      if (spends === undefined) this.#spends.set(spentIn, [txo]);
+      else spends.push(txo);
+    }
+    const wasPlaced = previous !== undefined && previous.state !== "unclaimed";
+    if (!wasPlaced && found.state !== "unclaimed" && mayBeDeposit(found.output)) this.#arrivals.push(txo);
+  }
+
+  /** Returns the outputs that are new since the last call, and the uncertain ones if new facts may decide them. */
+  takeArrivals(): readonly OwnTxo[] {
+    const arrivals = this.#hasNewFacts ? [...this.#arrivals, ...this.#parked] : this.#arrivals;
+    if (this.#hasNewFacts) this.#parked.clear();
+    this.#arrivals = [];
+    this.#hasNewFacts = false;
+    return arrivals;
+  }
+
+  /** Classifies an output of a completely scanned block. Returns its record if it is a deposit. */
+  classify(txo: OwnTxo): DepositRecord | undefined {
+    if (txo.found.state === "unclaimed") return undefined;
+    const { output } = txo.found;
+    const classifier = this.#classifierOf(output);
+    const verdict = classifier.classify(output);
+    if (verdict === "deposit" || verdict === "internal") this.#uncertain.delete(txo);
+    else {
+      this.#uncertain.set(txo, verdict);
+      this.#parked.add(txo);
+    }
+    if (verdict !== "deposit") return undefined;
+    return depositRecordOf(this.#owner.id, txo, classifier.isOwnTransfer(output));
+  }
+
+  #classifierOf({ blockIndex, amount: { tokenId } }: UnverifiedTxOut): BlockClassifier {
+    if (this.#block?.index !== blockIndex) this.#block = { index: blockIndex, classifiers: new Map() };
+    const cached = this.#block.classifiers.get(tokenId);
+    if (cached !== undefined) return cached;
+    const ofToken = (txos: Iterable<OwnTxo>) =>
+      [...txos].flatMap(({ found }) =>
+        found.state !== "unclaimed" && found.output.amount.tokenId === tokenId ? [found.output] : [],
+      );
+    const before = (scope: FundsScope) =>
+      this.#unknownFunds.get(fundsKey(tokenId, scope))?.before(blockIndex) ?? 0n;
+    const classifier = new BlockClassifier({
+      inputs: ofToken(this.#spends.get(blockIndex) ?? []),
+      outputs: () =>
+        ofToken(this.#txos.list({ minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex })),
+      unverified: (subaddressIndex) => before(subaddressIndex ?? "unverified"),
+      orphaned: before("unclaimed"),
+      hasUnscannedPast: this.#owner.hasUnscannedPast,
+      addressHash: (subaddressIndex) => this.#addressHash(subaddressIndex),
+      isSelfAuthenticated: (output) => this.#isSelfAuthenticated(output),
+    });
+    this.#block.classifiers.set(tokenId, classifier);
+    return classifier;
+  }
+
+  /** Returns the sums that an output counts towards in this state. */
+  #fundsOf({ state, output }: AccountOutput): readonly UnknownFunds[] {
+    if (state === "owned") return [];
+    const scopes: FundsScope[] = state === "unclaimed" ? [state] : [state, output.subaddressIndex];
+    return scopes.map((scope) => {
+      const key = fundsKey(output.amount.tokenId, scope);
+      const funds = this.#unknownFunds.get(key) ?? new UnknownFunds(state);
+      this.#unknownFunds.set(key, funds);
+      return funds;
+    });
+  }
+
+  #addressHash(subaddressIndex: bigint): Uint8Array {
+    const key = String(subaddressIndex);
+    const hash = this.#addressHashes.get(key) ?? shortAddressHash(addressOf(this.#owner, subaddressIndex));
+    this.#addressHashes.set(key, hash);
+    return hash;
+  }
+
+  #isSelfAuthenticated({ memoPayload, subaddressIndex, txOut }: UnverifiedTxOut): boolean | undefined {
+    const { keys } = this.#owner;
+    if (!(keys instanceof AccountKey)) return undefined;
+    const address = addressOf(this.#owner, subaddressIndex);
+    const viewPrivateKey = keys.subaddressViewPrivateKey(subaddressIndex);
+    return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey);
+  }
+}
+
+/** All outputs in one state, or the unverified outputs of one subaddress. */
+type FundsScope = "unverified" | "unclaimed" | bigint;
+
+function fundsKey(tokenId: bigint, scope: FundsScope): string {
+  return `${tokenId} ${scope}`;
+}
+
+/** Keeps ordinary change out of the queue. */
+function mayBeDeposit({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
+  if (subaddressIndex === CHANGE_SUBADDRESS) return memo?.kind === "giftCodeSender";
+  return subaddressIndex < FIRST_RESERVED_SUBADDRESS;
+}

@@ -1,0 +1,238 @@
+/** Decides which outputs are deposits. docs/wallet-service/deposits.md has the rules, and docs/adr/0014 the argument. */
+import {
+  CHANGE_SUBADDRESS,
+  DEFAULT_SUBADDRESS,
+  FIRST_RESERVED_SUBADDRESS,
+  GIFT_CODE_SUBADDRESS,
+} from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import type { UnverifiedTxOut } from "@mobilecoin-ts/sdk";
+import { MAX_INPUTS, type Memo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
+import type { UncertaintyReason } from "../engine.ts";
+
+/** Older wallets send the change of any payment to this subaddress or to the default one. */
+const LEGACY_CHANGE_SUBADDRESS = 1n;
+
+export type Verdict = "deposit" | "internal" | UncertaintyReason;
+
+/** What an account's keys reveal about one token in one block. Amounts are in that token. */
+export interface BlockFacts {
+  /** The account's outputs that are known to have been spent in the block. */
+  readonly inputs: readonly UnverifiedTxOut[];
+  /** Lists the outputs that the account received in the block. */
+  readonly outputs: () => readonly UnverifiedTxOut[];
+  /** Returns the value of earlier outputs that await key images, on one subaddress or on all. */
+  readonly unverified: (subaddressIndex?: bigint) => bigint;
+  /** The value of earlier outputs on subaddresses that are not tracked. */
+  readonly orphaned: bigint;
+  /** Whether the account may have received funds in blocks that were not scanned. */
+  readonly hasUnscannedPast: boolean;
+  /** Returns the hash by which memos name one of the account's addresses. */
+  readonly addressHash: (subaddressIndex: bigint) => Uint8Array;
+  /** Returns whether the receiving address itself wrote an output's sender memo; undefined with view keys only. */
+  readonly isSelfAuthenticated: (output: UnverifiedTxOut) => boolean | undefined;
+}
+
+interface ReadOutput {
+  readonly subaddressIndex: bigint;
+  readonly value: bigint;
+  readonly memo: Memo | undefined;
+}
+
+/** How the block's inputs are accounted for. */
+interface Accounting {
+  /** The value of the inputs that memos on the change subaddress do not explain. */
+  readonly unexplained: bigint;
+  /** The most that a transaction without such a memo can have spent, including funds with unknown key images. */
+  readonly room: bigint;
+  /** Outputs on ordinary subaddresses with a change memo that matches some of the inputs. */
+  readonly claims: readonly ReadOutput[];
+  /** Whether the claims explain exactly the remaining inputs. */
+  readonly isBalanced: boolean;
+  /** Outputs without a memo that the inputs of their own subaddress could have funded. */
+  readonly candidates: readonly ReadOutput[];
+  readonly reserved: readonly ReadOutput[];
+}
+
+/** Classifies the outputs of one token that an account received in one block. */
+export class BlockClassifier {
+  readonly #facts: BlockFacts;
+  readonly #spent: bigint;
+  readonly #unknown: bigint;
+  #accounting: Accounting | undefined;
+  #inputSums: ReadonlySet<bigint> | undefined;
+
+  constructor(facts: BlockFacts) {
+    this.#facts = facts;
+    this.#spent = sum(facts.inputs.map(({ amount }) => amount.value));
+    this.#unknown = facts.unverified() + facts.orphaned;
+  }
+
+  classify(output: UnverifiedTxOut): Verdict {
+    const read = readOutput(output);
+    const { subaddressIndex, value, memo } = read;
+    if (value === 0n) return "internal";
+    if (subaddressIndex >= FIRST_RESERVED_SUBADDRESS) return this.#classifyReserved(read);
+    const cost = claimedCost(read);
+    if (cost !== undefined) return this.#classifyClaim(cost);
+    // The account cannot have created an output that is worth as much as everything it may have spent.
+    if (value >= this.#spent + this.#unknown || memo?.kind === "giftCodeSender") return "deposit";
+    if (memo === undefined || !("senderHash" in memo)) return this.#classifyUnmarked(read);
+    if (!equalBytes(memo.senderHash, this.#facts.addressHash(subaddressIndex))) return "deposit";
+    const isAuthentic = this.#facts.isSelfAuthenticated(output);
+    if (isAuthentic === undefined) return this.#uncertain;
+    return isAuthentic ? "internal" : "deposit";
+  }
+
+  /** Returns whether a deposit appears to come from one of the account's own transactions. */
+  isOwnTransfer(output: UnverifiedTxOut): boolean {
+    if (output.subaddressIndex === CHANGE_SUBADDRESS) return true;
+    if (output.amount.value >= this.#spent) return false;
+    const { memo } = readOutput(output);
+    if (memo === undefined || !("senderHash" in memo)) return true;
+    const { inputs, addressHash } = this.#facts;
+    const senders = new Set([DEFAULT_SUBADDRESS, ...inputs.map(({ subaddressIndex }) => subaddressIndex)]);
+    return [...senders].some((index) => equalBytes(memo.senderHash, addressHash(index)));
+  }
+
+  get #uncertain(): UncertaintyReason {
+    return this.#unknown > 0n ? "unknownSpends" : "ambiguous";
+  }
+
+  /** Other wallets claim gifts to the change subaddress. That is a deposit unless the account funded the gift. */
+  #classifyReserved({ subaddressIndex, value, memo }: ReadOutput): Verdict {
+    if (subaddressIndex !== CHANGE_SUBADDRESS || memo?.kind !== "giftCodeSender") return "internal";
+    const gift = value + memo.fee;
+    const isOwnGift = this.#facts.inputs.some(
+      (input) => input.subaddressIndex === GIFT_CODE_SUBADDRESS && input.amount.value === gift,
+    );
+    if (isOwnGift) return "internal";
+    return this.#facts.unverified(GIFT_CODE_SUBADDRESS) >= gift ? "unknownSpends" : "deposit";
+  }
+
+  /** Any payer can write a change memo, so it counts only if the account's inputs add up to what it states. */
+  #classifyClaim(cost: bigint): Verdict {
+    const { room, isBalanced } = this.#account();
+    if (cost <= room && this.#isSumOfInputs(cost)) return isBalanced ? "internal" : this.#uncertain;
+    const mayBeFunded = this.#facts.hasUnscannedPast || (this.#unknown > 0n && cost <= room);
+    return mayBeFunded ? "unknownSpends" : "deposit";
+  }
+
+  /** Classifies an output whose memo does not say whether it is a payment or change. */
+  #classifyUnmarked(output: ReadOutput): Verdict {
+    const { subaddressIndex, value } = output;
+    const { unexplained, room, claims, isBalanced, candidates, reserved } = this.#account();
+    if ([...reserved, ...claims].some((change) => this.#recordsPaymentToSelf(change, output)))
+      return "ambiguous";
+    if (value >= room) return "deposit";
+    const spentHere = this.#spentFrom(subaddressIndex);
+    const takesAnyChange = subaddressIndex <= LEGACY_CHANGE_SUBADDRESS;
+    const unverified = this.#facts.unverified(takesAnyChange ? undefined : subaddressIndex);
+    if (unverified > 0n && value < unverified + (takesAnyChange ? this.#spent : spentHere))
+      return "unknownSpends";
+    if (value < spentHere) {
+      // If a claim is forged and this output is the real change, the forger has paid in at least as much.
+      const total = sum(candidates.map((candidate) => candidate.value));
+      return isBalanced && claims.every((claim) => total <= claim.value) ? "deposit" : this.#uncertain;
+    }
+    const hasOtherChange =
+      claims.length > 0 || candidates.length > 0 || reserved.some((change) => isUnmarkedChange(change));
+    return value >= unexplained || hasOtherChange ? "deposit" : this.#uncertain;
+  }
+
+  /** Returns whether a change memo states that an address paid this output to itself. Offline signers write no sender memos. */
+  #recordsPaymentToSelf({ memo, subaddressIndex }: ReadOutput, output: ReadOutput): boolean {
+    const payer = subaddressIndex === CHANGE_SUBADDRESS ? DEFAULT_SUBADDRESS : subaddressIndex;
+    return (
+      memo !== undefined &&
+      "recipientHash" in memo &&
+      payer === output.subaddressIndex &&
+      memo.totalOutlay - memo.fee === output.value &&
+      equalBytes(memo.recipientHash, this.#facts.addressHash(payer))
+    );
+  }
+
+  #account(): Accounting {
+    if (this.#accounting !== undefined) return this.#accounting;
+    const { inputs } = this.#facts;
+    const outputs = inputs.length === 0 ? [] : this.#facts.outputs().map(readOutput);
+    const reserved = outputs.filter(({ subaddressIndex }) => subaddressIndex >= FIRST_RESERVED_SUBADDRESS);
+    const ordinary = outputs.filter(({ subaddressIndex }) => subaddressIndex < FIRST_RESERVED_SUBADDRESS);
+    const costs = reserved.map(trustedCost);
+    // If the memos state more than was spent, some inputs are unknown and the memos rule nothing out.
+    let unexplained = sum(costs) > this.#spent ? this.#spent : this.#spent - sum(costs);
+    // Every transaction needs an input, so there is none left for a transaction whose change went elsewhere.
+    const changeCount = reserved.filter(
+      (output) => isUnmarkedChange(output) || (claimedCost(output) ?? 0n) > 0n,
+    ).length;
+    if (inputs.length <= changeCount && this.#unknown === 0n) unexplained = 0n;
+    const room = unexplained + this.#unknown;
+    const claims = ordinary.filter((output) => {
+      const cost = claimedCost(output);
+      return cost !== undefined && cost <= room && this.#isSumOfInputs(cost);
+    });
+    const candidates = ordinary.filter(
+      (output) =>
+        isUnmarked(output) && output.value < room && output.value < this.#spentFrom(output.subaddressIndex),
+    );
+    const isBalanced = claims.length > 0 && sum(claims.map((one) => claimedCost(one) ?? 0n)) === unexplained;
+    this.#accounting = { unexplained, room, claims, isBalanced, candidates, reserved };
+    return this.#accounting;
+  }
+
+  #spentFrom(subaddressIndex: bigint): bigint {
+    const inputs = this.#facts.inputs.filter((input) => input.subaddressIndex === subaddressIndex);
+    return sum(inputs.map(({ amount }) => amount.value));
+  }
+
+  /** Returns false only if no selection of the inputs has this total. */
+  #isSumOfInputs(total: bigint): boolean {
+    const { inputs } = this.#facts;
+    if (total === 0n || total > this.#spent) return false;
+    if (total === this.#spent || inputs.length > MAX_INPUTS) return true;
+    if (this.#inputSums === undefined) {
+      const sums = new Set([0n]);
+      for (const { amount } of inputs) for (const partial of [...sums]) sums.add(partial + amount.value);
+      this.#inputSums = sums;
+    }
+    return this.#inputSums.has(total);
+  }
+}
+
+/** Reads the raw memo, because the wallet hides change memos that are not on the change subaddress. */
+function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: UnverifiedTxOut): ReadOutput {
+  try {
+    return { subaddressIndex, value, memo: memo ?? parseMemo(memoPayload) };
+  } catch (error) {
+    if (error instanceof TransactionError) return { subaddressIndex, value, memo: undefined };
+    throw error;
+  }
+}
+
+/** Returns the total of a transaction's inputs according to a change or merge memo, or undefined for other memos. */
+function claimedCost({ value, memo }: ReadOutput): bigint | undefined {
+  if (memo === undefined || !("totalOutlay" in memo)) return undefined;
+  return value + (memo.kind === "defragmentation" ? memo.fee : memo.totalOutlay);
+}
+
+/** Returns the value of the inputs that an output on a reserved subaddress explains. Payers do not know these addresses. */
+function trustedCost(output: ReadOutput): bigint {
+  const { subaddressIndex, value, memo } = output;
+  if (subaddressIndex === GIFT_CODE_SUBADDRESS) return value;
+  if (memo?.kind === "giftCodeFunding" || memo?.kind === "giftCodeCancellation") return value + memo.fee;
+  return claimedCost(output) ?? 0n;
+}
+
+function isUnmarked({ memo }: ReadOutput): boolean {
+  return (
+    memo === undefined || !("senderHash" in memo || "totalOutlay" in memo || memo.kind === "giftCodeSender")
+  );
+}
+
+function isUnmarkedChange({ subaddressIndex, memo }: ReadOutput): boolean {
+  return subaddressIndex === CHANGE_SUBADDRESS && memo?.kind === "unused";
+}
+
+function sum(values: readonly bigint[]): bigint {
+  return values.reduce((total, value) => total + value, 0n);
+}

@@ -1,0 +1,69 @@
+/** The formats of deposit cursors. A cursor identifies a set of deposits, so it means the same in every store. */
+import type { DepositRecord } from "./deposit-record.ts";
+
+/** The deposits that a reader has received. */
+export interface ReceivedSet {
+  readonly count: number;
+  /** The sum of their `weightOf`, modulo 2^128. It does not depend on their order. */
+  readonly digest: bigint;
+}
+
+/** A cursor of release 9ddaf5b, which identifies only the number of deposits and the last one. */
+export interface LegacyMark {
+  readonly count: number;
+  /** The first 8 bytes of the last deposit's public key, in hex. */
+  readonly keyPrefix: string;
+}
+
+export type Mark = ReceivedSet | LegacyMark;
+
+/** Names a reordering of the first `length` rows that starts with the deposits of `origin`. */
+export interface Detour {
+  readonly origin: Mark;
+  readonly length: number;
+}
+
+export interface ParsedCursor {
+  readonly mark: Mark;
+  readonly detour: Detour | undefined;
+}
+
+const RECEIVED_SET = /^([1-9]\d{0,14})\.([0-9a-f]{32})$/;
+const LEGACY_MARK = /^(\d{1,15})-([0-9a-f]{16})$/;
+const WITH_DETOUR = /^([^~]+)~([^~]+)~(\d{1,15})$/;
+
+/** Returns a deposit's term in a digest: the first 16 bytes of its public key. */
+export function weightOf({ publicKey }: DepositRecord): bigint {
+  const view = new DataView(publicKey.buffer, publicKey.byteOffset, 16);
+  return (view.getBigUint64(0) << 64n) | view.getBigUint64(8);
+}
+
+/** Reduces a sum or difference of weights to a digest. */
+export function toDigest(sum: bigint): bigint {
+  return BigInt.asUintN(128, sum);
+}
+
+export function formatCursor(mark: Mark, detour?: Detour): string {
+  const text =
+    "digest" in mark
+      ? `${mark.count}.${mark.digest.toString(16).padStart(32, "0")}`
+      : `${mark.count - 1}-${mark.keyPrefix}`;
+  return detour === undefined ? text : `${text}~${formatCursor(detour.origin)}~${detour.length}`;
+}
+
+/** Returns undefined if the string is not a cursor. */
+export function parseCursor(cursor: string): ParsedCursor | undefined {
+  const [, own = cursor, originText, length] = WITH_DETOUR.exec(cursor) ?? [];
+  const mark = parseMark(own);
+  if (mark === undefined) return undefined;
+  if (originText === undefined) return { mark, detour: undefined };
+  const origin = parseMark(originText);
+  return origin && { mark, detour: { origin, length: Number(length) } };
+}
+
+function parseMark(text: string): Mark | undefined {
+  const [, count, digest] = RECEIVED_SET.exec(text) ?? [];
+  if (digest !== undefined) return { count: Number(count), digest: BigInt(`0x${digest}`) };
+  const [, position, keyPrefix] = LEGACY_MARK.exec(text) ?? [];
+  return keyPrefix === undefined ? undefined : { count: Number(position) + 1, keyPrefix };
+}

@@ -1,0 +1,154 @@
+import { LruMap } from "@mobilecoin-ts/runtime";
+import type { DepositCursor } from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+import {
+  type Detour,
+  formatCursor,
+  type Mark,
+  parseCursor,
+  type ReceivedSet,
+  toDigest,
+  weightOf,
+} from "./cursor.ts";
+import type { DepositRecord } from "./deposit-record.ts";
+import { hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
+
+/** The digest of the feed is cached after every so many rows. */
+const CHECKPOINT_INTERVAL = 32;
+
+/** The most cursors from differently ordered feeds whose places are cached. */
+const MAX_CACHED_PLACES = 16;
+
+/** A reader's place: it has received the first `count` rows, in the feed's own order or in that of a detour. */
+interface Place extends ReceivedSet {
+  readonly detour?: Detour & { readonly order: readonly number[] };
+}
+
+export interface FeedEntry {
+  readonly record: DepositRecord;
+  readonly cursor: DepositCursor;
+}
+
+/** The sequence of published deposits. It issues cursors, and resumes those of any feed of the same ledger. */
+export class FeedOrder {
+  readonly #isSynced: () => boolean;
+  readonly #rows: DepositRecord[] = [];
+  readonly #checkpoints: bigint[] = [0n];
+  #digest = 0n;
+  /** The place of a cursor, or the feed length at which it was not found. */
+  readonly #places = new LruMap<Place | number>(MAX_CACHED_PLACES);
+
+  /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
+  constructor(isSynced: () => boolean) {
+    this.#isSynced = isSynced;
+  }
+
+  get length(): number {
+    return this.#rows.length;
+  }
+
+  /** The cursor of a reader that has received everything; undefined if the feed is empty. */
+  get lastCursor(): DepositCursor | undefined {
+    return this.length === 0 ? undefined : formatCursor({ count: this.length, digest: this.#digest });
+  }
+
+  append(record: DepositRecord): void {
+    this.#rows.push(record);
+    this.#digest = toDigest(this.#digest + weightOf(record));
+    if (this.length % CHECKPOINT_INTERVAL === 0) this.#checkpoints.push(this.#digest);
+  }
+
+  /** Returns deposits that the reader of a cursor has not received. @throws WalletServiceError `UnknownCursor` */
+  read(after: DepositCursor | undefined, limit: number): readonly FeedEntry[] {
+    const start = after === undefined ? { count: 0, digest: 0n } : this.#placeOf(after);
+    const { detour }: Place = start;
+    let { count, digest } = start;
+    const entries: FeedEntry[] = [];
+    while (count < this.length && entries.length < limit) {
+      const record = this.#rows[detour?.order[count] ?? count]!;
+      count++;
+      digest = toDigest(digest + weightOf(record));
+      // At the end of a detour, the reader has the same deposits as one that followed the feed's own order.
+      const remaining = detour !== undefined && count < detour.length ? detour : undefined;
+      entries.push({ record, cursor: formatCursor({ count, digest }, remaining) });
+    }
+    const last = entries.at(-1);
+    if (last !== undefined && detour !== undefined && count < detour.length)
+      this.#places.set(last.cursor, { count, digest, detour });
+    return entries;
+  }
+
+  #placeOf(cursor: DepositCursor): Place {
+    const parsed = parseCursor(cursor);
+    if (parsed === undefined) {
+      throw new WalletServiceError(
+        "UnknownCursor",
+        "invalid deposit cursor: pass the `cursor` of a deposit unchanged, or omit it to start at the first deposit",
+      );
+    }
+    const { mark, detour } = parsed;
+    const own = this.#inOwnOrder(mark);
+    if (own !== undefined) return own;
+    const cached = this.#places.get(cursor);
+    if (typeof cached === "object") return cached;
+    // A count that matches by chance would misplace a legacy cursor, so it is placed only in a complete feed.
+    if (cached !== this.length && ("digest" in mark || this.#isSynced())) {
+      const place = (detour && this.#onDetour(mark, detour)) ?? this.#search(mark);
+      this.#places.set(cursor, place ?? this.length);
+      if (place !== undefined) return place;
+    }
+    throw cannotResume(mark.count, this.length, this.#isSynced());
+  }
+
+  #inOwnOrder(mark: Mark): Place | undefined {
+    const { count } = mark;
+    const last = this.#rows[count - 1];
+    if (last === undefined) return undefined;
+    const checkpoint = Math.floor(count / CHECKPOINT_INTERVAL);
+    const rest = this.#rows.slice(checkpoint * CHECKPOINT_INTERVAL, count);
+    const digest = toDigest(this.#checkpoints[checkpoint]! + totalWeight(rest));
+    const isMatch =
+      "digest" in mark ? mark.digest === digest : last.globalIndex === undefined && hasKeyPrefix(last, mark);
+    return isMatch ? { count, digest } : undefined;
+  }
+
+  #search(mark: Mark): Place | undefined {
+    for (const length of lengthsToTry(this.#rows)) {
+      const place = this.#onDetour(mark, { origin: mark, length });
+      if (place !== undefined) return place;
+    }
+    return undefined;
+  }
+
+  #onDetour(mark: Mark, { origin, length }: Detour): Place | undefined {
+    const { count } = mark;
+    if (length > this.length || count > length || (mark !== origin && !("digest" in mark))) return undefined;
+    const order = reorder(this.#rows.slice(0, length), origin);
+    if (order === undefined) return undefined;
+    const digest = toDigest(totalWeight(order.slice(0, count).map((position) => this.#rows[position]!)));
+    if ("digest" in mark && mark.digest !== digest) return undefined;
+    return this.#inOwnOrder({ count, digest }) ?? { count, digest, detour: { origin, length, order } };
+  }
+}
+
+function totalWeight(records: readonly DepositRecord[]): bigint {
+  return records.reduce((sum, record) => sum + weightOf(record), 0n);
+}
+
+function cannotResume(received: number, length: number, isSynced: boolean): WalletServiceError {
+  if (!isSynced) {
+    return new WalletServiceError(
+      "UnknownCursor",
+      "cannot resume from this cursor yet, because the service is still catching up with the ledger: retry with the same cursor",
+      { retryable: true, data: { recovery: "wait" } },
+    );
+  }
+  return new WalletServiceError(
+    "UnknownCursor",
+    `cannot resume from this cursor without skipping or repeating deposits: it covers ${received} deposits that cannot all be ` +
+      `identified among the ${length} in this feed. After a restore or re-import, import any missing accounts, assign the ` +
+      "missing addresses, sync key images, and retry. Otherwise pass `redeliver=true` to receive all deposits again under the " +
+      "same ids, and skip those that you have already credited",
+    { retryable: received > length, data: { recovery: "redeliver" } },
+  );
+}

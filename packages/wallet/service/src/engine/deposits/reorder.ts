@@ -1,0 +1,68 @@
+/** Finds the deposits of a cursor in a feed that has them in a different order than the feed that issued it. */
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type LegacyMark, type Mark, type ReceivedSet, toDigest, weightOf } from "./cursor.ts";
+import type { DepositRecord } from "./deposit-record.ts";
+
+/** The most earlier states of the feed that are searched. Each search takes linear time. */
+const MAX_EARLIER_STATES = 8;
+
+/**
+ * Returns the positions of `rows`, reordered so that the deposits of `mark` come first and the others keep their order.
+ * Returns undefined if the rows do not reveal which deposits those are.
+ */
+export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly number[] | undefined {
+  if (mark.count > rows.length) return undefined;
+  const positions = rows.map((_, position) => position);
+  const sorted = positions.toSorted((a, b) => compareInLedger(rows[a]!, rows[b]!));
+  const received = "digest" in mark ? findSet(rows, sorted, mark) : findLegacy(rows, sorted, mark);
+  if (received === undefined) return undefined;
+  const isReceived = new Set(received);
+  return [...received, ...positions.filter((position) => !isReceived.has(position))];
+}
+
+/** Returns the feed lengths at which to try `reorder`: the current one, then those before the latest late deposits. */
+export function lengthsToTry(rows: readonly DepositRecord[]): readonly number[] {
+  const lengths = [rows.length];
+  for (let i = rows.length - 1; i > 0 && lengths.length <= MAX_EARLIER_STATES; i--) {
+    if (compareInLedger(rows[i - 1]!, rows[i]!) > 0) lengths.push(i);
+  }
+  return lengths;
+}
+
+export function hasKeyPrefix({ publicKey }: DepositRecord, { keyPrefix }: LegacyMark): boolean {
+  return bytesToHex(publicKey.subarray(0, 8)) === keyPrefix;
+}
+
+/** Looks for a reader that has all deposits up to some point in the ledger, except for at most two. */
+function findSet(rows: readonly DepositRecord[], sorted: readonly number[], { count, digest }: ReceivedSet) {
+  const positions = sorted.slice(0, count + 2);
+  const weights = positions.map((position) => weightOf(rows[position]!));
+  const surplusOf = (end: number) => toDigest(weights.slice(0, end).reduce((a, b) => a + b, -digest));
+  if (surplusOf(count) === 0n) return positions.slice(0, count);
+  if (weights.length === count) return undefined;
+  const single = weights.indexOf(surplusOf(count + 1));
+  if (single !== -1 && single <= count) return positions.slice(0, count + 1).toSpliced(single, 1);
+  if (weights.length === count + 1) return undefined;
+  const surplus = surplusOf(count + 2);
+  const earlier = new Map<bigint, number>();
+  for (const [second, weight] of weights.entries()) {
+    const first = earlier.get(toDigest(surplus - weight));
+    if (first !== undefined) return positions.filter((_, i) => i !== first && i !== second);
+    earlier.set(weight, second);
+  }
+  return undefined;
+}
+
+/** Accepts a cursor of release 9ddaf5b if its count matches the ledger, with or without the account's own transfers. */
+function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], mark: LegacyMark) {
+  const last = sorted.findIndex((position) => hasKeyPrefix(rows[position]!, mark));
+  const all = sorted.slice(0, last + 1);
+  if (all.length === mark.count) return all;
+  const listed = all.filter((position, i) => i === last || !rows[position]!.isOwnTransfer);
+  return listed.length === mark.count ? listed : undefined;
+}
+
+/** Records of release 9ddaf5b have no global index, and keep their order within a block. */
+function compareInLedger(a: DepositRecord, b: DepositRecord): number {
+  return Number(a.blockIndex - b.blockIndex) || Number((a.globalIndex ?? -1n) - (b.globalIndex ?? -1n));
+}

@@ -1,0 +1,59 @@
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import type { OwnTxo } from "../accounts/account-txos.ts";
+
+/** Sums outputs whose key images are unknown, and which may therefore have been spent in any later block. */
+export class UnknownFunds {
+  readonly #state: "unverified" | "unclaimed";
+  /** In ledger order, unless `#isStale`. */
+  #txos: OwnTxo[] = [];
+  /** The running totals of `#txos`. */
+  #totals: bigint[] = [];
+  #isStale = false;
+
+  /** @param state An output counts for as long as it is in this state. */
+  constructor(state: "unverified" | "unclaimed") {
+    this.#state = state;
+  }
+
+  add(txo: OwnTxo): void {
+    const last = this.#txos.at(-1);
+    if (last !== undefined && blockOf(last) > blockOf(txo)) this.#isStale = true;
+    this.#txos.push(txo);
+    this.#addTotal(txo);
+  }
+
+  /** Records that an output has left the state. */
+  invalidate(): void {
+    this.#isStale = true;
+  }
+
+  /** Returns the total value of the outputs in earlier blocks. */
+  before(blockIndex: BlockIndex): bigint {
+    if (this.#isStale) this.#rebuild();
+    let low = 0;
+    let high = this.#txos.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (blockOf(this.#txos[middle]!) < blockIndex) low = middle + 1;
+      else high = middle;
+    }
+    return this.#totals[low - 1] ?? 0n;
+  }
+
+  #rebuild(): void {
+    this.#txos = this.#txos
+      .filter(({ found }) => found.state === this.#state)
+      .sort((a, b) => Number(blockOf(a) - blockOf(b)));
+    this.#totals = [];
+    for (const txo of this.#txos) this.#addTotal(txo);
+    this.#isStale = false;
+  }
+
+  #addTotal({ found }: OwnTxo): void {
+    this.#totals.push((this.#totals.at(-1) ?? 0n) + found.output.amount.value);
+  }
+}
+
+function blockOf({ found }: OwnTxo): BlockIndex {
+  return found.output.blockIndex;
+}

@@ -1,0 +1,69 @@
+import type { Clock } from "@mobilecoin-ts/runtime";
+import type { EngineHeights, SyncState, SyncStatus } from "./engine.ts";
+
+/** The service stays ready while it reaches each new block within this time. */
+const MAX_LAG_MS = 5_000;
+
+/** A service that is more blocks behind than this is not ready, however recently it learned of them. */
+const MAX_BLOCKS_BEHIND = 10n;
+
+/** The network counts as unreachable after this long without a response. */
+const MAX_SILENCE_MS = 15_000;
+
+export interface SyncProgress {
+  readonly heights: EngineHeights;
+  readonly accounts: readonly { readonly nextBlockIndex: bigint; readonly isInStep: boolean }[];
+  /** Whether some outputs have yet to be considered for the deposit feed. */
+  readonly hasBacklog: boolean;
+}
+
+/** Derives the sync status from the engine's progress, and measures how long it has been behind. */
+export class SyncMonitor {
+  readonly #clock: Clock;
+  #respondedAt: number;
+  #hasResponse = false;
+  #wasSynced = false;
+  /** The network height that the service is working towards, and when that height was first seen. */
+  #target: { readonly blockCount: bigint; readonly since: number } | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.#respondedAt = clock.now();
+  }
+
+  /** Records that the network reported its height. */
+  noteResponse(): void {
+    this.#hasResponse = true;
+    this.#respondedAt = this.#clock.now();
+  }
+
+  /** Records the current progress and returns the status. Call it regularly, because lag is measured between calls. */
+  update({ heights, accounts, hasBacklog }: SyncProgress): SyncStatus {
+    const now = this.#clock.now();
+    let synced = heights.local;
+    for (const { nextBlockIndex } of accounts) if (nextBlockIndex < synced) synced = nextBlockIndex;
+    const blocksBehind = heights.network - synced;
+    if (this.#target !== undefined && synced >= this.#target.blockCount) this.#target = undefined;
+    if (blocksBehind > 0n) this.#target ??= { blockCount: heights.network, since: now };
+    const lagMs = now - (this.#target?.since ?? now);
+    const isRescanning = accounts.some(({ isInStep }) => !isInStep);
+
+    let state: SyncState = "synced";
+    if (now - this.#respondedAt > MAX_SILENCE_MS) state = "unreachable";
+    else if (!this.#hasResponse) state = "starting";
+    else if (heights.local < heights.network) state = "ledgerBehind";
+    else if (blocksBehind > 0n || isRescanning || hasBacklog) state = "scanning";
+    const isSynced = state === "synced";
+    this.#wasSynced ||= isSynced;
+    const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
+    return {
+      state,
+      isSynced,
+      isReady: this.#wasSynced && state !== "unreachable" && isKeepingUp,
+      networkBlockCount: heights.network,
+      syncedBlockCount: synced,
+      blocksBehind,
+      lagSeconds: Math.floor(lagMs / 1000),
+    };
+  }
+}

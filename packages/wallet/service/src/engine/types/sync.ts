@@ -1,0 +1,28 @@
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+
+export type SyncState =
+  /** Balances and the deposit feed include every block that the network is known to have. */
+  | "synced"
+  /** The network has not responded yet. */
+  | "starting"
+  /** The network has stopped responding, so its height is unknown. */
+  | "unreachable"
+  /** The local ledger, or Fog, has fewer blocks than the network. */
+  | "ledgerBehind"
+  /** The blocks are available, but an account or the deposit feed has not processed all of them. */
+  | "scanning";
+
+/** Describes how current the service's data is. */
+export interface SyncStatus {
+  readonly state: SyncState;
+  /** Whether `state` is `synced`. This is false for a moment after every new block. */
+  readonly isSynced: boolean;
+  /** Whether the service should receive traffic. Unlike `isSynced`, this tolerates the few seconds that a new block takes. */
+  readonly isReady: boolean;
+  readonly networkBlockCount: BlockCount;
+  /** The lowest block count of the ledger and all accounts. */
+  readonly syncedBlockCount: BlockCount;
+  readonly blocksBehind: bigint;
+  /** How long the service has been waiting to reach a block that the network was seen to have. */
+  readonly lagSeconds: number;
+}
