@@ -68,11 +68,12 @@ export interface SdkErrorData {
    */
   readonly FeeTooHigh: ErrorData;
   /**
-   * The idempotency key stands for another payment, of another amount or to somebody else.
-   * @remedy Take a new key for each payment that is meant.
+   * The idempotency key was used for a payment with different payees or amounts. `paidIn` is set if that payment is only in this
+   * store, and another device paid the requested terms in that block.
+   * @remedy Use a new key for each payment. If `paidIn` is set, the payment is already made.
    * @retryable no
    */
-  readonly IdempotencyKeyReused: ErrorData;
+  readonly IdempotencyKeyReused: { readonly paidIn?: bigint };
   /**
    * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot determine whether
    * the account created it or a holder of its view key forged it. Nothing was paid by this call.

@@ -54,6 +54,14 @@ export function keyReused(): SdkError {
   );
 }
 
+export function paidElsewhere(blockIndex: bigint): SdkError {
+  return new SdkError(
+    "IdempotencyKeyReused",
+    `this store has different terms under the idempotency key, but another device paid the requested ones in block ${blockIndex}; do not pay them again`,
+    { data: { paidIn: blockIndex } },
+  );
+}
+
 export function keyContested(): SdkError {
   return new SdkError(
     "IdempotencyKeyContested",

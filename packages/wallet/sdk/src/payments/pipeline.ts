@@ -9,7 +9,14 @@ import { isGeneratedKey } from "./arguments.ts";
 import { externalAttempt } from "./attempt.ts";
 import type { BuildContext } from "./build.ts";
 import { Drafter } from "./drafter.ts";
-import { discarded, keyReused, outcomeUnknown, rejected, rejectedWithoutKey } from "./errors.ts";
+import {
+  discarded,
+  keyReused,
+  outcomeUnknown,
+  paidElsewhere,
+  rejected,
+  rejectedWithoutKey,
+} from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { Journal } from "./journal.ts";
 import { LedgerReader } from "./ledger-reader.ts";
@@ -215,16 +222,13 @@ export class Pipeline {
 
   /** @throws SdkError `IdempotencyKeyReused`. */
   async #known(payment: NamedTerms): Promise<PaymentRecord> {
-    let record = await this.journal.findOrNew(payment);
+    const record = await this.journal.findOrNew(payment);
     const hasOtherTerms = canonicalTerms(record.terms) !== canonicalTerms(payment.terms);
-    if (hasOtherTerms && dependsOnKey(payment.terms) && !["paid", "pending"].includes(record.state.kind)) {
+    if (hasOtherTerms && dependsOnKey(payment.terms) && record.state.kind !== "paid") {
       // If another device has paid these very terms with the key, advising a new key would pay them twice.
       await this.sync();
-      if ((await this.journal.read(payment.id)).state.kind === "void") {
-        const unstored = { ...newRecord(payment, record.createdAt), generation: 0 };
-        await this.settler.settle(unstored, { canRebuild: false, isThorough: true });
-      }
-      record = await this.journal.read(payment.id);
+      const paidIn = await this.settler.paidIn({ ...newRecord(payment, record.createdAt), generation: 0 });
+      if (paidIn !== undefined) throw paidElsewhere(paidIn);
     }
     requireSameTerms(record, payment.terms);
     return record;

@@ -249,7 +249,11 @@ test("a key whose discarded payment had other terms reports what another device 
   await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
   await using other = await walletOf(shop, ledger);
   await (await other.pay(invoice, key)).confirmed(QUICKLY);
-  expect(await wallet.pay(invoice, key)).toMatchObject({ amount: MOB, status: { state: "paid" } });
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({
+    code: "IdempotencyKeyReused",
+    data: { paidIn: 2n },
+  });
+  expect((await wallet.payment("order-1"))?.status.state).toBe("void");
 });
 
 test("a new watcher does not receive a transaction that another process has discarded", async () => {

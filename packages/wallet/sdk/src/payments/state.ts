@@ -118,10 +118,7 @@ export function newRecord({ id, terms }: NamedTerms, createdAt: bigint): Payment
  * that was submitted.
  */
 export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
-  // The ledger overrules a void record: another device may have paid different terms with its key.
-  const isOverruled =
-    record.state.kind === "void" && event.type === "observed" && event.verdict.paid !== undefined;
-  if (!isOverruled && "terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
+  if ("terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
   return changes === undefined ? record : { ...record, ...changes, revision: record.revision + 1 };
 }
