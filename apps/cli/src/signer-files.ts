@@ -1,21 +1,19 @@
 import { writeFileSync } from "node:fs";
-import { decodeText } from "@mobilecoin-ts/documents";
+import { decodeText, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import {
   accountInfoFile,
   createSignerSecrets,
   importSignerSecrets,
   reviewSignRequest,
-  type SignerFile,
+  type SignerSecrets,
   signerAccount,
   signerAccountInfo,
   signerSecretsFile,
   signTransaction,
   syncTxos,
   TransactionError,
-  txoSyncRequestFile,
   txoSyncResponseFile,
-  txSignRequestFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction";
 import { CliError } from "./cli-error.ts";
@@ -23,6 +21,7 @@ import type { CommandContext } from "./command-context.ts";
 import { confirm, isInteractive } from "./confirm.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
 import { requireFreeOutput, writeOutput } from "./output-file.ts";
+import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-requests.ts";
 
 /** What the commands of the offline signer are given. */
 export interface SignerOptions {
@@ -50,13 +49,18 @@ export function importSecrets(output: string, phrase: string): void {
 }
 
 export function writeAccountInfo(options: SignerOptions): void {
-  const write = resultWriter(options, accountInfoFile);
-  write(signerAccountInfo(read(options.secretFile, signerSecretsFile), accountIndex(options)));
+  const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined);
+  write(accountInfoFile.format(signerAccountInfo(readSecrets(options), accountIndex(options))));
 }
 
 export function writeKeyImages(options: SignerRequestOptions): void {
-  const write = resultWriter(options, txoSyncResponseFile);
-  write(syncTxos(accountOf(options), read(options.input, txoSyncRequestFile)));
+  const write = resultWriter(
+    options,
+    (json) => isResponseWith(json, ["synced_txos"]) || txoSyncResponseFile.parse(json) !== undefined,
+  );
+  const account = accountOf(options);
+  const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
+  write(formatResponse(syncTxos(account, request)));
 }
 
 /**
@@ -68,10 +72,14 @@ export async function writeSignedTransaction(
   { terminal, running }: CommandContext,
   options: SignTxOptions,
 ): Promise<void> {
-  const write = resultWriter(options, txSignResponseFile);
+  const write = resultWriter(
+    options,
+    (json) =>
+      isResponseWith(json, ["tx_proposal", "tx_proto"]) || txSignResponseFile.parse(json) !== undefined,
+  );
   const account = accountOf(options);
   // The file is read once, so the transaction that is signed is the one that was shown.
-  const request = read(options.input, txSignRequestFile);
+  const { request, formatResponse } = readSignRequest(readJsonFile(options.input), options.input);
   const outputs = verified(options.input, () => reviewSignRequest(account, request, options.subaddress));
   terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
   if (options.yes !== true && isInteractive(terminal)) {
@@ -84,7 +92,7 @@ export async function writeSignedTransaction(
       throw new CliError("signing was declined", { advice: "nothing was signed" });
     }
   }
-  write(signTransaction(account, request));
+  write(formatResponse(signTransaction(account, request)));
 }
 
 function verified<T>(path: string, verify: () => T): T {
@@ -100,7 +108,7 @@ function verified<T>(path: string, verify: () => T): T {
 }
 
 function accountOf(options: SignerOptions) {
-  return signerAccount(read(options.secretFile, signerSecretsFile), accountIndex(options));
+  return signerAccount(readSecrets(options), accountIndex(options));
 }
 
 function accountIndex({ account }: SignerOptions): number {
@@ -115,30 +123,39 @@ function requireJson(path: string): void {
   });
 }
 
-function read<T>(path: string, file: SignerFile<T>): T {
+function readJsonFile(path: string): string {
   requireJson(path);
-  return file.parse(readTextFile(path), { name: path });
+  return readTextFile(path);
+}
+
+function readSecrets({ secretFile }: SignerOptions): SignerSecrets {
+  return signerSecretsFile.parse(readJsonFile(secretFile), { name: secretFile });
 }
 
 /** Refuses a file that is not free before anything is read. */
-function resultWriter<T>(
+function resultWriter(
   { secretFile, output, overwrite, ...rest }: SignerOptions & { readonly input?: string },
-  file: SignerFile<T>,
-): (value: T) => void {
+  isResult: (json: string) => boolean,
+): (json: string) => void {
   requireJson(output);
   const rule = {
     inputs: [secretFile, rest.input],
-    isOwn: (content: Uint8Array) => file.parse(decodeText(content)) !== undefined,
+    isOwn: (content: Uint8Array) => isResult(decodeText(content)),
     overwrite,
   };
   requireFreeOutput(output, rule);
-  return (value) => writeOutput(output, file.format(value), rule);
+  return (json) => writeOutput(output, json, rule);
 }
 
 /** Secrets are for their owner only, and never take the place of others. */
-function writeSecrets(path: string, make: () => Parameters<typeof signerSecretsFile.format>[0]): void {
+function writeSecrets(path: string, make: () => SignerSecrets): void {
   requireJson(path);
-  const text = signerSecretsFile.format(make());
+  const secrets = make();
+  // full-service's signer requires the public account information next to the phrase.
+  const accountInfo = parseJson(accountInfoFile.format(signerAccountInfo(secrets)));
+  const text = formatJson(
+    new Map([...mapOf(parseJson(signerSecretsFile.format(secrets))), ["account_info", accountInfo]]),
+  );
   try {
     writeFileSync(path, text, { mode: 0o600, flag: "wx" });
   } catch (cause) {

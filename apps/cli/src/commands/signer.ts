@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../command-context.ts";
 import { IdleOption } from "../idle-option.ts";
@@ -5,7 +6,11 @@ import { addOverwriteOption } from "../output-file.ts";
 import { takeOptionsBefore } from "../overridden-options.ts";
 import type { SignerOptions, SignerRequestOptions, SignTxOptions } from "../signer-files.ts";
 import { printLine } from "../terminal.ts";
+import { userPath } from "../user-path.ts";
 import { examples } from "./shared-options.ts";
+
+const SECRETS_FILE = "mc_secrets.json";
+const FULL_SERVICE_SECRETS_FILE = "mc_account_secrets.json";
 
 /** `mobilecoin signer …`: the offline signer, whose files are those of the reference (02 section 2.20). */
 export function addSignerCommands(program: Command, context: CommandContext): void {
@@ -43,12 +48,18 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
 
   withSecrets(signer.command("sync-txos"))
     .description("write the key images of outputs")
-    .requiredOption("--input <file>", "request of the view-only wallet, .json")
+    .requiredOption(
+      "--input <file>",
+      "request of a view-only wallet, or the result of create_view_only_account_sync_request, .json",
+    )
     .action(async (options: SignerRequestOptions) => (await files()).writeKeyImages(options));
 
   withSecrets(signer.command("sign-tx"))
     .description("show the recipients, amounts and fee of a view-only wallet's transaction, then sign it")
-    .requiredOption("--input <file>", "unsigned transaction, .json")
+    .requiredOption(
+      "--input <file>",
+      "request of a view-only wallet, or the result of build_unsigned_transaction, .json",
+    )
     .option("-y, --yes", "sign without asking for confirmation (the default without a terminal)")
     .option(
       "--subaddress <indices>",
@@ -60,7 +71,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       printLine(context.terminal, `The signed transaction is in ${options.output}.`);
     });
 
-  takeOptionsBefore(signer, "-s, --secret-file <file>");
+  takeOptionsBefore(signer, "-s, --secret-file <file>", "-a, --account-secrets-file <file>");
 }
 
 function parseSubaddresses(text: string, earlier: readonly bigint[] = []): readonly bigint[] {
@@ -71,10 +82,31 @@ function parseSubaddresses(text: string, earlier: readonly bigint[] = []): reado
   return [...earlier, ...indices];
 }
 
+/** Applies the option and the default file name of full-service's signer. */
+function resolveSecretsFile(command: Command): void {
+  const { secretFile, accountSecretsFile } = command.opts<{
+    secretFile: string;
+    accountSecretsFile?: string;
+  }>();
+  if (command.getOptionValueSource("secretFile") !== "default") {
+    if (accountSecretsFile === undefined || accountSecretsFile === secretFile) return;
+    command.error("error: --secret-file and --account-secrets-file name different files");
+  }
+  const usesOtherDefault = !existsSync(SECRETS_FILE) && existsSync(FULL_SERVICE_SECRETS_FILE);
+  const file = accountSecretsFile ?? (usesOtherDefault ? userPath(FULL_SERVICE_SECRETS_FILE) : secretFile);
+  command.setOptionValue("secretFile", file);
+}
+
 function withSecrets(command: Command): Command {
   return addOverwriteOption(
     command
-      .option("-s, --secret-file <file>", "secrets", "mc_secrets.json")
+      .option(
+        "-s, --secret-file <file>",
+        `file with the recovery phrase; if the default is missing, ${FULL_SERVICE_SECRETS_FILE} is used`,
+        SECRETS_FILE,
+      )
+      .option("-a, --account-secrets-file <file>", "full-service's name for --secret-file")
+      .hook("preAction", resolveSecretsFile)
       .option("--account <n>", "account index of the phrase", "0")
       .requiredOption("--output <file>", "file to write, .json"),
   );

@@ -1,4 +1,5 @@
 import type { UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { WalletServiceError } from "../../engine/error.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { unsignedTxProposalModel } from "../models/tx-proposal.ts";
@@ -82,6 +83,12 @@ export const offlineSigningMethods = [
     },
     async run({ engine }, { accountId, syncedTxos }) {
       const account = engine.account(accountId);
+      if (account.kind === "full") {
+        throw new WalletServiceError(
+          "InvalidArgument",
+          "the account is not view-only: the service computes its key images",
+        );
+      }
       if (syncedTxos === undefined) {
         throw new RpcError(
           "Unavailable",
