@@ -3,8 +3,22 @@ export interface LineAndColumn {
   readonly column: number;
 }
 
+const LINE_FEED = 0x0a;
+const CARRIAGE_RETURN = 0x0d;
+
 /** Line and column of a character of a text, both from 1 on. */
 export function placeAt(text: string, index: number): LineAndColumn {
-  const lines = text.slice(0, index).split(/\r\n|\r|\n/);
-  return { line: lines.length, column: [...(lines.at(-1) ?? "")].length + 1 };
+  let line = 1;
+  let column = 1;
+  // Counts in place, because the text may be a request body of many megabytes.
+  for (let at = 0; at < Math.min(index, text.length); at++) {
+    const code = text.codePointAt(at) ?? 0;
+    if (code > 0xffff) at++;
+    if (code === LINE_FEED && text.charCodeAt(at - 1) === CARRIAGE_RETURN) continue;
+    if (code === LINE_FEED || code === CARRIAGE_RETURN) {
+      line++;
+      column = 1;
+    } else column++;
+  }
+  return { line, column };
 }

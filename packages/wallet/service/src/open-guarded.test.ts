@@ -1,7 +1,8 @@
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import type { HttpServer } from "@mobilecoin-ts/service/http";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { type ServiceHttp, startServiceHttp } from "./json-rpc/server/service-http.ts";
+import { startJsonRpc } from "./json-rpc/start-json-rpc.ts";
 import { type Guarded, openGuarded } from "./open-guarded.ts";
 import { ScriptedEngine } from "./testing/scripted-engine.ts";
 
@@ -9,11 +10,11 @@ const OPERATOR_KEY = "the one key of old";
 const payee = AccountKey.fromRootEntropy(new Uint8Array(32).fill(3)).defaultSubaddress;
 
 let guarded: Guarded;
-let server: ServiceHttp;
+let server: HttpServer;
 
 beforeEach(async () => {
   guarded = await openGuarded({ engine: new ScriptedEngine().engine, apiKey: OPERATOR_KEY });
-  server = await startServiceHttp({ port: 0, ...guarded });
+  server = await startJsonRpc({ port: 0, ...guarded });
 });
 afterEach(async () => {
   await guarded.close();
@@ -87,7 +88,7 @@ test("an operator makes a key with limits, another approves what it pays, and th
 test("requests that cannot be read are refused by what is wrong with them", async () => {
   const refused = await call("POST /keys", OPERATOR_KEY, { name: "x", scopes: ["fly"] });
   expect(refused.status).toBe(400);
-  expect(refused.body.error.message).toContain("scopes[0] is not one of read, build");
+  expect(refused.body.error.message).toContain("scopes[0] must be one of read, build");
   expect((await call("POST /keys/revoke", OPERATOR_KEY, { id: "none" })).status).toBe(404);
   expect((await call("POST /webhooks", "no key", {})).status).toBe(401);
   const headers = { "x-api-key": OPERATOR_KEY, "content-type": "text/plain" };

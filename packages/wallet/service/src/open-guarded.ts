@@ -4,11 +4,11 @@ import type { WalletEngine } from "./engine/engine.ts";
 import { approvalSource } from "./feed/approval-source.ts";
 import { accountSource, depositSource } from "./feed/deposit-source.ts";
 import { Feeds } from "./feed/feeds.ts";
-import { webhookPages } from "./feed/webhooks/webhook-pages.ts";
+import { webhookRoutes } from "./feed/webhooks/webhook-pages.ts";
 import { Webhooks } from "./feed/webhooks/webhooks.ts";
 import { Guard } from "./guard/guard.ts";
-import { guardPages } from "./guard/guard-pages.ts";
-import type { Pages } from "./pages/json-page.ts";
+import { guardRoutes } from "./guard/guard-pages.ts";
+import { guardedPages, type Pages } from "./pages/guarded-routes.ts";
 
 export interface GuardedOptions {
   readonly engine: WalletEngine;
@@ -43,6 +43,7 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
     ...(depositsWebhookUrl === undefined ? {} : { accountsUrl: depositsWebhookUrl }),
     ...{ clock, logger },
   });
+  const routes = { ...feeds.routes, ...guardRoutes(guard), ...webhookRoutes(guard, webhooks) };
   const close = async () => {
     feeds.close();
     await webhooks.close();
@@ -50,7 +51,7 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   };
   return {
     guard,
-    pages: { ...feeds.pages, ...guardPages(guard, logger), ...webhookPages(guard, webhooks, logger) },
+    pages: guardedPages(guard, routes, logger),
     upgrades: feeds.upgrades,
     close,
     [Symbol.asyncDispose]: close,

@@ -236,6 +236,8 @@ export class JsonReader {
 
   /** A name comes for the second time. */
   #tellAgain(offset: number): void {
+    // Finding the line and column takes a pass over the text.
+    if (!this.#isStrict && this.#onWarning === undefined) return;
     const reason = `${describePath(this.#path)} stands here again`;
     if (this.#isStrict) throw this.#refusal(offset, `${reason}: remove one of them`);
     const place = { name: this.#name, ...placeAt(this.#text, offset) };

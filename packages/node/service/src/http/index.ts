@@ -1,3 +1,4 @@
+export { RESPONSE_ALREADY_SENT as RESPONSE_SENT } from "@hono/node-server/utils/response";
 export {
   type HttpApp,
   type HttpContext,

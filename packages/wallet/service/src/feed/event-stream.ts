@@ -8,9 +8,12 @@ export const HEARTBEAT_MS = 15_000;
 /** Answers with server-sent events, until either side ends it. */
 export async function sendEvents(response: ServerResponse, follower: Follower): Promise<void> {
   const { source, after, isAllowed } = follower;
+  // The client may have disconnected while it was being authorized.
+  if (response.destroyed) return;
   const closed = new AbortController();
   response.on("close", () => closed.abort());
   response.writeHead(200, { "content-type": "text/event-stream", "x-accel-buffering": "no" });
+  if (response.req.method === "HEAD") return void response.end();
   response.write(":\n\n");
   const heartbeat = setInterval(() => {
     if (isAllowed()) response.write(":\n\n");

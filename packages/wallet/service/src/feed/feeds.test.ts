@@ -1,9 +1,12 @@
 import { once } from "node:events";
 import { get } from "node:http";
+import { silentLogger } from "@mobilecoin-ts/service";
+import type { HttpServer } from "@mobilecoin-ts/service/http";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { Guard } from "../guard/guard.ts";
-import { type ServiceHttp, startServiceHttp } from "../json-rpc/server/service-http.ts";
+import { startJsonRpc } from "../json-rpc/start-json-rpc.ts";
+import { guardedPages } from "../pages/guarded-routes.ts";
 import { depositOf, ScriptedEngine } from "../testing/scripted-engine.ts";
 import { depositSource } from "./deposit-source.ts";
 import { Feeds } from "./feeds.ts";
@@ -11,13 +14,14 @@ import { Feeds } from "./feeds.ts";
 const KEY = { "x-api-key": "a key" };
 let scripted: ScriptedEngine;
 let feeds: Feeds;
-let server: ServiceHttp;
+let server: HttpServer;
 
 beforeEach(async () => {
   scripted = new ScriptedEngine();
   const guard = await Guard.open({ engine: scripted.engine, apiKey: KEY["x-api-key"] });
   feeds = new Feeds({ guard, sources: { "/deposits": depositSource(scripted.engine) } });
-  server = await startServiceHttp({ port: 0, pages: feeds.pages, upgrades: feeds.upgrades });
+  const pages = guardedPages(guard, feeds.routes, silentLogger);
+  server = await startJsonRpc({ port: 0, guard, pages, upgrades: feeds.upgrades });
 });
 afterEach(async () => {
   feeds.close();
@@ -62,7 +66,7 @@ test("whoever has no key, or a cursor of elsewhere, is told so", async () => {
 
 test("web pages that hide where they are from, or whose name leads here, learn nothing", async () => {
   const hidden = new WebSocket(`${server.url}/deposits`, { headers: { ...KEY, origin: "null" } });
-  await expect(once(hidden, "open")).rejects.toThrow("socket hang up");
+  await expect(once(hidden, "open")).rejects.toThrow("403");
   const statusFor = (host: string) =>
     new Promise((resolve) => {
       get(`${server.url}/deposits`, { headers: { host } }, (response) =>

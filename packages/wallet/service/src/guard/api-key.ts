@@ -1,7 +1,7 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { hexBytes, list, optional, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
 import { WalletServiceError } from "../engine/error.ts";
-import { address, milliseconds, oneOf, shortText, valuesByToken } from "../records/shapes.ts";
+import { milliseconds, oneOf, shortText, valuesByToken } from "../records/shapes.ts";
 
 /**
  * What a caller has to be allowed: to look (`read`); to prepare a payment (`build`); to pay (`submit`); to handle the keys of accounts
@@ -56,11 +56,6 @@ const keyFields = {
   revokedAt: ["revoked_at", optional(milliseconds)],
 } as const;
 
-/** As operators send them. */
-export const apiKeySettings: Shape<ApiKeySettings> = struct<ApiKeySettings>({
-  ...settingsFields,
-  allowedAddresses: ["allowed_addresses", optional(list(address))],
-});
 export const apiKey: Shape<ApiKey> = struct<ApiKey>(keyFields);
 export const storedApiKey: Shape<StoredApiKey> = struct<StoredApiKey>({
   ...keyFields,

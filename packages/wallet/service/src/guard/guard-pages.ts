@@ -1,76 +1,50 @@
-import type { IncomingMessage } from "node:http";
-import { bool, type Document, mapOf, type Shape, struct, text } from "@mobilecoin-ts/documents";
-import type { Logger } from "@mobilecoin-ts/service";
-import { bodyOf, callerOf, countOf, jsonPage, type Pages, queryOf } from "../pages/json-page.ts";
+import { type Document, mapOf } from "@mobilecoin-ts/documents";
+import { z } from "zod";
+import { bodyOf, type GuardedRoutes, pageLimit, queryCount, queryOf } from "../pages/guarded-routes.ts";
 import { jsonLine, membersOf } from "../records/shapes.ts";
-import { type ApiKey, type ApiKeySettings, apiKey, apiKeySettings, type Scope } from "./api-key.ts";
-import { approval, position } from "./approval.ts";
+import { apiKey } from "./api-key.ts";
+import { approval } from "./approval.ts";
 import type { Guard } from "./guard.ts";
 import { guardEntry } from "./guard-entry.ts";
+import { keySettingsRequest } from "./key-settings-request.ts";
 
-const MAX_ENTRIES = 1000;
+const keyId = z.object({ id: z.string() });
+const keyChange = keyId.extend({ settings: keySettingsRequest });
+const decision = z.object({ id: z.int().min(0), approve: z.boolean() });
+const auditLogQuery = z.object({ from: queryCount.default(0), limit: pageLimit });
 
-interface Decision {
-  readonly id: number;
-  readonly isApproved: boolean;
-}
+const json = (members: Readonly<Record<string, Document>>) => jsonLine(membersOf(members));
 
-const decision: Shape<Decision> = struct<Decision>({ id: ["id", position], isApproved: ["approve", bool] });
-
-const keyId: Shape<{ readonly id: string }> = struct<{ readonly id: string }>({ id: ["id", text] });
-
-interface KeyChange {
-  readonly id: string;
-  readonly settings: ApiKeySettings;
-}
-
-const keyChange: Shape<KeyChange> = struct<KeyChange>({
-  id: ["id", text],
-  settings: ["settings", apiKeySettings],
-});
-
-/** Pages by which operators handle API keys and approvals, and read the audit log. */
-export function guardPages(guard: Guard, logger: Logger): Pages {
-  const page = (
-    name: string,
-    scope: Scope,
-    answer: (request: IncomingMessage, key: ApiKey) => Promise<Document>,
-  ) => ({
-    [name]: jsonPage(logger, async (request) => {
-      const key = await guard.identify({ caller: callerOf(request), method: name, scope });
-      return jsonLine(await answer(request, key));
-    }),
-  });
+/** Returns the routes with which operators manage API keys and approvals, and read the audit log. */
+export function guardRoutes(guard: Guard): GuardedRoutes {
   return {
-    ...page("GET /keys", "manage", async () => membersOf({ keys: guard.keys.map(apiKey.write) })),
-    ...page("POST /keys", "manage", async (request, by) => {
-      const { key, secret } = await guard.createKey(by, await bodyOf(request, apiKeySettings));
-      return membersOf({ key: apiKey.write(key), secret });
-    }),
-    ...page("POST /keys/change", "manage", async (request, by) => {
-      const { id, settings } = await bodyOf(request, keyChange);
-      return membersOf({ key: apiKey.write(await guard.changeKey(by, id, settings)) });
-    }),
-    ...page("POST /keys/revoke", "manage", async (request, by) => {
-      const { id } = await bodyOf(request, keyId);
-      return membersOf({ key: apiKey.write(await guard.revokeKey(by, id)) });
-    }),
-    ...page("GET /approvals/pending", "read", async () => {
+    "GET /keys": () => json({ keys: guard.keys.map(apiKey.write) }),
+    "POST /keys": async (c, { key: by }) => {
+      const { key, secret } = await guard.createKey(by, await bodyOf(c, keySettingsRequest));
+      return json({ key: apiKey.write(key), secret });
+    },
+    "POST /keys/change": async (c, { key: by }) => {
+      const { id, settings } = await bodyOf(c, keyChange);
+      return json({ key: apiKey.write(await guard.changeKey(by, id, settings)) });
+    },
+    "POST /keys/revoke": async (c, { key: by }) => {
+      const { id } = await bodyOf(c, keyId);
+      return json({ key: apiKey.write(await guard.revokeKey(by, id)) });
+    },
+    "GET /approvals/pending": () => {
       const pending = guard.log.approvals.filter(({ status }) => status === "pending");
-      return membersOf({ approvals: pending.map(approval.write) });
-    }),
-    ...page("POST /approvals", "approve", async (request, by) => {
-      const { id, isApproved } = await bodyOf(request, decision);
-      return membersOf({ approval: approval.write(await guard.decide(by, id, isApproved)) });
-    }),
-    ...page("GET /audit-log", "manage", async (request) => {
-      const query = queryOf(request);
-      const limit = Math.min(countOf(query, "limit", 100), MAX_ENTRIES);
-      const entries = await guard.log.read(countOf(query, "from", 0), limit);
-      const written = entries.map(
+      return json({ approvals: pending.map(approval.write) });
+    },
+    "POST /approvals": async (c, { key: by }) => {
+      const { id, approve } = await bodyOf(c, decision);
+      return json({ approval: approval.write(await guard.decide(by, id, approve)) });
+    },
+    "GET /audit-log": async (c) => {
+      const { from, limit } = queryOf(c.env.incoming, auditLogQuery);
+      const entries = (await guard.log.read(from, limit)).map(
         ({ position, value }) => new Map([["position", position], ...mapOf(guardEntry.write(value))]),
       );
-      return membersOf({ entries: written, length: guard.log.length });
-    }),
+      return json({ entries, length: guard.log.length });
+    },
   };
 }

@@ -1,30 +1,44 @@
-import { type Document, DocumentError, mapOf, parseJson } from "@mobilecoin-ts/documents";
-import { type Logger, silentLogger } from "@mobilecoin-ts/service";
+import { type Document, DocumentError } from "@mobilecoin-ts/documents";
+import { type Counter, type Logger, silentLogger } from "@mobilecoin-ts/service";
+import { errorLocation, HttpError, parseJsonDocument } from "@mobilecoin-ts/service/http";
+import type { WalletEngine } from "../engine/engine.ts";
 import type { Caller, Guard } from "../guard/guard.ts";
 import { errorAnswer, RpcError } from "./error.ts";
 import type { Method } from "./method.ts";
 import type { ServiceFacts } from "./service-facts.ts";
+import { isIdempotencyKeyName } from "./values/idempotency-key.ts";
 import { formatJsonLine, type Json } from "./values/json.ts";
 
-/** Stands between every request and the method that it asks for, and says which engine that gets. */
-export type CallGuard = Pick<Guard, "admit">;
+/**
+ * Decides whether a call may proceed, and which view of the engine it gets. With `authenticate`, a caller without a valid key is rejected
+ * before the request body is read.
+ */
+export type CallGuard = Pick<Guard, "admit"> & Partial<Pick<Guard, "authenticate">>;
 
 export interface ApiOptions {
   readonly methods: readonly Method[];
   readonly guard: CallGuard;
   readonly facts: ServiceFacts;
-  /** Told of methods and error codes, never of parameters or results. */
+  /** Counts the guard's decisions. */
+  readonly calls?: Counter<"method" | "outcome">;
+  /** Receives method names, error codes and the names of unknown parameters, but never values or results. */
   readonly logger?: Logger;
 }
 
-/** An answer as HTTP carries it. */
+/** A response with its HTTP status. */
 export interface ApiAnswer {
   readonly status: number;
   readonly body: string;
 }
 
-/** Requests that one batch may hold. */
+interface CallOptions {
+  /** Whether the HTTP request has an idempotency key in a header or in its query. */
+  readonly hasMisplacedKey?: boolean;
+}
+
 const MAX_BATCH = 1000;
+/** Syncing a view-only account takes five elements for each output. */
+const MAX_ELEMENTS = 1_000_000;
 
 interface RequestAnswer {
   readonly status: number;
@@ -43,78 +57,117 @@ export class JsonRpcApi {
     this.#logger = options.logger ?? silentLogger;
   }
 
-  /** Answers a request, or a batch of them one after the other. Never rejects. */
-  async answer(text: string, caller: Caller): Promise<ApiAnswer> {
-    const { status, body } = await this.#answerText(text, caller);
-    return { status, body: formatJsonLine(body) };
+  /** Returns the response for a caller without a valid API key, or undefined if the request may be read. */
+  authenticate(caller: Caller): ApiAnswer | undefined {
+    try {
+      this.#options.guard.authenticate?.(caller);
+      return undefined;
+    } catch (error) {
+      this.#options.calls?.inc({ method: "unknown", outcome: "refused" });
+      return serialized(this.#rejection(error, {}));
+    }
   }
 
-  async #answerText(text: string, caller: Caller): Promise<RequestAnswer> {
+  /** Handles a request, or a batch of requests in order. Never rejects. */
+  async answer(text: string, caller: Caller, options: CallOptions = {}): Promise<ApiAnswer> {
+    return serialized(await this.#answerText(text, caller, options));
+  }
+
+  async #answerText(text: string, caller: Caller, options: CallOptions): Promise<RequestAnswer> {
     let requests: Document;
     try {
-      requests = parseJson(text);
+      requests = parseJsonDocument(text, MAX_ELEMENTS);
     } catch (error) {
-      if (!(error instanceof DocumentError)) throw error;
-      return this.#refusal(new RpcError("ParseError", `the request is no JSON: ${error.message}`), {});
+      return this.#rejection(
+        error instanceof HttpError ? new RpcError("ParseError", error.message) : error,
+        {},
+      );
     }
-    if (!Array.isArray(requests)) return this.#answerOne(requests, caller);
+    if (!Array.isArray(requests)) return this.#answerOne(requests, caller, options);
     if (requests.length === 0 || requests.length > MAX_BATCH) {
-      const reason = `a batch has 1 to ${MAX_BATCH} requests, and this one has ${requests.length}`;
-      return this.#refusal(new RpcError("InvalidRequest", reason), {});
+      const reason = `a batch must have 1 to ${MAX_BATCH} requests, but this one has ${requests.length}`;
+      return this.#rejection(new RpcError("InvalidRequest", reason), {});
     }
     const answers: Json[] = [];
-    for (const request of requests) answers.push((await this.#answerOne(request, caller)).body);
+    for (const request of requests) answers.push((await this.#answerOne(request, caller, options)).body);
     return { status: 200, body: answers };
   }
 
-  async #answerOne(request: Document, caller: Caller): Promise<RequestAnswer> {
+  async #answerOne(request: Document, caller: Caller, options: CallOptions): Promise<RequestAnswer> {
     const known: { id?: Json; method?: string } = {};
     try {
-      const members = mapOf(request);
-      known.id = idOf(members.get("id"));
-      const name = members.get("method");
-      if (typeof name !== "string") throw new RpcError("InvalidRequest", "the request names no method");
+      if (!isObject(request)) throw new RpcError("InvalidRequest", "a request must be a JSON object");
+      known.id = idOf(request.get("id"));
+      const name = request.get("method");
+      if (typeof name !== "string") throw new RpcError("InvalidRequest", "the request has no method name");
       known.method = name;
       const method = this.methods.get(name);
       if (method === undefined) throw new RpcError("UnknownMethod", "there is no such method; GET lists all");
-      const { guard, facts } = this.#options;
-      const engine = await guard.admit({ caller, method: name, scope: method.scope });
-      const result = await method.call({ engine, facts }, members.get("params") ?? undefined);
+      if (options.hasMisplacedKey === true || hasIdempotencyKey(request)) throw misplacedKeyError();
+      const engine = await this.#admit(caller, method);
+      const context = { engine, facts: this.#options.facts, logger: this.#logger };
+      const result = await method.call(context, request.get("params") ?? undefined);
       this.#logger.debug({ method: name }, "call answered");
       return { status: 200, body: { method: name, result, jsonrpc: "2.0", id: known.id } };
     } catch (error) {
-      return this.#refusal(error, known);
+      return this.#rejection(error, known);
     }
   }
 
-  #refusal(
+  async #admit(caller: Caller, { name: method, scope }: Method): Promise<WalletEngine> {
+    const { guard, calls } = this.#options;
+    try {
+      const engine = await guard.admit({ caller, method, scope });
+      calls?.inc({ method, outcome: "admitted" });
+      return engine;
+    } catch (error) {
+      calls?.inc({ method, outcome: "refused" });
+      throw error;
+    }
+  }
+
+  #rejection(
     error: unknown,
     { id = null, method }: { readonly id?: Json; readonly method?: string },
   ): RequestAnswer {
     const { status, error: body, code } = errorAnswer(readingFault(error));
     const isKnown = method !== undefined && this.methods.has(method);
     const call = { method: isKnown ? method : undefined, code };
-    if (code === "Internal") this.#logger.error({ ...call, at: placeOf(error) }, "call failed unexpectedly");
+    if (code === "Internal")
+      this.#logger.error({ ...call, at: errorLocation(error) }, "call failed unexpectedly");
     else this.#logger.info(call, "call refused");
     return { status, body: { method, error: body, jsonrpc: "2.0", id } };
   }
 }
 
-/** What is wrong with a parameter is a matter of the request. */
+function serialized({ status, body }: RequestAnswer): ApiAnswer {
+  return { status, body: formatJsonLine(body) };
+}
+
+function isObject(document: Document): document is ReadonlyMap<string, Document> {
+  return document instanceof Map;
+}
+
+function hasIdempotencyKey(request: ReadonlyMap<string, Document>): boolean {
+  for (const [name, value] of request) if (value !== null && isIdempotencyKeyName(name)) return true;
+  return false;
+}
+
+function misplacedKeyError(): RpcError {
+  return new RpcError(
+    "InvalidRequest",
+    "an idempotency key is not supported in a header, in the URL or outside params: send it as params.idempotency_key of a payment method, such as build_and_submit_transaction",
+  );
+}
+
+/** A document that a method could not read is the caller's mistake. */
 function readingFault(error: unknown): unknown {
   return error instanceof DocumentError ? new RpcError("InvalidRequest", error.message) : error;
 }
 
-/** Where an unforeseen error arose; its text is left out, because it may quote what the call was given. */
-function placeOf(error: unknown): string {
-  if (!(error instanceof Error)) return "unknown";
-  const frames = error.stack?.split("\n").filter((line) => /^\s+at /.test(line)) ?? [];
-  return [error.name, ...frames.slice(0, 8).map((line) => line.trim())].join(" ");
-}
-
-/** Ids are given back as they came. */
+/** Returns the request's ID unchanged, so that the response can echo it. */
 function idOf(id: Document | undefined): Json {
   if (id === undefined || id === null) return null;
   if (typeof id === "string" || typeof id === "number" || typeof id === "bigint") return id;
-  throw new RpcError("InvalidRequest", "the request's id is neither a text nor an integer");
+  throw new RpcError("InvalidRequest", "the request's id must be a string or an integer");
 }

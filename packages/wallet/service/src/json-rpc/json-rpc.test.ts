@@ -1,17 +1,17 @@
 import { request } from "node:http";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { createLogger } from "@mobilecoin-ts/service";
+import type { HttpServer } from "@mobilecoin-ts/service/http";
 import { afterEach, describe, expect, test } from "vitest";
 import type { WalletEngine } from "../engine/engine.ts";
 import { Guard } from "../guard/guard.ts";
 import { ScriptedEngine } from "../testing/scripted-engine.ts";
-import type { ServiceHttp } from "./server/service-http.ts";
 import { type JsonRpcOptions, startJsonRpc } from "./start-json-rpc.ts";
 
 const address = AccountKey.fromRootEntropy(new Uint8Array(32).fill(3)).defaultSubaddress;
 const code = encodePrintable({ kind: "publicAddress", address });
 
-let server: ServiceHttp | undefined;
+let server: HttpServer | undefined;
 
 afterEach(() => server?.close());
 

@@ -1,46 +1,83 @@
 import type { RequestListener } from "node:http";
-import { type Logger, VERSION } from "@mobilecoin-ts/service";
+import { type MetricsRegistry, VERSION } from "@mobilecoin-ts/service";
+import {
+  type HttpServer,
+  httpApp,
+  type RequestHead,
+  sendText,
+  type UpgradeListener,
+} from "@mobilecoin-ts/service/http";
+import { callerOf, requiresKey } from "../pages/caller.ts";
+import type { Pages } from "../pages/guarded-routes.ts";
 import { type CallGuard, JsonRpcApi } from "./api.ts";
 import { METHODS_V2 } from "./methods-v2.ts";
-import { apiPages } from "./server/api-pages.ts";
-import {
-  type ServiceHttp,
-  type ServiceHttpOptions,
-  sendText,
-  startServiceHttp,
-} from "./server/service-http.ts";
+import { addApiRoutes } from "./server/api-routes.ts";
+import { addPages, pageRoute } from "./server/custom-pages.ts";
+import { type ServiceServerOptions, startServiceServer } from "./server/service-server.ts";
 import type { NetworkFacts } from "./service-facts.ts";
 import { readTokenMetadata, type TokenMetadataOptions } from "./token-metadata.ts";
 import { METHODS_V1 } from "./v1/methods-v1.ts";
+import { known } from "./values/known.ts";
 
-export interface JsonRpcOptions extends Omit<ServiceHttpOptions, "pages"> {
-  /** Lets callers use the engine, which stays open when the API is closed. */
+export interface JsonRpcOptions extends ServiceServerOptions {
+  /** Grants callers access to the engine, which stays open when the server is closed. */
   readonly guard: CallGuard;
-  /** As `get_network_status` tells it. */
+  /** Reported by `get_network_status`. */
   readonly network?: Partial<NetworkFacts>;
-  /** Of the source; unknown unless given. */
+  /** The source commit, reported by `version`. Default: empty. */
   readonly commit?: string;
   readonly tokenMetadata?: TokenMetadataOptions;
-  /** Further pages on the same port, by method and path. */
-  readonly pages?: Readonly<Record<string, RequestListener>>;
-  readonly logger?: Logger;
+  /** Additional routes on the same port, by method and path, such as `GET /status`. They take precedence over the built-in routes. */
+  readonly pages?: Pages;
+  /** Handles requests that match no route. */
+  readonly otherwise?: RequestListener;
+  /** WebSocket listeners by path. */
+  readonly upgrades?: Readonly<Record<string, UpgradeListener>>;
+  /** Receives `wallet_service_calls_total`. */
+  readonly metrics?: MetricsRegistry;
 }
 
-/** Serves full-service's API: `/wallet/v2`, what is left of the first version at `/wallet`, `/health`. @throws ServiceError `Listen` */
-export function startJsonRpc(options: JsonRpcOptions): Promise<ServiceHttp> {
-  const { guard, network = {}, commit = "", tokenMetadata, logger, ...http } = options;
+/**
+ * Serves full-service's API at `/wallet/v2` and `/wallet`, and a liveness check at `/health`.
+ *
+ * @throws ServiceError `Listen`, or `AccessPolicy` for a malformed allowed host or origin
+ */
+export function startJsonRpc(options: JsonRpcOptions): Promise<HttpServer> {
+  const {
+    guard,
+    network = {},
+    commit = "",
+    tokenMetadata,
+    pages = {},
+    otherwise,
+    upgrades,
+    logger,
+  } = options;
   const facts = {
     version: VERSION,
     commit,
     network: { chainId: "", peers: [], txSources: [], ...network },
     tokenMetadata: () => readTokenMetadata(tokenMetadata),
   };
-  const shared = { guard, facts, ...(logger === undefined ? {} : { logger }) };
-  const pages = {
-    "GET /health": ((_request, response) => sendText(response, 200, "")) satisfies RequestListener,
-    ...apiPages("/wallet/v2", new JsonRpcApi({ ...shared, methods: METHODS_V2 }), VERSION),
-    ...apiPages("/wallet", new JsonRpcApi({ ...shared, methods: METHODS_V1 }), VERSION),
-    ...options.pages,
-  };
-  return startServiceHttp({ ...http, pages, ...(logger === undefined ? {} : { logger }) });
+  const calls = options.metrics?.counter({
+    name: "wallet_service_calls_total",
+    help: "JSON-RPC calls by method and by whether the API key was accepted. The method is unknown if the key is missing or invalid.",
+    labels: ["method", "outcome"],
+  });
+  const shared = { guard, facts, ...known({ logger, calls }) };
+  const app = httpApp();
+  addPages(app, pages);
+  app.get("/health", (c) => sendText(c, 200, ""));
+  addApiRoutes(app, "/wallet/v2", new JsonRpcApi({ ...shared, methods: METHODS_V2 }), VERSION);
+  addApiRoutes(app, "/wallet", new JsonRpcApi({ ...shared, methods: METHODS_V1 }), VERSION);
+  if (otherwise !== undefined) app.all("*", pageRoute(otherwise));
+  return startServiceServer(options, { app, upgrades, acceptsAnyHost: hostExemption(guard) });
+}
+
+/** Returns the test for requests that need no host check, because a web page could not use them to call the API. */
+function hostExemption(guard: CallGuard): (request: RequestHead) => boolean {
+  const authenticate = guard.authenticate?.bind(guard);
+  if (authenticate !== undefined) return () => requiresKey({ authenticate });
+  // This guard may ignore the key. Browsers send `Origin` with every POST, so a call without one does not come from a web page.
+  return (request) => callerOf(request).apiKey !== undefined && request.headers.origin === undefined;
 }

@@ -1,4 +1,4 @@
-import { AccountError, decodePrintable, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import {
   type Document,
   mapped,
@@ -48,29 +48,9 @@ export function shortText(limit: number): Shape<string> {
   );
 }
 
-/** An address as the printable code that `printableAddress` gives. */
-export const address: Shape<string> = mapped(
-  text,
-  (code) => {
-    const content = printableContent(code);
-    if (content?.kind !== "publicAddress") throw refuseValue("is not a public address");
-    return printableAddress(content.address);
-  },
-  (code) => code,
-);
-
 /** The same for the same address. */
 export function printableAddress(address: PublicAddress): string {
   return encodePrintable({ kind: "publicAddress", address });
-}
-
-function printableContent(code: string): ReturnType<typeof decodePrintable> | undefined {
-  try {
-    return decodePrintable(code);
-  } catch (error) {
-    if (error instanceof AccountError) return undefined;
-    throw error;
-  }
 }
 
 export const amount: Shape<Amount> = struct<Amount>({

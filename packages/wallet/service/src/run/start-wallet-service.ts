@@ -3,8 +3,7 @@ import { type ListenAddress, type Logger, MetricsRegistry, silentLogger } from "
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { WalletEngine } from "../engine/engine.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
-import type { CallGuard } from "../json-rpc/api.ts";
-import { type ServiceHttpOptions, sendText } from "../json-rpc/server/service-http.ts";
+import type { ServiceServerOptions } from "../json-rpc/server/service-server.ts";
 import type { NetworkFacts } from "../json-rpc/service-facts.ts";
 import { startJsonRpc } from "../json-rpc/start-json-rpc.ts";
 import { known } from "../json-rpc/values/known.ts";
@@ -17,11 +16,12 @@ import { type GuardedOptions, openGuarded } from "../open-guarded.ts";
 import type { ForeignWallet } from "../takeover/foreign-wallet.ts";
 import { takeOver } from "../takeover/take-over.ts";
 import { observeEngine } from "./engine-metrics.ts";
+import { statusPages } from "./status-pages.ts";
 
 export interface WalletServiceOptions
   extends Pick<EngineOptions, "passphrase" | "network" | "merging" | "scryptCostLog2">,
     Pick<GuardedOptions, "apiKey" | "depositsWebhookUrl">,
-    Pick<ServiceHttpOptions, "host" | "port" | "allowedOrigins"> {
+    Pick<ServiceServerOptions, "host" | "port" | "allowedOrigins" | "allowedHosts"> {
   /** Holds all that the service keeps; made where there is none. */
   readonly folder: string;
   /** Waits while another service has the folder, and then goes on where that was ended; until the signal aborts. */
@@ -33,7 +33,7 @@ export interface WalletServiceOptions
   /** Where mobilecoind's API is served by gRPC; nowhere unless given. */
   readonly mobilecoind?: ServiceUri | ListenAddress;
   /** Where the same is served as JSON; nowhere unless given. */
-  readonly mobilecoindJson?: Pick<ServiceHttpOptions, "host" | "port">;
+  readonly mobilecoindJson?: Pick<ServiceServerOptions, "host" | "port">;
   readonly metrics?: MetricsRegistry;
   readonly logger?: Logger;
 }
@@ -52,7 +52,16 @@ export interface WalletService extends AsyncDisposable {
  * @throws WalletServiceError `InUse` while another process has the folder, and as `openEngine`; ServiceError `Listen`
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {
-  const { folder, facts = {}, host, port, allowedOrigins, mobilecoind, mobilecoindJson } = options;
+  const {
+    folder,
+    facts = {},
+    host,
+    port,
+    allowedOrigins,
+    allowedHosts,
+    mobilecoind,
+    mobilecoindJson,
+  } = options;
   const { metrics = new MetricsRegistry(), logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
   const lock =
@@ -66,9 +75,9 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   const guarded = parts.use(await openGuarded({ ...options, engine, logger }));
   const http = parts.use(
     await startJsonRpc({
-      ...known({ host, port, allowedOrigins }),
-      ...{ guard: countingGuard(guarded.guard, metrics), network: facts, logger },
-      pages: { ...guarded.pages, "GET /metrics": metricsPage(metrics) },
+      ...known({ host, port, allowedOrigins, allowedHosts }),
+      ...{ guard: guarded.guard, network: facts, metrics, logger },
+      pages: { ...guarded.pages, ...statusPages(metrics) },
       upgrades: guarded.upgrades,
     }),
   );
@@ -86,8 +95,8 @@ export async function startWalletService(options: WalletServiceOptions): Promise
       const clientFor = (apiKey: string | undefined) => daemon.clientFor(apiKey);
       parts.use(
         await startMobilecoindJson({
-          ...known({ ...mobilecoindJson, allowedOrigins }),
-          ...{ client: clientFor, logger },
+          ...known({ ...mobilecoindJson, allowedOrigins, allowedHosts }),
+          ...{ client: clientFor, guard: guarded.guard, logger },
         }),
       );
     }
@@ -97,34 +106,4 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   const running = parts.move();
   const close = () => running.disposeAsync();
   return { engine, url: http.url, close, [Symbol.asyncDispose]: close };
-}
-
-/** Counts calls of the JSON-RPC API by method. */
-function countingGuard(guard: CallGuard, metrics: MetricsRegistry): CallGuard {
-  const calls = metrics.counter({
-    name: "wallet_service_calls_total",
-    help: "Calls by JSON-RPC, by method; those that were refused have not the right API key",
-    labels: ["method", "outcome"],
-  });
-  return {
-    async admit(call) {
-      try {
-        const engine = await guard.admit(call);
-        calls.inc({ method: call.method, outcome: "admitted" });
-        return engine;
-      } catch (error) {
-        calls.inc({ method: call.method, outcome: "refused" });
-        throw error;
-      }
-    },
-  };
-}
-
-function metricsPage(metrics: MetricsRegistry): NonNullable<ServiceHttpOptions["otherwise"]> {
-  return (_request, response) => {
-    metrics.text().then(
-      (text) => sendText(response, 200, text),
-      () => response.destroy(),
-    );
-  };
 }

@@ -1,59 +1,57 @@
-import type { IncomingMessage } from "node:http";
-import { type Document, type Shape, struct, text } from "@mobilecoin-ts/documents";
-import type { Logger } from "@mobilecoin-ts/service";
+import { z } from "zod";
 import type { Guard } from "../../guard/guard.ts";
-import type { GuardEntry } from "../../guard/guard-entry.ts";
-import { bodyOf, callerOf, jsonPage, type Pages } from "../../pages/json-page.ts";
+import { bodyOf, type GuardedRoutes } from "../../pages/guarded-routes.ts";
 import { jsonLine, membersOf } from "../../records/shapes.ts";
-import { progress, webhook, webhookSettings } from "./webhook.ts";
+import { MAX_REDIRECTS, progress, TOPICS, type WebhookSettings, webhook } from "./webhook.ts";
 import type { Webhooks } from "./webhooks.ts";
 
-const webhookId: Shape<{ readonly id: string }> = struct<{ readonly id: string }>({ id: ["id", text] });
+const webhookId = z.object({ id: z.string() });
 
-interface Managed {
-  /** Of the webhook. */
-  readonly id: string;
-  readonly answer: Document;
-}
-
-/** Pages by which operators handle webhooks. */
-export function webhookPages(guard: Guard, webhooks: Webhooks, logger: Logger): Pages {
-  const identify = (request: IncomingMessage, method: string) =>
-    guard.identify({ caller: callerOf(request), method, scope: "manage" });
-  const change = (
-    name: string,
-    action: GuardEntry["action"],
-    run: (request: IncomingMessage) => Promise<Managed>,
-  ) => ({
-    [name]: jsonPage(logger, async (request) => {
-      const by = await identify(request, name);
-      const { id, answer } = await run(request);
-      await guard.log.add({ by: by.id, action, subject: id });
-      return jsonLine(answer);
+const settingsRequest = z
+  .object({
+    url: z.string().min(1).max(2_000),
+    topic: z.enum(TOPICS),
+    allow_private: z.boolean().default(false),
+    redirects: z.uint32().default(0),
+    after: z.string().nullish(),
+    redeliver: z.boolean().nullish(),
+  })
+  .transform(
+    (body): Required<WebhookSettings> => ({
+      url: body.url,
+      topic: body.topic,
+      allowPrivate: body.allow_private,
+      redirects: Math.min(body.redirects, MAX_REDIRECTS),
+      after: body.after ?? undefined,
+      redeliver: body.redeliver ?? undefined,
     }),
-  });
+  );
+
+/** Returns the routes with which operators manage webhooks. */
+export function webhookRoutes(guard: Guard, webhooks: Webhooks): GuardedRoutes {
   return {
-    "GET /webhooks": jsonPage(logger, async (request) => {
-      await identify(request, "GET /webhooks");
+    "GET /webhooks": () => {
       const written = webhooks.all.map((one) =>
         membersOf({ webhook: webhook.write(one.webhook), progress: progress.write(one.progress) }),
       );
       return jsonLine(membersOf({ webhooks: written }));
-    }),
-    ...change("POST /webhooks", "webhook_added", async (request) => {
-      const added = await webhooks.add(await bodyOf(request, webhookSettings));
-      const answer = membersOf({ webhook: webhook.write(added.webhook), secret: added.secret });
-      return { id: added.webhook.id, answer };
-    }),
-    ...change("POST /webhooks/remove", "webhook_removed", async (request) => {
-      const { id } = await bodyOf(request, webhookId);
+    },
+    "POST /webhooks": async (c, { key }) => {
+      const added = await webhooks.add(await bodyOf(c, settingsRequest));
+      await guard.log.add({ by: key.id, action: "webhook_added", subject: added.webhook.id });
+      return jsonLine(membersOf({ webhook: webhook.write(added.webhook), secret: added.secret }));
+    },
+    "POST /webhooks/remove": async (c, { key }) => {
+      const { id } = await bodyOf(c, webhookId);
       await webhooks.remove(id);
-      return { id, answer: membersOf({}) };
-    }),
-    ...change("POST /webhooks/resume", "webhook_resumed", async (request) => {
-      const { id } = await bodyOf(request, webhookId);
+      await guard.log.add({ by: key.id, action: "webhook_removed", subject: id });
+      return "{}";
+    },
+    "POST /webhooks/resume": async (c, { key }) => {
+      const { id } = await bodyOf(c, webhookId);
       await webhooks.resume(id);
-      return { id, answer: membersOf({}) };
-    }),
+      await guard.log.add({ by: key.id, action: "webhook_resumed", subject: id });
+      return "{}";
+    },
   };
 }

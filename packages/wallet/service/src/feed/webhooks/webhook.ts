@@ -2,7 +2,7 @@ import { bool, optional, type Shape, struct, text, u32 } from "@mobilecoin-ts/do
 import { milliseconds, oneOf, shortText } from "../../records/shapes.ts";
 
 /** `accounts` is full-service's own: only which accounts have received something, as often as that is so. */
-const TOPICS = ["deposits", "approvals", "accounts"] as const;
+export const TOPICS = ["deposits", "approvals", "accounts"] as const;
 export type Topic = (typeof TOPICS)[number];
 
 /** Where events are to be sent, as an operator sets it. */
@@ -45,7 +45,7 @@ export interface Progress {
   readonly isStopped: boolean;
 }
 
-const MAX_REDIRECTS = 10;
+export const MAX_REDIRECTS = 10;
 
 const redirects: Shape<number> = {
   read: (value) => (value === undefined ? 0 : Math.min(u32.read(value), MAX_REDIRECTS)),
@@ -69,11 +69,6 @@ const webhookFields = {
   createdAt: ["created_at", milliseconds],
 } as const;
 
-export const webhookSettings: Shape<WebhookSettings> = struct<WebhookSettings>({
-  ...targetFields,
-  after: ["after", optional(text)],
-  redeliver: ["redeliver", optional(bool)],
-});
 export const webhook: Shape<Webhook> = struct<Webhook>(webhookFields);
 export const storedWebhook: Shape<StoredWebhook> = struct<StoredWebhook>({
   ...webhookFields,

@@ -1,14 +1,19 @@
-import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
-import { ConnectError } from "@connectrpc/connect";
-import { type Document, DocumentError, formatJson, parseJson } from "@mobilecoin-ts/documents";
-import { silentLogger } from "@mobilecoin-ts/service";
-import { readText } from "../../json-rpc/server/read-text.ts";
+import type { IncomingMessage } from "node:http";
+import { Code, ConnectError } from "@connectrpc/connect";
 import {
-  type ServiceHttp,
-  type ServiceHttpOptions,
-  startServiceHttp,
-} from "../../json-rpc/server/service-http.ts";
-import { callerOf } from "../../pages/json-page.ts";
+  HttpError,
+  type HttpServer,
+  httpApp,
+  readJson,
+  requireAllowedHost,
+  sendJson,
+  sendText,
+} from "@mobilecoin-ts/service/http";
+import { type ServiceServerOptions, startServiceServer } from "../../json-rpc/server/service-server.ts";
+import { isIdempotencyKeyName } from "../../json-rpc/values/idempotency-key.ts";
+import { formatJsonLine } from "../../json-rpc/values/json.ts";
+import { type Authenticator, authenticationError, callerOf, requiresKey } from "../../pages/caller.ts";
+import { hasIdempotencyKeyOutsideBody } from "../../pages/misplaced-idempotency-key.ts";
 import { type MobilecoindClient, PathValues, type Route } from "./route.ts";
 import { accountRoutes } from "./routes/account-routes.ts";
 import { codeRoutes } from "./routes/code-routes.ts";
@@ -16,8 +21,8 @@ import { ledgerRoutes } from "./routes/ledger-routes.ts";
 import { monitorRoutes } from "./routes/monitor-routes.ts";
 import { paymentRoutes } from "./routes/payment-routes.ts";
 
-/** Longest request: a proposal of sixteen inputs takes a fifth of it. */
-const MAX_BODY_BYTES = 4 * 1024 * 1024;
+/** A proposal with 16 inputs needs about a fifth of this. */
+const BODY_LIMITS = { maxBytes: 4 * 1024 * 1024, maxElements: 400_000 };
 
 const ROUTES: readonly Route[] = [
   ...accountRoutes,
@@ -27,88 +32,84 @@ const ROUTES: readonly Route[] = [
   ...ledgerRoutes,
 ];
 
-export interface MobilecoindJsonOptions extends Omit<ServiceHttpOptions, "pages" | "otherwise" | "upgrades"> {
-  /** Any mobilecoind, here or elsewhere; or that of whoever sends this `X-API-KEY`. */
+export interface MobilecoindJsonOptions extends ServiceServerOptions {
+  /** A client of any mobilecoind, or a function that returns the client for a request's `X-API-KEY`. */
   readonly client: MobilecoindClient | ((apiKey: string | undefined) => MobilecoindClient);
+  /** The guard that checks those keys. With it, a caller without a valid key is rejected before the request body is read. */
+  readonly guard?: Authenticator;
 }
 
 /**
- * mobilecoind's API as JSON over HTTP (03 section 2.17). What a call fails by is answered as plain text with status 200, as programs for
- * the reference's gateway know it. @throws ServiceError `Listen`
+ * Serves mobilecoind's API as JSON over HTTP (03 section 2.17). A failed call is reported as plain text with status 200, as clients of
+ * the reference's gateway expect.
+ *
+ * @throws ServiceError `Listen`, or `AccessPolicy` for a malformed allowed host or origin
  */
-export function startMobilecoindJson({ client, ...http }: MobilecoindJsonOptions): Promise<ServiceHttp> {
-  const { logger = silentLogger } = http;
-  const otherwise: RequestListener = (request, response) => {
-    const { apiKey } = callerOf(request);
-    answer(typeof client === "function" ? client(apiKey) : client, request, response).catch(
-      (error: unknown) => {
-        logger.error({ err: error }, "a request could not be answered");
-        if (response.headersSent) response.destroy();
-        else send(response, 500, "The gateway failed by its own fault; its log says where.");
-      },
-    );
-  };
-  return startServiceHttp({ ...http, pages: {}, otherwise });
-}
-
-async function answer(
-  client: MobilecoindClient,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
-  const found = findRoute(request);
-  if (found === undefined) return send(response, 404, "There is no such page.");
-  const { route, values } = found;
-  let body: Document | undefined;
-  if (route.takesBody) {
-    // Web pages elsewhere can send other types without asking first.
-    if (!/^application\/json\b/i.test(request.headers["content-type"] ?? "")) {
-      return send(response, 415, "Send the request with the header Content-Type: application/json.");
-    }
-    const text = await readText(request, MAX_BODY_BYTES);
-    if (text === undefined) {
-      response.setHeader("connection", "close");
-      return send(response, 413, `The request is longer than ${MAX_BODY_BYTES} bytes.`);
-    }
-    try {
-      body = parseJson(text);
-    } catch (error) {
-      if (!(error instanceof DocumentError)) throw error;
-      return send(response, 400, error.message);
-    }
-  }
-  try {
-    const answered = await route.answer(client, values, body);
-    send(response, 200, formatJson(answered), "application/json");
-  } catch (error) {
-    if (error instanceof DocumentError) return send(response, 422, error.message);
-    if (error instanceof ConnectError) return send(response, 200, `Failed: ${error.rawMessage}`);
+export function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<HttpServer> {
+  const { client, guard } = options;
+  const app = httpApp().onError((error, c) => {
+    if (error instanceof ConnectError) return sendText(c, 200, `Failed: ${error.rawMessage}`);
+    if (error instanceof HttpError && error.code === "InvalidField") return sendText(c, 422, error.message);
     throw error;
-  }
-}
-
-function findRoute(request: IncomingMessage) {
-  const parts = partsOf(request.url?.split("?", 1)[0] ?? "");
+  });
   for (const route of ROUTES) {
-    const names = partsOf(route.path);
-    if (route.method !== request.method || names.length !== parts.length) continue;
-    if (names.every((name, i) => name.startsWith(":") || name === parts[i])) {
-      return { route, values: new PathValues(new Map(names.map((name, i) => [name.slice(1), parts[i]!]))) };
-    }
+    app.on(route.method, route.path, async (c) => {
+      const request = c.env.incoming;
+      const caller = callerOf(request);
+      await checkHost(request, options);
+      const rejection = guard && authenticationError(guard, caller);
+      if (rejection !== undefined) throw new ConnectError(rejection.message, Code.Unauthenticated);
+      const body = route.takesBody ? await readJson(request, BODY_LIMITS) : undefined;
+      if (route.method === "POST") rejectIdempotencyKey(request, body);
+      const daemon = typeof client === "function" ? client(caller.apiKey) : client;
+      return sendJson(
+        c,
+        200,
+        formatJsonLine(await route.answer(daemon, new PathValues(c.req.param()), body)),
+      );
+    });
   }
-  return undefined;
+  // Each route checks the host itself, because finding out whether keys are required may take a call.
+  return startServiceServer(options, { app, acceptsAnyHost: () => true });
 }
 
-function partsOf(path: string): readonly string[] {
-  return path.split("/").filter((part) => part !== "");
+/** Accepts a host name that is not allowed only from a caller whose API key is really checked. @throws HttpError `Forbidden` */
+async function checkHost(request: IncomingMessage, options: MobilecoindJsonOptions): Promise<void> {
+  try {
+    requireAllowedHost(request);
+  } catch (rejection) {
+    if (!(await isProtectedByKey(request, options))) throw rejection;
+  }
 }
 
-function send(
-  response: ServerResponse,
-  status: number,
-  body: string,
-  type = "text/plain; charset=utf-8",
-): void {
-  response.writeHead(status, { "content-type": type });
-  response.end(body);
+async function isProtectedByKey(
+  request: IncomingMessage,
+  { client, guard }: MobilecoindJsonOptions,
+): Promise<boolean> {
+  const caller = callerOf(request);
+  if (caller.apiKey === undefined || typeof client !== "function") return false;
+  if (guard !== undefined) return requiresKey(guard) && authenticationError(guard, caller) === undefined;
+  return client(undefined)
+    .getVersion({})
+    .then(
+      () => false,
+      (error: unknown) => ConnectError.from(error).code === Code.Unauthenticated,
+    );
+}
+
+/** mobilecoind's API has no idempotency keys, and a caller who relied on one could pay twice. @throws HttpError `InvalidField` */
+function rejectIdempotencyKey(request: IncomingMessage, body: unknown): void {
+  if (!hasIdempotencyKeyOutsideBody(request) && !hasIdempotencyKey(body)) return;
+  throw new HttpError(
+    "InvalidField",
+    "mobilecoind's API does not support idempotency keys: generate the transaction once and retry only /submit-tx, or use idempotency_key in the JSON-RPC method build_and_submit_transaction",
+  );
+}
+
+function hasIdempotencyKey(json: unknown): boolean {
+  if (typeof json !== "object" || json === null) return false;
+  if (Array.isArray(json)) return json.some(hasIdempotencyKey);
+  return Object.entries(json).some(
+    ([name, value]) => value !== null && (isIdempotencyKeyName(name) || hasIdempotencyKey(value)),
+  );
 }

@@ -7,88 +7,77 @@ import {
 } from "@bufbuild/protobuf";
 import type { GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import {
-  type Document,
-  list,
-  mapped,
-  optional,
-  refuseValue,
-  type Shape,
-  type ShapeFields,
-  struct,
-  text,
-  u64,
-} from "@mobilecoin-ts/documents";
-import { decimal } from "../../records/shapes.ts";
+import { u64Number, u64String } from "@mobilecoin-ts/service/http";
+import { z } from "zod";
 
-/** How a message stands in JSON. One that is absent is written as an empty one. */
-export interface MessageJson<Content> {
-  readonly read: (value: Document | undefined) => Content;
-  readonly write: (value: Content | undefined) => Document;
-}
+/** The JSON name and schema of each field, in the order in which they are written. */
+type Fields<Content> = {
+  readonly [Key in keyof Content]?: readonly [name: string, schema: z.ZodType<Content[Key]>];
+};
 
-type FieldShapes<Schema extends DescMessage> = Partial<
-  ShapeFields<Omit<MessageShape<Schema>, "$typeName" | "$unknown">>
->;
-
-/** Fields that are not named have their defaults when read, and are not written. */
+/**
+ * Returns a codec between JSON and a protobuf message. Fields that are not listed are never written, and get their default values when
+ * read. An absent message is written as an empty one.
+ */
 export function messageJson<Schema extends DescMessage>(
   schema: Schema,
-  fields: FieldShapes<Schema>,
-): MessageJson<MessageShape<Schema>> {
-  // Each field that is named has the shape of the message's own.
-  const shape = struct(fields as ShapeFields<object>);
-  return {
-    read: (value) => create(schema, shape.read(value) as MessageInitShape<Schema>),
-    write: (value) => shape.write(value ?? create(schema)),
-  };
+  fields: Fields<Omit<MessageShape<Schema>, "$typeName" | "$unknown">>,
+): z.ZodType<MessageShape<Schema>, Record<string, unknown>> {
+  // `Fields` has checked that each schema has the type of its field.
+  const entries = Object.entries(fields) as [string, readonly [string, z.ZodType]][];
+  const json = z.object(Object.fromEntries(entries.map(([, field]) => field)));
+  return z.codec(json, z.custom<MessageShape<Schema>>(), {
+    decode(members) {
+      const values = Object.fromEntries(entries.map(([key, [name]]) => [key, members[name]]));
+      return create(schema, values as MessageInitShape<Schema>);
+    },
+    encode(message: Message | undefined) {
+      const written = message ?? create(schema);
+      return Object.fromEntries(entries.map(([key, [name]]) => [name, Reflect.get(written, key)]));
+    },
+  });
 }
 
 /** Bytes of any length as hex digits. */
-export const hex: Shape<Uint8Array> = mapped(
-  text,
-  (digits) => {
-    if (!/^(?:[0-9a-fA-F]{2})*$/.test(digits)) throw refuseValue("is not bytes in hex");
-    return hexToBytes(digits);
-  },
-  bytesToHex,
+export const hex = z.codec(
+  z.string().refine((digits) => digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits), {
+    message: "must be bytes in hex",
+    abort: true,
+  }),
+  z.custom<Uint8Array>(),
+  { decode: (digits) => hexToBytes(digits), encode: (bytes) => bytesToHex(bytes) },
 );
 
-/** A message that holds bytes and nothing else, as their hex digits. */
+/** Returns a codec between hex digits and a message that holds only bytes. */
 export function dataJson<Data extends Message & { data: Uint8Array }>(
   schema: GenMessage<Data>,
-): MessageJson<Data> {
-  return {
-    read: (value) => create(schema, { data: hex.read(value) } as MessageInitShape<GenMessage<Data>>),
-    write: (value) => hex.write(value?.data ?? new Uint8Array(0)),
-  };
+): z.ZodType<Data> {
+  return z.codec(hex, z.custom<Data>(), {
+    decode: (data) => create(schema, { data } as MessageInitShape<GenMessage<Data>>),
+    encode: (message: Data | undefined) => message?.data ?? new Uint8Array(0),
+  });
 }
 
-/** A u64 as a text of digits, so that no reader rounds it; read as a number too. */
-export const u64Text: Shape<bigint> = {
-  read: (value) => (typeof value === "string" ? decimal : u64).read(value),
-  write: decimal.write,
-};
+/** An unsigned 64-bit integer that is written as a decimal string, and read from a string or a number. */
+export const u64Text = z.union([u64String, u64Number], {
+  error: ({ input }) => (input === undefined ? undefined : "must be an integer from 0 to 2^64-1"),
+});
 
-export function items<T>(element: Shape<T>): Shape<T[]> {
-  return mapped(
-    list(element),
-    (values) => [...values],
-    (values) => values,
-  );
+/** Returns a codec for a field that has the value `fallback` if it is missing or null. An undefined value is written as null. */
+export function orElse<T, Fallback extends T | undefined>(
+  schema: z.ZodType<T>,
+  fallback: Fallback,
+): z.ZodType<T | Fallback> {
+  return z.codec(schema.nullish(), z.custom<T | Fallback>(), {
+    decode: (value) => value ?? fallback,
+    encode: (value) => value ?? null,
+  });
 }
 
-/** A field that is told and never taken. */
-export function told<T>(write: (value: T) => Document): Shape<T> {
-  return {
-    read() {
-      throw refuseValue("is told, not taken");
-    },
-    write,
-  };
-}
-
-/** A field that may be missing or null, and then stands for the default. */
-export function orElse<T>(shape: Shape<T>, fallback: T): Shape<T> {
-  return { read: (value) => optional(shape).read(value) ?? fallback, write: shape.write };
+/** Returns a codec between names and an enum's values, which are the names' indices. A value without a name is written as the first name. */
+export function enumJson<Value extends number>(names: readonly [string, ...string[]]): z.ZodType<Value> {
+  return z.codec(z.enum(names), z.custom<Value>(), {
+    decode: (name) => names.indexOf(name) as Value,
+    encode: (value) => names[value] ?? names[0],
+  });
 }

@@ -1,72 +1,77 @@
 import type { Client } from "@connectrpc/connect";
-import { type Document, type Shape, text } from "@mobilecoin-ts/documents";
+import { u64String, validate } from "@mobilecoin-ts/service/http";
 import type { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { hex, u64Text } from "./message-shape.ts";
+import { z } from "zod";
+import type { Json } from "../../json-rpc/values/json.ts";
+import { hex } from "./message-shape.ts";
 
 export type MobilecoindClient = Client<typeof MobilecoindAPI>;
 
-/** What stands in a path in place of `:name`. */
+/** The values of a path's `:name` segments. Each method throws HttpError `InvalidField` for a value of another form. */
 export class PathValues {
-  readonly #values: ReadonlyMap<string, string>;
+  readonly #values: Readonly<Record<string, string>>;
 
-  constructor(values: ReadonlyMap<string, string>) {
+  constructor(values: Readonly<Record<string, string>>) {
     this.#values = values;
   }
 
   text(name: string): string {
-    return text.read(this.#values.get(name));
+    return this.#read(z.string(), name);
   }
 
-  /** Of hex digits. @throws DocumentError `InvalidField` */
   bytes(name: string): Uint8Array {
-    return hex.read(this.#values.get(name));
+    return this.#read(hex, name);
   }
 
-  /** @throws DocumentError `InvalidField` for what is no u64 */
   integer(name: string): bigint {
-    return u64Text.read(this.#values.get(name));
+    return this.#read(u64String, name);
+  }
+
+  #read<T>(schema: z.ZodType<T>, name: string): T {
+    return validate(schema, this.#values[name], `the ${name} in the path`);
   }
 }
 
-/** A page of the gateway: one call of the API, or two. */
+/** A route of the gateway, which calls mobilecoind's API. */
 export interface Route {
   readonly method: "GET" | "POST" | "DELETE";
   readonly path: string;
   readonly takesBody: boolean;
-  /** @throws DocumentError `InvalidField` for a body of another shape; ConnectError as the call */
-  readonly answer: (
-    client: MobilecoindClient,
-    values: PathValues,
-    body: Document | undefined,
-  ) => Promise<Document>;
+  /** @throws HttpError `InvalidField` for an invalid path or body; ConnectError if the call fails */
+  readonly answer: (client: MobilecoindClient, values: PathValues, body: unknown) => Promise<Json>;
 }
 
-/** A page that takes nothing but its path. */
-export function plain<Answer>(
+/** Defines a route that takes no body. */
+export function plain<Result>(
   method: Route["method"],
   path: string,
-  answer: Pick<Shape<Answer>, "write">,
-  call: (client: MobilecoindClient, values: PathValues) => Promise<Answer>,
+  result: z.ZodType<Result>,
+  call: (client: MobilecoindClient, values: PathValues) => Promise<NoInfer<Result> | undefined>,
 ): Route {
   return {
     method,
     path,
     takesBody: false,
-    answer: async (client, values) => answer.write(await call(client, values)),
+    answer: async (client, values) => encode(result, await call(client, values)),
   };
 }
 
-/** A page that is sent JSON. */
-export function posted<Body, Answer>(
+/** Defines a route that takes a JSON body. */
+export function posted<Body, Result>(
   path: string,
-  body: Pick<Shape<Body>, "read">,
-  answer: Pick<Shape<Answer>, "write">,
-  call: (client: MobilecoindClient, body: Body, values: PathValues) => Promise<Answer>,
+  body: z.ZodType<Body>,
+  result: z.ZodType<Result>,
+  call: (client: MobilecoindClient, body: Body, values: PathValues) => Promise<NoInfer<Result> | undefined>,
 ): Route {
   return {
     method: "POST",
     path,
     takesBody: true,
-    answer: async (client, values, document) => answer.write(await call(client, body.read(document), values)),
+    answer: async (client, values, json) => encode(result, await call(client, validate(body, json), values)),
   };
+}
+
+/** Encodes a result. The codecs of messages write an absent one as empty, and all of them produce JSON values. */
+function encode(schema: z.ZodType, result: unknown): Json {
+  return schema.encode(result) as Json;
 }

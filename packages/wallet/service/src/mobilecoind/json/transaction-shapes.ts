@@ -1,26 +1,17 @@
-import {
-  byteArray,
-  type Document,
-  mapOf,
-  mapped,
-  optional,
-  refuseValue,
-  type Shape,
-  text,
-  u32,
-  u64,
-} from "@mobilecoin-ts/documents";
+import { create } from "@bufbuild/protobuf";
+import { u64Number } from "@mobilecoin-ts/service/http";
 import * as Api from "@mobilecoin-ts/wire/gen/external_pb";
 import * as Daemon from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { dataJson, hex, items, messageJson, orElse, u64Text } from "./message-shape.ts";
+import { z } from "zod";
+import { dataJson, hex, messageJson, orElse, u64Text } from "./message-shape.ts";
 
-/** Names, which integers are texts and what is left out are the reference's (03 section 2.17). */
+// Field names, omitted fields and the integers that are strings follow the reference (03 section 2.17).
 
 export const keyJson = dataJson(Api.CompressedRistrettoSchema);
 export const keyImageJson = dataJson(Api.KeyImageSchema);
 const scalarJson = dataJson(Api.CurveScalarSchema);
 
-const noText = orElse(text, "");
+const noText = orElse(z.string(), "");
 
 export const addressJson = messageJson(Api.PublicAddressSchema, {
   viewPublicKey: ["view_public_key", keyJson],
@@ -30,38 +21,48 @@ export const addressJson = messageJson(Api.PublicAddressSchema, {
   fogReportId: ["fog_report_id", noText],
 });
 
-const maskedFields = messageJson(Api.MaskedAmountSchema, {
-  commitment: ["commitment", keyJson],
-  maskedValue: ["masked_value", u64Text],
-  maskedTokenId: ["masked_token_id", hex],
+/** The version is a member beside the amount's fields, and defaults to 1. */
+const maskedAmountJson: z.ZodType<Api.TxOut["maskedAmount"]> = z.codec(
+  z
+    .object({
+      commitment: keyJson,
+      masked_value: u64Text,
+      masked_token_id: hex,
+      version: z.literal([1, 2]).nullish(),
+    })
+    .nullish(),
+  z.custom<Api.TxOut["maskedAmount"]>(),
+  {
+    decode(json) {
+      if (json === undefined || json === null) return { case: undefined };
+      const { commitment, masked_value: maskedValue, masked_token_id: maskedTokenId, version } = json;
+      const value = create(Api.MaskedAmountSchema, { commitment, maskedValue, maskedTokenId });
+      return { case: version === 2 ? "maskedAmountV2" : "maskedAmountV1", value } as const;
+    },
+    encode({ case: kind, value }) {
+      if (kind === undefined) return null;
+      return {
+        commitment: value.commitment ?? create(Api.CompressedRistrettoSchema),
+        masked_value: value.maskedValue,
+        masked_token_id: value.maskedTokenId,
+        version: kind === "maskedAmountV1" ? 1 : 2,
+      } as const;
+    },
+  },
+);
+
+/** An empty string means that the output has no memo. */
+const memoJson = z.codec(hex, z.custom<Api.EncryptedMemo | undefined>(), {
+  decode: (data) => (data.length === 0 ? undefined : create(Api.EncryptedMemoSchema, { data })),
+  encode: (memo) => memo?.data ?? new Uint8Array(0),
 });
-
-/** The version stands beside the fields; without it, it is 1. */
-const maskedAmountJson: Shape<Api.TxOut["maskedAmount"]> = {
-  read(value) {
-    if (value === undefined || value === null) return { case: undefined };
-    const version = optional(u32).read(mapOf(value).get("version")) ?? 1;
-    if (version !== 1 && version !== 2) throw refuseValue("is of a version that is not known");
-    return { case: version === 1 ? "maskedAmountV1" : "maskedAmountV2", value: maskedFields.read(value) };
-  },
-  write(amount): Document {
-    if (amount.case === undefined) return null;
-    const fields = mapOf(maskedFields.write(amount.value));
-    return new Map([...fields, ["version", amount.case === "maskedAmountV1" ? 1 : 2]]);
-  },
-};
-
-const memoJson = dataJson(Api.EncryptedMemoSchema);
 
 export const txOutJson = messageJson(Api.TxOutSchema, {
   maskedAmount: ["masked_amount", maskedAmountJson],
   targetKey: ["target_key", keyJson],
   publicKey: ["public_key", keyJson],
   eFogHint: ["e_fog_hint", dataJson(Api.EncryptedFogHintSchema)],
-  eMemo: [
-    "e_memo",
-    { read: (value) => (value === "" ? undefined : memoJson.read(value)), write: memoJson.write },
-  ],
+  eMemo: ["e_memo", memoJson],
 });
 
 export const membershipProofJson = messageJson(Api.TxOutMembershipProofSchema, {
@@ -69,7 +70,7 @@ export const membershipProofJson = messageJson(Api.TxOutMembershipProofSchema, {
   highestIndex: ["highest_index", u64Text],
   elements: [
     "elements",
-    items(
+    z.array(
       messageJson(Api.TxOutMembershipElementSchema, {
         range: ["range", messageJson(Api.RangeSchema, { from: ["from", u64Text], to: ["to", u64Text] })],
         hash: ["hash", dataJson(Api.TxOutMembershipHashSchema)],
@@ -79,15 +80,16 @@ export const membershipProofJson = messageJson(Api.TxOutMembershipProofSchema, {
 });
 
 const txInJson = messageJson(Api.TxInSchema, {
-  ring: ["ring", items(txOutJson)],
-  proofs: ["proofs", items(membershipProofJson)],
+  ring: ["ring", z.array(txOutJson)],
+  proofs: ["proofs", z.array(membershipProofJson)],
   inputRules: [
     "input_rules",
-    optional(
+    orElse(
       messageJson(Api.InputRulesSchema, {
-        requiredOutputs: ["required_outputs", items(txOutJson)],
-        maxTombstoneBlock: ["max_tombstone_block", u64],
+        requiredOutputs: ["required_outputs", z.array(txOutJson)],
+        maxTombstoneBlock: ["max_tombstone_block", u64Number],
       }),
+      undefined,
     ),
   ],
 });
@@ -95,27 +97,27 @@ const txInJson = messageJson(Api.TxInSchema, {
 const signatureJson = messageJson(Api.SignatureRctBulletproofsSchema, {
   ringSignatures: [
     "ring_signatures",
-    items(
+    z.array(
       messageJson(Api.RingMLSAGSchema, {
         cZero: ["c_zero", scalarJson],
-        responses: ["responses", items(scalarJson)],
+        responses: ["responses", z.array(scalarJson)],
         keyImage: ["key_image", keyImageJson],
       }),
     ),
   ],
-  pseudoOutputCommitments: ["pseudo_output_commitments", items(keyJson)],
+  pseudoOutputCommitments: ["pseudo_output_commitments", z.array(keyJson)],
   rangeProofBytes: ["range_proof_bytes", hex],
-  rangeProofs: ["range_proofs", items(hex)],
-  pseudoOutputTokenIds: ["pseudo_output_token_ids", items(u64Text)],
-  outputTokenIds: ["output_token_ids", items(u64Text)],
+  rangeProofs: ["range_proofs", z.array(hex)],
+  pseudoOutputTokenIds: ["pseudo_output_token_ids", z.array(u64Text)],
+  outputTokenIds: ["output_token_ids", z.array(u64Text)],
 });
 
-const txJson = messageJson(Api.TxSchema, {
+export const txJson = messageJson(Api.TxSchema, {
   prefix: [
     "prefix",
     messageJson(Api.TxPrefixSchema, {
-      inputs: ["inputs", items(txInJson)],
-      outputs: ["outputs", items(txOutJson)],
+      inputs: ["inputs", z.array(txInJson)],
+      outputs: ["outputs", z.array(txOutJson)],
       fee: ["fee", u64Text],
       tombstoneBlock: ["tombstone_block", u64Text],
     }),
@@ -125,32 +127,35 @@ const txJson = messageJson(Api.TxSchema, {
 
 export const unspentTxOutJson = messageJson(Daemon.UnspentTxOutSchema, {
   txOut: ["tx_out", txOutJson],
-  subaddressIndex: ["subaddress_index", u64],
+  subaddressIndex: ["subaddress_index", u64Number],
   keyImage: ["key_image", keyImageJson],
   value: ["value", u64Text],
-  attemptedSpendHeight: ["attempted_spend_height", u64],
-  attemptedSpendTombstone: ["attempted_spend_tombstone", u64],
+  attemptedSpendHeight: ["attempted_spend_height", u64Number],
+  attemptedSpendTombstone: ["attempted_spend_tombstone", u64Number],
   monitorId: ["monitor_id", hex],
 });
 
-/** A list of pairs. */
-const placesJson: Shape<Daemon.TxProposal["outlayIndexToTxOutIndex"]> = mapped(
-  items(items(u64)),
-  (pairs) =>
-    Object.fromEntries(
-      pairs.map(([outlay, txOut]) => {
-        if (outlay === undefined || txOut === undefined) throw refuseValue("is no list of pairs");
-        return [String(outlay), txOut];
-      }),
-    ),
-  (places) => Object.entries(places).map(([outlay, txOut]) => [BigInt(outlay), txOut]),
+/** Pairs of an outlay's index and its output's index. */
+const outputIndicesJson = z.codec(
+  z.array(z.tuple([u64Number, u64Number])),
+  z.custom<Daemon.TxProposal["outlayIndexToTxOutIndex"]>(),
+  {
+    decode: (pairs) => Object.fromEntries(pairs.map(([outlay, txOut]) => [String(outlay), txOut])),
+    encode: (indices) =>
+      Object.entries(indices).map(([outlay, txOut]): [bigint, bigint] => [BigInt(outlay), txOut]),
+  },
 );
 
+const byteArrayJson = z.codec(z.array(z.int().min(0).max(255, { abort: true })), z.custom<Uint8Array>(), {
+  decode: (bytes) => Uint8Array.from(bytes),
+  encode: (bytes) => [...bytes],
+});
+
 export const txProposalJson = messageJson(Daemon.TxProposalSchema, {
-  inputList: ["input_list", items(unspentTxOutJson)],
+  inputList: ["input_list", z.array(unspentTxOutJson)],
   outlayList: [
     "outlay_list",
-    items(
+    z.array(
       messageJson(Daemon.OutlayV2Schema, {
         value: ["value", u64Text],
         receiver: ["receiver", addressJson],
@@ -159,27 +164,27 @@ export const txProposalJson = messageJson(Daemon.TxProposalSchema, {
     ),
   ],
   tx: ["tx", txJson],
-  fee: ["fee", u64],
-  outlayIndexToTxOutIndex: ["outlay_index_to_tx_out_index", placesJson],
-  outlayConfirmationNumbers: ["outlay_confirmation_numbers", items(byteArray())],
+  fee: ["fee", u64Number],
+  outlayIndexToTxOutIndex: ["outlay_index_to_tx_out_index", outputIndicesJson],
+  outlayConfirmationNumbers: ["outlay_confirmation_numbers", z.array(byteArrayJson)],
 });
 
 export const receiverReceiptJson = messageJson(Daemon.ReceiverTxReceiptSchema, {
   recipient: ["recipient", addressJson],
   txPublicKey: ["tx_public_key", keyJson],
   txOutHash: ["tx_out_hash", hex],
-  tombstone: ["tombstone", u64],
+  tombstone: ["tombstone", u64Number],
   confirmationNumber: ["confirmation_number", hex],
 });
 
-/** What a payment answers, and what its sender asks by what became of it. */
+/** The result of a payment, which its sender sends back to query the payment's status. */
 export const receiptsJson = messageJson(Daemon.SubmitTxResponseSchema, {
   senderTxReceipt: [
     "sender_tx_receipt",
     messageJson(Daemon.SenderTxReceiptSchema, {
-      keyImageList: ["key_images", items(keyImageJson)],
-      tombstone: ["tombstone", u64],
+      keyImageList: ["key_images", z.array(keyImageJson)],
+      tombstone: ["tombstone", u64Number],
     }),
   ],
-  receiverTxReceiptList: ["receiver_tx_receipt_list", items(receiverReceiptJson)],
+  receiverTxReceiptList: ["receiver_tx_receipt_list", z.array(receiverReceiptJson)],
 });

@@ -1,14 +1,14 @@
-import { text } from "@mobilecoin-ts/documents";
 import * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { z } from "zod";
 import { messageJson, orElse, u64Text } from "../message-shape.ts";
 import { plain, posted, type Route } from "../route.ts";
 import { addressJson } from "../transaction-shapes.ts";
 
-/** What a payment request asks for: answered as it is taken again by pages that pay. */
+/** The contents of a payment request. The payment routes accept it in the same form. */
 export const requestedJson = messageJson(Api.ParseRequestCodeResponseSchema, {
   receiver: ["receiver", addressJson],
   value: ["value", u64Text],
-  memo: ["memo", orElse(text, "")],
+  memo: ["memo", orElse(z.string(), "")],
 });
 
 /** Printable codes. */
@@ -18,9 +18,9 @@ export const codeRoutes: readonly Route[] = [
     messageJson(Api.CreateRequestCodeRequestSchema, {
       receiver: ["receiver", addressJson],
       value: ["value", orElse(u64Text, 0n)],
-      memo: ["memo", orElse(text, "")],
+      memo: ["memo", orElse(z.string(), "")],
     }),
-    messageJson(Api.CreateRequestCodeResponseSchema, { b58Code: ["b58_request_code", text] }),
+    messageJson(Api.CreateRequestCodeResponseSchema, { b58Code: ["b58_request_code", z.string()] }),
     (client, body) => client.createRequestCode(body),
   ),
   plain("GET", "/codes/request/:code", requestedJson, (client, values) =>
@@ -29,7 +29,7 @@ export const codeRoutes: readonly Route[] = [
   posted(
     "/codes/address",
     messageJson(Api.CreateAddressCodeRequestSchema, { receiver: ["receiver", addressJson] }),
-    messageJson(Api.CreateAddressCodeResponseSchema, { b58Code: ["b58_code", text] }),
+    messageJson(Api.CreateAddressCodeResponseSchema, { b58Code: ["b58_code", z.string()] }),
     (client, body) => client.createAddressCode(body),
   ),
   plain(

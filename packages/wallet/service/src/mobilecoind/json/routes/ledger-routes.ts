@@ -1,55 +1,65 @@
-import { type Document, mapOf, struct, u32, u64 } from "@mobilecoin-ts/documents";
-import * as Blocks from "@mobilecoin-ts/wire/gen/blockchain_pb";
-import { Ed25519PublicSchema, Ed25519SignatureSchema, type TxOut } from "@mobilecoin-ts/wire/gen/external_pb";
+import { create } from "@bufbuild/protobuf";
+import { u64Number } from "@mobilecoin-ts/service/http";
+import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import { TxOutMembershipProofSchema, TxOutSchema } from "@mobilecoin-ts/wire/gen/external_pb";
 import * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { dataJson, items, messageJson, u64Text } from "../message-shape.ts";
+import { z } from "zod";
+import { hex, messageJson, u64Text } from "../message-shape.ts";
 import { plain, posted, type Route } from "../route.ts";
 import { keyImageJson, membershipProofJson, txOutJson } from "../transaction-shapes.ts";
 
-const headerJson = messageJson(Blocks.BlockSchema, {
-  id: ["block_id", dataJson(Blocks.BlockIDSchema)],
-  version: ["version", u32],
-  parentId: ["parent_id", dataJson(Blocks.BlockIDSchema)],
-  index: ["index", u64Text],
-  cumulativeTxoCount: ["cumulative_txo_count", u64Text],
-  contentsHash: ["contents_hash", dataJson(Blocks.BlockContentsHashSchema)],
+const signatureJson = z.object({
+  src_url: z.string(),
+  filename: z.string(),
+  signature: hex,
+  signer: hex,
+  signed_at: u64Number,
 });
 
-const contentsJson = messageJson(Api.GetBlockResponseSchema, {
-  keyImages: ["key_images", items(keyImageJson)],
-  txos: ["txos", items(txOutJson)],
+const blockJson = z.object({
+  block_id: hex,
+  version: z.uint32(),
+  parent_id: hex,
+  index: u64Text,
+  cumulative_txo_count: u64Text,
+  contents_hash: hex,
+  key_images: z.array(keyImageJson),
+  txos: z.array(txOutJson),
+  signatures: z.array(signatureJson),
 });
 
-const signatureJson = messageJson(Blocks.BlockSignatureSchema, {
-  signature: ["signature", dataJson(Ed25519SignatureSchema)],
-  signer: ["signer", dataJson(Ed25519PublicSchema)],
-  signedAt: ["signed_at", u64],
-});
+const dataOf = (message: { readonly data: Uint8Array } | undefined) => message?.data ?? new Uint8Array(0);
 
-function writeSignature({ srcUrl, filename, signature }: Api.ArchiveBlockSignatureData): Document {
-  return new Map([["src_url", srcUrl], ["filename", filename], ...mapOf(signatureJson.write(signature))]);
-}
-
-function writeBlock(block: Api.GetBlockResponse): Document {
-  return new Map([
-    ...mapOf(headerJson.write(block.block)),
-    ...mapOf(contentsJson.write(block)),
-    ["signatures", block.signatures.map(writeSignature)],
-  ]);
-}
-
-/** Outputs and their proofs, in lists side by side. */
-function provenJson(name: string) {
+function blockOf(response: Api.GetBlockResponse): z.output<typeof blockJson> {
+  const { block = create(BlockSchema), keyImages, txos, signatures } = response;
   return {
-    write: (proven: readonly Api.TxOutWithProof[]): Document =>
-      new Map([
-        [name, proven.map(({ output }) => txOutJson.write(output))],
-        ["membership_proofs", proven.map(({ proof }) => membershipProofJson.write(proof))],
-      ]),
+    block_id: dataOf(block.id),
+    version: block.version,
+    parent_id: dataOf(block.parentId),
+    index: block.index,
+    cumulative_txo_count: block.cumulativeTxoCount,
+    contents_hash: dataOf(block.contentsHash),
+    key_images: keyImages,
+    txos,
+    signatures: signatures.map(({ srcUrl, filename, signature }) => ({
+      src_url: srcUrl,
+      filename,
+      signature: dataOf(signature?.signature),
+      signer: dataOf(signature?.signer),
+      signed_at: signature?.signedAt ?? 0n,
+    })),
   };
 }
 
-/** Blocks and outputs, whosoever they are. */
+const outputsJson = z.array(txOutJson);
+const proofsJson = z.array(membershipProofJson);
+
+const outputsOf = (proven: readonly Api.TxOutWithProof[]) =>
+  proven.map(({ output }) => output ?? create(TxOutSchema));
+const proofsOf = (proven: readonly Api.TxOutWithProof[]) =>
+  proven.map(({ proof }) => proof ?? create(TxOutMembershipProofSchema));
+
+/** Routes that read blocks and outputs from the ledger. */
 export const ledgerRoutes: readonly Route[] = [
   plain(
     "GET",
@@ -69,8 +79,8 @@ export const ledgerRoutes: readonly Route[] = [
     }),
     (client, values) => client.getBlockInfo({ block: values.integer("block") }),
   ),
-  plain("GET", "/ledger/blocks/:block", { write: writeBlock }, (client, values) =>
-    client.getBlock({ block: values.integer("block") }),
+  plain("GET", "/ledger/blocks/:block", blockJson, async (client, values) =>
+    blockOf(await client.getBlock({ block: values.integer("block") })),
   ),
   plain(
     "GET",
@@ -80,17 +90,20 @@ export const ledgerRoutes: readonly Route[] = [
   ),
   posted(
     "/tx-out/proof-of-membership",
-    struct<{ readonly outputs: TxOut[] }>({ outputs: ["outputs", items(txOutJson)] }),
-    provenJson("outputs"),
-    async (client, body) => (await client.getMembershipProofs(body)).outputList,
+    z.object({ outputs: outputsJson }),
+    z.object({ outputs: outputsJson, membership_proofs: proofsJson }),
+    async (client, body) => {
+      const { outputList } = await client.getMembershipProofs(body);
+      return { outputs: outputsOf(outputList), membership_proofs: proofsOf(outputList) };
+    },
   ),
   posted(
     "/tx-out/mixin",
-    struct<{ readonly numMixins: bigint; readonly excluded: TxOut[] }>({
-      numMixins: ["num_mixins", u64],
-      excluded: ["excluded", items(txOutJson)],
-    }),
-    provenJson("mixins"),
-    async (client, body) => (await client.getMixins(body)).mixins,
+    z.object({ num_mixins: u64Number, excluded: outputsJson }),
+    z.object({ mixins: outputsJson, membership_proofs: proofsJson }),
+    async (client, { num_mixins: numMixins, excluded }) => {
+      const { mixins } = await client.getMixins({ numMixins, excluded });
+      return { mixins: outputsOf(mixins), membership_proofs: proofsOf(mixins) };
+    },
   ),
 ];

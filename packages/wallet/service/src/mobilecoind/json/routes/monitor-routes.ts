@@ -1,6 +1,9 @@
-import { bool, type Document, mapOf, text, u64 } from "@mobilecoin-ts/documents";
+import { create } from "@bufbuild/protobuf";
+import { u64Number } from "@mobilecoin-ts/service/http";
+import { PublicAddressSchema } from "@mobilecoin-ts/wire/gen/external_pb";
 import * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { hex, items, messageJson, told, u64Text } from "../message-shape.ts";
+import { z } from "zod";
+import { enumJson, hex, messageJson, u64Text } from "../message-shape.ts";
 import { type PathValues, plain, posted, type Route } from "../route.ts";
 import { addressJson, keyImageJson, keyJson, unspentTxOutJson } from "../transaction-shapes.ts";
 import { accountKeyJson } from "./account-routes.ts";
@@ -14,49 +17,47 @@ const subaddressOf = (values: PathValues) => ({
 });
 
 const statusJson = messageJson(Api.MonitorStatusSchema, {
-  firstSubaddress: ["first_subaddress", u64],
-  numSubaddresses: ["num_subaddresses", u64],
-  firstBlock: ["first_block", u64],
-  nextBlock: ["next_block", u64],
+  firstSubaddress: ["first_subaddress", u64Number],
+  numSubaddresses: ["num_subaddresses", u64Number],
+  firstBlock: ["first_block", u64Number],
+  nextBlock: ["next_block", u64Number],
 });
-
-/** By number. */
-const DIRECTIONS: readonly string[] = ["invalid", "received", "spent"];
 
 const processedJson = messageJson(Api.ProcessedTxOutSchema, {
   monitorId: ["monitor_id", hex],
-  subaddressIndex: ["subaddress_index", u64],
+  subaddressIndex: ["subaddress_index", u64Number],
   publicKey: ["public_key", keyJson],
   keyImage: ["key_image", keyImageJson],
   value: ["value", u64Text],
-  direction: ["direction", told((direction) => DIRECTIONS[direction] ?? "invalid")],
+  direction: ["direction", enumJson(["invalid", "received", "spent"])],
 });
 
-/** The fields of the address, and its code beside them. */
-function writeAddress({ publicAddress, b58Code }: Api.GetPublicAddressResponse): Document {
-  return new Map([...mapOf(addressJson.write(publicAddress)), ["b58_address_code", text.write(b58Code)]]);
-}
+/** The members of an encoded address, with its code beside them. */
+const addressWithCodeJson = z.looseObject({ b58_address_code: z.string() });
 
-/** Monitors, and what they found. */
+/** Routes that manage monitors and return what they found. */
 export const monitorRoutes: readonly Route[] = [
   posted(
     "/monitors",
     messageJson(Api.AddMonitorRequestSchema, {
       accountKey: ["account_key", accountKeyJson],
-      firstSubaddress: ["first_subaddress", u64],
-      numSubaddresses: ["num_subaddresses", u64],
+      firstSubaddress: ["first_subaddress", u64Number],
+      numSubaddresses: ["num_subaddresses", u64Number],
     }),
-    messageJson(Api.AddMonitorResponseSchema, { monitorId: ["monitor_id", hex], isNew: ["is_new", bool] }),
+    messageJson(Api.AddMonitorResponseSchema, {
+      monitorId: ["monitor_id", hex],
+      isNew: ["is_new", z.boolean()],
+    }),
     (client, body) => client.addMonitor(body),
   ),
   plain(
     "GET",
     "/monitors",
-    messageJson(Api.GetMonitorListResponseSchema, { monitorIdList: ["monitor_ids", items(hex)] }),
+    messageJson(Api.GetMonitorListResponseSchema, { monitorIdList: ["monitor_ids", z.array(hex)] }),
     (client) => client.getMonitorList({}),
   ),
-  plain("DELETE", "/monitors/:monitor", { write: () => null }, (client, values) =>
-    client.removeMonitor(monitorOf(values)),
+  plain("DELETE", "/monitors/:monitor", z.null(), (client, values) =>
+    client.removeMonitor(monitorOf(values)).then(() => null),
   ),
   plain(
     "GET",
@@ -74,17 +75,20 @@ export const monitorRoutes: readonly Route[] = [
     "GET",
     `${SUBADDRESS}/utxos`,
     messageJson(Api.GetUnspentTxOutListResponseSchema, {
-      outputList: ["output_list", items(unspentTxOutJson)],
+      outputList: ["output_list", z.array(unspentTxOutJson)],
     }),
     (client, values) => client.getUnspentTxOutList(subaddressOf(values)),
   ),
-  plain("GET", `${SUBADDRESS}/public-address`, { write: writeAddress }, (client, values) =>
-    client.getPublicAddress(subaddressOf(values)),
-  ),
+  plain("GET", `${SUBADDRESS}/public-address`, addressWithCodeJson, async (client, values) => {
+    const { publicAddress = create(PublicAddressSchema), b58Code } = await client.getPublicAddress(
+      subaddressOf(values),
+    );
+    return { ...addressJson.encode(publicAddress), b58_address_code: b58Code };
+  }),
   plain(
     "GET",
     "/monitors/:monitor/processed-block/:block",
-    messageJson(Api.GetProcessedBlockResponseSchema, { txOuts: ["tx_outs", items(processedJson)] }),
+    messageJson(Api.GetProcessedBlockResponseSchema, { txOuts: ["tx_outs", z.array(processedJson)] }),
     (client, values) => client.getProcessedBlock({ ...monitorOf(values), block: values.integer("block") }),
   ),
 ];

@@ -1,7 +1,7 @@
 import { create } from "@bufbuild/protobuf";
-import { optional, struct, text } from "@mobilecoin-ts/documents";
 import * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { items, messageJson, told, u64Text } from "../message-shape.ts";
+import { z } from "zod";
+import { enumJson, messageJson, u64Text } from "../message-shape.ts";
 import { type PathValues, posted, type Route } from "../route.ts";
 import {
   receiptsJson,
@@ -12,24 +12,19 @@ import {
 import { requestedJson } from "./code-routes.ts";
 import { SUBADDRESS } from "./monitor-routes.ts";
 
-interface InputChoice {
-  readonly maxInputUtxoValue: bigint | undefined;
-  readonly changeSubaddress: bigint | undefined;
-}
+const inputChoice = z.object({
+  max_input_utxo_value: u64Text.nullish(),
+  change_subaddress: u64Text.nullish(),
+});
 
-const inputChoice = {
-  maxInputUtxoValue: ["max_input_utxo_value", optional(u64Text)],
-  changeSubaddress: ["change_subaddress", optional(u64Text)],
-} as const;
-
-/** Who pays, by the path, and with which outputs. */
-function senderOf(values: PathValues, { maxInputUtxoValue = 0n, changeSubaddress }: InputChoice) {
+/** Returns the paying subaddress, which the path names, and the caller's choice of inputs and change. */
+function senderOf(values: PathValues, choice: z.output<typeof inputChoice>) {
   return {
     senderMonitorId: values.bytes("monitor"),
     senderSubaddress: values.integer("subaddress"),
-    maxInputUtxoValue,
-    overrideChangeSubaddress: changeSubaddress !== undefined,
-    changeSubaddress: changeSubaddress ?? 0n,
+    maxInputUtxoValue: choice.max_input_utxo_value ?? 0n,
+    overrideChangeSubaddress: typeof choice.change_subaddress === "bigint",
+    changeSubaddress: choice.change_subaddress ?? 0n,
   };
 }
 
@@ -40,8 +35,7 @@ const outlayOf = ({ receiver, value }: Api.ParseRequestCodeResponse) => ({
 
 const proposedJson = { txProposal: ["tx_proposal", txProposalJson] } as const;
 
-/** By number. */
-const STATUSES: readonly string[] = [
+const txStatusJson = enumJson([
   "unknown",
   "verified",
   "failed",
@@ -49,43 +43,31 @@ const STATUSES: readonly string[] = [
   "public_keys_in_different_blocks",
   "transaction_failure_key_image_block_mismatch",
   "transaction_failure_key_image_already_spent",
-];
+]);
 
-const statusJson = struct<{ readonly status: Api.TxStatus }>({
-  status: ["status", told((status) => STATUSES[status] ?? "unknown")],
-});
+const statusJson = z.object({ status: txStatusJson });
 
-/** Payments, and what became of them. */
+/** Routes that send payments and report their status. */
 export const paymentRoutes: readonly Route[] = [
   posted(
     `${SUBADDRESS}/build-and-submit`,
-    struct<InputChoice & { readonly requestData: Api.ParseRequestCodeResponse }>({
-      requestData: ["request_data", requestedJson],
-      ...inputChoice,
-    }),
+    inputChoice.extend({ request_data: requestedJson }),
     receiptsJson,
     (client, body, values) =>
-      paid(client.sendPayment({ ...senderOf(values, body), outlayList: [outlayOf(body.requestData)] })),
+      paid(client.sendPayment({ ...senderOf(values, body), outlayList: [outlayOf(body.request_data)] })),
   ),
   posted(
     `${SUBADDRESS}/pay-address-code`,
-    struct<InputChoice & { readonly receiverB58Code: string; readonly amount: bigint }>({
-      receiverB58Code: ["receiver_b58_address_code", text],
-      amount: ["value", u64Text],
-      ...inputChoice,
-    }),
+    inputChoice.extend({ receiver_b58_address_code: z.string(), value: u64Text }),
     receiptsJson,
-    (client, { receiverB58Code, amount, ...choice }, values) =>
+    (client, { receiver_b58_address_code: receiverB58Code, value: amount, ...choice }, values) =>
       paid(client.payAddressCode({ ...senderOf(values, choice), receiverB58Code, amount })),
   ),
   posted(
     `${SUBADDRESS}/generate-request-code-transaction`,
-    struct<{ readonly inputList: Api.UnspentTxOut[]; readonly transfer: Api.ParseRequestCodeResponse }>({
-      inputList: ["input_list", items(unspentTxOutJson)],
-      transfer: ["transfer", requestedJson],
-    }),
+    z.object({ input_list: z.array(unspentTxOutJson), transfer: requestedJson }),
     messageJson(Api.GenerateTxResponseSchema, proposedJson),
-    (client, { inputList, transfer }, values) =>
+    (client, { input_list: inputList, transfer }, values) =>
       client.generateTx({
         senderMonitorId: values.bytes("monitor"),
         changeSubaddress: values.integer("subaddress"),

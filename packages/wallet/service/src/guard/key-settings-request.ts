@@ -1,0 +1,47 @@
+import { AccountError, decodePrintable } from "@mobilecoin-ts/account";
+import { u64String } from "@mobilecoin-ts/service/http";
+import { z } from "zod";
+import { printableAddress } from "../records/shapes.ts";
+import { type ApiKeySettings, SCOPES } from "./api-key.ts";
+
+/** A public address, converted to its canonical code. */
+const address = z.string().transform((code, context) => {
+  try {
+    const content = decodePrintable(code);
+    if (content.kind === "publicAddress") return printableAddress(content.address);
+  } catch (error) {
+    if (!(error instanceof AccountError)) throw error;
+  }
+  context.addIssue({ code: "custom", message: "is not a public address", continue: false });
+  return z.NEVER;
+});
+
+const tokenId = z.string().refine((name) => u64String.safeParse(name).success, "must be a token ID");
+
+const valuesByToken = z
+  .record(tokenId, u64String)
+  .transform((values) => new Map(Object.entries(values).map(([id, value]) => [BigInt(id), value])));
+
+/** The settings of an API key, as operators send them. */
+export const keySettingsRequest = z
+  .object({
+    name: z.string().min(1).max(100),
+    scopes: z.array(z.enum(SCOPES)),
+    calls_per_minute: z.uint32().nullish(),
+    daily_limits: valuesByToken.nullish(),
+    approval_above: valuesByToken.nullish(),
+    allowed_addresses: z.array(address).nullish(),
+    max_fees: valuesByToken.nullish(),
+  })
+  .transform(
+    // Every setting is listed, so that changing a key clears the ones that are omitted.
+    (body): Required<ApiKeySettings> => ({
+      name: body.name,
+      scopes: body.scopes,
+      callsPerMinute: body.calls_per_minute ?? undefined,
+      dailyLimits: body.daily_limits ?? undefined,
+      approvalAbove: body.approval_above ?? undefined,
+      allowedAddresses: body.allowed_addresses ?? undefined,
+      maxFees: body.max_fees ?? undefined,
+    }),
+  );

@@ -1,0 +1,112 @@
+import type { IncomingMessage, RequestListener } from "node:http";
+import type { Logger } from "@mobilecoin-ts/service";
+import {
+  type HttpContext,
+  httpApp,
+  nodeListener,
+  readJson,
+  requireAllowedHost,
+  sendJson,
+  validate,
+} from "@mobilecoin-ts/service/http";
+import { z } from "zod";
+import { WalletServiceError } from "../engine/error.ts";
+import type { ApiKey } from "../guard/api-key.ts";
+import type { Guard, GuardedCall } from "../guard/guard.ts";
+import { accessOf, type MethodName } from "../guard/method-access.ts";
+import { callerOf, requiresKey } from "./caller.ts";
+import { hasIdempotencyKeyOutsideBody } from "./misplaced-idempotency-key.ts";
+import { pageError } from "./page-error.ts";
+
+/** Request listeners by method and path, such as `GET /health`. */
+export type Pages = Readonly<Record<string, RequestListener>>;
+
+/** A route that has an entry in the access table. */
+export type RouteName = Extract<MethodName, `${string} /${string}`>;
+
+/** A request whose caller has the route's scope. */
+export interface Authorized {
+  readonly key: ApiKey;
+  readonly call: GuardedCall;
+}
+
+/** Handles an authorized request. Returns the JSON to send, or a response that has been sent. */
+export type GuardedRoute = (c: HttpContext, authorized: Authorized) => Promise<string | Response> | string;
+
+export type GuardedRoutes = Readonly<Partial<Record<RouteName, GuardedRoute>>>;
+
+/** The largest bodies are lists of allowed addresses. */
+const BODY_LIMITS = { maxBytes: 8 * 1024 * 1024, maxElements: 100_000 };
+
+/**
+ * Serves routes behind the guard, which checks each caller before the route can read the body.
+ *
+ * @throws TypeError if a route has no entry in the access table
+ */
+export function guardedPages(guard: Guard, routes: GuardedRoutes, logger: Logger): Pages {
+  const app = httpApp().onError((error, c) => {
+    if (c.env.outgoing.headersSent) throw error;
+    const { status, body } = pageError(error, logger);
+    return sendJson(c, status, body);
+  });
+  for (const [name, route] of Object.entries(routes)) {
+    const authorize = authorizer(guard, name);
+    const [method = "", path = ""] = name.split(" ");
+    app.on(method, path, async (c) => {
+      const authorized = await authorize(c.env.incoming);
+      if (method === "POST" && hasIdempotencyKeyOutsideBody(c.env.incoming)) {
+        throw new WalletServiceError(
+          "InvalidArgument",
+          `${name} does not support an idempotency key: omit it, and read the current state before you retry a request`,
+        );
+      }
+      const result = await route(c, authorized);
+      return typeof result === "string" ? sendJson(c, 200, `${result}\n`) : result;
+    });
+  }
+  const listener = nodeListener(app, logger);
+  return Object.fromEntries(Object.keys(routes).map((name) => [name, listener]));
+}
+
+/**
+ * Returns the access check of a route, which throws `Unauthorized`, `Forbidden` or `RateLimited`.
+ *
+ * @throws TypeError if the route has no entry in the access table
+ */
+export function authorizer(guard: Guard, name: string): (request: IncomingMessage) => Promise<Authorized> {
+  const access = accessOf(name);
+  if (access === undefined) throw new TypeError(`the route ${name} has no entry in METHOD_ACCESS`);
+  return async (request) => {
+    const caller = callerOf(request);
+    // These routes can be mounted on any server, so they do not rely on its host check.
+    if (caller.apiKey === undefined || !requiresKey(guard)) requireAllowedHost(request);
+    const call = { caller, method: name, scope: access.scope };
+    return { call, key: await guard.identify(call) };
+  };
+}
+
+/** Reads and validates a JSON body. @throws HttpError */
+export async function bodyOf<Schema extends z.ZodType>(
+  c: HttpContext,
+  schema: Schema,
+): Promise<z.output<Schema>> {
+  return validate(schema, await readJson(c.env.incoming, BODY_LIMITS));
+}
+
+/** Validates the query. The first value of a repeated parameter counts. @throws HttpError `InvalidField` */
+export function queryOf<Schema extends z.ZodType>(
+  { url = "" }: IncomingMessage,
+  schema: Schema,
+): z.output<Schema> {
+  const parameters = [...new URLSearchParams(url.replace(/^[^?]*/, ""))];
+  return validate(schema, Object.fromEntries(parameters.reverse()));
+}
+
+/** A query parameter that holds a non-negative integer. */
+export const queryCount = z
+  .string()
+  .regex(/^[0-9]{1,15}$/, "must have 1 to 15 decimal digits")
+  .transform(Number);
+
+/** The `limit` query parameter. Larger values are reduced to the maximum. */
+export const pageLimit = queryCount.transform((limit) => Math.min(limit, 1000)).default(100);

@@ -1,0 +1,9 @@
+import type { IncomingMessage } from "node:http";
+import { isIdempotencyKeyName } from "../json-rpc/values/idempotency-key.ts";
+
+/** Returns whether a request has an idempotency key in a header or in its query. No route supports that, and ignoring it could pay twice. */
+export function hasIdempotencyKeyOutsideBody({ headers, url = "" }: IncomingMessage): boolean {
+  if (Object.keys(headers).some(isIdempotencyKeyName)) return true;
+  const query = url.indexOf("?");
+  return query >= 0 && [...new URLSearchParams(url.slice(query)).keys()].some(isIdempotencyKeyName);
+}

@@ -1,0 +1,38 @@
+import { CodedError } from "@mobilecoin-ts/runtime";
+import type { Logger } from "@mobilecoin-ts/service";
+import { errorLocation, HttpError } from "@mobilecoin-ts/service/http";
+
+/** HTTP statuses by error code. Other known errors have status 400. */
+const STATUSES: Partial<Record<string, number>> = {
+  Unauthorized: 401,
+  Forbidden: 403,
+  ApiKeyNotFound: 404,
+  ApprovalNotFound: 404,
+  NotFound: 404,
+  WebhookNotFound: 404,
+  RateLimited: 429,
+  Closed: 503,
+  Overloaded: 503,
+};
+
+interface PageError {
+  readonly status: number;
+  /** JSON. */
+  readonly body: string;
+}
+
+/** Returns the response for an error. An unexpected error is logged and not described, because its message may quote a secret. */
+export function pageError(error: unknown, logger: Logger): PageError {
+  if (!(error instanceof CodedError)) {
+    logger.error({ at: errorLocation(error) }, "a request failed unexpectedly");
+    return response(500, "Internal", "the service failed unexpectedly; see its log", true);
+  }
+  const { code, message, retryable }: CodedError<string> = error;
+  const status = STATUSES[code];
+  const isInvalidRequest = error instanceof HttpError && status === undefined;
+  return response(status ?? 400, isInvalidRequest ? "InvalidArgument" : code, message, retryable);
+}
+
+function response(status: number, code: string, message: string, retryable: boolean): PageError {
+  return { status, body: `${JSON.stringify({ error: { code, message, retryable } })}\n` };
+}
