@@ -4,6 +4,7 @@ import type { WalletEngine } from "./engine/engine.ts";
 import { approvalSource } from "./feed/approval-source.ts";
 import { accountSource, depositSource } from "./feed/deposit-source.ts";
 import { Feeds } from "./feed/feeds.ts";
+import { uncertainDepositRoutes } from "./feed/uncertain-deposit-routes.ts";
 import { webhookRoutes } from "./feed/webhooks/webhook-pages.ts";
 import { Webhooks } from "./feed/webhooks/webhooks.ts";
 import { Guard } from "./guard/guard.ts";
@@ -43,7 +44,12 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
     ...(depositsWebhookUrl === undefined ? {} : { accountsUrl: depositsWebhookUrl }),
     ...{ clock, logger },
   });
-  const routes = { ...feeds.routes, ...guardRoutes(guard), ...webhookRoutes(guard, webhooks) };
+  const routes = {
+    ...feeds.routes,
+    ...uncertainDepositRoutes(engine),
+    ...guardRoutes(guard),
+    ...webhookRoutes(guard, webhooks),
+  };
   const close = async () => {
     feeds.close();
     await webhooks.close();

@@ -15,6 +15,7 @@ import { pageError } from "../pages/page-error.ts";
 import { sendEvents } from "./event-stream.ts";
 import type { FeedSource, Follower } from "./feed-source.ts";
 import { sendMessages } from "./message-stream.ts";
+import { startingCursor } from "./starting-cursor.ts";
 
 export interface FeedsOptions {
   readonly guard: Guard;
@@ -23,7 +24,8 @@ export interface FeedsOptions {
   readonly logger?: Logger;
 }
 
-const feedQuery = z.object({ after: z.string().optional(), limit: pageLimit });
+export const pageQuery = z.object({ after: z.string().optional(), limit: pageLimit });
+const feedQuery = pageQuery.extend({ redeliver: z.stringbool().default(false) });
 
 /**
  * Serves each feed at one path: as pages of JSON, as server-sent events if the request accepts `text/event-stream`, and over WebSocket.
@@ -57,8 +59,9 @@ export class Feeds {
         await sendEvents(outgoing, this.#followerOf(source, incoming, call));
         return RESPONSE_SENT;
       }
-      const { after, limit } = queryOf(incoming, feedQuery);
-      const items = source.read(after, limit);
+      const query = queryOf(incoming, feedQuery);
+      const after = startingCursor(source, query.after, query.redeliver);
+      const items = source.read(after, query.limit);
       const cursor = JSON.stringify(items.at(-1)?.cursor ?? after ?? null);
       return `{"${source.name}s":[${items.map(({ json }) => json).join()}],"cursor":${cursor}}`;
     };
@@ -83,9 +86,9 @@ export class Feeds {
     // A reconnecting EventSource requests its original URL, and reports the last event that it received in this header.
     const lastEventId = request.headers["last-event-id"];
     const query = queryOf(request, feedQuery);
-    const after = typeof lastEventId === "string" && lastEventId !== "" ? lastEventId : query.after;
+    const cursor = typeof lastEventId === "string" && lastEventId !== "" ? lastEventId : query.after;
     // Rejects an invalid cursor while an error response is still possible.
-    source.read(after, 1);
+    const after = startingCursor(source, cursor, query.redeliver);
     return { source, after, signal: this.#closing.signal, isAllowed: () => this.#guard.isStillAllowed(call) };
   }
 }

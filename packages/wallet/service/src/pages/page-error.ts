@@ -25,14 +25,25 @@ interface PageError {
 export function pageError(error: unknown, logger: Logger): PageError {
   if (!(error instanceof CodedError)) {
     logger.error({ at: errorLocation(error) }, "a request failed unexpectedly");
-    return response(500, "Internal", "the service failed unexpectedly; see its log", true);
+    return response(500, {
+      code: "Internal",
+      message: "the service failed unexpectedly; see its log",
+      retryable: true,
+    });
   }
-  const { code, message, retryable }: CodedError<string> = error;
+  const { code, message, retryable, data }: CodedError<string> = error;
   const status = STATUSES[code];
   const isInvalidRequest = error instanceof HttpError && status === undefined;
-  return response(status ?? 400, isInvalidRequest ? "InvalidArgument" : code, message, retryable);
+  // Tells a feed reader whether to wait or to request redelivery.
+  const recovery = data.recovery?.toString();
+  return response(status ?? 400, {
+    code: isInvalidRequest ? "InvalidArgument" : code,
+    message,
+    retryable,
+    recovery,
+  });
 }
 
-function response(status: number, code: string, message: string, retryable: boolean): PageError {
-  return { status, body: `${JSON.stringify({ error: { code, message, retryable } })}\n` };
+function response(status: number, error: object): PageError {
+  return { status, body: `${JSON.stringify({ error })}\n` };
 }

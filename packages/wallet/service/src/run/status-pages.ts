@@ -1,10 +1,21 @@
-import type { MetricsRegistry } from "@mobilecoin-ts/service";
-import { httpApp, nodeListener, sendText } from "@mobilecoin-ts/service/http";
+import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { httpApp, nodeListener, sendJson, sendText } from "@mobilecoin-ts/service/http";
+import type { WalletEngine } from "../engine/engine.ts";
 import type { Pages } from "../pages/guarded-routes.ts";
 
 /** Returns the routes for monitoring, which need no API key. */
-export function statusPages(metrics: MetricsRegistry): Pages {
-  const app = httpApp().get("/metrics", async (c) => sendText(c, 200, await metrics.text()));
-  const listener = nodeListener(app);
-  return { "GET /metrics": listener };
+export function statusPages(
+  engine: Pick<WalletEngine, "syncStatus">,
+  metrics: MetricsRegistry,
+  logger: Logger,
+): Pages {
+  const app = httpApp();
+  app.get("/metrics", async (c) => sendText(c, 200, await metrics.text()));
+  app.get("/ready", (c) => {
+    const { isReady, state, blocksBehind } = engine.syncStatus;
+    const body = JSON.stringify({ is_ready: isReady, state, blocks_behind: String(blocksBehind) });
+    return sendJson(c, isReady ? 200 : 503, `${body}\n`);
+  });
+  const listener = nodeListener(app, logger);
+  return { "GET /metrics": listener, "GET /ready": listener };
 }
