@@ -1,3 +1,5 @@
+import { Agent, request } from "node:http";
+import { buffer } from "node:stream/consumers";
 import { Code, createClient } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-node";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
@@ -71,6 +73,36 @@ describe("one plain port", () => {
       await new Promise((resolve) => setImmediate(resolve));
     }
     await until(() => answer.includes("HTTP/1.1 4"));
+  });
+
+  test.each([
+    ["h2c", "content-length"],
+    ["h2c", "transfer-encoding"],
+    ["websocket", "content-length"],
+  ])("ignores an offer to upgrade to %s and reads the body by its %s", async (upgrade, framing) => {
+    const server = await serve();
+    const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+    const message = Buffer.of(0x0a, 3, 1, 2, 3);
+    const headers = {
+      "content-type": "application/x-protobuf",
+      connection: "Upgrade, HTTP2-Settings",
+      upgrade,
+      "http2-settings": "AAMAAABk",
+      [framing]: framing === "content-length" ? message.length : "chunked",
+    };
+    const url = `http://127.0.0.1:${server.port}/grpc.health.v1.Health/Ping`;
+    const ping = () =>
+      new Promise((resolve, reject) => {
+        const sent = request(url, { method: "POST", headers, agent }, async (response) =>
+          resolve({ body: await buffer(response), reusedSocket: sent.reusedSocket }),
+        );
+        sent.on("error", reject).flushHeaders();
+        // Java's HttpClient sends the body in a later packet than the headers.
+        setTimeout(() => sent.end(message), 10);
+      });
+    expect(await ping()).toEqual({ body: message, reusedSocket: false });
+    expect(await ping()).toEqual({ body: message, reusedSocket: true });
+    agent.destroy();
   });
 
   test("tells unknown paths and methods", async () => {

@@ -144,6 +144,7 @@ class RpcServer implements RunningServer {
       ],
     });
 
+    // Without an "upgrade" listener, Node.js ignores an offer such as `Upgrade: h2c` and serves the request.
     this.#http1 = createHttp1Server(
       { maxHeaderSize, keepAliveTimeout: this.#handshakeTimeoutMs },
       (request, response) => {
@@ -154,7 +155,6 @@ class RpcServer implements RunningServer {
       },
     );
     this.#http1.on("clientError", (_error, socket) => socket.destroy());
-    this.#http1.on("upgrade", (_request, socket) => socket.destroy());
 
     this.#http2 = createHttp2Server({
       settings: {
