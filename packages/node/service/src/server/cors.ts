@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Http2ServerRequest, Http2ServerResponse } from "node:http2";
 import { cors as connectCors } from "@connectrpc/connect";
+import { normalizeOrigin } from "../http/request-policy.ts";
 
 /**
  * Which web pages may call a server: all, or those of the named origins (`https://wallet.example`). The latter may send
@@ -13,9 +14,14 @@ export interface CorsPolicy {
 type Request = IncomingMessage | Http2ServerRequest;
 type Response = ServerResponse | Http2ServerResponse;
 
-const REQUEST_HEADERS = [...connectCors.allowedHeaders, "Authorization", "chain-id"].join(", ");
+const REQUEST_HEADERS = [...connectCors.allowedHeaders, "Authorization", "chain-id", "x-api-key"].join(", ");
 const RESPONSE_HEADERS = connectCors.exposedHeaders.join(", ");
 const PREFLIGHT_SECONDS = "7200";
+
+/** Rewrites the origins as browsers send them, for example without a trailing slash. @throws ServiceError `AccessPolicy` */
+export function normalizeCors({ origins }: CorsPolicy): CorsPolicy {
+  return { origins: origins === "*" ? origins : origins.map(normalizeOrigin) };
+}
 
 /** Lets a page of an allowed origin read the answer. */
 export function writeCorsHeaders(policy: CorsPolicy, request: Request, response: Response): boolean {

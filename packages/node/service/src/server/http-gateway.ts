@@ -83,12 +83,17 @@ export function gatewayMetadata(rawHeaders: readonly string[]): readonly string[
   return rawHeaders.map((text, i) => (i % 2 === 0 ? text.replace(METADATA_PREFIX, "") : text));
 }
 
-/** Answers a call of a method that there is not, or that is a stream. */
-export function refuseGatewayCall({ headers }: Request, response: Response): void {
+/** Responds with an error status, in the format that the caller accepts. */
+export function refuseGatewayCall(
+  { headers }: Request,
+  response: Response,
+  code: Code,
+  reason: string,
+): void {
   const format = formatNamed(headers.accept) ?? formatNamed(headers["content-type"]) ?? "json";
-  response.statusCode = HTTP_STATUSES[Code.NotFound];
+  response.statusCode = HTTP_STATUSES[code];
   response.setHeader("content-type", CONTENT_TYPES[format]);
-  response.end(statusIn(format, Code.NotFound, "Not Found"));
+  response.end(statusIn(format, code, reason));
 }
 
 /** Answers a call by the handler that has its method. */

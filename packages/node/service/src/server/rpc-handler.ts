@@ -11,6 +11,7 @@ import {
 } from "@connectrpc/connect";
 import { universalRequestFromNodeRequest, universalResponseToNodeResponse } from "@connectrpc/connect-node";
 import type { Logger } from "../logger.ts";
+import { type Admission, rejectionOf, sendRejection } from "./admission.ts";
 import { leavingRequestsUnread, readRequests } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
@@ -42,6 +43,7 @@ export interface RpcHandlerOptions extends ConnectRouterOptions {
   readonly routes: (router: ConnectRouter) => void;
   readonly logger: Logger;
   readonly cors: CorsPolicy | undefined;
+  readonly admit?: Admission | undefined;
   /** A request that is not a stream must have arrived within this time. */
   readonly requestTimeoutMs: number;
   readonly maxHeaderBytes: number;
@@ -69,6 +71,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     routes,
     logger,
     cors,
+    admit,
     requestTimeoutMs,
     maxHeaderBytes,
     maxRequestMemory,
@@ -104,6 +107,12 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       return;
     }
     if (cors !== undefined && answerPreflight(cors, request, response)) return;
+    const rejection = rejectionOf(admit, request);
+    if (rejection !== undefined) {
+      if (cors !== undefined) writeCorsHeaders(cors, request, response);
+      sendRejection(request, response, rejection);
+      return;
+    }
     const path = request.url?.split("?", 1)[0] ?? "";
     const handler = handlers.get(isGrpc ? path : withoutGatewayPrefix(path));
     const isGateway = isGatewayCall(request);
@@ -123,7 +132,8 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       return;
     }
     if (cors !== undefined) writeCorsHeaders(cors, request, response);
-    if (isGateway && handler?.method.methodKind !== "unary") refuseGatewayCall(request, response);
+    if (isGateway && handler?.method.methodKind !== "unary")
+      refuseGatewayCall(request, response, Code.NotFound, "Not Found");
     else if (handler !== undefined) call(handler, request, response, isGateway);
     else refuseGrpcCall(request, response, Code.Unimplemented, `unknown method ${path}`);
   };
@@ -189,8 +199,10 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
   };
   return {
     onRequest,
+    // A rejected stream skips the fast paths, and `onRequest` sends its error.
     onStream: (stream, headers, rawHeaders) =>
-      unaryCalls.answer(stream, headers, rawHeaders) || streams.answer(stream, headers),
+      rejectionOf(admit, { method: headers[":method"], url: headers[":path"], headers }) === undefined &&
+      (unaryCalls.answer(stream, headers, rawHeaders) || streams.answer(stream, headers)),
   };
 }
 

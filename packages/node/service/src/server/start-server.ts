@@ -9,9 +9,10 @@ import { holdNativeSession } from "../hold-native-session.ts";
 import { KeepAlive } from "../keep-alive.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import type { MetricsRegistry } from "../metrics.ts";
+import type { Admission } from "./admission.ts";
 import { callLimit } from "./call-limit.ts";
 import { callObserver } from "./call-observer.ts";
-import type { CorsPolicy } from "./cors.ts";
+import { type CorsPolicy, normalizeCors } from "./cors.ts";
 import type { HttpAnswer } from "./http-pages.ts";
 import type { MessageStreamHandler } from "./message-streams.ts";
 import { createRpcHandler } from "./rpc-handler.ts";
@@ -45,6 +46,8 @@ export interface ServerOptions {
   readonly metrics?: MetricsRegistry;
   /** Web pages allowed to call; none by default. */
   readonly cors?: CorsPolicy;
+  /** Checks the headers of every request except CORS preflights, in every protocol, before its body is read. */
+  readonly admit?: Admission;
   readonly interceptors?: readonly Interceptor[];
   /** What is answered to GET besides, by path. */
   readonly pages?: ReadonlyMap<string, () => Promise<HttpAnswer>>;
@@ -93,7 +96,7 @@ const DEFAULT_GRACE_MS = 5_000;
 
 /**
  * Serves gRPC, gRPC-web and Connect on one port: HTTP/2 and HTTP/1.1, told apart by ALPN under TLS and by the first
- * bytes without. @throws ServiceError `Listen`, `TlsFiles`
+ * bytes without. @throws ServiceError `Listen`, `TlsFiles`, `AccessPolicy`
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const server = new RpcServer(options);
@@ -128,7 +131,8 @@ class RpcServer implements RunningServer {
     const { onRequest, onStream } = createRpcHandler({
       routes: options.routes,
       logger: this.#logger,
-      cors: options.cors,
+      cors: options.cors && normalizeCors(options.cors),
+      admit: options.admit,
       requestTimeoutMs,
       maxHeaderBytes: maxHeaderSize,
       maxRequestMemory: options.maxRequestMemory ?? DEFAULT_MAX_REQUEST_MEMORY,

@@ -7,23 +7,30 @@ import {
   serviceMetrics,
   startServer,
 } from "@mobilecoin-ts/service";
+import { type AdmissionOptions, admitCalls } from "./admit-calls.ts";
 import type { Mobilecoind } from "./mobilecoind.ts";
 
-export interface MobilecoindServerOptions extends Omit<ServerOptions, "routes" | "interceptors"> {
+export interface MobilecoindServerOptions
+  extends Omit<ServerOptions, "routes" | "interceptors" | "admit">,
+    AdmissionOptions {
   readonly mobilecoind: Mobilecoind;
 }
 
 /**
- * Serves mobilecoind's API by gRPC. Without interceptors it asks for no credentials, and it tells keys, so let it listen where its owner alone can call. The engine
- * stays open when it is closed. As the reference's, it answers the admin API too, where it has metrics and a log to tell of. @throws ServiceError `Listen`, `TlsFiles`
+ * Serves mobilecoind's API over gRPC, and the admin API too if `metrics` and `logger` are set. Without a guard it requires no credentials
+ * and reveals private keys, so listen only where the owner can connect. Requests from web pages are rejected unless their origin is
+ * allowed. Closing the server leaves the engine open.
+ *
+ * @throws ServiceError `Listen`, `TlsFiles`, `AccessPolicy`
  */
-export function startMobilecoind({
-  mobilecoind,
-  ...server
-}: MobilecoindServerOptions): Promise<RunningServer> {
-  const { listen, metrics, logger } = server;
+export async function startMobilecoind(options: MobilecoindServerOptions): Promise<RunningServer> {
+  const { mobilecoind, guard, allowedHosts = [], allowedOrigins = [], ...server } = options;
+  const { listen, metrics, logger, cors } = server;
+  const origins = [allowedOrigins, cors?.origins ?? []].flat();
   return startServer({
     ...server,
+    admit: admitCalls({ guard, allowedHosts: [listen.host, ...allowedHosts], allowedOrigins: origins }),
+    cors: { origins: origins.includes("*") ? "*" : origins },
     interceptors: [...(metrics === undefined ? [] : [serviceMetrics(metrics)]), ...mobilecoind.interceptors],
     routes(router) {
       mobilecoind.addRoutes(router);

@@ -10,7 +10,7 @@ import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
 import { storeFolderOf, takeFolder } from "../keeping/service-folder.ts";
 import { EngineLock } from "../mobilecoind/engine-lock.ts";
 import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind.ts";
-import { startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
+import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
 import { readMobilecoind } from "../takeover/mobilecoind/read-mobilecoind.ts";
 import { takeOver } from "../takeover/take-over.ts";
@@ -21,7 +21,8 @@ const TAKEN_OVER = "taken-over";
 
 export interface MobilecoindServiceOptions
   extends Pick<EngineOptions, "network" | "scryptCostLog2">,
-    Pick<MobilecoindOptions, "chainId" | "peers"> {
+    Pick<MobilecoindOptions, "chainId" | "peers">,
+    Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins"> {
   /** What `--mobilecoind-db` names: the reference's, whose monitors are taken over once, or this program's own. */
   readonly folder: string;
   readonly listen: ServiceUri | ListenAddress;
@@ -42,12 +43,12 @@ export interface MobilecoindService extends AsyncDisposable {
  * Serves mobilecoind's API alone, as the reference's mobilecoind does: a database without a password is open at once, any other when a client
  * has brought it.
  *
- * @throws WalletServiceError `InUse`, and as `openEngine`; ServiceError `Listen`
+ * @throws WalletServiceError `InUse`, and as `openEngine`; ServiceError `Listen`, `AccessPolicy`
  */
 export async function startMobilecoindService(
   options: MobilecoindServiceOptions,
 ): Promise<MobilecoindService> {
-  const { folder, listen, t3, metrics, logger = silentLogger } = options;
+  const { folder, listen, allowedHosts, allowedOrigins, t3, metrics, logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
   parts.adopt(takeFolder(folder), (taken) => taken.close());
   const store = lmdbStore(storeFolderOf(folder));
@@ -67,7 +68,10 @@ export async function startMobilecoindService(
   });
   const mobilecoind = new Mobilecoind({ ...options, engine: lock });
   const server = parts.use(
-    await startMobilecoind({ mobilecoind, listen, logger, ...(metrics === undefined ? {} : { metrics }) }),
+    await startMobilecoind({
+      ...{ mobilecoind, listen, allowedHosts, allowedOrigins, logger },
+      ...(metrics === undefined ? {} : { metrics }),
+    }),
   );
   if (t3 !== undefined) {
     let reports: AsyncDisposable | undefined;
