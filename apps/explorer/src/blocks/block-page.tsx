@@ -1,4 +1,4 @@
-import { blockSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import { LinkButton, number, Page } from "@mobilecoin-ts/ui";
 import { Answered } from "../parts/answered.tsx";
 import { fieldAddress } from "../parts/field-place.ts";
@@ -10,7 +10,7 @@ import { words } from "./words.ts";
 
 /** `/blocks/7`, and below it each field. */
 export function BlockPage({ index, field }: { readonly index: string; readonly field: readonly string[] }) {
-  const answer = useAnswer(`/blocks/${index}`, blockSchema);
+  const answer = useAnswer(`/blocks/${index}`, responses.block);
   const verification = useVerification(answer.state === "here" ? answer.value : undefined);
   const position = BigInt(index);
   return (

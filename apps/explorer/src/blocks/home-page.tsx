@@ -1,4 +1,4 @@
-import { blockPageSchema, statusSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Button, Empty, Link, Notice, number, Page, Section, When } from "@mobilecoin-ts/ui";
 import { useSignalEffect } from "@preact/signals";
@@ -19,8 +19,8 @@ const NEWEST = `/blocks?limit=${ROWS_AT_FIRST}`;
 
 /** What the chain is now, and the newest blocks as they are made. */
 export function HomePage() {
-  const status = useAnswer("/status", statusSchema);
-  const newest = useAnswer(NEWEST, blockPageSchema);
+  const status = useAnswer("/status", responses.status);
+  const newest = useAnswer(NEWEST, responses.blockPage);
   return (
     <Page title={words.explorer} hideTitle wide>
       <SearchBox />

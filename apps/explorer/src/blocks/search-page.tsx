@@ -1,4 +1,4 @@
-import { searchSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Empty, go, LinkButton, List, number, Page, Row, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
@@ -17,7 +17,7 @@ export interface SearchPageProps {
 /** Leads to what was looked for; a list only where it is several things. */
 export function SearchPage({ text, kind }: SearchPageProps) {
   const path = `/search?q=${encodeURIComponent(text)}`;
-  const answer = useAnswer(path, searchSchema);
+  const answer = useAnswer(path, responses.search);
   return (
     <Page title={words.results} wide>
       <SearchBox key={text} text={text} />

@@ -1,4 +1,4 @@
-import { networkSchema, signedBlockPageSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Code, Empty, Link, number, Page, Section, Table } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
@@ -20,8 +20,8 @@ const SIGNED = "/network/signatures?limit=25";
 
 /** Who makes the blocks, whom each node listens to, which programs they run, and what they signed. */
 export function NetworkPage() {
-  const network = useAnswer("/network", networkSchema);
-  const signed = useAnswer(SIGNED, signedBlockPageSchema);
+  const network = useAnswer("/network", responses.network);
+  const signed = useAnswer(SIGNED, responses.signedBlockPage);
   return (
     <Page title={words.title} wide>
       <Answered answer={network} path="/network">

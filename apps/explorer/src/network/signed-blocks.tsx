@@ -1,4 +1,4 @@
-import { signedBlockPageSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Link, number } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
@@ -25,7 +25,10 @@ export function SignedBlocks({ nodes, first }: SignedBlocksProps) {
   const signers = signersOf(blocks.value, numbers);
   if (signers.length === 0) return <p class="quiet">{words.noSignatures}</p>;
   const more = async () => {
-    const page = await api.get(`/network/signatures?limit=50&before=${next.value}`, signedBlockPageSchema);
+    const page = await api.get(
+      `/network/signatures?limit=50&before=${next.value}`,
+      responses.signedBlockPage,
+    );
     blocks.value = [...blocks.value, ...page.blocks];
     next.value = page.next;
   };

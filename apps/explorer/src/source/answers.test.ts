@@ -1,4 +1,4 @@
-import { statusSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import { expect, test } from "vitest";
 import { Answers } from "./answers.ts";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
@@ -23,7 +23,7 @@ const missing = new ApiFailure("NotFound", "there is none");
 test("nothing is asked before somebody looks, and once for all who do", async () => {
   const source = api("first");
   const answers = new Answers(source);
-  const answer = answers.at("/status", statusSchema);
+  const answer = answers.at("/status", responses.status);
   expect([answer.value.state, source.asked]).toEqual(["waiting", 0]);
   const leave = [answers.watch("/status"), answers.watch("/status")];
   await expect.poll(() => answer.value).toEqual({ state: "here", value: "first" });
@@ -33,7 +33,7 @@ test("nothing is asked before somebody looks, and once for all who do", async ()
 
 test("what was there stays when asking again fails", async () => {
   const answers = new Answers(api("first", missing, "third"));
-  const answer = answers.at("/status", statusSchema);
+  const answer = answers.at("/status", responses.status);
   const leave = answers.watch("/status");
   await expect.poll(() => answer.value.state).toBe("here");
   answers.renew("/status");

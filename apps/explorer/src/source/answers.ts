@@ -1,6 +1,6 @@
-import type { Schema } from "@mobilecoin-ts/explorer-api/schemas";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { type ReadonlySignal, type Signal, signal } from "@preact/signals";
+import type { ZodMiniType } from "zod/mini";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
 
 /** What is known of a thing that was asked for. */
@@ -38,7 +38,7 @@ export class Answers {
   }
 
   /** The answer at `path`; nothing is asked before somebody watches it. */
-  at<T>(path: string, schema: Schema<T>): ReadonlySignal<Answer<T>> {
+  at<T>(path: string, schema: ZodMiniType<T, T>): ReadonlySignal<Answer<T>> {
     let asked = this.#asked.get(path);
     if (asked === undefined) {
       const answer = signal<Answer<unknown>>({ state: "waiting" });

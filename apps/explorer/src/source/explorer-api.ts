@@ -1,7 +1,7 @@
-import { blockSummarySchema, errorSchema, type Schema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type { BlockSummary } from "@mobilecoin-ts/explorer-api/types";
 import { CodedError } from "@mobilecoin-ts/runtime";
-import { conforms } from "./conforms.ts";
+import { validate, type ZodMiniType } from "zod/mini";
 
 /** Why there is no answer. */
 export type ApiFailureCode =
@@ -25,7 +25,7 @@ export interface ExplorerApi {
   /** Below which it answers, without a slash at the end. */
   readonly address: string;
   /** @param path as `/blocks/7` @throws ApiFailure */
-  get<T>(path: string, schema: Schema<T>): Promise<T>;
+  get<T>(path: string, schema: ZodMiniType<T, T>): Promise<T>;
   /** A file. @throws ApiFailure */
   bytes(path: string): Promise<Uint8Array>;
   /**
@@ -61,7 +61,7 @@ export function httpApi(address: string): ExplorerApi {
     address,
     async get(path, schema) {
       const value = await jsonOf(await answer(path));
-      if (conforms(schema, value)) return value;
+      if (validate(schema, value)) return value;
       throw new ApiFailure("NoApi", `${address}${path} answers with something else`);
     },
     async bytes(path) {
@@ -86,7 +86,7 @@ export function httpApi(address: string): ExplorerApi {
         });
         events.addEventListener("block", ({ data }) => {
           const block: unknown = JSON.parse(data);
-          if (!conforms(blockSummarySchema, block)) return;
+          if (!validate(responses.blockSummary, block)) return;
           last = block.index;
           onBlock(block);
         });
@@ -111,7 +111,7 @@ async function jsonOf(response: Response): Promise<unknown> {
 /** Web servers say 404 with a page of theirs; only the API says it with a reason. */
 async function refusal(address: string, response: Response): Promise<ApiFailure> {
   const body = await jsonOf(response);
-  const reason = conforms(errorSchema, body) ? body.error.message : undefined;
+  const reason = validate(responses.error, body) ? body.error.message : undefined;
   if (reason === undefined && response.status < 500) {
     return new ApiFailure("NoApi", `${address} is no API of an explorer (${response.status})`);
   }

@@ -1,6 +1,6 @@
-import type { Schema } from "@mobilecoin-ts/explorer-api/schemas";
 import { createContext } from "preact";
 import { useContext, useEffect, useMemo } from "preact/hooks";
+import type { ZodMiniType } from "zod/mini";
 import type { Verifier } from "../verify/verifier.ts";
 import { type Answer, Answers } from "./answers.ts";
 import type { ExplorerApi } from "./explorer-api.ts";
@@ -25,7 +25,7 @@ export function useExplorer(): Explorer {
 }
 
 /** The API's answer at `path`, for as long as the view is there. */
-export function useAnswer<T>(path: string, schema: Schema<T>): Answer<T> {
+export function useAnswer<T>(path: string, schema: ZodMiniType<T, T>): Answer<T> {
   const { answers } = useExplorer();
   const answer = useMemo(() => answers.at(path, schema), [answers, path, schema]);
   useEffect(() => answers.watch(path), [answers, path]);

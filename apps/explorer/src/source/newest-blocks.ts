@@ -1,4 +1,4 @@
-import { blockPageSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type { BlockPage, BlockSummary } from "@mobilecoin-ts/explorer-api/types";
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
@@ -72,7 +72,7 @@ export class NewestBlocks implements Disposable {
     if (last === undefined) return;
     const page = await this.#api.get(
       `/blocks?before=${last.index}&limit=${2 * ROWS_AT_FIRST}`,
-      blockPageSchema,
+      responses.blockPage,
     );
     this.#rows.value = [
       ...this.#rows.value,
@@ -100,7 +100,7 @@ export class NewestBlocks implements Disposable {
   /** After a long pause, blocks between are not told: the list begins anew. */
   async #reload(): Promise<void> {
     try {
-      const { blocks, next } = await this.#api.get(`/blocks?limit=${ROWS_AT_FIRST}`, blockPageSchema);
+      const { blocks, next } = await this.#api.get(`/blocks?limit=${ROWS_AT_FIRST}`, responses.blockPage);
       this.#waiting.value = [];
       this.#rows.value = blocks;
       this.#hasMore.value = next !== null;

@@ -1,11 +1,11 @@
-import { tokenListSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Money, type Token } from "@mobilecoin-ts/ui";
 import { useAnswer } from "../source/explorer.ts";
 import { tokenNamed } from "./known-tokens.ts";
 
 export function useToken(tokenId: string): Token {
-  const answer = useAnswer("/tokens", tokenListSchema);
+  const answer = useAnswer("/tokens", responses.tokenList);
   return tokenNamed(tokenId, answer.state === "here" ? answer.value.tokens : []);
 }
 

@@ -1,4 +1,4 @@
-import { tokenHistorySchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Link, number, Table, When } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
@@ -22,7 +22,7 @@ export function TokenEvents({ tokenId, first }: TokenEventsProps) {
   if (events.value.length === 0) return <p class="quiet">{words.noHistory}</p>;
   const more = async () => {
     const path = `/tokens/${tokenId}/history?limit=100&before=${next.value}`;
-    const page = await api.get(path, tokenHistorySchema);
+    const page = await api.get(path, responses.tokenHistory);
     events.value = [...events.value, ...page.events];
     next.value = page.next;
   };

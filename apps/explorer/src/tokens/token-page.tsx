@@ -1,9 +1,4 @@
-import {
-  statusSchema,
-  tokenHistorySchema,
-  tokenSchema,
-  tokenSeriesSchema,
-} from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { amount, Link, number, Page, Section, Table, type Token, When } from "@mobilecoin-ts/ui";
 import { Answered } from "../parts/answered.tsx";
@@ -22,7 +17,7 @@ import "./token-page.css";
 export function TokenPage({ tokenId }: { readonly tokenId: string }) {
   const token = useToken(tokenId);
   const path = `/tokens/${tokenId}`;
-  const answer = useAnswer(path, tokenSchema);
+  const answer = useAnswer(path, responses.token);
   return (
     <Page title={tokenTitle(tokenId, token)} back="/tokens" wide>
       <Answered answer={answer} path={path} missing={words.missing(tokenId)}>
@@ -59,8 +54,8 @@ function SupplyPart({ token }: { readonly token: Api.Token }) {
 
 function SeriesPart({ tokenId, token }: { readonly tokenId: string; readonly token: Token }) {
   const path = `/tokens/${tokenId}/series?points=200`;
-  const answer = useAnswer(path, tokenSeriesSchema);
-  const status = useAnswer("/status", statusSchema);
+  const answer = useAnswer(path, responses.tokenSeries);
+  const status = useAnswer("/status", responses.status);
   const newest = status.state === "here" ? status.value.lastBlock?.index : undefined;
   return (
     <Section title={words.over}>
@@ -161,7 +156,7 @@ function Limit({
 
 function HistoryPart({ tokenId }: { readonly tokenId: string }) {
   const path = `/tokens/${tokenId}/history?limit=50`;
-  const answer = useAnswer(path, tokenHistorySchema);
+  const answer = useAnswer(path, responses.tokenHistory);
   return (
     <Section title={words.history}>
       <Answered answer={answer} path={path}>

@@ -1,4 +1,4 @@
-import { blockVersionsSchema, chainSeriesSchema, tokenListSchema } from "@mobilecoin-ts/explorer-api/schemas";
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Empty, Link, number, Page, Section, Table } from "@mobilecoin-ts/ui";
 import { Answered } from "../parts/answered.tsx";
@@ -13,9 +13,9 @@ const SERIES = "/series?points=200";
 
 /** Supply of all tokens, and how fees and rules of the chain went. */
 export function TokensPage() {
-  const tokens = useAnswer("/tokens", tokenListSchema);
-  const series = useAnswer(SERIES, chainSeriesSchema);
-  const versions = useAnswer("/block-versions", blockVersionsSchema);
+  const tokens = useAnswer("/tokens", responses.tokenList);
+  const series = useAnswer(SERIES, responses.chainSeries);
+  const versions = useAnswer("/block-versions", responses.blockVersions);
   return (
     <Page title={words.title} wide>
       <p>{words.detail}</p>

@@ -1,20 +1,12 @@
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
-import {
-  type Logger,
-  type MetricsRegistry,
-  metricsAnswer,
-  ServiceError,
-  silentLogger,
-  textAnswer,
-} from "@mobilecoin-ts/service";
-import type { RequestHandler } from "./http/api-handler.ts";
+import { type Logger, type MetricsRegistry, metricsAnswer } from "@mobilecoin-ts/service";
+import { httpApp, nodeRoute, send, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
+import { PREFLIGHT_HEADERS, type RequestHandler } from "./http/api-handler.ts";
 
 export interface ExplorerServerOptions {
   readonly host: string;
   /** 0 takes a free port. */
   readonly port: number;
-  /** Asked in turn; the first that gives true has answered. */
+  /** Tried in order, until one returns true. */
   readonly handlers: readonly RequestHandler[];
   readonly metrics: MetricsRegistry;
   readonly logger?: Logger;
@@ -25,45 +17,23 @@ export interface ExplorerServer extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-const LIMITS = { requestTimeout: 30_000, headersTimeout: 10_000, maxHeaderSize: 16 * 1024 };
-const MAX_CONNECTIONS = 10_000;
-
 /** Serves the explorer over plain HTTP, with `/health` and `/metrics` for operators. @throws ServiceError `Listen` */
 export async function startExplorerServer(options: ExplorerServerOptions): Promise<ExplorerServer> {
-  const { host, port, handlers, metrics, logger = silentLogger } = options;
-  const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    for (const handler of handlers) if (await handler(request, response)) return;
-    request.resume();
-    const path = request.url?.split("?", 1)[0];
-    const { status, type, body } =
-      path === "/health"
-        ? textAnswer(200, "SERVING\n")
-        : path === "/metrics"
-          ? metricsAnswer(await metrics.text())
-          : textAnswer(404, "There is no such page.\n");
-    response.writeHead(status, { "content-type": type, "cache-control": "no-store" }).end(body);
-  };
-  const server = createServer(LIMITS, (request, response) => {
-    answer(request, response).catch((error: unknown) => {
-      logger.error({ err: error }, "a request failed");
-      response.destroy();
-    });
+  const { host, port, handlers, metrics, logger } = options;
+  const app = httpApp();
+  for (const handler of handlers) app.use(nodeRoute(handler));
+  app.get("/health", (c) => sendText(c, 200, "SERVING\n"));
+  app.get("/metrics", async (c) => {
+    // Unlike the chain's data, metrics are not for web pages of other origins.
+    c.env.outgoing.removeHeader("access-control-allow-origin");
+    const { status, type, body } = metricsAnswer(await metrics.text());
+    return send(c, status, type, body);
   });
-  server.maxConnections = MAX_CONNECTIONS;
-  server.on("clientError", (_error, socket) => socket.destroy());
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", (cause) => {
-      const message = `cannot listen on ${host}:${port}: ${cause.message}; free the port or choose another`;
-      reject(new ServiceError("Listen", message, cause));
-    });
-    server.listen({ host, port }, resolve);
+  const server = await startHttpServer({
+    ...{ host, port, app, logger, maxConnections: 10_000, requestTimeoutMs: 30_000 },
+    ...{ allowedHosts: ["*"], allowedOrigins: ["*"], corsHeaders: PREFLIGHT_HEADERS },
   });
-  const { port: bound } = server.address() as AddressInfo;
-  const close = async () => {
-    const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-    server.closeAllConnections();
-    await closed;
-  };
-  const shownHost = host.includes(":") ? `[${host}]` : host;
-  return { url: `http://${shownHost}:${bound}/`, close, [Symbol.asyncDispose]: close };
+  // Event streams never end on their own.
+  const close = () => server.close({ graceMs: 0 });
+  return { url: `${server.url}/`, close, [Symbol.asyncDispose]: close };
 }

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import { type HttpContext, httpApp, nodeListener, nodeRoute, send } from "@mobilecoin-ts/service/http";
 import type * as Api from "../api-types.ts";
 import { ExplorerError, type ExplorerErrorCode } from "../error.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
@@ -8,7 +9,7 @@ import { EVENTS_PATH, type LiveBlocks } from "./live-blocks.ts";
 import { API_ROOT, openApiDocument } from "./openapi.ts";
 import { type Answer, ROUTES } from "./routes.ts";
 
-/** Answers a request, or gives false where it is for somebody else. */
+/** Handles a request, or returns false without responding if the request is for another handler. */
 export type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>;
 
 export interface ApiHandlerOptions {
@@ -29,42 +30,21 @@ const STATUS: Readonly<Record<ExplorerErrorCode, number>> = {
   InvalidConfig: 500,
 };
 
-/** Pages of every origin may read: there is nothing here that is not for everybody. */
-const FOR_ALL = {
+/** All data is public, so web pages of any origin may read it. */
+const PUBLIC_HEADERS = {
   "access-control-allow-origin": "*",
   "access-control-expose-headers": "etag",
   "x-content-type-options": "nosniff",
 };
-const PREFLIGHT = {
+export const PREFLIGHT_HEADERS = {
   "access-control-allow-methods": "GET, HEAD",
   "access-control-allow-headers": "last-event-id, if-none-match",
   "access-control-max-age": "86400",
 };
 
-interface Compiled {
-  readonly path: string;
-  readonly pattern: RegExp;
-  readonly isLive: boolean;
-  readonly ask: (given: ReadonlyMap<string, string>) => Promise<Answer>;
-}
-
-/** Answers what is asked below `/api/v1`. */
+/** Returns the handler for the paths under `/api/v1/`. */
 export function apiHandler(options: ApiHandlerOptions): RequestHandler {
   const { context, live, isPermanent, logger = silentLogger, metrics } = options;
-  const routes: Compiled[] = [
-    ...ROUTES.map(({ path, isLive, ask }) => ({
-      path,
-      isLive,
-      pattern: new RegExp(`^${path.replace(/\{(\w+)\}/g, "(?<$1>[^/]+)")}$`),
-      ask: (given: ReadonlyMap<string, string>) => ask(context, given),
-    })),
-    {
-      path: "/openapi.json",
-      pattern: /^\/openapi\.json$/,
-      isLive: false,
-      ask: async () => ({ body: openApiDocument(), isFinal: false }),
-    },
-  ];
   const kept = new KeptAnswers(options.maxKeptAnswers, context);
   const requests = metrics?.counter({
     name: "explorer_requests_total",
@@ -82,83 +62,82 @@ export function apiHandler(options: ApiHandlerOptions): RequestHandler {
     collect: (gauge) => gauge.set(live.listenerCount),
   });
 
-  return async (request, response) => {
-    const [path = "", query] = (request.url ?? "").split(/\?(.*)/s, 2);
-    if (!path.startsWith(`${API_ROOT}/`)) return false;
-    const place = path.slice(API_ROOT.length);
-    const route = routes.find(({ pattern }) => pattern.test(place));
-    const name = route?.path ?? (place === EVENTS_PATH ? EVENTS_PATH : "none");
-    const started = performance.now();
-    request.resume();
-    for (const [header, value] of Object.entries(FOR_ALL)) response.setHeader(header, value);
-    try {
-      if (request.method === "OPTIONS") {
-        response.writeHead(204, PREFLIGHT).end();
-      } else if (request.method !== "GET" && request.method !== "HEAD") {
-        response.setHeader("allow", "GET, HEAD, OPTIONS");
-        throw new ExplorerError("MethodNotAllowed", `nothing here takes ${request.method}`);
-      } else if (place === EVENTS_PATH) {
-        live.listen(request, response, givenIn(undefined, query));
-      } else if (route === undefined) {
-        throw new ExplorerError(
-          "NotFound",
-          `there is no ${path}; ${API_ROOT}/openapi.json says what there is`,
-        );
-      } else {
-        const ask = () => route.ask(givenIn(route.pattern.exec(place)?.groups, query));
-        send(request, response, await kept.get(request.url ?? "", route.isLive, ask), isPermanent);
+  const app = httpApp();
+  /** Adds a route with the API's methods, error format and metrics. `label` is its name in the metrics. */
+  const add = (pattern: string, label: string, get: (c: HttpContext) => unknown): void => {
+    const respond = async (c: HttpContext): Promise<unknown> => {
+      const { incoming, outgoing } = c.env;
+      const started = performance.now();
+      try {
+        if (incoming.method === "GET" || incoming.method === "HEAD") return await get(c);
+        if (incoming.method === "OPTIONS") return outgoing.writeHead(204, PREFLIGHT_HEADERS).end();
+        outgoing.setHeader("allow", "GET, HEAD, OPTIONS");
+        throw new ExplorerError("MethodNotAllowed", `the API is read-only: use GET, not ${incoming.method}`);
+      } catch (error) {
+        if (outgoing.headersSent) throw error;
+        if (!(error instanceof ExplorerError)) logger.error({ err: error, route: label }, "a request failed");
+        return sendError(c, error);
+      } finally {
+        requests?.inc({ route: label, status: `${outgoing.statusCode}` });
+        duration?.observe({ route: label }, (performance.now() - started) / 1000);
       }
-    } catch (error) {
-      if (!(error instanceof ExplorerError)) logger.error({ err: error, path }, "a request failed");
-      refuse(response, error);
-    }
-    requests?.inc({ route: name, status: `${response.statusCode}` });
-    duration?.observe({ route: name }, (performance.now() - started) / 1000);
+    };
+    app.all(pattern, (c, next) => nodeRoute(() => respond(c))(c, next));
+  };
+  const addCached = (path: string, isLive: boolean, answer: (c: HttpContext) => Promise<Answer>): void =>
+    add(API_ROOT + path.replace(/\{(\w+)\}/g, ":$1"), path, async (c) =>
+      sendAnswer(c, await kept.get(c.env.incoming.url ?? "", isLive, () => answer(c)), isPermanent),
+    );
+
+  for (const { path, isLive, ask } of ROUTES) addCached(path, isLive, (c) => ask(context, parametersOf(c)));
+  addCached("/openapi.json", false, async () => ({ body: openApiDocument(), isFinal: false }));
+  add(API_ROOT + EVENTS_PATH, EVENTS_PATH, (c) =>
+    live.listen(c.env.incoming, c.env.outgoing, parametersOf(c)),
+  );
+  add("*", "none", (c) => {
+    throw new ExplorerError("NotFound", `unknown path ${c.req.path}; see ${API_ROOT}/openapi.json`);
+  });
+
+  const serve = nodeListener(app, logger);
+  return async (request, response) => {
+    if (request.url?.startsWith(`${API_ROOT}/`) !== true) return false;
+    for (const [header, value] of Object.entries(PUBLIC_HEADERS)) response.setHeader(header, value);
+    await serve(request, response);
     return true;
   };
 }
 
-/** What a caller says in path and query. */
-function givenIn(
-  inPath: Readonly<Record<string, string>> | undefined,
-  query: string | undefined,
-): ReadonlyMap<string, string> {
-  return new Map([...new URLSearchParams(query), ...Object.entries(inPath ?? {})]);
+function parametersOf(c: HttpContext): ReadonlyMap<string, string> {
+  return new Map([...new URL(c.req.url).searchParams, ...Object.entries<string>(c.req.param())]);
 }
 
-function send(
-  request: IncomingMessage,
-  response: ServerResponse,
+function sendAnswer(
+  c: HttpContext,
   { bytes, type, tag, isFinal }: EncodedAnswer,
   isPermanent: boolean,
 ): void {
-  response.setHeader("etag", tag);
-  response.setHeader(
+  const { incoming, outgoing } = c.env;
+  outgoing.setHeader("etag", tag);
+  outgoing.setHeader(
     "cache-control",
     isFinal && isPermanent ? "public, max-age=31536000, immutable" : "no-cache",
   );
-  if (request.headers["if-none-match"]?.split(/\s*,\s*/).some((known) => known.replace(/^W\//, "") === tag)) {
-    response.writeHead(304).end();
-    return;
-  }
-  response.writeHead(200, { "content-type": type, "content-length": bytes.length }).end(bytes);
+  const cached = incoming.headers["if-none-match"]?.split(",") ?? [];
+  const isCurrent = cached.some((known) => known.trim().replace(/^W\//, "") === tag);
+  if (isCurrent) outgoing.writeHead(304).end();
+  else send(c, 200, type, bytes);
 }
 
-function refuse(response: ServerResponse, error: unknown): void {
-  if (response.headersSent) {
-    response.destroy();
-    return;
-  }
-  const refusal: Api.ApiError["error"] =
+function sendError(c: HttpContext, error: unknown): Response {
+  const body: Api.ApiError["error"] =
     error instanceof ExplorerError
       ? {
           code: error.code,
           message: error.message,
           ...(typeof error.data.parameter === "string" ? { parameter: error.data.parameter } : {}),
         }
-      : { code: "Failed", message: "this could not be answered; the server's log says why" };
+      : { code: "Failed", message: "the request failed unexpectedly; see the server's log" };
   const status = error instanceof ExplorerError ? STATUS[error.code] : 500;
-  response
-    .writeHead(status, { "content-type": JSON_TYPE, "cache-control": "no-store" })
-    .end(JSON.stringify({ error: refusal }));
+  c.env.outgoing.setHeader("cache-control", "no-store");
+  return send(c, status, JSON_TYPE, JSON.stringify({ error: body }));
 }

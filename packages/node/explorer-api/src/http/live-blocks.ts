@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type * as Api from "../api-types.ts";
 import { ExplorerError } from "../error.ts";
-import { optionalU64, readParameters } from "./parameters.ts";
+import { readParameters, u64 } from "./parameters.ts";
 
 export const EVENTS_PATH = "/events";
 export const EVENT_PARAMETERS = {
-  after: optionalU64("the last block that is known already, as the header Last-Event-ID says it later"),
+  after: u64.optional().describe("The last block that the client has. The Last-Event-ID header overrides it"),
 };
 
 export interface LiveBlocksOptions {

@@ -1,23 +1,22 @@
 import { VERSION } from "@mobilecoin-ts/service";
-import { blockSummarySchema, errorSchema } from "./api-schemas.ts";
+import { z } from "zod";
+import { COMPONENTS, errorSchema, type JsonSchema, jsonSchemaOf } from "./json-schemas.ts";
 import { EVENT_PARAMETERS, EVENTS_PATH } from "./live-blocks.ts";
 import type { Parameters } from "./parameters.ts";
 import { ROUTES, type Route } from "./routes.ts";
-import type { JsonSchema } from "./schema.ts";
 
 /** Where all routes are. */
 export const API_ROOT = "/api/v1";
 
 const ERRORS = {
   default: {
-    description: "A refusal",
+    description: "An error",
     content: { "application/json": { schema: errorSchema.json } },
   },
 };
 
 /** The API's own description (OpenAPI 3.1). */
 export function openApiDocument(): JsonSchema {
-  const schemas = [...ROUTES.flatMap(({ schema }) => schema ?? []), blockSummarySchema, errorSchema];
   const paths = ROUTES.map((route) => [route.path, { get: operationOf(route) }] as const);
   return {
     openapi: "3.1.0",
@@ -25,13 +24,13 @@ export function openApiDocument(): JsonSchema {
       title: "MobileCoin explorer",
       version: VERSION,
       description:
-        "What everybody can see of a chain. Numbers that may pass 2^53 are decimal strings, bytes are hex, times are Unix " +
-        "seconds; null says that something is not known. Amounts, senders and recipients of payments are hidden from " +
-        "everybody, this server included. Answers may get further members.",
+        "The public data of a chain. Numbers that may exceed 2^53 are decimal strings, bytes are hex, times are Unix " +
+        "seconds, and null means unknown. The amounts, senders and recipients of payments are hidden, even from this " +
+        "server. Later versions may add members to responses.",
     },
     servers: [{ url: API_ROOT }],
     paths: Object.fromEntries([...paths, [EVENTS_PATH, { get: eventsOperation() }]]),
-    components: { schemas: Object.assign({}, ...schemas.map(({ parts }) => parts)) },
+    components: { schemas: COMPONENTS },
   };
 }
 
@@ -39,11 +38,11 @@ function operationOf({ path, summary, parameters, schema }: Route): JsonSchema {
   const content =
     schema === undefined
       ? { "application/x-protobuf": { schema: { type: "string", format: "binary" } } }
-      : { "application/json": { schema: schema.json } };
+      : { "application/json": { schema: jsonSchemaOf(schema).json } };
   return {
     summary,
     parameters: parametersOf(parameters, path),
-    responses: { "200": { description: "The answer", content }, ...ERRORS },
+    responses: { "200": { description: "Success", content }, ...ERRORS },
   };
 }
 
@@ -60,11 +59,14 @@ function eventsOperation(): JsonSchema {
 }
 
 function parametersOf(parameters: Parameters, path: string): JsonSchema[] {
-  return Object.entries(parameters).map(([name, { description, schema, isRequired }]) => ({
-    name,
-    in: path.includes(`{${name}}`) ? "path" : "query",
-    description,
-    required: isRequired,
-    schema,
-  }));
+  return Object.entries(parameters).map(([name, parameter]) => {
+    const { $schema, description, ...schema } = z.toJSONSchema(parameter, { io: "input" });
+    return {
+      name,
+      in: path.includes(`{${name}}`) ? "path" : "query",
+      description,
+      required: !parameter.safeParse(undefined).success,
+      schema,
+    };
+  });
 }

@@ -1,4 +1,5 @@
 import { encodeArchiveBlock } from "@mobilecoin-ts/ledger";
+import type { ZodMiniType } from "zod/mini";
 import { archivedBlock, blockAnswer } from "../answers/block.ts";
 import { blockSummary, isComplete, pageBefore } from "../answers/blocks.ts";
 import { blockVersions, chainSeries } from "../answers/chain-series.ts";
@@ -6,32 +7,10 @@ import { networkAnswer, signedBlocks } from "../answers/network.ts";
 import { search } from "../answers/search.ts";
 import { statusAnswer } from "../answers/status.ts";
 import { tokenAnswer, tokenHistory, tokenList, tokenSeries } from "../answers/tokens.ts";
+import type { ResponseOf } from "../api-types.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
-import {
-  blockPageSchema,
-  blockSchema,
-  blockVersionsSchema,
-  chainSeriesSchema,
-  networkSchema,
-  searchSchema,
-  signedBlockPageSchema,
-  statusSchema,
-  tokenHistorySchema,
-  tokenListSchema,
-  tokenSchema,
-  tokenSeriesSchema,
-} from "./api-schemas.ts";
-import {
-  amountOf,
-  optionalText,
-  optionalU64,
-  type Parameters,
-  readParameters,
-  text,
-  u64,
-  type ValuesOf,
-} from "./parameters.ts";
-import type { Schema } from "./schema.ts";
+import { integer, type Parameters, readParameters, text, u64, type ValuesOf } from "./parameters.ts";
+import * as responses from "./response-schemas.ts";
 
 export interface Answer {
   /** A value of the route's schema, or a file. */
@@ -49,28 +28,34 @@ export interface Route {
   /** Whether answers change without there being anything new in the ledger or a source. */
   readonly isLive: boolean;
   /** Undefined where the answer is a file. */
-  readonly schema: Pick<Schema<never>, "json" | "parts"> | undefined;
+  readonly schema: ZodMiniType | undefined;
   /** @param given what the caller says, by name @throws ExplorerError `InvalidParameter`, `NotFound` */
   readonly ask: (context: ExplorerContext, given: ReadonlyMap<string, string>) => Promise<Answer>;
 }
 
-interface RouteOptions<T, P extends Parameters> {
+/** The body of a route with this schema: JSON, or a file if there is no schema. */
+type BodyOf<S> = S extends ZodMiniType ? ResponseOf<S> : Uint8Array;
+
+interface RouteOptions<S, P extends Parameters> {
   readonly summary: string;
   readonly parameters: P;
-  readonly schema: Schema<T> | undefined;
-  readonly answer: (context: ExplorerContext, values: ValuesOf<P>) => T | Promise<T>;
+  readonly schema: S;
+  readonly answer: (context: ExplorerContext, values: ValuesOf<P>) => BodyOf<S> | Promise<BodyOf<S>>;
   readonly isFinal?: (context: ExplorerContext, values: ValuesOf<P>) => boolean;
   readonly isLive?: boolean;
 }
 
-function route<T, P extends Parameters>(path: string, options: RouteOptions<T, P>): Route {
+function route<S extends ZodMiniType | undefined, P extends Parameters>(
+  path: string,
+  options: RouteOptions<S, P>,
+): Route {
   const { summary, parameters, schema, answer, isFinal = () => false, isLive = false } = options;
   return {
     path,
     summary,
     parameters,
     isLive,
-    schema: schema && { json: schema.json, parts: schema.parts },
+    schema,
     async ask(context, given) {
       const values = readParameters(parameters, given);
       return { body: await answer(context, values), isFinal: isFinal(context, values) };
@@ -79,108 +64,109 @@ function route<T, P extends Parameters>(path: string, options: RouteOptions<T, P
 }
 
 const page = {
-  before: optionalU64("the page begins below it; `next` of the page before"),
-  limit: amountOf("how many", { most: 200, usual: 50 }),
+  before: u64.optional().describe("The page starts below this position. Use the previous page's `next`"),
+  limit: integer({ min: 1, max: 200, default: 50 }).describe("The page size"),
 };
-const points = amountOf("most points to draw", { least: 2, most: 1000, usual: 200 });
-const blockIndex = u64("of the block");
-const tokenId = u64("0 is MOB");
+const points = integer({ min: 2, max: 1000, default: 200 }).describe("The maximum number of points");
+const blockIndex = u64.describe("The block index");
+const tokenId = u64.describe("The token ID; 0 is MOB");
 
 export const ROUTES: readonly Route[] = [
   route("/status", {
-    summary: "How far the chain is, and what is shown of it",
+    summary: "The chain's size, and whether the explorer is up to date",
     parameters: {},
-    schema: statusSchema,
+    schema: responses.status,
     answer: statusAnswer,
     isLive: true,
   }),
   route("/blocks", {
     summary: "Blocks, newest first",
     parameters: page,
-    schema: blockPageSchema,
+    schema: responses.blockPage,
     answer: (context, asked) => {
       const { indices, next } = pageBefore(context.blockCount(), asked);
       return { blocks: indices.map((index) => blockSummary(context, index)), next };
     },
   }),
   route("/blocks/{index}", {
-    summary: "All there is to a block",
+    summary: "A block with its signatures and metadata",
     parameters: { index: blockIndex },
-    schema: blockSchema,
+    schema: responses.block,
     answer: (context, { index }) => blockAnswer(context, index),
     isFinal: (context, { index }) => isComplete(context, index),
   }),
   route("/blocks/{index}/archive", {
-    summary: "The block as nodes archive it (protobuf `blockchain.ArchiveBlock`), for verifying it oneself",
+    summary:
+      "The block as nodes archive it (protobuf `blockchain.ArchiveBlock`), for independent verification",
     parameters: {
       index: blockIndex,
-      source: optionalText("whose signature and metadata it has, as `signatures` and `metadata` name it"),
+      source: text.optional().describe("The `source` whose signature and metadata to include"),
     },
     schema: undefined,
     answer: (context, { index, source }) => encodeArchiveBlock(archivedBlock(context, index, source)),
     isFinal: (context, { index }) => isComplete(context, index),
   }),
   route("/search", {
-    summary: "Where a block, output or key image is",
+    summary: "Finds a block, output or key image",
     parameters: {
-      q: text(
-        "index, id or contents hash of a block, public or target key of an output, key image; hex or base64",
+      q: text.describe(
+        "A block's index, ID or contents hash, an output's public or target key, or a key image; bytes in hex or base64",
       ),
     },
-    schema: searchSchema,
+    schema: responses.search,
     answer: (context, { q }) => search(context, q),
   }),
   route("/tokens", {
     summary: "Supply of all tokens, and what may still be minted",
     parameters: {},
-    schema: tokenListSchema,
+    schema: responses.tokenList,
     answer: tokenList,
   }),
   route("/tokens/{id}", {
     summary: "Supply of a token, and what may still be minted",
     parameters: { id: tokenId },
-    schema: tokenSchema,
+    schema: responses.token,
     answer: (context, { id }) => tokenAnswer(context, id),
   }),
   route("/tokens/{id}/history", {
     summary: "Mints, burns and mint configurations of a token, newest first",
     parameters: { id: tokenId, ...page },
-    schema: tokenHistorySchema,
+    schema: responses.tokenHistory,
     answer: (context, { id, ...asked }) => tokenHistory(context, id, asked),
   }),
   route("/tokens/{id}/series", {
-    summary: "How a token's supply went, for a drawing",
+    summary: "A token's supply over time, for charts",
     parameters: { id: tokenId, points },
-    schema: tokenSeriesSchema,
+    schema: responses.tokenSeries,
     answer: (context, { id, points: most }) => tokenSeries(context, id, most),
   }),
   route("/series", {
-    summary: "Outputs, key images, fees and block versions over time, for a drawing",
+    summary: "Outputs, key images, fees and block versions over time, for charts",
     parameters: {
-      from: optionalU64("first block; the origin block unless given"),
-      to: optionalU64("last block; the newest unless given"),
+      from: u64.optional().describe("The first block (default: the origin block)"),
+      to: u64.optional().describe("The last block (default: the latest)"),
       points,
     },
-    schema: chainSeriesSchema,
+    schema: responses.chainSeries,
     answer: chainSeries,
   }),
   route("/block-versions", {
-    summary: "From which block on each block version holds",
+    summary: "The first block of each block version",
     parameters: {},
-    schema: blockVersionsSchema,
+    schema: responses.blockVersions,
     answer: blockVersions,
   }),
   route("/network", {
     summary: "Nodes with their quorum sets, progress and programs, and keys that signed blocks",
     parameters: {},
-    schema: networkSchema,
+    schema: responses.network,
     answer: networkAnswer,
     isLive: true,
   }),
   route("/network/signatures", {
     summary: "Who signed each block, newest first",
     parameters: page,
-    schema: signedBlockPageSchema,
+    schema: responses.signedBlockPage,
     answer: signedBlocks,
   }),
 ];

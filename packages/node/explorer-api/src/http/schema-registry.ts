@@ -1,0 +1,18 @@
+import * as z from "zod/mini";
+
+/** Names and descriptions for the OpenAPI document. Zod's global registry would mix them with those of other APIs. */
+export const registry = z.registry<{ readonly id?: string; readonly description: string }>();
+
+/** Returns an object schema that the OpenAPI document lists as a component. */
+export function named<Shape extends z.core.$ZodLooseShape>(id: string, description: string, shape: Shape) {
+  const schema = z.object(shape);
+  registry.add(schema, { id, description });
+  return schema;
+}
+
+/** Returns a copy of a schema with a description. */
+export function described<T extends z.ZodMiniType>(schema: T, description: string): T {
+  const copy = z.clone(schema);
+  registry.add(copy, { description });
+  return copy;
+}
