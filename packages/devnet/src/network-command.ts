@@ -1,6 +1,5 @@
-import { FOG_FAULTS, type FogFault } from "./fog/fog-fault.ts";
-import { parseObject } from "./json-http.ts";
-import { type NodeFaults, refusalNamed } from "./node-faults.ts";
+import type { FogFault } from "./fog/fog-fault.ts";
+import type { NodeFaults } from "./node-faults.ts";
 
 /** What all nodes of a network go by. */
 export interface NetworkRules {
@@ -29,68 +28,3 @@ export type NetworkCommand =
   | { readonly command: "make-block" }
   /** Connects all nodes again, and mends what was broken about them and Fog. */
   | { readonly command: "heal" };
-
-/** The command in a request's body, JSON with big integers as texts; undefined where there is none. */
-export function parseCommand(body: string | undefined): NetworkCommand | undefined {
-  const { command, ...fields } = parseObject(body) ?? {};
-  switch (command) {
-    case "stop-node":
-    case "kill-node":
-    case "start-node":
-      return typeof fields.node === "string" ? { command, node: fields.node } : undefined;
-    case "partition": {
-      const { nodes } = fields;
-      return Array.isArray(nodes) && nodes.every((name) => typeof name === "string")
-        ? { command, nodes }
-        : undefined;
-    }
-    case "fail-nodes": {
-      const { stalled, txsLost, answersLost, refusal } = fieldsOf(fields.faults);
-      const refused = refusalNamed(refusal);
-      if (refusal !== undefined && refused === undefined) return undefined;
-      return {
-        command,
-        faults: {
-          ...(stalled === true ? { stalled } : {}),
-          ...(txsLost === true ? { txsLost } : {}),
-          ...(answersLost === true ? { answersLost } : {}),
-          ...(refused === undefined ? {} : { refusal: refused }),
-        },
-      };
-    }
-    case "fail-fog": {
-      const known = FOG_FAULTS.find((name) => name === fields.fault);
-      return known === undefined ? undefined : { command, fault: known };
-    }
-    case "change-rules": {
-      const { blockVersion, minimumFee } = fieldsOf(fields.rules);
-      const fee = integerOf(minimumFee);
-      return {
-        command,
-        rules: {
-          ...(typeof blockVersion === "number" ? { blockVersion } : {}),
-          ...(fee === undefined ? {} : { minimumFee: fee }),
-        },
-      };
-    }
-    case "pay": {
-      const [amount, tokenId] = [integerOf(fields.amount), integerOf(fields.tokenId)];
-      if (typeof fields.to !== "string" || amount === undefined || tokenId === undefined) return undefined;
-      return { command, to: fields.to, amount, tokenId };
-    }
-    case "make-block":
-    case "rotate-fog-key":
-    case "heal":
-      return { command };
-    default:
-      return undefined;
-  }
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null ? Object.fromEntries(Object.entries(value)) : {};
-}
-
-function integerOf(value: unknown): bigint | undefined {
-  return typeof value === "string" && /^\d{1,20}$/.test(value) ? BigInt(value) : undefined;
-}

@@ -18,12 +18,7 @@ export interface NodeFaults {
   readonly refusal?: ProposalRefusal;
 }
 
-/** The name of a refusal; undefined for another text. */
-export function refusalNamed(name: unknown): ProposalRefusal | undefined {
-  return REFUSALS.find((known) => known === name);
-}
-
-const REFUSALS = (Object.keys(ProposeTxResult) as (keyof typeof ProposeTxResult)[]).filter(
+export const PROPOSAL_REFUSALS = (Object.keys(ProposeTxResult) as (keyof typeof ProposeTxResult)[]).filter(
   (name): name is ProposalRefusal => name !== "Ok",
 );
 

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
-import { staticFiles } from "@mobilecoin-ts/service";
+import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePorts } from "../ports.ts";
-import { AppDoor } from "./app-door.ts";
+import { openAppDoor } from "./app-door.ts";
 import type { FaucetPayment } from "./faucet.ts";
 import { FaucetRequests } from "./faucet-requests.ts";
 
@@ -15,7 +15,7 @@ const ADDRESS = encodePrintable({ kind: "publicAddress", address: AccountKey.ran
 const root = mkdtempSync(join(tmpdir(), "door-"));
 const folder = join(root, "wallet");
 const paid: FaucetPayment[] = [];
-let door: AppDoor;
+let door: AsyncDisposable;
 let url: string;
 
 beforeAll(async () => {
@@ -25,11 +25,13 @@ beforeAll(async () => {
   writeFileSync(join(folder, "index.html"), "the wallet");
   writeFileSync(join(folder, "files/main-1.js"), "program");
   const [port = 0] = await freePorts(1);
-  door = await AppDoor.open({
+  door = await openAppDoor({
     port,
     network: async () => "{}",
     faucet: new FaucetRequests({ pay: async (payment) => BigInt(paid.push(payment)) }, FOG),
-    handlers: new Map([["/wallet/", staticFiles(folder, "/wallet/")]]),
+    explorer: (_request, response) => response.end("the explorer"),
+    metrics: { explorer: new MetricsRegistry() },
+    webApps: root,
   });
   url = `http://127.0.0.1:${port}`;
 });
@@ -68,4 +70,29 @@ test("gives people a page, and money by its form", async () => {
     status: 400,
     page: expect.stringContaining("Not paid: address cannot be read"),
   });
+});
+
+test("accepts JSON under any content type, and reports errors as JSON", async () => {
+  const post = async (body: string) => {
+    const response = await fetch(`${url}/faucet`, { method: "POST", body });
+    return { status: response.status, ...(await response.json()) };
+  };
+  expect(await post(JSON.stringify({ address: ADDRESS }))).toMatchObject({ status: 200, tokenId: "0" });
+  expect(await post("{")).toEqual({ status: 400, error: expect.stringContaining("not valid JSON") });
+  expect(await post(" ".repeat(20_000))).toEqual({ status: 413, error: expect.any(String) });
+  expect(await (await fetch(`${url}/nothing`)).json()).toEqual({
+    error: expect.stringContaining("unknown route"),
+  });
+});
+
+test("serves every route to web pages of any origin", async () => {
+  const headers = { origin: "https://app.example" };
+  for (const path of ["/network.json", "/api/v1/status", "/metrics/explorer", "/wallet/"]) {
+    for (const method of ["GET", "HEAD", "OPTIONS"]) {
+      const response = await fetch(url + path, { method, headers });
+      expect([response.ok, response.headers.get("access-control-allow-origin")], `${method} ${path}`).toEqual(
+        [true, "*"],
+      );
+    }
+  }
 });

@@ -59,8 +59,8 @@ function toldBy({ status, body }: FaucetAnswer): string {
   return `Not paid: ${reason.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)}.`;
 }
 
-/** What a form says, as apps say it. */
-export function requestOfForm(text: string): string {
+/** Converts the page's form to a faucet request, omitting empty fields. */
+export function requestOfForm(text: string): Record<string, string> {
   const filled = [...new URLSearchParams(text)].filter(([, value]) => value.trim() !== "");
-  return JSON.stringify(Object.fromEntries(filled.map(([name, value]) => [name, value.trim()])));
+  return Object.fromEntries(filled.map(([name, value]) => [name, value.trim()]));
 }

@@ -13,7 +13,7 @@ function faucet() {
   const clock = { now: 0 };
   const pay = async (payment: FaucetPayment) => BigInt(paid.push(payment));
   const requests = new FaucetRequests({ pay }, FOG, () => clock.now);
-  return { paid, clock, ask: (request: unknown) => requests.answer(JSON.stringify(request)) };
+  return { paid, clock, ask: (request: unknown) => requests.answer(request) };
 }
 
 test("pays what is asked for, and 100 MOB where nobody says how much", async () => {
@@ -25,14 +25,14 @@ test("pays what is asked for, and 100 MOB where nobody says how much", async () 
 });
 
 test.each([
-  ["no object", [], "the body is no JSON object"],
+  ["no object", [], "the request must be an object"],
   ["no address", {}, "address is missing"],
   ["a code that is none", { address: "abc" }, "address cannot be read"],
-  ["an amount as a number", { address: ADDRESS, amount: 1 }, "amount is no string"],
+  ["an amount as a number", { address: ADDRESS, amount: 1 }, "amount must be a string"],
   ["an amount in two ways", { address: ADDRESS, amount: "1,5" }, "amount cannot be read"],
-  ["nothing", { address: ADDRESS, amount: "0" }, "amount is nothing"],
+  ["nothing", { address: ADDRESS, amount: "0" }, "amount must be above 0"],
   ["too much", { address: ADDRESS, amount: "10001" }, "amount is more than one request"],
-  ["a token by name", { address: ADDRESS, tokenId: "MOB" }, "tokenId is no token's"],
+  ["a token by name", { address: ADDRESS, tokenId: "MOB" }, "tokenId must have 1 to 20 decimal digits"],
   [
     "an address with another Fog",
     { address: codeOf(AccountKey.random(undefined, { ...FOG, reportUrl: "fog://fog.example" })) },

@@ -1,7 +1,8 @@
 import { AccountError, addressOfPrintable, type FogInfo, type PublicAddress } from "@mobilecoin-ts/account";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { parseTokenAmount, SdkError } from "@mobilecoin-ts/sdk";
-import { parseObject } from "../json-http.ts";
+import { HttpError, u64String, validate } from "@mobilecoin-ts/service/http";
+import { z } from "zod";
 import type { Faucet, FaucetPayment } from "./faucet.ts";
 
 /** What one request may ask for, and all within a day, in smallest units of any token: 10,000 and 10 million MOB. */
@@ -10,8 +11,13 @@ const MOST_IN_A_DAY = 1_000n * MOST_AT_ONCE;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** What is given where nobody says how much: 100 MOB or eUSD. */
-const USUAL_AMOUNT = "100";
+const REQUEST = z.object({
+  /** A printable code or `mob:` URI. */
+  address: z.string(),
+  /** In whole tokens, such as `"12.5"`. */
+  amount: z.string().default("100"),
+  tokenId: u64String.default(0n),
+});
 
 /** An answer to a request for money: JSON under an HTTP status. */
 export interface FaucetAnswer {
@@ -44,33 +50,24 @@ export class FaucetRequests {
     this.#dayBegan = now();
   }
 
-  /** @param body JSON: `address`, and `amount` (`"12.5"`) and `tokenId` (`"0"`) where they are other than usual */
-  async answer(body: string | undefined): Promise<FaucetAnswer> {
+  /** Validates a request and pays it. */
+  async answer(request: unknown): Promise<FaucetAnswer> {
     try {
-      const payment = this.#read(body);
+      const payment = this.#read(request);
       this.#count(payment);
       const blockIndex = await this.#faucet.pay(payment);
       const { amount: value, tokenId } = payment;
       return { status: 200, body: { blockIndex, value, tokenId } };
     } catch (error) {
-      if (error instanceof Refusal) return { status: error.status, body: { error: error.message } };
+      if (error instanceof Refusal || error instanceof HttpError)
+        return { status: error.status, body: { error: error.message } };
       if (!(error instanceof CodedError)) throw error;
       return { status: 503, body: { error: `the faucet could not pay: ${error.message}` } };
     }
   }
 
-  #read(body: string | undefined): FaucetPayment {
-    const request = parseObject(body);
-    if (request === undefined) {
-      throw new Refusal(400, 'the body is no JSON object; send {"address": "…", "amount": "12.5"}');
-    }
-    const { address, amount = USUAL_AMOUNT, tokenId: token = "0" } = request;
-    if (typeof address !== "string")
-      throw new Refusal(400, "address is missing: a printable code or mob: URI");
-    if (typeof token !== "string" || !/^\d{1,19}$/.test(token)) {
-      throw new Refusal(400, 'tokenId is no token\'s; write it as a string of digits, such as "0"');
-    }
-    const tokenId = BigInt(token);
+  #read(request: unknown): FaucetPayment {
+    const { address, amount, tokenId } = validate(REQUEST, request);
     return { to: this.#readAddress(address), amount: readAmount(amount, tokenId), tokenId };
   }
 
@@ -110,9 +107,7 @@ export class FaucetRequests {
   }
 }
 
-function readAmount(amount: unknown, tokenId: bigint): bigint {
-  if (typeof amount !== "string")
-    throw new Refusal(400, 'amount is no string; write "12.5" with quotation marks');
+function readAmount(amount: string, tokenId: bigint): bigint {
   try {
     const value = parseTokenAmount(amount, tokenId);
     if (value > 0n) return value;
@@ -120,5 +115,5 @@ function readAmount(amount: unknown, tokenId: bigint): bigint {
     if (!(error instanceof SdkError)) throw error;
     throw new Refusal(400, `amount cannot be read: ${error.message}`);
   }
-  throw new Refusal(400, "amount is nothing");
+  throw new Refusal(400, "amount must be above 0");
 }

@@ -1,6 +1,4 @@
-import { join } from "node:path";
 import { formatNetwork } from "@mobilecoin-ts/sdk";
-import { type MetricsRegistry, staticFiles } from "@mobilecoin-ts/service";
 import type { DevnetNodeStatus } from "../devnet.ts";
 import type { DevnetFog } from "../fog/devnet-fog.ts";
 import { SeenBlocks } from "../fog/seen-blocks.ts";
@@ -8,10 +6,8 @@ import { portOf } from "../fog/service-urls.ts";
 import { NetworkAccess } from "../network-access.ts";
 import type { NetworkPlan } from "../network-plan.ts";
 import { markOwnCall } from "../node-faults.ts";
-import { AppDoor, type RequestHandler } from "./app-door.ts";
 import { ExplorerDoor } from "./explorer-door.ts";
 import { Faucet } from "./faucet.ts";
-import { FaucetRequests } from "./faucet-requests.ts";
 import { servedNetwork } from "./served-network.ts";
 import { waitForFog } from "./wait-for-fog.ts";
 
@@ -32,7 +28,7 @@ export interface DoorOptions {
 /**
  * Opens a network with Fog to the apps of this machine: when they can see all its blocks, or after five seconds.
  *
- * @throws Error `EADDRINUSE`
+ * @throws ServiceError `Listen`
  */
 export async function openDoor(
   plan: NetworkPlan,
@@ -47,32 +43,19 @@ export async function openDoor(
   await waitForFog(seen, ledger.store.blockCount() - 1n, { onWarning });
   const faucet = new Faucet(plan, ledger, seen);
   const explorer = parts.use(new ExplorerDoor(plan, ledger, status));
+  // Loaded here so that nodes and commands that only use a network do not wait for Hono and zod.
+  const { openAppDoor } = await import("./app-door.ts");
+  const { FaucetRequests } = await import("./faucet-requests.ts");
   parts.use(
-    await AppDoor.open({
+    await openAppDoor({
       port: portOf(services.app),
       network: async () => formatNetwork(await servedNetwork(plan, fog.info)),
       faucet: new FaucetRequests(faucet, fog.info),
-      handlers: new Map([
-        ["/api/v1/", explorer.handle],
-        ...Object.entries({ ...fog.metrics, explorer: explorer.metrics }).map(
-          ([service, metrics]) => [`/metrics/${service}`, metricsPage(metrics)] as const,
-        ),
-        ...(webApps === undefined ? [] : ["wallet", "explorer"]).map(
-          (name) => [`/${name}/`, staticFiles(join(webApps ?? "", name), `/${name}/`)] as const,
-        ),
-      ]),
+      explorer: explorer.handle,
+      metrics: { ...fog.metrics, explorer: explorer.metrics },
+      webApps,
     }),
   );
   const open = parts.move();
   return { faucet, [Symbol.asyncDispose]: () => open.disposeAsync() };
-}
-
-/** What Prometheus asks a service for. */
-function metricsPage(metrics: MetricsRegistry): RequestHandler {
-  return async (request, response) => {
-    const text = await metrics.text();
-    request.resume();
-    response.writeHead(200, { "content-type": "text/plain; version=0.0.4; charset=utf-8" }).end(text);
-    return true;
-  };
 }

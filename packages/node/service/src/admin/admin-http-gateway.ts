@@ -1,6 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import { Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
+import { HttpError } from "../http/http-error.ts";
+import { readText } from "../http/read-body.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import {
   type HttpAnswer,
@@ -42,7 +44,7 @@ export async function startAdminHttpGateway(options: AdminHttpGatewayOptions): P
       return json({ name, id, build_info: build, config, rust_log: rustLog });
     },
     "POST /set-rust-log": async (request) => {
-      const rustLog = new URLSearchParams(await readForm(request)).get("rust_log");
+      const rustLog = new URLSearchParams(await readText(request, MAX_FORM_BYTES)).get("rust_log");
       if (rustLog === null) return textAnswer(400, "The form field rust_log is missing.\n");
       await answerTo("failed setting rust_log", admin.setRustLog({ rustLog }, call));
       return { status: 303, type: "text/plain; charset=utf-8", body: "", location: "/" };
@@ -79,27 +81,12 @@ async function answerTo<T>(what: string, call: Promise<T>): Promise<T> {
 }
 
 function failure(error: unknown, logger: Logger): HttpAnswer {
-  if (error instanceof FormTooLong)
-    return textAnswer(413, `The form is longer than ${MAX_FORM_BYTES} bytes.\n`);
+  if (error instanceof HttpError) return textAnswer(error.status, `${error.message}\n`);
   const text = error instanceof Error ? error.message : String(error);
   const code = error instanceof CallFailure ? error.reason.code : undefined;
   if (code === Code.InvalidArgument) return textAnswer(400, `${text}\n`);
   logger.warn({ err: error }, "the admin API did not answer");
   return textAnswer(502, `${text}\n`);
-}
-
-class FormTooLong extends Error {}
-
-async function readForm(request: IncomingMessage): Promise<string> {
-  const decoder = new TextDecoder();
-  let form = "";
-  let length = 0;
-  for await (const chunk of request as AsyncIterable<Uint8Array>) {
-    length += chunk.length;
-    if (length > MAX_FORM_BYTES) throw new FormTooLong();
-    form += decoder.decode(chunk, { stream: true });
-  }
-  return form + decoder.decode();
 }
 
 /** A service that sends no JSON gets its text shown instead. */

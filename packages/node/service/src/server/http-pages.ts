@@ -1,8 +1,6 @@
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Http2ServerResponse } from "node:http2";
-import type { AddressInfo } from "node:net";
-import { ServiceError } from "../error.ts";
-import { type Logger, silentLogger } from "../logger.ts";
+import type { Logger } from "../logger.ts";
 
 export interface HttpAnswer {
   readonly status: number;
@@ -38,52 +36,34 @@ export function metricsAnswer(body: string): HttpAnswer {
 }
 
 /**
- * A few pages for operators over plain HTTP. What changes something (POST) is not taken from web pages elsewhere, which could
- * have an operator's browser send it.
+ * Serves a few routes for operators over plain HTTP. Requests from web pages of other origins are rejected.
  *
  * @throws ServiceError `Listen`
  */
 export async function startHttpPages(options: HttpPagesOptions): Promise<HttpPages> {
-  const { host, pages, onFailure, logger = silentLogger } = options;
-  const answerTo = async (request: IncomingMessage): Promise<HttpAnswer> => {
-    const path = request.url?.split("?", 1)[0] ?? "";
-    const page = pages[`${request.method === "HEAD" ? "GET" : request.method} ${path}`];
-    if (page === undefined) return textAnswer(404, "There is no such page.\n");
-    if (request.method === "POST" && !isSameSite(request)) {
-      return textAnswer(403, "This can be sent from this server's own pages only.\n");
-    }
-    return page(request);
-  };
-  const server = createServer({ requestTimeout: 30_000, headersTimeout: 10_000 }, (request, response) => {
-    answerTo(request)
-      .catch(onFailure)
-      .then((answer) => sendAnswer(response, answer))
-      .catch((error: unknown) => {
-        logger.debug({ err: error }, "an answer could not be delivered");
-        response.destroy();
-      });
+  const { host, port, pages, onFailure, logger } = options;
+  // Loaded here because most programs that import this package serve only gRPC.
+  const { httpApp, nodeRoute, startHttpServer } = await import("../http/index.ts");
+  const app = httpApp();
+  for (const [route, page] of Object.entries(pages)) {
+    const [method = "", path = ""] = route.split(" ");
+    app.on(
+      method,
+      path,
+      nodeRoute(async (request, response) => sendAnswer(response, await page(request).catch(onFailure))),
+    );
+  }
+  // Prometheus and operators reach these servers by their DNS names.
+  const server = await startHttpServer({
+    host,
+    port,
+    app,
+    logger,
+    allowedHosts: ["*"],
+    allowsOwnOrigin: true,
   });
-  server.on("clientError", (_error, socket) => socket.destroy());
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", (cause) => {
-      const message = `cannot listen on ${host}:${options.port}: ${cause.message}; free the port or choose another address`;
-      reject(new ServiceError("Listen", message, cause));
-    });
-    server.listen({ host, port: options.port }, resolve);
-  });
-  const { port } = server.address() as AddressInfo;
-  const close = async () => {
-    const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-    server.closeAllConnections();
-    await closed;
-  };
-  return { port, url: `http://${host}:${port}/`, close, [Symbol.asyncDispose]: close };
-}
-
-/** Browsers name the origin of the page that has them send something. */
-function isSameSite(request: IncomingMessage): boolean {
-  const { origin, host } = request.headers;
-  return origin === undefined || origin === `http://${host}` || origin === `https://${host}`;
+  const close = () => server.close({ graceMs: 0 });
+  return { port: server.port, url: `${server.url}/`, close, [Symbol.asyncDispose]: close };
 }
 
 export function sendAnswer(response: ServerResponse | Http2ServerResponse, answer: HttpAnswer): void {

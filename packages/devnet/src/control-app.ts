@@ -1,0 +1,50 @@
+import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { CodedError } from "@mobilecoin-ts/runtime";
+import { type HttpApp, u64String, validate } from "@mobilecoin-ts/service/http";
+import { z } from "zod";
+import type { Controlled } from "./control-server.ts";
+import { FOG_FAULTS } from "./fog/fog-fault.ts";
+import { jsonApp, parseBody, readBody, reply } from "./json-api.ts";
+import type { NetworkCommand } from "./network-command.ts";
+import { PROPOSAL_REFUSALS } from "./node-faults.ts";
+
+const flag = z.boolean().exactOptional();
+const FAULTS = z.object({
+  stalled: flag,
+  txsLost: flag,
+  answersLost: flag,
+  refusal: z.enum(PROPOSAL_REFUSALS).exactOptional(),
+});
+const RULES = z.object({ blockVersion: z.int().exactOptional(), minimumFee: u64String.exactOptional() });
+
+const COMMAND: z.ZodType<NetworkCommand> = z.discriminatedUnion("command", [
+  z.object({ command: z.enum(["stop-node", "kill-node", "start-node"]), node: z.string() }),
+  z.object({ command: z.literal("partition"), nodes: z.array(z.string()) }),
+  z.object({ command: z.literal("fail-nodes"), faults: FAULTS.default({}) }),
+  z.object({ command: z.literal("fail-fog"), fault: z.enum(FOG_FAULTS) }),
+  z.object({ command: z.literal("change-rules"), rules: RULES.default({}) }),
+  z.object({ command: z.literal("pay"), to: z.string(), amount: u64String, tokenId: u64String }),
+  z.object({ command: z.enum(["make-block", "rotate-fog-key", "heal"]) }),
+]);
+
+/** Returns the control server's routes, which all require `token` as a bearer token. */
+export function controlApp(controlled: Controlled, token: string): HttpApp {
+  const app = jsonApp("GET /, GET /status and POST /command");
+  app.use(async (c, next) =>
+    equalBytes(utf8(c.env.incoming.headers.authorization ?? ""), utf8(`Bearer ${token}`))
+      ? next()
+      : reply(c, 401, { error: "the token of this network is missing or wrong" }),
+  );
+  app.get("/", (c) => reply(c, 200, { network: true }));
+  app.get("/status", async (c) => reply(c, 200, { nodes: await controlled.status() }));
+  app.post("/command", async (c) => {
+    const command = validate(COMMAND, parseBody(await readBody(c)));
+    try {
+      return reply(c, 200, { done: true, blockIndex: await controlled.run(command) });
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+      return reply(c, 409, { error: error.message });
+    }
+  });
+  return app;
+}
