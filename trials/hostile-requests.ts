@@ -1,23 +1,28 @@
-/** `npm run hostile`: malformed, oversized, replayed and out-of-order requests against running nodes. */
+/** `npm run hostile`: malformed, oversized, replayed and out-of-order requests against running nodes and wallet services. */
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 
-const USAGE = `usage: npm run -s hostile -- [--requests N] [--seed S] [--from N] [--patience S] [--json]
+const USAGE = `usage: npm run -s hostile -- [--target T] [--requests N] [--seed S] [--from N] [--patience S] [--json]
 
-Attacks the client, peer and admin ports of a node, and a second node that asks for credentials, while a wallet pays over
-a session of its own. Fails where a node ends, logs a fault, holds ever more memory or handles, leaves a request or a
-health check without an answer, puts the wallet's session out of step, or tells an unauthenticated caller anything.
+Starts servers on loopback ports and sends them hostile requests while honest clients make payments. The run fails if a
+server exits, logs an error, leaks memory or handles, leaves a request unanswered, disturbs an honest client, or reveals
+anything to an unauthenticated caller.
 
-  --requests N   how many (default 100000)
-  --seed S       what they follow from (default 1)
-  --from N       number of the first one, to make those of a failure again
-  --patience S   how long a health check may take, seconds (default 10); more where the machine has other work
-  --json         one JSON value with the counts
+  node             the client, peer and admin ports of a node, and a second node that requires credentials
+  wallet-service   JSON-RPC, feeds, WebSockets, the JSON gateway and gRPC of one service with an API key and one without
+
+  --target T     node or wallet-service (default: both)
+  --requests N   requests per target (default: 100000 for node, 10000 for wallet-service)
+  --seed S       the seed from which the requests derive (default: 1)
+  --from N       the number of the first request, to reproduce a failure
+  --patience S   the time limit in seconds for health checks and wallet service requests (default: 10); raise it on a busy machine
+  --json         print the counts as one JSON value
 `;
 
 const { values } = parseArgs({
   options: {
-    requests: { type: "string", default: "100000" },
+    target: { type: "string" },
+    requests: { type: "string" },
     seed: { type: "string", default: "1" },
     from: { type: "string", default: "0" },
     patience: { type: "string", default: "10" },
@@ -29,9 +34,12 @@ if (values.help) {
   process.stdout.write(USAGE);
   process.exit(0);
 }
-const [requests, seed, from, patience] = [values.requests, values.seed, values.from, values.patience].map(
-  Number,
-);
+const [requests, seed, from, patience] = [
+  values.requests ?? "1",
+  values.seed,
+  values.from,
+  values.patience,
+].map(Number);
 if (
   requests === undefined ||
   seed === undefined ||
@@ -46,30 +54,57 @@ if (
   process.exit(2);
 }
 
-// Loads nodes and wallets: not for a mistake in the arguments.
+const { target } = values;
+if (target !== undefined && target !== "node" && target !== "wallet-service") {
+  process.stderr.write(`--target must be node or wallet-service\n\n${USAGE}`);
+  process.exit(2);
+}
+
+// These load nodes and wallets, which is too slow for reporting a mistake in the arguments.
 const { hostileRequests } = await import("./hostile/run.ts");
+const { hostileWalletService } = await import("./hostile/wallet-service/run.ts");
 const interrupted = new AbortController();
 onStopSignal((again) => (again ? process.exit(130) : interrupted.abort()));
-const report = await hostileRequests({
-  requests,
+const optionsFor = (defaultRequests: number) => ({
+  requests: values.requests === undefined ? defaultRequests : requests,
   seed,
   from,
   patienceMs: patience * 1000,
-  log: (line) => process.stderr.write(`${line}\n`),
+  log: (line: string) => process.stderr.write(`${line}\n`),
   signal: interrupted.signal,
 });
-if (values.json) process.stdout.write(`${JSON.stringify(report, undefined, 2)}\n`);
+const node = target === "wallet-service" ? undefined : await hostileRequests(optionsFor(100_000));
+const walletService =
+  target === "node" || interrupted.signal.aborted
+    ? undefined
+    : await hostileWalletService(optionsFor(10_000));
+const failures = [...(node?.failures ?? []), ...(walletService?.failures ?? [])];
+
+const print = (line: string) => process.stdout.write(`${line}\n`);
+const durations = ({ medianMs, slowestMs }: { medianMs: number; slowestMs: number }) =>
+  `median ${medianMs} ms, slowest ${slowestMs} ms`;
+if (values.json) print(JSON.stringify({ ...node, failures, walletService }, undefined, 2));
 else {
-  for (const [kind, outcomes] of Object.entries(report.answers)) {
+  for (const [kind, outcomes] of [node, walletService].flatMap((report) =>
+    Object.entries(report?.answers ?? {}),
+  )) {
     const counts = Object.entries(outcomes).sort(([, a], [, b]) => b - a);
-    process.stdout.write(`${kind}: ${counts.map(([outcome, count]) => `${outcome} ${count}`).join(", ")}\n`);
+    print(`${kind}: ${counts.map(([outcome, count]) => `${outcome} ${count}`).join(", ")}`);
   }
-  const { payments, health } = report;
-  process.stdout.write(
-    `${report.requests} requests in ${report.seconds.toFixed(0)} s; ${payments.confirmed} payments confirmed over ` +
-      `${payments.handshakes} session (median ${payments.medianMs} ms, slowest ${payments.slowestMs} ms); health checks: ` +
-      `median ${health.medianMs} ms, slowest ${health.slowestMs} ms\n` +
-      `${report.failures.length} failures (seed ${report.seed})\n`,
-  );
+  if (node !== undefined) {
+    const { payments, health } = node;
+    print(
+      `node: ${node.requests} requests in ${node.seconds.toFixed(0)} s; ${payments.confirmed} payments confirmed over ` +
+        `${payments.handshakes} session (${durations(payments)}); health checks: ${durations(health)}`,
+    );
+  }
+  if (walletService !== undefined) {
+    const { payments, reads } = walletService;
+    print(
+      `wallet service: ${walletService.requests} requests in ${walletService.seconds.toFixed(0)} s; ` +
+        `${payments.confirmed} payments confirmed (${durations(payments)}); ${reads.count} honest reads (${durations(reads)})`,
+    );
+  }
+  print(`${failures.length} failures (seed ${seed})`);
 }
-process.exitCode = interrupted.signal.aborted ? 130 : report.failures.length > 0 ? 1 : 0;
+process.exitCode = interrupted.signal.aborted ? 130 : failures.length > 0 ? 1 : 0;

@@ -8,8 +8,10 @@ import { disorderlySession, HonestWallet } from "./honest-wallet.ts";
 import { Pipeline } from "./pipeline.ts";
 import { rawConnection } from "./raw-sockets.ts";
 import { SHOT_KINDS } from "./shots/index.ts";
-import type { PortName, Shot, ShotKind } from "./shots/shot.ts";
-import { type Footprint, TargetNode } from "./target-node.ts";
+import type { PortName, Shot } from "./shots/shot.ts";
+import { pickWeighted, spread, Tally } from "./tally.ts";
+import { TargetNode } from "./target-node.ts";
+import { describeFootprint, type Footprint, growthOf, leakedHandles } from "./target-process.ts";
 
 const TOKEN_SECRET = "42".repeat(32);
 /** Requests under way at once, over the connections to all ports. */
@@ -25,14 +27,8 @@ const MAX_HEAP_GROWTH_MIB = 64;
 const MAX_MEMORY_GROWTH_MIB = 96;
 /** What a node's process takes when its code is compiled and its heaps have their working size: no growth up to here. */
 const WORKING_MEMORY_MIB = 384;
-/** How many files and handles a node may have more than before the attack. */
-const MAX_HANDLE_GROWTH = 32;
-const DEFAULT_PATIENCE_MS = 10_000;
+export const DEFAULT_PATIENCE_MS = 10_000;
 const HEALTH_EVERY_MS = 250;
-/** Connections that were left end when the node has waited for them in vain: this long at most, and asked about this often. */
-const MAX_SETTLE_MS = 120_000;
-const SETTLE_POLL_MS = 250;
-const MAX_FAILURES = 50;
 
 export interface HostileOptions {
   readonly requests: number;
@@ -86,13 +82,13 @@ class Attack {
   readonly #node: TargetNode;
   readonly #secured: TargetNode;
   readonly #pipelines: Readonly<Record<PortName, readonly Pipeline[]>>;
-  readonly #answers: Record<string, Record<string, number>> = {};
-  readonly #failures: string[] = [];
+  readonly #tally: Tally;
   readonly #healthMs: number[] = [];
   #raw = 0;
 
   constructor(options: HostileOptions, node: TargetNode, secured: TargetNode) {
     this.#options = options;
+    this.#tally = new Tally(options.log);
     this.#node = node;
     this.#secured = secured;
     const to = (port: number): Pipeline[] =>
@@ -128,9 +124,9 @@ class Attack {
         sent += await this.#shootAll(first, last, wallet);
         await this.#flood();
         if (!this.#isUp()) break;
-        footprints.node.push(await this.#settled(this.#node, footprints.node[0]!));
-        footprints.secured.push(await this.#settled(this.#secured, footprints.secured[0]!));
-        log(`${sent} requests: ${describe(footprints.node.at(-1)!)}`);
+        footprints.node.push(await this.#node.settledFootprint(footprints.node[0]!, signal));
+        footprints.secured.push(await this.#secured.settledFootprint(footprints.secured[0]!, signal));
+        log(`${sent} requests: ${describeFootprint(footprints.node.at(-1)!)}`);
         if (signal.aborted) break;
       }
       watching.abort();
@@ -141,8 +137,8 @@ class Attack {
         seed,
         requests: sent,
         seconds: (performance.now() - started) / 1000,
-        answers: this.#answers,
-        failures: this.#failures,
+        answers: this.#tally.answers,
+        failures: this.#tally.failures,
         payments: {
           confirmed: wallet.confirmMs.length,
           handshakes: wallet.handshakes,
@@ -163,17 +159,6 @@ class Attack {
     return this.#node.ended === undefined && this.#secured.ended === undefined;
   }
 
-  /** What a node holds once it has ended the connections that were left. */
-  async #settled(target: TargetNode, before: Footprint): Promise<Footprint> {
-    const patience = performance.now() + MAX_SETTLE_MS;
-    while (true) {
-      const now = await target.footprint();
-      const left = grownOf(before, now, ["openFiles", "handles"], MAX_HANDLE_GROWTH);
-      if (left.length === 0 || performance.now() > patience || this.#options.signal.aborted) return now;
-      await new Promise((resolve) => setTimeout(resolve, SETTLE_POLL_MS));
-    }
-  }
-
   async #shootAll(first: number, last: number, wallet: HonestWallet): Promise<number> {
     const { log, signal } = this.#options;
     let next = first;
@@ -185,7 +170,7 @@ class Attack {
         done++;
         if (performance.now() - reported > 10_000) {
           reported = performance.now();
-          log(`${next} requests, ${this.#failures.length} failures`);
+          log(`${next} requests, ${this.#tally.failures.length} failures`);
         }
       }
     };
@@ -198,7 +183,7 @@ class Attack {
     if (random.once(RAW_CONNECTION_EVERY) && this.#raw < MAX_RAW_CONNECTIONS) {
       const port = random.pick([...Object.values(this.#node.ports), this.#secured.ports.client]);
       this.#raw++;
-      this.#count("raw connection", await rawConnection(random, port));
+      this.#tally.count("raw connection", await rawConnection(random, port));
       this.#raw--;
       return;
     }
@@ -208,19 +193,19 @@ class Attack {
       const pipeline = new Pipeline(this.#node.ports.client);
       const { outcomes, failure } = await disorderlySession(random, pipeline, wallet, responderId);
       pipeline.close();
-      for (const outcome of outcomes) this.#count("attested: out of order", outcome);
-      if (failure !== undefined) this.#fail(`request ${index}, attested: out of order: ${failure}`);
+      for (const outcome of outcomes) this.#tally.count("attested: out of order", outcome);
+      if (failure !== undefined) this.#tally.fail(`request ${index}, attested: out of order: ${failure}`);
       return;
     }
-    const kind = pickKind(random);
+    const kind = pickWeighted(random, SHOT_KINDS);
     let shot: Shot;
     try {
       shot = kind.make(random, wallet);
     } catch (error) {
-      return this.#fail(`request ${index}, ${kind.name}: could not be made: ${String(error)}`);
+      return this.#tally.fail(`request ${index}, ${kind.name}: could not be made: ${String(error)}`);
     }
     const answer = await random.pick(this.#pipelines[shot.port]).send(shot.request);
-    this.#count(kind.name, answer.outcome);
+    this.#tally.count(kind.name, answer.outcome);
     // A connection that ended takes the requests on it along; that it ended is no answer to any of them.
     const failure =
       answer.outcome === "timeout"
@@ -228,7 +213,7 @@ class Attack {
         : answer.outcome.startsWith("reset:")
           ? undefined
           : shot.judge?.(answer);
-    if (failure !== undefined) this.#fail(`request ${index}, ${kind.name}: ${failure}`);
+    if (failure !== undefined) this.#tally.fail(`request ${index}, ${kind.name}: ${failure}`);
   }
 
   /** Connections at once that say nothing, on every port. */
@@ -243,7 +228,7 @@ class Attack {
     }
     await new Promise((resolve) => setTimeout(resolve, 500));
     for (const socket of sockets) {
-      this.#count("connection flood", socket.connecting ? "waiting" : "taken");
+      this.#tally.count("connection flood", socket.connecting ? "waiting" : "taken");
       socket.destroy();
     }
   }
@@ -261,8 +246,8 @@ class Attack {
       const { outcome, body } = await pipeline.send(request);
       const elapsed = performance.now() - started;
       this.#healthMs.push(elapsed);
-      if (outcome !== "grpc:0" || body[6] !== 1) this.#fail(`the health check was answered ${outcome}`);
-      else if (elapsed > patienceMs) this.#fail(`the health check took ${Math.round(elapsed)} ms`);
+      if (outcome !== "grpc:0" || body[6] !== 1) this.#tally.fail(`the health check was answered ${outcome}`);
+      else if (elapsed > patienceMs) this.#tally.fail(`the health check took ${Math.round(elapsed)} ms`);
       await new Promise((resolve) => setTimeout(resolve, HEALTH_EVERY_MS));
     }
     pipeline.close();
@@ -272,68 +257,24 @@ class Attack {
     wallet: HonestWallet,
     footprints: Readonly<Record<"node" | "secured", readonly Footprint[]>>,
   ): void {
-    for (const failure of wallet.failures) this.#fail(failure);
-    if (wallet.handshakes !== 1) this.#fail(`the honest session had to be made ${wallet.handshakes} times`);
+    for (const failure of wallet.failures) this.#tally.fail(failure);
+    if (wallet.handshakes !== 1)
+      this.#tally.fail(`the honest session had to be made ${wallet.handshakes} times`);
     for (const [name, target] of [
       ["node", this.#node],
       ["secured", this.#secured],
     ] as const) {
-      if (target.ended !== undefined) this.#fail(`${name}: ${target.ended}`);
-      for (const line of target.faults) this.#fail(`${name} logged: ${line.slice(0, 1500)}`);
+      if (target.ended !== undefined) this.#tally.fail(`${name}: ${target.ended}`);
+      for (const line of target.faults) this.#tally.fail(`${name} logged: ${line.slice(0, 1500)}`);
       const [before, warm, last] = footprints[name];
       if (before === undefined || warm === undefined || last === undefined) continue;
       const working = { ...warm, anonymousMiB: Math.max(warm.anonymousMiB, WORKING_MEMORY_MIB) };
       for (const growth of [
-        ...grownOf(warm, last, ["heapMiB"], MAX_HEAP_GROWTH_MIB),
-        ...grownOf(working, last, ["anonymousMiB"], MAX_MEMORY_GROWTH_MIB),
-        ...grownOf(before, last, ["openFiles", "handles"], MAX_HANDLE_GROWTH),
+        ...growthOf(warm, last, ["heapMiB"], MAX_HEAP_GROWTH_MIB),
+        ...growthOf(working, last, ["anonymousMiB"], MAX_MEMORY_GROWTH_MIB),
+        ...leakedHandles(before, last),
       ])
-        this.#fail(`${name}: ${growth}`);
+        this.#tally.fail(`${name}: ${growth}`);
     }
   }
-
-  #count(kind: string, outcome: string): void {
-    this.#answers[kind] ??= {};
-    const counts = this.#answers[kind];
-    counts[outcome] = (counts[outcome] ?? 0) + 1;
-  }
-
-  #fail(failure: string): void {
-    if (this.#failures.length < MAX_FAILURES) {
-      this.#failures.push(failure);
-      this.#options.log(`FAILED: ${failure}`);
-    }
-  }
-}
-
-/** Tells which figures have grown by more than a limit. */
-function grownOf(
-  before: Footprint,
-  after: Footprint,
-  figures: readonly (keyof Footprint)[],
-  limit: number,
-): string[] {
-  return figures
-    .filter((figure) => after[figure] > before[figure] + limit)
-    .map((figure) => `${figure} grew from ${before[figure].toFixed(0)} to ${after[figure].toFixed(0)}`);
-}
-
-const TOTAL_WEIGHT = SHOT_KINDS.reduce((total, { weight }) => total + weight, 0);
-
-function pickKind(random: FuzzRandom): ShotKind {
-  let at = (random.u32() / 2 ** 32) * TOTAL_WEIGHT;
-  for (const kind of SHOT_KINDS) {
-    at -= kind.weight;
-    if (at < 0) return kind;
-  }
-  return SHOT_KINDS[0]!;
-}
-
-function spread(values: readonly number[]): { readonly medianMs: number; readonly slowestMs: number } {
-  const sorted = values.toSorted((a, b) => a - b);
-  return { medianMs: Math.round(sorted[sorted.length >> 1] ?? 0), slowestMs: Math.round(sorted.at(-1) ?? 0) };
-}
-
-function describe({ heapMiB, anonymousMiB, openFiles, handles }: Footprint): string {
-  return `heap ${heapMiB.toFixed(0)} MiB, memory ${anonymousMiB.toFixed(0)} MiB, ${openFiles} open files, ${handles} handles`;
 }

@@ -1,0 +1,34 @@
+import { readdirSync, readFileSync } from "node:fs";
+import type { Footprint } from "./target-process.ts";
+
+function footprint(): Footprint {
+  // What V8 does when memory is about to run out: otherwise it keeps pages that are free for later use.
+  globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" });
+  const status = readFileSync("/proc/self/status", "utf8");
+  return {
+    heapMiB: process.memoryUsage().heapUsed / 2 ** 20,
+    // Without the ledger's file, which is mapped into memory.
+    anonymousMiB: Number(/RssAnon:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024,
+    peakMiB: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024,
+    openFiles: readdirSync("/proc/self/fd").length,
+    handles: process.getActiveResourcesInfo().length,
+  };
+}
+
+export function fatal(error: unknown): void {
+  process.stderr.write(`fatal: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+  process.exit(1);
+}
+
+/** Reports readiness to the parent's `TargetProcess`, and handles its requests to measure and to stop. */
+export function serveParent(close: () => Promise<void>): void {
+  const stop = (): void => {
+    close().then(() => process.exit(0), fatal);
+  };
+  process.on("message", (request) => {
+    if (request === "measure") process.send?.({ kind: "footprint", footprint: footprint() });
+    if (request === "stop") stop();
+  });
+  process.once("disconnect", stop);
+  process.send?.({ kind: "ready" });
+}
