@@ -1,4 +1,5 @@
 import { CodedError, type CodedErrorOptions } from "@mobilecoin-ts/runtime";
+import { type FullServiceError, fullServiceErrorOf } from "./full-service-errors.ts";
 import { type Json, jsonName } from "./values/json.ts";
 
 export type RpcErrorCode =
@@ -13,8 +14,6 @@ export type RpcErrorCode =
   | "Resyncing"
   /** No gift code of this service. */
   | "GiftCodeNotFound"
-  /** The transaction that funds the gift code is not in the ledger yet. */
-  | "GiftCodeNotYetAvailable"
   /** What the service does not do: no device is connected, or the ledger does not tell. */
   | "Unavailable"
   /** The service failed by its own fault; its log says where. */
@@ -38,10 +37,18 @@ const STATUSES: Partial<Record<string, number>> = {
   RateLimited: 429,
 };
 
-/** A refusal by the API itself. What the engine refuses comes as its own errors. */
+export interface RpcErrorOptions extends CodedErrorOptions {
+  /** How full-service reports this error, if that does not follow from the code. */
+  readonly fullService?: FullServiceError | undefined;
+}
+
+/** An error of the API layer. The engine and the SDK throw their own errors. */
 export class RpcError extends CodedError<RpcErrorCode> {
-  constructor(code: RpcErrorCode, message: string, options?: CodedErrorOptions) {
+  readonly fullService: FullServiceError | undefined;
+
+  constructor(code: RpcErrorCode, message: string, options?: RpcErrorOptions) {
     super("RpcError", code, message, options);
+    this.fullService = options?.fullService;
   }
 }
 
@@ -54,15 +61,18 @@ export interface ErrorAnswer {
 }
 
 /**
- * An error as callers get it: `data.details` is for people, `data.code` for programs, and `data.server_error` for programs that were
- * written for full-service; `data.facts` has numbers and names that explain it. Of errors that nobody foresaw nothing is told: their texts may quote a secret.
+ * Returns the JSON-RPC error for an exception. `data.code` is for programs, and `data.facts` holds the values that explain it.
+ * If full-service has the same error, `data.server_error` is its variant and `data.details` starts with its text.
+ * The message of an unexpected exception is withheld, because it may quote a secret.
  */
 export function errorAnswer(error: unknown): ErrorAnswer {
   if (!(error instanceof CodedError)) {
-    return errorAnswer(new RpcError("Internal", "the service failed unexpectedly; its log says where"));
+    return errorAnswer(new RpcError("Internal", "the service failed unexpectedly; see its log"));
   }
   const known: CodedError<string> = error;
   const [code, message] = Object.entries(KINDS).find(([name]) => name === known.code)?.[1] ?? INTERNAL;
+  const equivalent = (error instanceof RpcError && error.fullService) || fullServiceErrorOf(known);
+  const explanation = REDACTED_MESSAGES[known.code] ?? known.message;
   return {
     status: STATUSES[known.code] ?? 200,
     code: known.code,
@@ -70,8 +80,8 @@ export function errorAnswer(error: unknown): ErrorAnswer {
       code,
       message,
       data: {
-        server_error: serverError(known),
-        details: QUOTING[known.code] ?? known.message,
+        server_error: equivalent?.serverError ?? `${known.name}(${known.code})`,
+        details: detailsOf(explanation, equivalent),
         code: known.code,
         retryable: known.retryable,
         facts: Object.fromEntries(
@@ -82,21 +92,12 @@ export function errorAnswer(error: unknown): ErrorAnswer {
   };
 }
 
-/** In place of messages that quote what was wrong to the person who typed it: callers write errors into their logs. */
-const QUOTING: Partial<Record<string, string>> = {
-  InvalidMnemonic: "mnemonic is no recovery phrase: a word is missing, misspelt or out of place",
+/** Replacements for messages that quote secret input, because callers log errors. */
+const REDACTED_MESSAGES: Partial<Record<string, string>> = {
+  InvalidMnemonic: "mnemonic is not a recovery phrase: a word is missing, misspelled or out of place",
 };
 
-/** What full-service calls the errors whose ids its clients read out of the text. */
-const SERVER_ERRORS: Partial<Record<string, string>> = {
-  AccountExists: "AccountAlreadyExists",
-  AccountNotFound: "AccountNotFound",
-  AddressNotFound: "AssignedSubaddressNotFound",
-  TransactionLogNotFound: "TransactionLogNotFound",
-  TxoNotFound: "TxoNotFound",
-};
-
-function serverError({ name, code, data }: CodedError<string>): string {
-  const known = SERVER_ERRORS[code];
-  return known === undefined ? `${name}(${code})` : `Database(${known}("${data.id ?? ""}"))`;
+function detailsOf(explanation: string, equivalent: FullServiceError | undefined): string {
+  if (equivalent === undefined || explanation.startsWith(equivalent.details)) return explanation;
+  return `${equivalent.details.trimEnd()} (${explanation})`;
 }

@@ -328,7 +328,12 @@ describe("the ledger", () => {
 describe("the service", () => {
   test("tells how far it is, and what it is", async () => {
     await inStep(engine, ledger);
-    expect((await call("get_wallet_status")).wallet_status.is_synced_all).toBe(true);
+    await expect
+      .poll(() => call("get_wallet_status"))
+      .toMatchObject({
+        wallet_status: { is_synced_all: true },
+        sync_status: { state: "synced", blocks_behind: "0" },
+      });
     expect((await call("get_network_status")).network_status.fees[0]).toBe(FEE.toString());
     expect((await call("get_token_metadata")).verified).toBe(true);
     expect((await call("version")).number).toEqual(["1", "2", "3", "pre.0"]);

@@ -171,6 +171,9 @@ const blocks: Members = {
   watcher_infos: listOf(watcherInfo),
 };
 
+/** An addition of this service. */
+const syncStatus = members({ state: "text", blocks_behind: "decimal", lag_seconds: "decimal" });
+
 const networkStatus = members({
   ...{ network_block_height: "decimal", local_block_height: "decimal", local_num_txos: "decimal" },
   ...{ fees: mapOf("decimal"), block_version: "decimal", max_tombstone_blocks: "decimal" },
@@ -264,7 +267,7 @@ export const FULL_SERVICE_RESULTS: Readonly<Record<string, Fact>> = {
   }),
   get_mc_protocol_transaction: members({ transaction: tx }),
   get_mc_protocol_txo: members({ txo: txOut }),
-  get_network_status: members({ network_status: networkStatus }),
+  get_network_status: members({ network_status: networkStatus, sync_status: syncStatus }),
   get_recent_blocks: members({ ...blocks, network_status: networkStatus }),
   get_token_metadata: members({ verified: "bool", metadata: "text" }),
   get_transaction_log: ofLog,
@@ -281,6 +284,7 @@ export const FULL_SERVICE_RESULTS: Readonly<Record<string, Fact>> = {
       ...{ network_block_height: "decimal", local_block_height: "decimal", is_synced_all: "bool" },
       ...{ min_synced_block_index: "decimal", balance_per_token: balances },
     }),
+    sync_status: syncStatus,
   }),
   import_account: ofAccount,
   import_account_from_legacy_root_entropy: ofAccount,

@@ -128,8 +128,10 @@ export class AccountTxos {
   }
 
   balances(fees: ReadonlyMap<bigint, bigint>, subaddress?: bigint): ReadonlyMap<bigint, TokenBalance> {
-    const list = subaddress === undefined ? this.#all : this.#bySubaddress.get(subaddress);
-    return list?.sheet.balances(fees) ?? new Map();
+    const { sheet } = this.#all;
+    if (subaddress === undefined) return sheet.balances(fees);
+    // As in full-service, a subaddress reports every token of its account, even with a zero balance.
+    return (this.#bySubaddress.get(subaddress)?.sheet ?? new BalanceSheet()).balances(fees, sheet.tokenIds);
   }
 
   /** In the order of the ledger, or against it. */
@@ -143,11 +145,6 @@ export class AccountTxos {
       const txo = txos[filter.newestFirst ? to - 1 - i : from + i]!;
       if (isWanted(txo, filter)) yield txo;
     }
-  }
-
-  /** Whether money of a subaddress was spent in a block. */
-  wasSpentFrom(subaddress: bigint, blockIndex: BlockIndex): boolean {
-    return (this.#bySubaddress.get(subaddress)?.sorted ?? []).some((txo) => txo.spentIn === blockIndex);
   }
 
   #count(txo: OwnTxo, change: "add" | "remove"): void {

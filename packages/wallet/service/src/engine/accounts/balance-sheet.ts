@@ -28,11 +28,16 @@ export class BalanceSheet {
     if (isSpendable(standing)) spendable.remove(value);
   }
 
-  /** @param fees of a payment, by token id; nothing for those that are not there */
-  balances(fees: ReadonlyMap<bigint, bigint>): ReadonlyMap<bigint, TokenBalance> {
-    const tokens = [...this.#tokens].sort(([a], [b]) => Number(a > b) - Number(a < b));
+  /** The tokens that were ever counted, in ascending order. */
+  get tokenIds(): readonly bigint[] {
+    return [...this.#tokens.keys()].sort((a, b) => Number(a - b));
+  }
+
+  /** Returns the balances by token id. `fees` holds the transaction fee of each token; a missing fee counts as 0. */
+  balances(fees: ReadonlyMap<bigint, bigint>, tokenIds = this.tokenIds): ReadonlyMap<bigint, TokenBalance> {
     return new Map(
-      tokens.map(([tokenId, { sums, spendable }]) => {
+      tokenIds.map((tokenId) => {
+        const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
         const payable = spendable.largest(MAX_INPUTS) - (fees.get(tokenId) ?? 0n);
         return [tokenId, { ...sums, maxSpendable: payable > 0n ? payable : 0n }];
       }),
@@ -42,15 +47,19 @@ export class BalanceSheet {
   #sumsOf(tokenId: bigint): TokenSums {
     let sums = this.#tokens.get(tokenId);
     if (sums === undefined) {
-      const nothing = { unverified: 0n, unspent: 0n, pending: 0n, spent: 0n, secreted: 0n, orphaned: 0n };
-      sums = { sums: nothing, spendable: new SortedValues() };
+      sums = emptySums();
       this.#tokens.set(tokenId, sums);
     }
     return sums;
   }
 }
 
-/** As full-service has it: what may be spent counts, too. */
+function emptySums(): TokenSums {
+  const sums = { unverified: 0n, unspent: 0n, pending: 0n, spent: 0n, secreted: 0n, orphaned: 0n };
+  return { sums, spendable: new SortedValues() };
+}
+
+/** Unverified outputs count toward `maxSpendable`, as in full-service: an unsigned transaction can spend them. */
 function isSpendable(standing: Standing): boolean {
   return standing === "unspent" || standing === "unverified";
 }

@@ -30,9 +30,9 @@ function* txoViews(
   for (const txo of txos.list(filter)) yield () => receivedTxo(owner, txo, logs.made(txo.name));
   const { status, tokenId, subaddressIndex, minReceivedBlockIndex, maxReceivedBlockIndex } = filter;
   const position = [subaddressIndex, minReceivedBlockIndex, maxReceivedBlockIndex, filter.spentBlockIndex];
-  if (position.some((value) => value !== undefined)) return;
+  if (filter.receivedOnly || position.some((value) => value !== undefined)) return;
   for (const log of logs.list({ accountId: owner.id })) {
-    for (const output of [...log.outputs, ...log.change]) {
+    for (const output of status === "secreted" ? log.outputs : [...log.outputs, ...log.change]) {
       if (txos.find(output.txOut.publicKey) !== undefined) continue;
       if (tokenId !== undefined && output.tokenId !== tokenId) continue;
       const txo = madeTxo({ log, output });

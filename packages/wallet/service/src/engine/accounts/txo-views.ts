@@ -1,5 +1,5 @@
 import { Point } from "@mobilecoin-ts/curve";
-import { recoverSharedSecret } from "@mobilecoin-ts/transaction";
+import { type Memo, parseMemo, recoverSharedSecret, TransactionError } from "@mobilecoin-ts/transaction";
 import type { Txo, TxoStatus } from "../engine.ts";
 import type { MadeOutput } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
@@ -30,8 +30,21 @@ export function receivedTxo(
     get sharedSecret() {
       return recoverSharedSecret(keys.viewPrivateKey, Point.decode(txOut.publicKey));
     },
-    memo: state === "unclaimed" ? undefined : output.memo,
+    memo: state === "unclaimed" ? undefined : (output.memo ?? (made && ownMemo(output.memoPayload))),
   };
+}
+
+/**
+ * Parses the memo of an output that this service built. The SDK hides a destination memo outside the change subaddress, where
+ * any sender could forge one, but that is where the change of a `spend_subaddress` payment goes.
+ */
+function ownMemo(payload: Uint8Array): Memo | undefined {
+  try {
+    return parseMemo(payload);
+  } catch (error) {
+    if (error instanceof TransactionError) return undefined;
+    throw error;
+  }
 }
 
 /** An output that an account made for others, or that no block holds yet. */

@@ -1,3 +1,4 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type LedgerAccess, OutputLookup, type PaymentAccess, type ProvenTxOut } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
@@ -61,12 +62,19 @@ export class LedgerLookups implements LedgerReads {
   async #placeOf(publicKey: Uint8Array): Promise<bigint> {
     const index = await this.#outputs.txOutIndex(publicKey);
     if (index !== undefined) return index;
-    throw new WalletServiceError("TxoNotFound", "the ledger has no output of this public key");
+    throw notInLedger(publicKey);
   }
 
   #heights() {
     return ("heights" in this.#network && this.#network.heights?.()) || this.#network.networkState();
   }
+}
+
+/** Returns the error for a public key that no output in the ledger has. */
+export function notInLedger(publicKey: Uint8Array): WalletServiceError {
+  return new WalletServiceError("TxoNotFound", "the ledger has no output with this public key", {
+    data: { id: bytesToHex(publicKey), searched: "ledger" },
+  });
 }
 
 function noBlock(index: bigint, reason: string): WalletServiceError {

@@ -41,6 +41,8 @@ export interface TxoFilter extends Page {
   readonly maxReceivedBlockIndex?: BlockIndex;
   /** Spent in this block. */
   readonly spentBlockIndex?: BlockIndex;
+  /** Excludes outputs that the account created but has not received. */
+  readonly receivedOnly?: boolean;
   /** The last received first; those that no block holds yet stay last. */
   readonly newestFirst?: boolean;
 }

@@ -1,6 +1,5 @@
-import { ViewAccountKey } from "@mobilecoin-ts/account";
+import { type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { base64 } from "@scure/base";
 import type { AccountOptions, ImportedKeys, ServiceAccount, WalletEngine } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
@@ -10,13 +9,13 @@ import { known } from "../values/known.ts";
 import type { Parameter, ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
 import { address, bool, decimal, hex, integer, model, object, text } from "../values/results.ts";
+import { hasSameKeys } from "./addresses.ts";
+import { fogInfoOf, fogInfoParameter } from "./fog-info.ts";
 
-/** As the Fog of an account is described to it: empty texts stand for none. */
-const fogInfo = take.object({
-  reportUrl: take.code,
-  reportId: take.optional(take.code),
-  authoritySpki: take.text,
-});
+/** Every account has subaddresses 0 and 1, as in full-service. */
+const MIN_NEXT_SUBADDRESS = 2n;
+/** An import derives every earlier subaddress, and blocks other imports while it does. */
+const MAX_NEXT_SUBADDRESS = 10_000_000n;
 
 const creation = {
   name: take.optional(take.text),
@@ -27,16 +26,42 @@ const firstBlockIndex = take.optional(take.u64);
 
 const importing = { ...creation, firstBlockIndex, nextSubaddressIndex: take.optional(take.u64) };
 
-const withFog = { fogInfo: take.optional(fogInfo) };
+const withFog = { fogInfo: take.optional(fogInfoParameter) };
 
 type Importing = Partial<ValuesOf<typeof importing & typeof withFog>>;
 
-/** Returns the options of a new or imported account. */
-export function accountOptions({ fogInfo: fog, ...others }: Importing): AccountOptions {
-  const options = known(others);
-  if (fog === undefined || fog.reportUrl === "") return options;
-  const { reportUrl, reportId = "", authoritySpki } = fog;
-  return { ...options, fog: { reportUrl, reportId, authoritySpki: base64.decode(authoritySpki) } };
+/** Returns the options of a new or imported account. @throws RpcError `InvalidParams` */
+export function accountOptions({
+  fogInfo,
+  nextSubaddressIndex: next = 0n,
+  ...others
+}: Importing): AccountOptions {
+  if (next > MAX_NEXT_SUBADDRESS) {
+    throw new RpcError(
+      "InvalidParams",
+      `next_subaddress_index must be at most ${MAX_NEXT_SUBADDRESS}, got ${next}`,
+    );
+  }
+  const nextSubaddressIndex = next > MIN_NEXT_SUBADDRESS ? next : MIN_NEXT_SUBADDRESS;
+  return known({ ...others, nextSubaddressIndex, fog: fogInfo && fogInfoOf(fogInfo) });
+}
+
+/** Returns the keys of a view-only account. @throws RpcError `InvalidParams` if the address does not match them */
+function viewOnlyKeys(
+  viewAccountKey: ViewAccountKey,
+  fogEnabled: boolean,
+  address: PublicAddress | undefined,
+): ImportedKeys {
+  const invalid = (problem: string) => new RpcError("InvalidParams", `default_public_address ${problem}`);
+  const hasFog = address !== undefined && address.fogReportUrl !== "";
+  if (fogEnabled && (!hasFog || address.fogAuthoritySig.length === 0)) {
+    throw invalid("must be the account's Fog address if fog_enabled is true");
+  }
+  if (hasFog && !fogEnabled) throw invalid("is a Fog address, so fog_enabled must be true");
+  if (address !== undefined && !hasSameKeys(address, viewAccountKey.defaultSubaddress)) {
+    throw invalid("is not the main address of view_private_key and spend_public_key");
+  }
+  return hasFog ? { viewAccountKey, mainAddress: address } : { viewAccountKey };
 }
 
 const importKeys = async (engine: WalletEngine, keys: ImportedKeys, importing: Importing) => ({
@@ -97,25 +122,25 @@ const importRequest = model(
 
 export const accountKeyMethods = [
   method("create_account", {
-    summary: "Makes an account of 24 new words.",
+    summary: "Creates an account with a new 24-word recovery phrase.",
     params: { ...creation, ...withFog },
     result: { account: accountModel },
     run: async ({ engine }, params) => ({ account: await engine.createAccount(accountOptions(params)) }),
   }),
   method("import_account", {
-    summary: "Takes an account by its words.",
+    summary: "Imports an account from its recovery phrase.",
     params: { mnemonic: take.code, ...importing, ...withFog },
     result: { account: accountModel },
     run: ({ engine }, { mnemonic, ...params }) => importKeys(engine, { mnemonic }, params),
   }),
   method("import_account_from_legacy_root_entropy", {
-    summary: "Takes an account by the 32 bytes that old accounts were made from.",
+    summary: "Imports a legacy account from its 32 bytes of root entropy.",
     params: { entropy: take.bytes32, ...importing, ...withFog },
     result: { account: accountModel },
     run: ({ engine }, { entropy, ...params }) => importKeys(engine, { rootEntropy: entropy }, params),
   }),
   method("import_view_only_account", {
-    summary: "Watches an account whose spend key stays elsewhere.",
+    summary: "Imports a view-only account, whose spend key stays elsewhere.",
     params: {
       viewPrivateKey: key("a private key", Scalar.fromBytes),
       spendPublicKey: key("a public key", Point.decode),
@@ -125,38 +150,37 @@ export const accountKeyMethods = [
     },
     result: { account: accountModel },
     run({ engine }, { viewPrivateKey, spendPublicKey, fogEnabled, defaultPublicAddress, ...params }) {
-      if (fogEnabled && defaultPublicAddress === undefined) {
-        throw new RpcError(
-          "InvalidParams",
-          "default_public_address is missing, which an account with Fog needs",
-        );
-      }
       const viewAccountKey = new ViewAccountKey(viewPrivateKey, spendPublicKey);
-      const mainAddress = fogEnabled ? defaultPublicAddress : undefined;
-      const keys = mainAddress === undefined ? { viewAccountKey } : { viewAccountKey, mainAddress };
-      return importKeys(engine, keys, params);
+      return importKeys(engine, viewOnlyKeys(viewAccountKey, fogEnabled, defaultPublicAddress), params);
     },
   }),
   method("import_view_only_account_from_hardware_wallet", {
     summary:
-      "Refuses: no device is connected to the service. import_view_only_account takes the keys that a device tells.",
+      "Always fails, because hardware wallets are not supported; pass the view keys to import_view_only_account.",
     params: { ...creation, firstBlockIndex, ...withFog },
     result: { account: accountModel },
     run() {
       throw new RpcError(
         "Unavailable",
         "no hardware wallet is connected to this service; read the view keys from it, and import them with import_view_only_account",
+        {
+          fullService: {
+            serverError: "HardwareWalletService(NoHardwareWalletsFound)",
+            details: "Error with the HardwareWalletService",
+          },
+        },
       );
     },
   }),
   method("create_view_only_account_import_request", {
-    summary: "Writes the request by which another service watches an account.",
+    summary: "Returns the request that imports an account into another service as view-only.",
     params: { accountId: take.code },
     result: { jsonRpcRequest: importRequest },
     run: ({ engine }, { accountId }) => ({ jsonRpcRequest: engine.account(accountId) }),
   }),
   method("export_account_secrets", {
-    summary: "Tells the words and private keys of an account: whoever has them has its money.",
+    summary:
+      "Returns the recovery phrase and private keys of an account, which give full control of its funds.",
     params: { accountId: take.code },
     result: { accountSecrets: accountSecretsModel },
     run({ engine }, { accountId }) {

@@ -1,6 +1,7 @@
 import { method } from "../method.ts";
 import { accountModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
+import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
 import { bool, decimal, listOf, mapOf, text } from "../values/results.ts";
 import { settled } from "./settled.ts";
@@ -15,21 +16,15 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       localBlockHeight: decimal,
       balancePerToken: balancesModel,
     },
-    run({ engine }, { accountId }) {
-      const account = settled(engine, accountId);
-      const { network, local } = engine.heights;
-      return {
-        account,
-        networkBlockHeight: network,
-        localBlockHeight: local,
-        balancePerToken: account.balances(),
-      };
+    run(context, { accountId }) {
+      const account = settled(context.engine, accountId);
+      return { account, ...blockHeights(context), balancePerToken: account.balances() };
     },
   });
 
 export const accountMethods = [
   method("get_accounts", {
-    summary: "Lists the accounts, the oldest first.",
+    summary: "Lists the accounts, oldest first.",
     params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
     result: { accountIds: listOf(text), accountMap: mapOf(accountModel) },
     run({ engine }, { offset, limit }) {
@@ -41,13 +36,10 @@ export const accountMethods = [
       };
     },
   }),
-  accountStatus(
-    "get_account_status",
-    "Tells an account, its balances by token, and how far the ledger is read.",
-  ),
-  accountStatus("get_balance", "Tells the same as get_account_status."),
+  accountStatus("get_account_status", "Returns an account, its balances by token and its sync progress."),
+  accountStatus("get_balance", "An alias of get_account_status."),
   method("update_account_name", {
-    summary: "Names an account anew.",
+    summary: "Renames an account.",
     params: { accountId: take.code, name: take.text },
     result: { account: accountModel },
     async run({ engine }, { accountId, name }) {
@@ -57,7 +49,7 @@ export const accountMethods = [
     },
   }),
   method("set_require_spend_subaddress", {
-    summary: "Has every payment of an account name the subaddress whose money it spends, or no longer.",
+    summary: "Sets whether every payment from an account must specify spend_subaddress.",
     params: { accountId: take.code, requireSpendSubaddress: take.bool },
     result: { account: accountModel },
     async run({ engine }, { accountId, requireSpendSubaddress }) {
@@ -67,7 +59,7 @@ export const accountMethods = [
     },
   }),
   method("resync_account", {
-    summary: "Reads the ledger anew for an account.",
+    summary: "Rescans the ledger for an account.",
     params: { accountId: take.code },
     async run({ engine }, { accountId }) {
       await engine.account(accountId).resync();
@@ -75,7 +67,7 @@ export const accountMethods = [
     },
   }),
   method("remove_account", {
-    summary: "Forgets an account, its keys, addresses and transaction logs.",
+    summary: "Removes an account with its keys, addresses and transaction logs.",
     params: { accountId: take.code },
     result: { removed: bool },
     async run({ engine }, { accountId }) {

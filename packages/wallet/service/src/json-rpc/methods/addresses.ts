@@ -1,9 +1,12 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { z } from "zod";
 import type { AssignedAddress, WalletEngine } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
 import { method } from "../method.ts";
 import { addressModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
+import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
 import {
   bool,
@@ -19,10 +22,15 @@ import {
 import { pageOver } from "./page-over.ts";
 import { settled } from "./settled.ts";
 
-/** @throws WalletServiceError `AddressNotFound` */
+/** Returns whether two addresses have the same keys, whatever their Fog details. */
+export function hasSameKeys(a: PublicAddress, b: PublicAddress): boolean {
+  return equalBytes(a.viewPublicKey, b.viewPublicKey) && equalBytes(a.spendPublicKey, b.spendPublicKey);
+}
+
+/** Returns the assigned address that has these keys. @throws WalletServiceError `AddressNotFound` */
 export function findAssigned(engine: WalletEngine, address: PublicAddress): AssignedAddress {
   const found = engine.findAddress(address);
-  if (found !== undefined) return found;
+  if (found !== undefined && hasSameKeys(found.address, address)) return found;
   throw new WalletServiceError("AddressNotFound", "no account here has assigned this address", {
     data: { id: formatAddress(address) },
   });
@@ -45,7 +53,7 @@ const detailsModel = model(
 
 export const addressMethods = [
   method("assign_address_for_account", {
-    summary: "Assigns the next address of an account, for one customer, say.",
+    summary: "Assigns the next subaddress of an account, for example to a customer.",
     params: { accountId: take.code, metadata: take.optional(take.text) },
     result: { address: addressModel },
     run: async ({ engine }, { accountId, metadata }) => ({
@@ -53,13 +61,13 @@ export const addressMethods = [
     }),
   }),
   method("get_address", {
-    summary: "Tells whose an assigned address is.",
+    summary: "Returns the account, index and metadata of an assigned address.",
     params: { publicAddressB58: take.address },
     result: { address: addressModel },
     run: ({ engine }, { publicAddressB58 }) => ({ address: findAssigned(engine, publicAddressB58) }),
   }),
   method("get_address_for_account", {
-    summary: "Tells the assigned address of an account with an index.",
+    summary: "Returns the assigned address of an account at a subaddress index.",
     params: { accountId: take.code, index: take.subaddressIndex },
     result: { address: addressModel },
     run: ({ engine }, { accountId, index }) => ({
@@ -67,7 +75,7 @@ export const addressMethods = [
     }),
   }),
   method("get_addresses", {
-    summary: "Lists the assigned addresses of an account, or of all.",
+    summary: "Lists the assigned addresses of one account or of all accounts.",
     params: {
       accountId: take.optional(take.code),
       offset: take.withDefault(take.count, 0),
@@ -82,7 +90,7 @@ export const addressMethods = [
     },
   }),
   method("get_address_status", {
-    summary: "Tells what an assigned address has received, by token.",
+    summary: "Returns the balances of an assigned address, by token.",
     params: { address: take.address },
     result: {
       address: addressModel,
@@ -91,31 +99,30 @@ export const addressMethods = [
       localBlockHeight: decimal,
       balancePerToken: balancesModel,
     },
-    run({ engine }, { address }) {
+    run(context, { address }) {
+      const { engine } = context;
       const assigned = findAssigned(engine, address);
       const account = settled(engine, assigned.accountId);
-      const { network, local } = engine.heights;
       return {
         address: assigned,
         accountBlockHeight: account.nextBlockIndex,
-        networkBlockHeight: network,
-        localBlockHeight: local,
+        ...blockHeights(context),
         balancePerToken: account.balancesOf(assigned.subaddressIndex),
       };
     },
   }),
   method("get_address_details", {
-    summary: "Tells what stands in an address, whosoever it is.",
+    summary: "Decodes any public address.",
     params: { address: take.address },
     result: { details: detailsModel, addressHash: hex },
     run: (_context, { address }) => ({ details: address, addressHash: shortAddressHash(address) }),
   }),
   method("verify_address", {
-    summary: "Tells whether a text is an address.",
-    params: { address: take.code },
+    summary: "Checks whether a string is a public address.",
+    params: { address: z.string("is not a string") },
     result: { verified: bool, addressHash: nullable(hex) },
     run(_context, { address }) {
-      const found = take.readAddress(address);
+      const found = take.address.safeParse(address).data;
       return { verified: found !== undefined, addressHash: found && shortAddressHash(found) };
     },
   }),

@@ -94,7 +94,7 @@ const blueprintParameter = take.object(
 
 export const blueprintMethods = [
   method("build_tx_blueprint", {
-    summary: "Builds a payment to be looked at, which sign_and_submit_tx_blueprint sends.",
+    summary: "Builds a payment for review, which sign_and_submit_tx_blueprint submits.",
     params: { ...orderParameters, ...payeeParameters, ...memoParameters },
     result: { accountId: text, txBlueprintProposal: blueprintModel },
     async run({ engine }, params) {
@@ -108,7 +108,7 @@ export const blueprintMethods = [
     },
   }),
   method("sign_and_submit_tx_blueprint", {
-    summary: "Sends a payment of build_tx_blueprint; as often as one likes, it is made once.",
+    summary: "Submits a payment from build_tx_blueprint; repeating the call never pays twice.",
     params: { txBlueprintProposal: blueprintParameter },
     result: { transactionLog: nullable(transactionLogModel) },
     async run({ engine }, { txBlueprintProposal }) {

@@ -1,10 +1,11 @@
-import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
+import { compareBytes } from "@mobilecoin-ts/crypto";
 import type { Block } from "@mobilecoin-ts/ledger";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { WalletEngine } from "../../engine/engine.ts";
-import { WalletServiceError } from "../../engine/error.ts";
+import { notInLedger } from "../../engine/ledger/ledger-lookups.ts";
 import type { LedgerBlock } from "../../engine/ledger-reads.ts";
 import { RpcError } from "../error.ts";
+import { plainText } from "../full-service-errors.ts";
 import { method } from "../method.ts";
 import { blockContentsModel, blockModel, watcherInfoModel, watcherInfoOf } from "../models/block.ts";
 import { networkStatus, networkStatusModel } from "../models/network-status.ts";
@@ -16,11 +17,13 @@ import { decimal, listOf, nullable, object, text } from "../values/results.ts";
 const MAX_BLOCKS = 100;
 const RECENT_BLOCKS = 10;
 
-/** An excessive limit is reported as `InvalidParams`, as in full-service, and not as a malformed request. */
+const invalidParams = (message: string) =>
+  new RpcError("InvalidParams", message, { fullService: plainText(message) });
+
 const limit = take.count
   .transform((count) => {
     if (count <= MAX_BLOCKS) return count;
-    throw new RpcError("InvalidParams", `limit is more than ${MAX_BLOCKS}`);
+    throw invalidParams(`Limit must be less than or equal to ${MAX_BLOCKS}`);
   })
   .meta({ maximum: MAX_BLOCKS });
 
@@ -57,9 +60,7 @@ const blockList = {
 async function blockOf(engine: WalletEngine, publicKey: Uint8Array): Promise<BlockIndex> {
   const index = await engine.ledger.blockOfTxOut(publicKey);
   if (index !== undefined) return index;
-  throw new WalletServiceError("TxoNotFound", "the ledger has no output with this public key", {
-    data: { id: bytesToHex(publicKey) },
-  });
+  throw notInLedger(publicKey);
 }
 
 const searchResultModel = object({
@@ -100,7 +101,7 @@ const foundIn = (block: WholeBlock) => ({
 
 export const ledgerMethods = [
   method("get_block", {
-    summary: "Tells a block, by its index or by an output in it.",
+    summary: "Returns a block, by its index or by the public key of one of its outputs.",
     params: { blockIndex: take.optional(take.u64), txoPublicKey: take.optional(take.bytes32) },
     result: {
       block: blockModel,
@@ -109,14 +110,15 @@ export const ledgerMethods = [
     },
     async run({ engine }, { blockIndex, txoPublicKey }) {
       if ((blockIndex === undefined) === (txoPublicKey === undefined)) {
-        throw new RpcError("InvalidParams", "exactly one of block_index and txo_public_key has to be given");
+        const both = blockIndex === undefined ? "" : ", not both";
+        throw invalidParams(`Must specify either block_index or txo_public_key${both}`);
       }
       const index = txoPublicKey === undefined ? blockIndex! : await blockOf(engine, txoPublicKey);
       return foundIn(await blockAt(engine, index));
     },
   }),
   method("get_blocks", {
-    summary: `Tells consecutive blocks, at most ${MAX_BLOCKS}.`,
+    summary: `Returns up to ${MAX_BLOCKS} consecutive blocks.`,
     params: { firstBlockIndex: take.u64, limit },
     result: blockList,
     run({ engine }, { firstBlockIndex, limit }) {
@@ -129,7 +131,7 @@ export const ledgerMethods = [
     },
   }),
   method("get_recent_blocks", {
-    summary: "Tells the last blocks, the newest first, and the state of the network.",
+    summary: "Returns the latest blocks, newest first, and the network status.",
     params: { limit: take.withDefault(limit, RECENT_BLOCKS) },
     result: { ...blockList, networkStatus: networkStatusModel },
     async run(context, { limit }) {
@@ -141,7 +143,7 @@ export const ledgerMethods = [
     },
   }),
   method("search_ledger", {
-    summary: "Finds the block of an output by its public key, or of a spent one by its key image.",
+    summary: "Finds the block that contains an output public key or a key image.",
     params: { query: take.text },
     result: { results: listOf(searchResultModel) },
     async run({ engine }, { query }) {
@@ -150,13 +152,13 @@ export const ledgerMethods = [
     },
   }),
   method("get_txo_block_index", {
-    summary: "Tells which block holds an output, whosoever it is.",
+    summary: "Returns the index of the block that contains an output.",
     params: { publicKey: take.bytes32 },
     result: { blockIndex: decimal },
     run: async ({ engine }, { publicKey }) => ({ blockIndex: await blockOf(engine, publicKey) }),
   }),
   method("get_txo_membership_proofs", {
-    summary: "Proves that outputs are in the ledger, for programs that build transactions themselves.",
+    summary: "Returns membership proofs of outputs, for clients that build their own transactions.",
     params: { outputs: take.listOf(txOutParameter, 1000) },
     result: { outputs: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },
     async run({ engine }, { outputs }) {
@@ -168,7 +170,7 @@ export const ledgerMethods = [
     },
   }),
   method("sample_mixins", {
-    summary: "Chooses outputs to hide among, for programs that build transactions themselves.",
+    summary: "Samples ring members, for clients that build their own transactions.",
     params: { numMixins: take.count, excludedOutputs: take.listOf(txOutParameter, 1000) },
     result: { mixins: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },
     async run({ engine }, { numMixins, excludedOutputs }) {

@@ -1,8 +1,9 @@
+import { z } from "zod";
 import type { TokenBalance, WalletEngine } from "../../engine/engine.ts";
 import { method } from "../method.ts";
 import { balancesModel } from "../models/amounts.ts";
-import { networkStatus, networkStatusModel } from "../models/network-status.ts";
-import { bool, decimal, listOf, object, text } from "../values/results.ts";
+import { blockHeights, networkStatus, networkStatusModel } from "../models/network-status.ts";
+import { bool, decimal, listOf, model, object, plain, text } from "../values/results.ts";
 
 /** What all accounts have together. One payment is of one account, so the most that one can pay is that of the richest. */
 export function totalBalances(engine: WalletEngine): ReadonlyMap<bigint, TokenBalance> {
@@ -29,21 +30,32 @@ function sum(a: TokenBalance, b: TokenBalance): TokenBalance {
   };
 }
 
-/** How far the account is that is behind all others. */
-export function knownBlocks({ heights: { network, local }, accounts }: WalletEngine) {
+/** Returns the sync progress of the account that is furthest behind. */
+export function knownBlocks({ heights: { network, local }, accounts, syncStatus }: WalletEngine) {
   let known: bigint = local;
   for (const { nextBlockIndex } of accounts) if (nextBlockIndex < known) known = nextBlockIndex;
   return {
     networkBlockHeight: network,
     localBlockHeight: local,
-    isSyncedAll: known >= network,
+    isSyncedAll: known >= network && syncStatus.isSynced,
     minSyncedBlockIndex: known === 0n ? 0n : known - 1n,
   };
 }
 
+/** This is a separate member of the result, because full-service's clients compare the members of its own objects exactly. */
+const syncStatusModel = model(
+  "SyncStatus",
+  {
+    state: plain(z.enum(["synced", "starting", "unreachable", "ledgerBehind", "scanning"])),
+    blocksBehind: decimal,
+    lagSeconds: decimal,
+  },
+  (status: WalletEngine["syncStatus"]) => ({ ...status, lagSeconds: Math.floor(status.lagSeconds) }),
+);
+
 export const networkMethods = [
   method("get_wallet_status", {
-    summary: "Tells how far all accounts are, and what they have together.",
+    summary: "Returns the sync progress and total balances of all accounts.",
     result: {
       walletStatus: object({
         networkBlockHeight: decimal,
@@ -52,23 +64,32 @@ export const networkMethods = [
         minSyncedBlockIndex: decimal,
         balancePerToken: balancesModel,
       }),
+      syncStatus: syncStatusModel,
     },
-    run: ({ engine }) => ({
-      walletStatus: { ...knownBlocks(engine), balancePerToken: totalBalances(engine) },
+    run: (context) => ({
+      walletStatus: {
+        ...knownBlocks(context.engine),
+        ...blockHeights(context),
+        balancePerToken: totalBalances(context.engine),
+      },
+      syncStatus: context.engine.syncStatus,
     }),
   }),
   method("get_network_status", {
-    summary: "Tells blocks, fees and version of the network.",
-    result: { networkStatus: networkStatusModel },
-    run: async (context) => ({ networkStatus: await networkStatus(context) }),
+    summary: "Returns the block height, fees and block version of the network.",
+    result: { networkStatus: networkStatusModel, syncStatus: syncStatusModel },
+    run: async (context) => ({
+      networkStatus: await networkStatus(context),
+      syncStatus: context.engine.syncStatus,
+    }),
   }),
   method("get_token_metadata", {
-    summary: "Reads the document that names the network's tokens, and checks its signature.",
+    summary: "Fetches the network's token metadata and verifies its signature.",
     result: { verified: bool, metadata: text },
     run: ({ facts }) => facts.tokenMetadata(),
   }),
   method("version", {
-    summary: "Tells the version of the service.",
+    summary: "Returns the version of the service.",
     result: { string: text, number: listOf(text), commit: text },
     run({ facts: { version, commit } }) {
       const [numbers = "", prerelease = ""] = version.split("-", 2);

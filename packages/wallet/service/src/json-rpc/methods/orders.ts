@@ -2,6 +2,7 @@ import { burnAddress, type PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { OrderMemo, ServiceAccount, ServiceOrder, WalletEngine } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
+import { plainText } from "../full-service-errors.ts";
 import { amountParameter } from "../models/amounts.ts";
 import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
@@ -44,7 +45,13 @@ export function payeesOf(params: ValuesOf<typeof payeeParameters>): readonly Pay
   if (payees.length > 0) return payees;
   throw new RpcError(
     "InvalidParams",
-    "nobody is paid: give addresses_and_amounts, or recipient_public_address and amount",
+    "specify addresses_and_amounts, or both recipient_public_address and amount",
+    {
+      fullService: {
+        serverError: "TransactionBuilder(NoRecipient)",
+        details: "Error building transaction: No recipient was specified",
+      },
+    },
   );
 }
 
@@ -53,14 +60,15 @@ export function historyMemo(params: ValuesOf<typeof memoParameters>): OrderMemo 
   return { kind: "history", ...known({ senderSubaddress, paymentRequestId }) };
 }
 
-/** @throws RpcError `InvalidParams` for a memo that has not 64 bytes */
+/** @throws RpcError `InvalidParams` if the memo is not 64 bytes long */
 export function burnOrder({ amount, redemptionMemoHex }: ValuesOf<typeof burnParameters>): {
   readonly payees: readonly Payee[];
   readonly memo: OrderMemo;
 } {
   const redemptionMemo = redemptionMemoHex ?? new Uint8Array(64);
   if (redemptionMemo.length !== 64) {
-    throw new RpcError("InvalidParams", "redemption_memo_hex is not 64 bytes, which are 128 hex digits");
+    const message = `Invalid redemption memo length: ${2 * redemptionMemo.length}. Must be 128 characters (64 bytes).`;
+    throw new RpcError("InvalidParams", message, { fullService: plainText(message) });
   }
   return { payees: [{ to: burnAddress(), amount }], memo: { kind: "burn", redemptionMemo } };
 }
@@ -100,7 +108,10 @@ async function requireBlockVersion(engine: WalletEngine, wanted: bigint | undefi
   if (wanted === undefined) return;
   const { blockVersion } = await engine.networkState();
   if (wanted === BigInt(blockVersion)) return;
-  throw new RpcError("InvalidParams", `block_version is not that of the network, which has ${blockVersion}`);
+  throw new RpcError(
+    "InvalidParams",
+    `block_version must be the network's version, ${blockVersion}, but is ${wanted}`,
+  );
 }
 
 function spendSubaddressOf(
@@ -123,6 +134,11 @@ async function feeOf(
   if (feeValue === undefined && feeTokenId === undefined) return undefined;
   const tokenId = feeTokenId ?? payees.at(-1)?.amount.tokenId ?? 0n;
   const value = feeValue ?? (await engine.networkState()).minimumFees.get(tokenId);
-  if (value === undefined) throw new RpcError("InvalidParams", `no fee can be paid in token ${tokenId}`);
-  return { value, tokenId };
+  if (value !== undefined) return { value, tokenId };
+  throw new RpcError("InvalidParams", "the network does not accept fees in this token", {
+    fullService: {
+      serverError: `DefaultFeeNotFoundForToken(TokenId(${tokenId}))`,
+      details: `No default fee found for token id: ${tokenId}`,
+    },
+  });
 }

@@ -1,13 +1,17 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import {
   checkReceipt,
+  confirmationNumber,
   type MaskedAmount,
   type Receipt,
   receiptMatchesTxOut,
+  recoverSharedSecret,
 } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { Txo, WalletEngine } from "../../engine/engine.ts";
-import { WalletServiceError } from "../../engine/error.ts";
+import { findTxo } from "../../engine/find-txo.ts";
 import { method } from "../method.ts";
 import { txProposalParameter } from "../models/tx-proposal.ts";
 import { txoModel } from "../models/txo.ts";
@@ -76,35 +80,32 @@ export function checkReceiptAt(
 ): CheckedReceipt {
   const { accountId } = findAssigned(engine, address);
   const txo = findTxo(engine, receipt.publicKey);
-  if (txo?.receivedBlockIndex === undefined) return { receiptTransactionStatus: "TransactionPending", txo };
+  const pending = { receiptTransactionStatus: "TransactionPending", txo } as const;
+  if (txo === undefined || (txo.receivedBlockIndex === undefined && txo.status !== "secreted"))
+    return pending;
   const { viewPrivateKey } = settled(engine, accountId).secrets().viewAccountKey;
-  return { receiptTransactionStatus: statusOf(receipt, txo, viewPrivateKey), txo };
+  const status = statusOf(receipt, txo, viewPrivateKey);
+  // The payer's account can reach the block before the payee's does.
+  const isUnscanned = status === "TransactionSuccess" && txo.receivedBlockIndex === undefined;
+  return isUnscanned ? pending : { receiptTransactionStatus: status, txo };
 }
 
-function statusOf(
-  receipt: Receipt,
-  txo: Txo,
-  viewPrivateKey: Parameters<typeof checkReceipt>[1],
-): ReceiptStatus {
-  const checked = checkReceipt(receipt, viewPrivateKey);
-  if (!checked.valid) return checked.reason === "amount" ? "FailedAmountDecryption" : "InvalidConfirmation";
-  if (receiptMatchesTxOut(receipt, txo.txOut)) return "TransactionSuccess";
-  return { AmountMismatch: `Expected: ${checked.amount.value}, Got: ${txo.amount.value}` };
-}
-
-/** Returns the output with this public key, or undefined if no account has it. */
-export function findTxo(engine: WalletEngine, publicKey: Uint8Array): Txo | undefined {
-  try {
-    return engine.txo({ publicKey });
-  } catch (error) {
-    if (error instanceof WalletServiceError && error.code === "TxoNotFound") return undefined;
-    throw error;
+/** Checks the amount before the confirmation number, as full-service does. */
+function statusOf(receipt: Receipt, txo: Txo, viewPrivateKey: Scalar): ReceiptStatus {
+  const confirmation = confirmationNumber(
+    recoverSharedSecret(viewPrivateKey, Point.decode(receipt.publicKey)),
+  );
+  const checked = checkReceipt({ ...receipt, confirmation }, viewPrivateKey);
+  if (!checked.valid) return "FailedAmountDecryption";
+  if (!receiptMatchesTxOut(receipt, txo.txOut)) {
+    return { AmountMismatch: `Expected: ${checked.amount.value}, Got: ${txo.amount.value}` };
   }
+  return equalBytes(confirmation, receipt.confirmation) ? "TransactionSuccess" : "InvalidConfirmation";
 }
 
 export const receiptMethods = [
   method("create_receiver_receipts", {
-    summary: "Writes what the recipients of a transaction watch for it with.",
+    summary: "Creates the receipts with which recipients can track a transaction.",
     params: { txProposal: txProposalParameter },
     result: { receiverReceipts: listOf(receiptModel) },
     run: (_context, { txProposal: { txProto, payloadTxos } }) => ({
@@ -117,7 +118,7 @@ export const receiptMethods = [
     }),
   }),
   method("check_receiver_receipt_status", {
-    summary: "Tells whether what a receipt speaks of has been received.",
+    summary: "Checks whether the output of a receipt was received.",
     params: { address: take.address, receiverReceipt: receiptParameter },
     result: { receiptTransactionStatus: receiptStatusModel, txo: nullable(txoModel) },
     run({ engine }, { address, receiverReceipt: { amount, ...receipt } }) {

@@ -71,7 +71,7 @@ async function findOutput(ledger: LedgerReads, publicKey: Uint8Array): Promise<T
 
 export const reserveMethods = [
   method("validate_proof_of_reserve_sci", {
-    summary: "Tells whether somebody proves to hold an output, and what it is worth.",
+    summary: "Validates a proof of reserve, and returns the amount of its output.",
     params: { sciProto: decoded(signedContingentInputCodec, MAX_PROOF_BYTES) },
     result: {
       status: text,

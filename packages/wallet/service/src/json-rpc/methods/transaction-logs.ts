@@ -22,14 +22,13 @@ export async function confirmationsOf(engine: WalletEngine, logId: string) {
 
 export const transactionLogMethods = [
   method("get_transaction_log", {
-    summary: "Tells what became of a transaction.",
+    summary: "Returns the log of a transaction, including its status.",
     params: { transactionLogId: take.code },
     result: { transactionLog: transactionLogModel },
     run: ({ engine }, { transactionLogId }) => ({ transactionLog: engine.transactionLog(transactionLogId) }),
   }),
   method("get_transaction_logs", {
-    summary:
-      "Lists the transactions of an account, or of all, submitted from one block to another, the last first.",
+    summary: "Lists transaction logs, newest first, optionally by account and by block of submission.",
     params: {
       accountId: take.optional(take.code),
       minBlockIndex: take.optional(take.u64),
@@ -47,7 +46,7 @@ export const transactionLogMethods = [
     },
   }),
   method("get_confirmations", {
-    summary: "Tells by which numbers the recipients of a transaction see who made it.",
+    summary: "Returns the confirmation numbers that prove to recipients who sent a transaction.",
     params: { transactionLogId: take.code },
     result: { confirmations: listOf(confirmationModel) },
     run: async ({ engine }, { transactionLogId }) => ({
@@ -55,7 +54,7 @@ export const transactionLogMethods = [
     }),
   }),
   method("get_mc_protocol_transaction", {
-    summary: "Tells a transaction as nodes get it.",
+    summary: "Returns a transaction in the format that nodes receive.",
     params: { transactionLogId: take.code },
     result: { transaction: txModel },
     async run({ engine }, { transactionLogId }) {

@@ -2,6 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { RpcError } from "../error.ts";
+import { VIEW_ONLY } from "../full-service-errors.ts";
 import { method } from "../method.ts";
 import { transactionLogModel } from "../models/transaction-log.ts";
 import { type SignedTransaction, txProposalModel, txProposalParameter } from "../models/tx-proposal.ts";
@@ -63,6 +64,7 @@ function viewOnly(): RpcError {
   return new RpcError(
     "InvalidParams",
     "the account is view-only; use build_unsigned_transaction and sign the result",
+    { fullService: VIEW_ONLY },
   );
 }
 
@@ -75,8 +77,7 @@ export const transactionMethods = [
       build(await orderOf(engine, params, payeesOf(params), historyMemo(params))),
   }),
   method("build_burn_transaction", {
-    summary:
-      "Builds and signs a transaction that destroys money, with a memo for whoever gives something for it.",
+    summary: "Builds and signs a transaction that burns funds, with an optional redemption memo.",
     params: { ...orderParameters, ...burnParameters },
     result: proposal,
     async run({ engine }, params) {
@@ -85,7 +86,7 @@ export const transactionMethods = [
     },
   }),
   method("build_and_submit_transaction", {
-    summary: "Pays; with an idempotency_key once, however often it is called.",
+    summary: "Builds and submits a payment; retries with the same idempotency_key pay only once.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
     result: { transactionLog: transactionLogModel, txProposal: nullable(txProposalModel) },
     async run({ engine }, { comment, ...params }) {
@@ -94,7 +95,7 @@ export const transactionMethods = [
     },
   }),
   method("submit_transaction", {
-    summary: "Sends a transaction that was built; as often as one likes, it is made once.",
+    summary: "Submits a signed transaction; repeating the call never pays twice.",
     params: submitParameters,
     result: { transactionLog: nullable(transactionLogModel) },
     run: async ({ engine }, params) => ({ transactionLog: await submit(engine, params) }),

@@ -1,6 +1,6 @@
-import { decryptMemo, validateConfirmationNumber, validateSenderMemo } from "@mobilecoin-ts/transaction";
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { validateConfirmationNumber } from "@mobilecoin-ts/transaction";
 import type { Txo, TxoFilter, WalletEngine } from "../../engine/engine.ts";
-import { WalletServiceError } from "../../engine/error.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { txOutModel } from "../models/protocol.ts";
@@ -9,7 +9,6 @@ import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { bool, listOf, mapOf, text } from "../values/results.ts";
 import { findAssigned } from "./addresses.ts";
-import { pageOver } from "./page-over.ts";
 import { settled } from "./settled.ts";
 
 export const TXO_STATUSES = [
@@ -22,23 +21,22 @@ export const TXO_STATUSES = [
   "unverified",
 ] as const satisfies readonly Txo["status"][];
 
-/** Whether the owner of an address made the sender memo of an output. */
-function isSentBy(engine: WalletEngine, txo: Txo, sender: Parameters<typeof validateSenderMemo>[1]): boolean {
-  const { accountId, subaddressIndex, sharedSecret, txOut } = txo;
-  if (accountId === undefined) return false;
-  if (subaddressIndex === undefined || sharedSecret === undefined) {
+/** Returns whether the owner of an address wrote the sender memo of an output. */
+function isSentBy(engine: WalletEngine, txo: Txo, sender: PublicAddress): boolean {
+  if (txo.accountId === undefined) return false;
+  if (txo.subaddressIndex === undefined) {
     throw new RpcError(
       "Unavailable",
       "the output was paid to an address that the account has not assigned yet",
+      {
+        fullService: {
+          serverError: `TxoOrphaned("${txo.id}")`,
+          details: `Unknown subaddress index for txo_id ${txo.id}. Can't validate.`,
+        },
+      },
     );
   }
-  const { accountKey } = engine.account(accountId).secrets();
-  if (accountKey === undefined) {
-    throw new WalletServiceError("ViewOnly", "the memo can be checked only where the account's spend key is");
-  }
-  const payload = decryptMemo(txOut.eMemo, sharedSecret);
-  const viewPrivateKey = accountKey.subaddressViewPrivateKey(subaddressIndex);
-  return validateSenderMemo(payload, sender, viewPrivateKey, txOut.publicKey);
+  return engine.account(txo.accountId).isSenderOf(txo, sender);
 }
 
 const txoQuery = {
@@ -52,34 +50,62 @@ const txoQuery = {
   limit: take.optional(take.count),
 };
 
-/** Lists the outputs of an address, of an account or of all accounts, newest first. */
+/**
+ * Lists the outputs that an address, an account or all accounts received, newest first. As in full-service, outputs sent to
+ * others appear only under the statuses `created` and `secreted`, and at the end of the list for all accounts without a status.
+ */
 export function findTxos(
   engine: WalletEngine,
   query: Partial<take.ValuesOf<typeof txoQuery>>,
 ): readonly Txo[] {
-  const { accountId, address, offset = 0, limit, ...filter } = query;
+  const { accountId, address, offset = 0, limit = Number.POSITIVE_INFINITY, ...filter } = query;
   const assigned = address && findAssigned(engine, address);
   const owner = assigned?.accountId ?? accountId;
   const accounts = owner === undefined ? engine.accounts : [settled(engine, owner)];
-  const wanted = { ...filter, subaddressIndex: assigned?.subaddressIndex, newestFirst: true };
-  return pageOver(accounts, { offset, limit }, (account, page) =>
-    account.txos({ ...(known(wanted) satisfies TxoFilter), ...page }),
-  );
+  const wanted: TxoFilter = known({
+    ...filter,
+    subaddressIndex: assigned?.subaddressIndex,
+    newestFirst: true,
+  });
+  const end = offset + limit;
+  if (filter.status === "created" || filter.status === "secreted") {
+    const sent = accounts.flatMap((account) => account.txos({ ...wanted, limit: end })).slice(offset, end);
+    // The payee may be another account of this service, which knows more about the output.
+    return sent.map(({ txOut: { publicKey } }) => engine.txo({ publicKey }));
+  }
+  const received = { ...wanted, receivedOnly: true };
+  if (owner !== undefined) return accounts.flatMap((account) => account.txos({ ...received, offset, limit }));
+  const found = accounts.flatMap((account) => account.txos({ ...received, limit: end })).sort(newestFirst);
+  if (filter.status !== undefined || found.length >= end) return found.slice(offset, end);
+  const isExternal = ({ accountId, txOut: { publicKey } }: Txo) =>
+    accountId === undefined && engine.txo({ publicKey }).accountId === undefined;
+  return found
+    .concat(accounts.flatMap((account) => account.txos(wanted).filter(isExternal)))
+    .slice(offset, end);
+}
+
+function newestFirst({ receivedBlockIndex: a = 0n }: Txo, { receivedBlockIndex: b = 0n }: Txo): number {
+  return Number(b - a);
 }
 
 export const txoMethods = [
   method("get_txo", {
-    summary: "Tells an output of the accounts, by its id or public key.",
+    summary: "Returns an output, by its id or public key.",
     params: { txoId: take.optional(take.code), txoPublicKey: take.optional(take.bytes32) },
     result: { txo: txoModel },
     run({ engine }, { txoId: id, txoPublicKey: publicKey }) {
       if (id !== undefined && publicKey === undefined) return { txo: engine.txo({ id }) };
       if (publicKey !== undefined && id === undefined) return { txo: engine.txo({ publicKey }) };
-      throw new RpcError("InvalidParams", "exactly one of txo_id and txo_public_key has to be given");
+      throw new RpcError("InvalidParams", "specify exactly one of txo_id and txo_public_key", {
+        fullService: {
+          serverError: 'InvalidQuery("")',
+          details: "Query is missing required parameters or has inconsistent parameters",
+        },
+      });
     },
   }),
   method("get_txos", {
-    summary: "Lists the outputs of an address, of an account, or of all, the last received first.",
+    summary: "Lists the outputs of an address, of an account or of all accounts, newest first.",
     params: txoQuery,
     result: { txoIds: listOf(text), txoMap: mapOf(txoModel) },
     run({ engine }, query) {
@@ -88,13 +114,13 @@ export const txoMethods = [
     },
   }),
   method("get_mc_protocol_txo", {
-    summary: "Tells an output of the accounts as it stands in the ledger.",
+    summary: "Returns an output in the format of the ledger.",
     params: { txoId: take.code },
     result: { txo: txOutModel },
     run: ({ engine }, { txoId }) => ({ txo: engine.txo({ id: txoId }).txOut }),
   }),
   method("validate_confirmation", {
-    summary: "Tells whether whoever has a confirmation number made an output.",
+    summary: "Checks that a confirmation number belongs to an output.",
     params: { accountId: take.code, txoId: take.code, confirmation: take.bytes32 },
     result: { validated: bool },
     run({ engine }, { accountId, txoId, confirmation }) {
@@ -104,7 +130,7 @@ export const txoMethods = [
     },
   }),
   method("validate_sender_memo", {
-    summary: "Tells whether the owner of an address sent an output, as its memo says.",
+    summary: "Checks that an output's sender memo was written by the owner of an address.",
     params: { txoId: take.code, senderAddress: take.address },
     result: { validated: bool },
     run: ({ engine }, { txoId, senderAddress }) => ({

@@ -1,4 +1,9 @@
-import type { AccountKey, ViewAccountKey } from "@mobilecoin-ts/account";
+import {
+  type AccountKey,
+  mnemonicEntropy,
+  mnemonicFromEntropy,
+  type ViewAccountKey,
+} from "@mobilecoin-ts/account";
 import { base64 } from "@scure/base";
 import type { AccountSecrets, ServiceAccount } from "../../engine/engine.ts";
 import { bool, decimal, hex, model, nullable, text, wrappedHex } from "../values/results.ts";
@@ -48,7 +53,8 @@ export const accountSecretsModel = model(
     accountId: account.id,
     name: secrets.name,
     entropy: secrets.rootEntropy,
-    mnemonic: secrets.mnemonic,
+    // The phrase is stored as it was typed, which other wallets may not accept.
+    mnemonic: secrets.mnemonic && mnemonicFromEntropy(mnemonicEntropy(secrets.mnemonic)),
     keyDerivationVersion: account.keyDerivationVersion,
     accountKey: secrets.accountKey,
     viewAccountKey: secrets.accountKey === undefined ? secrets.viewAccountKey : undefined,

@@ -14,7 +14,15 @@ const fields = {
 
 export const networkStatusModel = object(fields);
 
-/** As of now. @throws SdkError `NodeUnavailable` */
+/** Returns the block counts of the network and of the local ledger. Clients detect offline mode by a network height of 0. */
+export function blockHeights({ engine: { heights }, facts }: MethodContext) {
+  return {
+    networkBlockHeight: facts.network.offline ? 0n : heights.network,
+    localBlockHeight: heights.local,
+  };
+}
+
+/** Queries the current state of the network. @throws SdkError `NodeUnavailable` */
 export async function networkStatus({ engine, facts }: MethodContext): Promise<WrittenBy<typeof fields>> {
   const { blockCount, txOutCount, minimumFees, blockVersion } = await engine.networkState();
   const { offline = false } = facts.network;

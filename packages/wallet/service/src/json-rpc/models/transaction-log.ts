@@ -33,7 +33,7 @@ export const transactionLogModel = model(
     finalizedBlockIndex: nullable(decimal),
     status: plain(
       z
-        .enum(["built", "signed", "pending", "succeeded", "failed"])
+        .enum(["built", "pending", "succeeded", "failed"])
         .describe(
           "`failed` is final: the transaction can never be in the ledger, and the money may be paid again.",
         ),
@@ -53,7 +53,8 @@ export const transactionLogModel = model(
     submittedBlockIndex: log.submittedBlockIndex,
     tombstoneBlockIndex: log.tombstoneBlockIndex,
     finalizedBlockIndex: log.finalizedBlockIndex,
-    status: log.status,
+    // full-service reports every unsubmitted transaction as built, whether or not it is signed.
+    status: log.status === "signed" ? ("built" as const) : log.status,
     // Always null, as full-service has it.
     sentTime: undefined,
     comment: log.comment,

@@ -3,6 +3,7 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { nearestNames } from "@mobilecoin-ts/documents";
 import { z } from "zod";
 import { RpcError } from "../error.ts";
+import { variant } from "../full-service-errors.ts";
 import { jsonName } from "./json.ts";
 import { documentedAs } from "./json-schema.ts";
 
@@ -98,14 +99,14 @@ export function converted<From, To>(
   });
 }
 
-export const address: Parameter<PublicAddress> = converted(
-  code,
-  readAddress,
-  "is not an address: it is incomplete, or has a wrong character",
-).meta({ description: "A public address as a printable code." });
+const NOT_AN_ADDRESS = "is not an address: it is incomplete, or has a wrong character";
+
+export const address: Parameter<PublicAddress> = converted(code, readAddress, NOT_AN_ADDRESS).meta({
+  description: "A public address as a printable code.",
+});
 
 /** Decodes a printable address. Returns undefined if the string is not one. */
-export function readAddress(text: string): PublicAddress | undefined {
+function readAddress(text: string): PublicAddress | undefined {
   try {
     const content = decodePrintable(text);
     return content.kind === "publicAddress" ? content.address : undefined;
@@ -191,5 +192,8 @@ export function parseParams<T>(schema: Parameter<T>, params: unknown): T {
   const parsed = schema.safeParse(params);
   if (parsed.success) return parsed.data;
   const { path = [], message = "is invalid" } = parsed.error.issues[0] ?? {};
-  throw new RpcError("InvalidRequest", `${z.core.toDotPath(["params", ...path])} ${message}`);
+  throw new RpcError("InvalidRequest", `${z.core.toDotPath(["params", ...path])} ${message}`, {
+    fullService:
+      message === NOT_AN_ADDRESS ? variant("InvalidPublicAddress", "Invalid Public Address") : undefined,
+  });
 }

@@ -1,0 +1,65 @@
+import { createPublicKey } from "node:crypto";
+import type { FogInfo } from "@mobilecoin-ts/account";
+import { readServiceUri, WireError } from "@mobilecoin-ts/wire";
+import { base64 } from "@scure/base";
+import { RpcError } from "../error.ts";
+import * as take from "../values/parameters.ts";
+
+const fields = { reportUrl: take.code, reportId: take.optional(take.code), authoritySpki: take.text };
+
+export const fogInfoParameter = take.object(fields);
+
+/**
+ * Validates `fog_info`, because nobody can pay an account whose Fog details are malformed. Values often come from files, so
+ * surrounding whitespace and line breaks in the key are ignored. Returns undefined for an empty URL, which means no Fog.
+ *
+ * @throws RpcError `InvalidParams`, naming the member
+ */
+export function fogInfoOf(given: take.ValuesOf<typeof fields>): FogInfo | undefined {
+  const reportUrl = given.reportUrl.trim();
+  const reportId = given.reportId?.trim() ?? "";
+  const spki = given.authoritySpki.replace(/\s/g, "");
+  if (given.reportUrl === "" || (reportUrl === "" && spki === "")) return undefined;
+  requireReportUrl(reportUrl);
+  if (/\p{C}/u.test(reportId))
+    throw invalid("report_id", "contains a line break or another control character");
+  const authoritySpki = decodeSpki(spki);
+  if (authoritySpki !== undefined) return { reportUrl, reportId, authoritySpki };
+  throw invalid(
+    "authority_spki",
+    "is not a public key; expected the Fog authority's SubjectPublicKeyInfo as DER in base64",
+  );
+}
+
+function requireReportUrl(url: string): void {
+  // The URL parser skips some of these characters, but they would become part of the address.
+  if (/[\s\p{C}]/u.test(url)) throw invalid("report_url", "contains whitespace or a control character");
+  try {
+    readServiceUri("fogReport", url);
+  } catch (error) {
+    if (!(error instanceof WireError)) throw error;
+    throw invalid(
+      "report_url",
+      "is not the URL of a Fog report server; expected fog://HOST or insecure-fog://HOST",
+    );
+  }
+}
+
+/** Returns undefined unless the text is exactly one public key. */
+function decodeSpki(text: string): Uint8Array | undefined {
+  try {
+    const der = base64.decode(text);
+    const encoding = { format: "der", type: "spki" } as const;
+    return createPublicKey({ key: Buffer.from(der), ...encoding })
+      .export(encoding)
+      .equals(der)
+      ? der
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function invalid(member: string, problem: string): RpcError {
+  return new RpcError("InvalidParams", `fog_info.${member} ${problem}`);
+}
