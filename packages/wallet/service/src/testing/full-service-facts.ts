@@ -267,7 +267,7 @@ export const FULL_SERVICE_RESULTS: Readonly<Record<string, Fact>> = {
   }),
   get_mc_protocol_transaction: members({ transaction: tx }),
   get_mc_protocol_txo: members({ txo: txOut }),
-  get_network_status: members({ network_status: networkStatus, sync_status: syncStatus }),
+  get_network_status: members({ network_status: networkStatus }),
   get_recent_blocks: members({ ...blocks, network_status: networkStatus }),
   get_token_metadata: members({ verified: "bool", metadata: "text" }),
   get_transaction_log: ofLog,

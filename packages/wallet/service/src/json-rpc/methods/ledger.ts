@@ -17,13 +17,11 @@ import { decimal, listOf, nullable, object, text } from "../values/results.ts";
 const MAX_BLOCKS = 100;
 const RECENT_BLOCKS = 10;
 
-const invalidParams = (message: string) =>
-  new RpcError("InvalidParams", message, { fullService: plainText(message) });
-
 const limit = take.count
   .transform((count) => {
     if (count <= MAX_BLOCKS) return count;
-    throw invalidParams(`Limit must be less than or equal to ${MAX_BLOCKS}`);
+    const message = `Limit must be less than or equal to ${MAX_BLOCKS}`;
+    throw new RpcError("InvalidParams", message, { fullService: plainText(message) });
   })
   .meta({ maximum: MAX_BLOCKS });
 
@@ -111,7 +109,9 @@ export const ledgerMethods = [
     async run({ engine }, { blockIndex, txoPublicKey }) {
       if ((blockIndex === undefined) === (txoPublicKey === undefined)) {
         const both = blockIndex === undefined ? "" : ", not both";
-        throw invalidParams(`Must specify either block_index or txo_public_key${both}`);
+        throw new RpcError("InvalidParams", "exactly one of them is required", {
+          fullService: plainText(`Must specify either block_index or txo_public_key${both}`),
+        });
       }
       const index = txoPublicKey === undefined ? blockIndex! : await blockOf(engine, txoPublicKey);
       return foundIn(await blockAt(engine, index));

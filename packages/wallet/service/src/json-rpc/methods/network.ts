@@ -77,11 +77,8 @@ export const networkMethods = [
   }),
   method("get_network_status", {
     summary: "Returns the block height, fees and block version of the network.",
-    result: { networkStatus: networkStatusModel, syncStatus: syncStatusModel },
-    run: async (context) => ({
-      networkStatus: await networkStatus(context),
-      syncStatus: context.engine.syncStatus,
-    }),
+    result: { networkStatus: networkStatusModel },
+    run: async (context) => ({ networkStatus: await networkStatus(context) }),
   }),
   method("get_token_metadata", {
     summary: "Fetches the network's token metadata and verifies its signature.",
