@@ -20,16 +20,14 @@ import { decimal, hex, listOf, model, nullable, plain, serialized, wrappedHex } 
 import { findAssigned } from "./addresses.ts";
 import { settled } from "./settled.ts";
 
-const maskedAmountModel = model(
-  "MaskedAmount",
-  {
-    commitment: hex,
-    maskedValue: decimal,
-    maskedTokenId: hex,
-    version: serialized(z.enum(["V1", "V2"]), (version: MaskedAmount["version"]) => `V${version}` as const),
-  },
-  (amount: MaskedAmount) => amount,
-);
+export const maskedAmountFields = {
+  commitment: hex,
+  maskedValue: decimal,
+  maskedTokenId: hex,
+  version: serialized(z.enum(["V1", "V2"]), (version: MaskedAmount["version"]) => `V${version}` as const),
+};
+
+const maskedAmountModel = model("MaskedAmount", maskedAmountFields, (amount: MaskedAmount) => amount);
 
 const receiptModel = model(
   "ReceiverReceipt",

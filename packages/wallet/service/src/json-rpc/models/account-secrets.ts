@@ -26,7 +26,7 @@ const accountKeyModel = model(
   }),
 );
 
-const viewAccountKeyModel = model(
+export const viewAccountKeyModel = model(
   "ViewAccountKey",
   { object: text, viewPrivateKey: wrappedHex, spendPublicKey: wrappedHex },
   ({ viewPrivateKey, spendPublicKey }: ViewAccountKey) => ({

@@ -4,10 +4,10 @@ import { method } from "../method.ts";
 import { findAssigned } from "../methods/addresses.ts";
 import { knownBlocks, totalBalances } from "../methods/network.ts";
 import { settled } from "../methods/settled.ts";
-import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { bool, decimal, listOf, mapOf, object, text } from "../values/results.ts";
-import { accountV1Model, addressV1Model, mobOf } from "./models-v1.ts";
+import { mobBalance } from "./mob.ts";
+import { accountV1Model } from "./models-v1.ts";
 
 const balanceModel = object({
   object: text,
@@ -28,14 +28,14 @@ function balanceOf(
   { nextBlockIndex }: ServiceAccount,
   balances: ReadonlyMap<bigint, TokenBalance>,
 ) {
-  const balance = mobOf(balances);
+  const balance = mobBalance(balances);
   return {
     object: "balance",
     networkBlockHeight: heights.network,
     localBlockHeight: heights.local,
     accountBlockHeight: nextBlockIndex,
     isSynced: nextBlockIndex >= heights.network,
-    unspentPmob: balance.unspent + balance.unverified,
+    unspentPmob: balance.unspent,
     maxSpendablePmob: balance.maxSpendable,
     pendingPmob: balance.pending,
     spentPmob: balance.spent,
@@ -44,21 +44,46 @@ function balanceOf(
   };
 }
 
+const accountList = { accountIds: listOf(text), accountMap: mapOf(accountV1Model) };
+
+const allAccounts = ({ accounts }: WalletEngine) => ({
+  accountIds: accounts.map(({ id }) => id),
+  accountMap: accounts.map((account) => [account.id, account] as const),
+});
+
 export const accountMethodsV1 = [
-  method("create_account", {
-    summary: "Makes an account of 24 new words.",
-    params: { name: take.optional(take.text) },
-    result: { account: accountV1Model },
-    run: async ({ engine }, { name }) => ({ account: await engine.createAccount(known({ name })) }),
+  method("get_all_accounts", {
+    summary: "Lists all accounts, oldest first.",
+    result: accountList,
+    run: ({ engine }) => allAccounts(engine),
   }),
   method("get_account", {
-    summary: "Tells an account.",
+    summary: "Returns an account.",
     params: { accountId: take.code },
     result: { account: accountV1Model },
     run: ({ engine }, { accountId }) => ({ account: engine.account(accountId) }),
   }),
+  method("get_account_status", {
+    summary: "Returns an account and its MOB balance.",
+    params: { accountId: take.code },
+    result: { account: accountV1Model, balance: balanceModel },
+    run({ engine }, { accountId }) {
+      const account = settled(engine, accountId);
+      return { account, balance: balanceOf(engine, account, account.balances()) };
+    },
+  }),
+  method("update_account_name", {
+    summary: "Renames an account.",
+    params: { accountId: take.code, name: take.text },
+    result: { account: accountV1Model },
+    async run({ engine }, { accountId, name }) {
+      const account = engine.account(accountId);
+      await account.rename(name);
+      return { account };
+    },
+  }),
   method("get_balance_for_account", {
-    summary: "Tells what an account has of token 0.",
+    summary: "Returns an account's MOB balance.",
     params: { accountId: take.code },
     result: { balance: balanceModel },
     run({ engine }, { accountId }) {
@@ -67,7 +92,7 @@ export const accountMethodsV1 = [
     },
   }),
   method("get_balance_for_address", {
-    summary: "Tells what an assigned address has of token 0.",
+    summary: "Returns the MOB balance of an assigned address.",
     params: { address: take.address },
     result: { balance: balanceModel },
     run({ engine }, { address }) {
@@ -76,16 +101,8 @@ export const accountMethodsV1 = [
       return { balance: balanceOf(engine, account, account.balancesOf(subaddressIndex)) };
     },
   }),
-  method("assign_address_for_account", {
-    summary: "Assigns the next address of an account.",
-    params: { accountId: take.code, metadata: take.optional(take.text) },
-    result: { address: addressV1Model },
-    run: async ({ engine }, { accountId, metadata }) => ({
-      address: await engine.account(accountId).assignAddress(metadata),
-    }),
-  }),
   method("get_network_status", {
-    summary: "Tells blocks, fee and version of the network.",
+    summary: "Returns the network's block height, minimum MOB fee and block version.",
     result: {
       networkStatus: object({
         object: text,
@@ -109,7 +126,7 @@ export const accountMethodsV1 = [
     },
   }),
   method("get_wallet_status", {
-    summary: "Tells how far all accounts are, and what they have together of token 0.",
+    summary: "Returns all accounts, their sync status and their total MOB balance.",
     result: {
       walletStatus: object({
         object: text,
@@ -122,23 +139,21 @@ export const accountMethodsV1 = [
         totalSpentPmob: decimal,
         totalSecretedPmob: decimal,
         totalOrphanedPmob: decimal,
-        accountIds: listOf(text),
-        accountMap: mapOf(accountV1Model),
+        ...accountList,
       }),
     },
     run({ engine }) {
-      const total = mobOf(totalBalances(engine));
+      const total = mobBalance(totalBalances(engine));
       return {
         walletStatus: {
           ...knownBlocks(engine),
           object: "wallet_status",
-          totalUnspentPmob: total.unspent + total.unverified,
+          totalUnspentPmob: total.unspent,
           totalPendingPmob: total.pending,
           totalSpentPmob: total.spent,
           totalSecretedPmob: total.secreted,
           totalOrphanedPmob: total.orphaned,
-          accountIds: engine.accounts.map(({ id }) => id),
-          accountMap: engine.accounts.map((account) => [account.id, account] as const),
+          ...allAccounts(engine),
         },
       };
     },

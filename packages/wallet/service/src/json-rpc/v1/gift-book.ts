@@ -3,10 +3,10 @@ import type { WalletEngine } from "../../engine/engine.ts";
 import { decimal } from "../../records/shapes.ts";
 import { StoredValue } from "../../records/stored-value.ts";
 
-/** A gift code that was made here. Whoever has the code has the money. */
+/** A gift code that was submitted through this service. Anyone who has the code can claim the funds. */
 export interface KeptGift {
   readonly code: string;
-  /** In smallest units of token 0. */
+  /** In picoMOB. */
   readonly value: bigint;
 }
 
@@ -14,7 +14,7 @@ const gifts: Shape<readonly KeptGift[]> = list(
   struct<KeptGift>({ code: ["code", text], value: ["value", decimal] }),
 );
 
-/** The gift codes of a service, in its engine's store. */
+/** Stores the service's gift codes in the engine's encrypted store. */
 export class GiftBook {
   readonly #gifts: StoredValue<readonly KeptGift[]>;
 
@@ -26,7 +26,7 @@ export class GiftBook {
     return (await this.#gifts.get()) ?? [];
   }
 
-  /** The same gift twice is one. */
+  /** Adds a gift, replacing any entry with the same code. */
   async add(gift: KeptGift): Promise<void> {
     await this.#gifts.update((kept = []) => [...without(kept, gift.code), gift]);
   }

@@ -1,10 +1,11 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ApiClient } from "../../testing/api-client.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
+import { openV1Wallet } from "../../testing/v1-wallet.ts";
 import { METHODS_V1 } from "./methods-v1.ts";
 
-test("gift codes are made, listed, claimed and forgotten, and are in no log", async () => {
+test("a gift code is created, listed, claimed and removed, and never logged", async () => {
   const ledger = ledgerOfStrangers();
   await using engine = await testEngine({ network: ledger });
   const client = new ApiClient(engine, METHODS_V1);
@@ -40,4 +41,101 @@ test("gift codes are made, listed, claimed and forgotten, and are in no log", as
   expect((await client.refusal("get_gift_code", { gift_code_b58 })).data.code).toBe("GiftCodeNotFound");
   await client.refusal("claim_gift_code", { gift_code_b58: `${gift_code_b58}x`, account_id });
   expect(client.output.join("\n")).not.toContain(gift_code_b58.slice(0, 40));
+});
+
+type V1Wallet = Awaited<ReturnType<typeof openV1Wallet>>;
+
+/** Returns the code of a funded gift of 2 MOB. */
+async function fundedGift(wallet: V1Wallet, memo = "tea"): Promise<string> {
+  const { account_id } = await wallet.account([5n * MOB]);
+  const built = await wallet.client.call("build_gift_code", { account_id, value_pmob: `${2n * MOB}`, memo });
+  await wallet.client.call("submit_gift_code", { ...built, from_account_id: account_id });
+  await wallet.synced();
+  return built.gift_code_b58;
+}
+
+test("a claim assigns one labelled address, appears only as received, and cannot be repeated once final", async () => {
+  await using wallet = await openV1Wallet();
+  const { client, ledger } = wallet;
+  const { account_id } = await wallet.account();
+  const claim = { account_id, gift_code_b58: await fundedGift(wallet) };
+
+  const propose = vi.spyOn(ledger, "propose");
+  ledger.fate = "forgotten";
+  const { txo_id } = await client.call("claim_gift_code", claim);
+  expect(await client.call("claim_gift_code", claim)).toEqual({ txo_id });
+  const { main_address: address } = (await client.call("get_account", { account_id })).account;
+  expect((await client.refusal("claim_gift_code", { ...claim, address })).data.code).toBe("GiftUnavailable");
+  ledger.fate = "appended";
+  await ledger.propose(propose.mock.calls[0]![0]);
+  await wallet.synced();
+
+  const { address: assigned } = await client.call("get_address_for_account", { account_id, index: 2 });
+  expect(assigned.metadata).toBe('{"gift_code_memo":"tea"}');
+  const { transaction_log_map } = await client.call("get_transaction_logs_for_account", { account_id });
+  expect(Object.values(transaction_log_map)).toMatchObject([
+    {
+      transaction_log_id: txo_id,
+      direction: "tx_direction_received",
+      assigned_address_id: assigned.public_address,
+    },
+  ]);
+  expect((await client.refusal("claim_gift_code", claim)).data).toMatchObject({
+    code: "GiftUnavailable",
+    server_error: "GiftCodeClaimed",
+  });
+  expect((await client.call("get_account", { account_id })).account.next_subaddress_index).toBe("3");
+});
+
+test("a claim pays the given address, whoever owns it", async () => {
+  await using wallet = await openV1Wallet();
+  await using elsewhere = await openV1Wallet(wallet.ledger);
+  wallet.ledger.validates = true;
+  const claimant = await wallet.account();
+  const { account_id } = claimant;
+  const customer = (await wallet.client.call("assign_address_for_account", { account_id })).address
+    .public_address;
+  const recipients = [
+    [wallet, customer],
+    [wallet, (await wallet.account()).address],
+    [elsewhere, (await elsewhere.account()).address],
+  ] as const;
+  for (const [owner, address] of recipients) {
+    const gift_code_b58 = await fundedGift(wallet);
+    const { txo_id } = await wallet.client.call("claim_gift_code", { account_id, gift_code_b58, address });
+    expect(await owner.unspent(address)).toBe(2n * MOB - FEE);
+    expect((await owner.client.call("get_all_txos_for_address", { address })).txo_ids).toEqual([txo_id]);
+  }
+});
+
+test("a view-only account claims a gift, even one with a long memo", async () => {
+  await using wallet = await openV1Wallet();
+  const viewAccountKey = AccountKey.random().viewAccountKey();
+  const { id: account_id } = await wallet.engine.importAccount({
+    viewAccountKey,
+  });
+  await wallet.client.call("claim_gift_code", {
+    account_id,
+    gift_code_b58: await fundedGift(wallet, "x".repeat(1500)),
+  });
+  expect(await wallet.unspent({ account_id })).toBe(2n * MOB - FEE);
+});
+
+test("a gift code cannot be submitted with another gift's transaction, or claimed before it is funded", async () => {
+  await using wallet = await openV1Wallet();
+  const { client } = wallet;
+  const owner = await wallet.account([5n * MOB, 5n * MOB]);
+  const { account_id } = owner;
+  await client.refusal("build_gift_code", { account_id, value_pmob: `${MOB}`, memo: "€".repeat(9000) });
+  expect(wallet.engine.transactionLogs()).toEqual([]);
+  const build = () => client.call("build_gift_code", { account_id, value_pmob: `${MOB}` });
+  const [{ gift_code_b58 }, { tx_proposal }] = [await build(), await build()];
+  const submission = { from_account_id: account_id, gift_code_b58, tx_proposal };
+  expect((await client.refusal("submit_gift_code", submission)).data.code).toBe("InvalidGift");
+  expect((await client.refusal("claim_gift_code", { account_id, gift_code_b58 })).data).toMatchObject({
+    server_error: "GiftCodeNotYetAvailable",
+    retryable: true,
+  });
+  expect(await client.call("get_all_gift_codes")).toEqual({ gift_codes: [] });
+  expect(await wallet.unspent(owner)).toBe(10n * MOB);
 });

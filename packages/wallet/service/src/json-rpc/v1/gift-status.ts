@@ -4,42 +4,49 @@ import {
   type TransferPayload,
   transferPayloadAccountKey,
 } from "@mobilecoin-ts/account";
-import { compareBytes } from "@mobilecoin-ts/crypto";
-import { Point } from "@mobilecoin-ts/curve";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import {
-  keyImageOf,
-  recoverAmount,
-  recoverOnetimePrivateKey,
-  recoverSharedSecret,
-} from "@mobilecoin-ts/transaction";
+import type { TxOut } from "@mobilecoin-ts/transaction";
 import type { LedgerReads } from "../../engine/ledger-reads.ts";
+import { openUnspentTxOut, type UnspentTxOut } from "../../mobilecoind/unspent-tx-out.ts";
 
-export interface GiftCodeStatus {
-  readonly state: "GiftCodeSubmittedPending" | "GiftCodeAvailable" | "GiftCodeClaimed";
-  /** Undefined while the ledger does not have it. */
-  readonly value: bigint | undefined;
-}
+// A v1 gift code is a transfer code: it contains the keys of a one-time account and names that account's only output.
 
-/** @throws SdkError `InvalidGift`; AccountError for a code that cannot be read */
+export type GiftCodeStatus =
+  | { readonly state: "GiftCodeSubmittedPending"; readonly output: undefined }
+  | { readonly state: "GiftCodeAvailable" | "GiftCodeClaimed"; readonly output: UnspentTxOut };
+
+/** Decodes a transfer code. @throws SdkError `InvalidGift` for another type of code; AccountError for an invalid code */
 export function readTransferCode(code: string): TransferPayload {
   const content = decodePrintable(code);
   if (content.kind === "transferPayload") return content.payload;
-  throw new SdkError("InvalidGift", "this is no gift code of this kind");
+  throw new SdkError(
+    "InvalidGift",
+    "this code is not a transfer code, the type that build_gift_code creates",
+  );
 }
 
-/** What became of the account that a gift code is: its one output is there, was spent, or is still to come. */
+/** Returns the gift's output among `outputs`. @throws SdkError `InvalidGift` if it is missing or the code does not open it */
+export function openGift(payload: TransferPayload, outputs: readonly TxOut[]): UnspentTxOut {
+  const txOut = outputs.find(({ publicKey }) => equalBytes(publicKey, payload.txOutPublicKey));
+  const output = txOut && openUnspentTxOut(transferPayloadAccountKey(payload), txOut, DEFAULT_SUBADDRESS);
+  if (output !== undefined) return output;
+  throw new SdkError(
+    "InvalidGift",
+    "the gift code does not match its transaction; check that it is the right code",
+  );
+}
+
+/** Looks up a gift in the ledger, and throws the error of `openGift`. */
 export async function statusOfGift(ledger: LedgerReads, payload: TransferPayload): Promise<GiftCodeStatus> {
   const blockIndex = await ledger.blockOfTxOut(payload.txOutPublicKey);
-  if (blockIndex === undefined) return { state: "GiftCodeSubmittedPending", value: undefined };
-  const { outputs } = await ledger.block(blockIndex);
-  const output = outputs.find(({ publicKey }) => compareBytes(publicKey, payload.txOutPublicKey) === 0);
-  const account = transferPayloadAccountKey(payload);
-  const sharedSecret = recoverSharedSecret(account.viewPrivateKey, Point.decode(payload.txOutPublicKey));
-  if (output?.maskedAmount === undefined)
-    throw new SdkError("InvalidGift", "the code names no output with an amount");
-  const { value } = recoverAmount(output.maskedAmount, sharedSecret);
-  const spendKey = account.subaddressSpendPrivateKey(DEFAULT_SUBADDRESS);
-  const spentIn = await ledger.spentIn(keyImageOf(recoverOnetimePrivateKey(sharedSecret, spendKey)));
-  return { state: spentIn === undefined ? "GiftCodeAvailable" : "GiftCodeClaimed", value };
+  if (blockIndex === undefined) return { state: "GiftCodeSubmittedPending", output: undefined };
+  const output = openGift(payload, (await ledger.block(blockIndex)).outputs);
+  const spentIn = await ledger.spentIn(output.keyImage);
+  return { state: spentIn === undefined ? "GiftCodeAvailable" : "GiftCodeClaimed", output };
+}
+
+/** Returns the JSON with which full-service labels a gift's transaction log and the address that claims it. */
+export function giftLabel({ memo }: TransferPayload): string {
+  return JSON.stringify({ gift_code_memo: memo });
 }

@@ -1,15 +1,15 @@
-import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import type {
-  AssignedAddress,
-  LoggedOutput,
-  LoggedTxo,
-  ServiceAccount,
-  TokenBalance,
-  TransactionLog,
-} from "../../engine/engine.ts";
-import { address, bool, decimal, hex, listOf, model, nullable, text } from "../values/results.ts";
-
-/** Records of the first version of the API: it knows token 0 alone, and names the kind of each object. */
+import type { ServiceAccount, Txo, TxoStatus } from "../../engine/engine.ts";
+import {
+  address,
+  bool,
+  decimal,
+  mapOf,
+  model,
+  nullable,
+  object,
+  text,
+  wrappedHex,
+} from "../values/results.ts";
 
 export const accountV1Model = model(
   "AccountV1",
@@ -41,77 +41,52 @@ export const accountV1Model = model(
   }),
 );
 
-export const addressV1Model = model(
-  "AddressV1",
-  { object: text, publicAddress: address, accountId: text, metadata: text, subaddressIndex: decimal },
-  ({ address: publicAddress, accountId, comment: metadata, subaddressIndex }: AssignedAddress) => ({
-    ...{ object: "address", publicAddress, accountId, metadata, subaddressIndex },
-  }),
-);
+/** v1 reports the two statuses that it lacks as unspent. */
+const txoStatusV1 = (status: TxoStatus) =>
+  `txo_status_${status === "unverified" || status === "created" ? "unspent" : status}`;
 
-const NOTHING: TokenBalance = {
-  ...{ maxSpendable: 0n, unverified: 0n, unspent: 0n, pending: 0n },
-  ...{ spent: 0n, secreted: 0n, orphaned: 0n },
-};
-
-export function mobOf(balances: ReadonlyMap<bigint, TokenBalance>): TokenBalance {
-  return balances.get(MOB_TOKEN_ID) ?? NOTHING;
-}
-
-const txoV1 = { txoIdHex: text, recipientAddressId: text, valuePmob: decimal, publicKey: text };
-
-const inputV1Model = model("InputV1", txoV1, ({ txoId, amount }: LoggedTxo) => ({
-  ...{ txoIdHex: txoId, recipientAddressId: "", valuePmob: amount.value, publicKey: "" },
-}));
-
-const outputV1Model = model(
-  "OutputV1",
-  { ...txoV1, recipientAddressId: address, publicKey: hex },
-  ({ txoId, recipient, amount, publicKey }: LoggedOutput) => ({
-    ...{ txoIdHex: txoId, recipientAddressId: recipient, valuePmob: amount.value, publicKey },
-  }),
-);
-
-export const transactionLogV1Model = model(
-  "TransactionLogV1",
+export const txoV1Model = model(
+  "TxoV1",
   {
     object: text,
-    transactionLogId: text,
-    direction: text,
-    isSentRecovered: nullable(bool),
-    accountId: text,
-    inputTxos: listOf(inputV1Model),
-    outputTxos: listOf(outputV1Model),
-    changeTxos: listOf(outputV1Model),
-    assignedAddressId: nullable(address),
+    txoIdHex: text,
     valuePmob: decimal,
-    feePmob: decimal,
-    submittedBlockIndex: nullable(decimal),
-    finalizedBlockIndex: nullable(decimal),
-    status: text,
-    sentTime: nullable(text),
-    comment: text,
-    failureCode: nullable(decimal),
-    failureMessage: nullable(text),
+    recipientAddressId: nullable(text),
+    receivedBlockIndex: nullable(decimal),
+    spentBlockIndex: nullable(decimal),
+    isSpentRecovered: bool,
+    receivedAccountId: nullable(text),
+    mintedAccountId: nullable(text),
+    accountStatusMap: mapOf(object({ txoType: text, txoStatus: text })),
+    targetKey: wrappedHex,
+    publicKey: wrappedHex,
+    eFogHint: wrappedHex,
+    subaddressIndex: nullable(decimal),
+    assignedAddress: nullable(text),
+    keyImage: nullable(wrappedHex),
+    confirmation: nullable(wrappedHex),
   },
-  (log: TransactionLog) => ({
-    object: "transaction_log",
-    transactionLogId: log.id,
-    direction: "tx_direction_sent",
-    isSentRecovered: undefined,
-    accountId: log.accountId,
-    inputTxos: log.inputs,
-    outputTxos: log.outputs,
-    changeTxos: log.change,
-    assignedAddressId: log.outputs[0]?.recipient,
-    valuePmob: log.values.get(MOB_TOKEN_ID) ?? 0n,
-    feePmob: log.fee.value,
-    submittedBlockIndex: log.submittedBlockIndex,
-    finalizedBlockIndex: log.finalizedBlockIndex,
-    status: `tx_status_${log.status === "signed" ? "built" : log.status}`,
-    sentTime: undefined,
-    comment: log.comment,
-    failureCode: undefined,
-    failureMessage: undefined,
+  (txo: Txo) => ({
+    object: "txo",
+    txoIdHex: txo.id,
+    valuePmob: txo.amount.value,
+    receivedBlockIndex: txo.receivedBlockIndex,
+    spentBlockIndex: txo.spentBlockIndex,
+    receivedAccountId: txo.accountId,
+    accountStatusMap:
+      txo.accountId === undefined
+        ? []
+        : [[txo.accountId, { txoType: "txo_type_received", txoStatus: txoStatusV1(txo.status) }] as const],
+    targetKey: txo.txOut.targetKey,
+    publicKey: txo.txOut.publicKey,
+    eFogHint: txo.txOut.eFogHint,
+    subaddressIndex: txo.subaddressIndex,
+    keyImage: txo.keyImage,
+    confirmation: txo.confirmationNumber,
+    // full-service never sets these fields.
+    recipientAddressId: undefined,
+    isSpentRecovered: false,
+    mintedAccountId: undefined,
+    assignedAddress: undefined,
   }),
 );

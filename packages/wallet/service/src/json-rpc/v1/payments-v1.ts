@@ -1,78 +1,132 @@
+import { DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import type { WalletEngine } from "../../engine/engine.ts";
+import type { ServiceOrder, WalletEngine } from "../../engine/engine.ts";
+import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
+import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
-import { type AccountOrder, orderOf, payeesOf } from "../methods/orders.ts";
+import { type AccountOrder, orderOf } from "../methods/orders.ts";
 import { buildAndSubmit, buildSigned } from "../methods/transactions.ts";
-import { logIdOf } from "../models/tx-proposal.ts";
-import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
 import { nullable, text } from "../values/results.ts";
-import { transactionLogV1Model } from "./models-v1.ts";
-import { paidPublicKeys, txProposalV1Model, txProposalV1Parameter } from "./tx-proposal-v1.ts";
+import { inMob } from "./mob.ts";
+import { sentLog, transactionLogV1Model } from "./transaction-log-v1.ts";
+import { txProposalV1Model, txProposalV1Parameter } from "./tx-proposal-v1.ts";
 
-const paymentParameters = {
+/** A transaction has at most 16 outputs, one of which is change. */
+const MAX_PAYEES = 15;
+
+const termParameters = { fee: take.optional(take.u64), tombstoneBlock: take.optional(take.u64) };
+
+/** The parameters that payments and gift codes share. */
+export const orderParametersV1 = {
   accountId: take.code,
-  addressesAndValues: take.withDefault(take.listOf(take.pairOf(take.address, take.u64), 15), []),
-  recipientPublicAddress: take.optional(take.address),
-  valuePmob: take.optional(take.u64),
   inputTxoIds: take.optional(take.listOf(take.code, 16)),
-  fee: take.optional(take.u64),
-  tombstoneBlock: take.optional(take.u64),
+  ...termParameters,
   maxSpendableValue: take.optional(take.u64),
 };
 
-const inMob = (value: bigint) => ({ value, tokenId: MOB_TOKEN_ID });
+const idempotencyKey = take.optional(take.code);
 
-function paymentOf(
+const paymentParameters = {
+  ...orderParametersV1,
+  addressesAndValues: take.withDefault(take.listOf(take.pairOf(take.address, take.u64), MAX_PAYEES), []),
+  recipientPublicAddress: take.optional(take.address),
+  valuePmob: take.optional(take.u64),
+  idempotencyKey,
+};
+
+/** Returns the order for v1 parameters, and throws the errors of `orderOf`. */
+export function orderOfV1(
   engine: WalletEngine,
-  {
-    addressesAndValues,
-    recipientPublicAddress,
-    valuePmob,
-    fee,
-    ...params
-  }: ValuesOf<typeof paymentParameters>,
+  { fee, ...params }: Parameters<typeof orderOf>[1] & { readonly fee: bigint | undefined },
+  payees: ServiceOrder["payees"],
 ): Promise<AccountOrder> {
-  const payees = payeesOf({
-    addressesAndAmounts: addressesAndValues.map(([to, value]) => [to, inMob(value)]),
-    recipientPublicAddress,
-    amount: valuePmob === undefined ? undefined : inMob(valuePmob),
-  });
   return orderOf(engine, { ...params, feeValue: fee }, payees, { kind: "history" });
+}
+
+function paymentOrder(
+  engine: WalletEngine,
+  params: ValuesOf<typeof paymentParameters>,
+): Promise<AccountOrder> {
+  const { addressesAndValues, recipientPublicAddress: to, valuePmob, ...terms } = params;
+  const payees = addressesAndValues.map(([to, value]) => ({ to, amount: inMob(value) }));
+  if (to !== undefined && valuePmob !== undefined) payees.push({ to, amount: inMob(valuePmob) });
+  if (payees.length > 0) return orderOfV1(engine, terms, payees);
+  throw new RpcError(
+    "InvalidParams",
+    "the payment has no recipient; specify addresses_and_values, or both recipient_public_address and value_pmob",
+  );
+}
+
+const proposal = { txProposal: txProposalV1Model, transactionLogId: text };
+
+async function build(order: AccountOrder) {
+  const txProposal = await buildSigned(order);
+  return { txProposal, transactionLogId: txProposal.log.id };
 }
 
 export const paymentMethodsV1 = [
   method("build_transaction", {
-    summary: "Builds and signs a payment, which submit_transaction sends.",
-    params: paymentParameters,
-    result: { txProposal: txProposalV1Model, transactionLogId: text },
-    async run({ engine }, params) {
-      const txProposal = await buildSigned(await paymentOf(engine, params));
-      return { txProposal, transactionLogId: txProposal.log.id };
+    summary: "Builds and signs a MOB payment for submit_transaction.",
+    // full-service accepts and ignores `log_tx_proposal`.
+    params: { ...paymentParameters, logTxProposal: take.optional(take.bool) },
+    result: proposal,
+    run: async ({ engine }, { logTxProposal: _ignored, ...params }) =>
+      build(await paymentOrder(engine, params)),
+  }),
+  method("build_split_txo_transaction", {
+    summary:
+      "Builds and signs a transaction that splits one MOB output into several within the same account.",
+    params: {
+      txoId: take.code,
+      outputValues: take.listOf(take.u64, MAX_PAYEES).refine(({ length }) => length > 0, "is empty"),
+      destinationSubaddressIndex: take.withDefault(take.subaddressIndex, DEFAULT_SUBADDRESS),
+      ...termParameters,
+      idempotencyKey,
+    },
+    result: proposal,
+    async run({ engine }, { txoId, outputValues, destinationSubaddressIndex, ...terms }) {
+      const { accountId, amount } = engine.txo({ id: txoId });
+      if (accountId === undefined) {
+        throw new RpcError("InvalidParams", `Txo ${txoId} is not spendable by any account of this service`);
+      }
+      if (amount.tokenId !== MOB_TOKEN_ID) {
+        throw new RpcError(
+          "InvalidParams",
+          `txo_id is an output of token ${amount.tokenId}, but only MOB can be split`,
+        );
+      }
+      const { address: to } = engine.account(accountId).assignedAddress(destinationSubaddressIndex);
+      const payees = outputValues.map((value) => ({ to, amount: inMob(value) }));
+      return build(await orderOfV1(engine, { ...terms, accountId, inputTxoIds: [txoId] }, payees));
     },
   }),
   method("build_and_submit_transaction", {
-    summary: "Pays.",
+    summary: "Sends a MOB payment. Calls with the same idempotency_key pay only once.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
     result: { transactionLog: transactionLogV1Model, txProposal: nullable(txProposalV1Model) },
     async run({ engine }, { comment, ...params }) {
-      const order = await paymentOf(engine, params);
-      return buildAndSubmit(order, comment);
+      const { transactionLog, txProposal } = await buildAndSubmit(
+        await paymentOrder(engine, params),
+        comment,
+      );
+      return { transactionLog: sentLog(engine, transactionLog), txProposal };
     },
   }),
   method("submit_transaction", {
-    summary: "Sends a transaction that was built here; as often as one likes, it is made once.",
+    summary:
+      "Submits a signed transaction, built here or elsewhere, and returns its log if account_id is given.",
     params: {
       txProposal: txProposalV1Parameter,
       comment: take.optional(take.text),
       accountId: take.optional(take.code),
+      idempotencyKey,
     },
     result: { transactionLog: nullable(transactionLogV1Model) },
-    async run({ engine }, { txProposal, comment, accountId }) {
-      const log = engine.transactionLog(logIdOf(paidPublicKeys(txProposal)));
-      const submitted = await engine.account(log.accountId).submit(log.id, known({ comment }));
-      return { transactionLog: accountId === undefined ? undefined : submitted };
+    async run({ engine }, { txProposal, ...options }) {
+      const log = await submitTransaction(engine, { ...txProposal, ...options });
+      return { transactionLog: log && options.accountId !== undefined ? sentLog(engine, log) : undefined };
     },
   }),
 ];

@@ -5,6 +5,8 @@ import { txModel, txOutModel } from "../models/protocol.ts";
 import type { SignedTransaction } from "../models/tx-proposal.ts";
 import * as take from "../values/parameters.ts";
 import { decimal, hex, integer, listOf, model, nullable, text } from "../values/results.ts";
+import { inMob } from "./mob.ts";
+import { txParameter } from "./tx-parameter.ts";
 
 const inputModel = model(
   "UnspentTxOutV1",
@@ -37,7 +39,7 @@ const outlayModel = model(
   ({ amount, recipient }: BuiltOutput) => ({ ...amount, receiver: recipient }),
 );
 
-/** A transaction as the first version of the API hands it out, which is as mobilecoind does. */
+/** v1's transaction proposal, which follows the format of mobilecoind's JSON API. */
 export const txProposalV1Model = model(
   "TxProposalV1",
   {
@@ -53,30 +55,55 @@ export const txProposalV1Model = model(
     outlayList: outputs,
     tx,
     fee: tx.prefix.fee,
-    outlayIndexToTxOutIndex: outputs.map(({ txOut }, i) => [i, placeIn(tx.prefix.outputs, txOut.publicKey)]),
+    outlayIndexToTxOutIndex: outputs.map(({ txOut }, i) => [
+      i,
+      outputIndex(tx.prefix.outputs, txOut.publicKey),
+    ]),
     outlayConfirmationNumbers: outputs.map(({ confirmationNumber }) => [...confirmationNumber]),
   }),
 );
 
-function placeIn(outputs: readonly { readonly publicKey: Uint8Array }[], wanted: Uint8Array): number {
+function outputIndex(outputs: readonly { readonly publicKey: Uint8Array }[], wanted: Uint8Array): number {
   return outputs.findIndex(({ publicKey }) => compareBytes(publicKey, wanted) === 0);
 }
 
-/** What tells which transaction it is: the outputs, and which of them are no change. */
-export const txProposalV1Parameter = take.object(
-  {
-    tx: take.object({
-      prefix: take.object({ outputs: take.listOf(take.object({ publicKey: take.bytes32 }), 16) }),
-    }),
-    outlayIndexToTxOutIndex: take.listOf(take.pairOf(take.count, take.count), 16),
-  },
-  txProposalV1Model.schema,
+const receiverParameter = take.object({
+  viewPublicKey: take.bytes32,
+  spendPublicKey: take.bytes32,
+  fogReportUrl: take.withDefault(take.code, ""),
+  fogAuthoritySig: take.withDefault(take.bytes(64), new Uint8Array(0)),
+  fogReportId: take.withDefault(take.code, ""),
+});
+
+const confirmationParameter = take.converted(
+  take.listOf(take.count, 32),
+  (bytes) => (bytes.length === 32 && bytes.every((byte) => byte < 256) ? Uint8Array.from(bytes) : undefined),
+  "is not an array of 32 bytes",
 );
 
-/** Public keys of what a proposal pays. */
-export function paidPublicKeys({
-  tx,
-  outlayIndexToTxOutIndex,
-}: ReturnType<typeof txProposalV1Parameter.parse>): readonly Uint8Array[] {
-  return outlayIndexToTxOutIndex.flatMap(([, index]) => tx.prefix.outputs[index]?.publicKey ?? []);
-}
+const MAX_OUTPUTS = 16;
+
+/** A proposal that a caller sends back, parsed into its transaction and the outputs that are not change. */
+export const txProposalV1Parameter = take.converted(
+  take.object(
+    {
+      tx: txParameter,
+      outlayList: take.listOf(take.object({ value: take.u64, receiver: receiverParameter }), MAX_OUTPUTS),
+      outlayIndexToTxOutIndex: take.listOf(take.pairOf(take.count, take.count), MAX_OUTPUTS),
+      outlayConfirmationNumbers: take.listOf(confirmationParameter, MAX_OUTPUTS),
+    },
+    txProposalV1Model.schema,
+  ),
+  ({ tx, outlayList, outlayIndexToTxOutIndex, outlayConfirmationNumbers }) => {
+    const txOutIndices = new Map(outlayIndexToTxOutIndex);
+    const payees = outlayList.flatMap(({ value, receiver: recipient }, i) => {
+      const txOut = tx.prefix.outputs[txOutIndices.get(i) ?? -1];
+      const confirmationNumber = outlayConfirmationNumbers[i];
+      return txOut && confirmationNumber
+        ? [{ txOut, recipient, amount: inMob(value), confirmationNumber }]
+        : [];
+    });
+    return new Set(payees.map(({ txOut }) => txOut)).size === outlayList.length ? { tx, payees } : undefined;
+  },
+  "does not have a distinct output and a confirmation number for each outlay",
+);

@@ -1,0 +1,74 @@
+import { DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
+import type { AssignedAddress } from "../../engine/engine.ts";
+import { method } from "../method.ts";
+import { describeCode, paymentRequestCode } from "../methods/codes.ts";
+import * as take from "../values/parameters.ts";
+import { address, decimal, formatAddress, listOf, mapOf, model, text } from "../values/results.ts";
+import { inMob } from "./mob.ts";
+import { pageParameters } from "./paging.ts";
+
+const addressModel = model(
+  "AddressV1",
+  { object: text, publicAddress: address, accountId: text, metadata: text, subaddressIndex: decimal },
+  (assigned: AssignedAddress) => ({
+    object: "address",
+    publicAddress: assigned.address,
+    accountId: assigned.accountId,
+    metadata: assigned.comment,
+    subaddressIndex: assigned.subaddressIndex,
+  }),
+);
+
+export const addressMethodsV1 = [
+  method("assign_address_for_account", {
+    summary: "Assigns the account's next address.",
+    params: { accountId: take.code, metadata: take.optional(take.text) },
+    result: { address: addressModel },
+    run: async ({ engine }, { accountId, metadata }) => ({
+      address: await engine.account(accountId).assignAddress(metadata),
+    }),
+  }),
+  method("get_address_for_account", {
+    summary: "Returns the account's assigned address with the given subaddress index.",
+    params: { accountId: take.code, index: take.subaddressIndex },
+    result: { address: addressModel },
+    run: ({ engine }, { accountId, index }) => ({
+      address: engine.account(accountId).assignedAddress(index),
+    }),
+  }),
+  method("get_addresses_for_account", {
+    summary: "Lists an account's assigned addresses, 100 at a time by default.",
+    params: { accountId: take.code, ...pageParameters },
+    result: { publicAddresses: listOf(text), addressMap: mapOf(addressModel) },
+    run({ engine }, { accountId, ...page }) {
+      const addresses = engine.account(accountId).addresses(page);
+      const addressMap = addresses.map((assigned) => [formatAddress(assigned.address), assigned] as const);
+      return { publicAddresses: addressMap.map(([code]) => code), addressMap };
+    },
+  }),
+  method("create_payment_request", {
+    summary: "Creates a code that requests an amount of MOB for an assigned address.",
+    params: {
+      accountId: take.code,
+      subaddressIndex: take.withDefault(take.subaddressIndex, DEFAULT_SUBADDRESS),
+      amountPmob: take.u64,
+      memo: take.withDefault(take.text, ""),
+    },
+    result: { paymentRequestB58: text },
+    run: ({ engine }, { amountPmob, ...request }) => ({
+      paymentRequestB58: paymentRequestCode(engine, { ...request, amount: inMob(amountPmob) }),
+    }),
+  }),
+  method("check_b58_type", {
+    summary: "Returns the type and contents of a base58 code.",
+    params: { b58Code: take.text },
+    result: { b58Type: text, data: mapOf(text) },
+    run(_context, { b58Code }) {
+      const { b58Type, data } = describeCode(b58Code);
+      // v1 has no token ids, but a request for another token must not look like a request for MOB.
+      const isImplied = (name: string, value: string) => name === "token_id" && value === `${MOB_TOKEN_ID}`;
+      return { b58Type, data: [...data].filter(([name, value]) => !isImplied(name, value)) };
+    },
+  }),
+];

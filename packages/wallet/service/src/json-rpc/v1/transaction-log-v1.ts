@@ -1,0 +1,135 @@
+import type { LoggedOutput, TransactionLog, Txo, WalletEngine } from "../../engine/engine.ts";
+import { WalletServiceError, type WalletServiceErrorCode } from "../../engine/error.ts";
+import {
+  address,
+  bool,
+  decimal,
+  formatAddress,
+  hex,
+  integer,
+  listOf,
+  model,
+  nullable,
+  text,
+  type WrittenBy,
+} from "../values/results.ts";
+
+/** An output in a log. The recipient is empty for inputs and received outputs. */
+const txoFields = { txoIdHex: text, recipientAddressId: text, valuePmob: decimal, publicKey: hex };
+
+const txoSummaries = listOf(model("TxoAbbrevV1", txoFields, (txo: WrittenBy<typeof txoFields>) => txo));
+
+const logFields = {
+  object: text,
+  transactionLogId: text,
+  direction: text,
+  isSentRecovered: nullable(bool),
+  accountId: text,
+  inputTxos: txoSummaries,
+  outputTxos: txoSummaries,
+  changeTxos: txoSummaries,
+  assignedAddressId: nullable(address),
+  valuePmob: decimal,
+  feePmob: nullable(decimal),
+  submittedBlockIndex: nullable(decimal),
+  finalizedBlockIndex: nullable(decimal),
+  status: text,
+  sentTime: nullable(text),
+  comment: text,
+  failureCode: nullable(integer),
+  failureMessage: nullable(text),
+};
+
+/** A v1 transaction log: either a transaction that an account sent, or one output that it received. */
+export type TransactionLogV1 = WrittenBy<typeof logFields>;
+
+export const transactionLogV1Model = model("TransactionLogV1", logFields, (log: TransactionLogV1) => log);
+
+/** Fields that have the same value in every log of full-service. */
+const CONSTANT_FIELDS = {
+  object: "transaction_log",
+  isSentRecovered: undefined,
+  sentTime: undefined,
+  failureCode: undefined,
+  failureMessage: undefined,
+};
+
+/** Returns the v1 log of a transaction that an account built. */
+export function sentLog(engine: WalletEngine, log: TransactionLog): TransactionLogV1 {
+  return {
+    ...CONSTANT_FIELDS,
+    transactionLogId: log.id,
+    direction: "tx_direction_sent",
+    accountId: log.accountId,
+    inputTxos: log.inputs.map(({ txoId, amount }) => ({
+      txoIdHex: txoId,
+      recipientAddressId: "",
+      valuePmob: amount.value,
+      // Empty if the account has not scanned the block that contains the input.
+      publicKey: findTxoById(engine, txoId)?.txOut.publicKey ?? new Uint8Array(0),
+    })),
+    outputTxos: log.outputs.map(outputSummary),
+    changeTxos: log.change.map(outputSummary),
+    assignedAddressId: log.outputs[0]?.recipient,
+    valuePmob: log.outputs.reduce((sum, { amount }) => sum + amount.value, 0n),
+    feePmob: log.fee.value,
+    submittedBlockIndex: log.submittedBlockIndex,
+    finalizedBlockIndex: log.finalizedBlockIndex,
+    status: `tx_status_${log.status === "signed" ? "built" : log.status}`,
+    comment: log.comment,
+  };
+}
+
+function outputSummary({ txoId, recipient, amount, publicKey }: LoggedOutput): WrittenBy<typeof txoFields> {
+  return {
+    txoIdHex: txoId,
+    recipientAddressId: formatAddress(recipient),
+    valuePmob: amount.value,
+    publicKey,
+  };
+}
+
+/** Returns the v1 log of a received output, which has the output's id, or undefined if no account received it. */
+export function receivedLog(engine: WalletEngine, txo: Txo): TransactionLogV1 | undefined {
+  const { id, accountId, subaddressIndex, amount, txOut } = txo;
+  if (accountId === undefined) return undefined;
+  const assigned =
+    subaddressIndex === undefined
+      ? undefined
+      : unless("AddressNotFound", () => engine.account(accountId).assignedAddress(subaddressIndex));
+  return {
+    ...CONSTANT_FIELDS,
+    transactionLogId: id,
+    direction: "tx_direction_received",
+    accountId,
+    inputTxos: [],
+    outputTxos: [
+      { txoIdHex: id, recipientAddressId: "", valuePmob: amount.value, publicKey: txOut.publicKey },
+    ],
+    changeTxos: [],
+    assignedAddressId: assigned?.address,
+    valuePmob: amount.value,
+    feePmob: undefined,
+    submittedBlockIndex: undefined,
+    finalizedBlockIndex: txo.receivedBlockIndex,
+    status: "tx_status_succeeded",
+    comment: "",
+  };
+}
+
+/** Returns the output with this id, or undefined if no account has received or created it. */
+export function findTxoById(engine: WalletEngine, id: string): Txo | undefined {
+  const txo = unless("TxoNotFound", () => engine.txo({ id }));
+  // The engine also finds outputs that it created by their public key, which is the id of their transaction log.
+  return txo?.id === id ? txo : undefined;
+}
+
+/** Returns the result of `lookup`, or undefined if it fails with `code`. */
+function unless<T>(code: WalletServiceErrorCode, lookup: () => T): T | undefined {
+  try {
+    return lookup();
+  } catch (error) {
+    if (error instanceof WalletServiceError && error.code === code) return undefined;
+    throw error;
+  }
+}
