@@ -68,12 +68,11 @@ export interface SdkErrorData {
    */
   readonly FeeTooHigh: ErrorData;
   /**
-   * The idempotency key was used for a payment with different payees or amounts. `paidIn` is set if that payment is only in this
-   * store, and another device paid the requested terms in that block.
-   * @remedy Use a new key for each payment. If `paidIn` is set, the payment is already made.
+   * The idempotency key was used for a payment with different payees or amounts.
+   * @remedy Use a new key for each payment. If the stored payment is not `paid`, first make sure that no other device has paid the requested terms with this key.
    * @retryable no
    */
-  readonly IdempotencyKeyReused: { readonly paidIn?: bigint };
+  readonly IdempotencyKeyReused: ErrorData;
   /**
    * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot determine whether
    * the account created it or a holder of its view key forged it. Nothing was paid by this call.

@@ -54,11 +54,11 @@ export function keyReused(): SdkError {
   );
 }
 
-export function paidElsewhere(blockIndex: bigint): SdkError {
+export function keyStoredWithOtherTerms(): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",
-    `this store has different terms under the idempotency key, but another device paid the requested ones in block ${blockIndex}; do not pay them again`,
-    { data: { paidIn: blockIndex } },
+    "this store has an unpaid payment with different payees or amounts under the idempotency key; before you use a new key, " +
+      "make sure that another device has not used this one for the requested payment",
   );
 }
 

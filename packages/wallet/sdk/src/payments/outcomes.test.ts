@@ -163,3 +163,9 @@ test("a write that fails after another process has continued the payment has an 
   } as const;
   await expect(journal.apply({ id: "a", terms }, event)).rejects.toMatchObject({ code: "OutcomeUnknown" });
 });
+
+test("a batch cannot pay requests with different ids, because its memos share one", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const batch = [1n, 2n].map((paymentRequestId) => ({ ...invoice, paymentRequestId }));
+  await expect(wallet.pay(batch)).rejects.toMatchObject({ code: "InvalidPayment" });
+});

@@ -22,7 +22,7 @@ export interface Payee {
   readonly amount?: AmountInput;
   /** Defaults to the token of `amount` or of the payment request, and otherwise to 0. */
   readonly tokenId?: bigint;
-  /** Sent to the recipient in a memo. Defaults to the id of the payment request. */
+  /** Sent to the recipient in a memo. Defaults to the id of the payment request. It must be equal for all payees. */
   readonly paymentRequestId?: bigint;
 }
 
@@ -103,6 +103,11 @@ export function payIntent(
       "InvalidPayment",
       "all payees of a payment must receive the same token; make one payment per token",
     );
+  }
+  if (memos !== "none" && resolved.some((payee) => payee.paymentRequestId !== paymentRequestId)) {
+    const message =
+      "all payees of a payment receive the same payment request id; pay different requests separately";
+    throw new SdkError("InvalidPayment", message);
   }
   const amount = resolved.reduce((sum, payee) => sum + payee.amount, 0n);
   const recipients = resolved.map(({ to }) => to);

@@ -9,14 +9,7 @@ import { isGeneratedKey } from "./arguments.ts";
 import { externalAttempt } from "./attempt.ts";
 import type { BuildContext } from "./build.ts";
 import { Drafter } from "./drafter.ts";
-import {
-  discarded,
-  keyReused,
-  outcomeUnknown,
-  paidElsewhere,
-  rejected,
-  rejectedWithoutKey,
-} from "./errors.ts";
+import { discarded, keyReused, outcomeUnknown, rejected, rejectedWithoutKey } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { Journal } from "./journal.ts";
 import { LedgerReader } from "./ledger-reader.ts";
@@ -24,9 +17,9 @@ import { type Earmarks, Planner, requireAcceptableFee } from "./planner.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
 import { Reservations } from "./reservations.ts";
 import { Settler } from "./settler.ts";
-import { failureOf, needsTransaction, newRecord, type PaymentRecord, requireSameTerms } from "./state.ts";
+import { failureOf, needsTransaction, type PaymentRecord, requireSameTerms } from "./state.ts";
 import type { Submission } from "./submission.ts";
-import { canonicalTerms, dependsOnKey, type NamedTerms } from "./terms.ts";
+import type { NamedTerms } from "./terms.ts";
 import { Tracker } from "./tracker.ts";
 
 /** The default number of blocks after which a transaction expires. */
@@ -223,13 +216,6 @@ export class Pipeline {
   /** @throws SdkError `IdempotencyKeyReused`. */
   async #known(payment: NamedTerms): Promise<PaymentRecord> {
     const record = await this.journal.findOrNew(payment);
-    const hasOtherTerms = canonicalTerms(record.terms) !== canonicalTerms(payment.terms);
-    if (hasOtherTerms && dependsOnKey(payment.terms) && record.state.kind !== "paid") {
-      // If another device has paid these very terms with the key, advising a new key would pay them twice.
-      await this.sync();
-      const paidIn = await this.settler.paidIn({ ...newRecord(payment, record.createdAt), generation: 0 });
-      if (paidIn !== undefined) throw paidElsewhere(paidIn);
-    }
     requireSameTerms(record, payment.terms);
     return record;
   }

@@ -243,17 +243,11 @@ test("a payment that was made after a backup is paid even if it is discarded fro
   expect((await restored.payment("order-1"))?.status.state).toBe("paid");
 });
 
-test("a key whose discarded payment had other terms reports what another device paid with it", async () => {
+test("a key whose stored terms were never paid does not advise a new key", async () => {
   await using wallet = await walletOf(shop, ledger, store);
   await wallet.discard(await wallet.prepare({ ...invoice, amount: 2n * MOB }, key));
-  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
-  await using other = await walletOf(shop, ledger);
-  await (await other.pay(invoice, key)).confirmed(QUICKLY);
-  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({
-    code: "IdempotencyKeyReused",
-    data: { paidIn: 2n },
-  });
-  expect((await wallet.payment("order-1"))?.status.state).toBe("void");
+  const error = { code: "IdempotencyKeyReused", message: expect.stringContaining("another device") };
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject(error);
 });
 
 test("a new watcher does not receive a transaction that another process has discarded", async () => {

@@ -1,4 +1,4 @@
-import { type BlockIndex, MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
+import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { type AttemptFailure, spentKeyImages } from "./attempt.ts";
 import { examineAttempt } from "./attempt-evidence.ts";
@@ -59,11 +59,6 @@ export class Settler {
     const event = { type: "observed", terms: record.terms, verdict, canRebuild: options.canRebuild } as const;
     const changes = transition(record, event) !== record;
     return { verdict, record: changes ? await this.#journal.apply(record, event) : record };
-  }
-
-  /** Returns the block in which the ledger pays a record's terms under its key, without changing the journal. */
-  async paidIn(record: PaymentRecord): Promise<BlockIndex | undefined> {
-    return (await this.#verdict(record, { canRebuild: false, isThorough: true })).paid?.blockIndex;
   }
 
   async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {

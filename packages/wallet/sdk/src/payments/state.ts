@@ -2,7 +2,15 @@
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { Attempt, AttemptFailure } from "./attempt.ts";
-import { discarded, expired, keyContested, keyReused, outputTaken, spentByAnother } from "./errors.ts";
+import {
+  discarded,
+  expired,
+  keyContested,
+  keyReused,
+  keyStoredWithOtherTerms,
+  outputTaken,
+  spentByAnother,
+} from "./errors.ts";
 import type { RecordedOutput } from "./outputs.ts";
 import { canonicalTerms, keyImageInId, type NamedTerms, type PaymentTerms } from "./terms.ts";
 
@@ -267,7 +275,9 @@ function observe(
 export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
   // The SDK names a swap after the offer's input, and a maker may offer that input again at a different price.
   const isReplaceable = record.state.kind === "void" && keyImageInId(record) !== undefined;
-  if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) throw keyReused();
+  if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
+    throw record.state.kind === "paid" ? keyReused() : keyStoredWithOtherTerms();
+  }
 }
 
 /** Returns whether the ledger has yet to decide the payment's outcome. */
