@@ -2,7 +2,9 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { beforeEach, expect, test } from "vitest";
-import { inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
+import { depositSource } from "../../feed/deposit-source.ts";
+import { startingCursor } from "../../feed/starting-cursor.ts";
+import { inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import type { DepositCursor, WalletEngine } from "../engine.ts";
 
 const exchange = AccountKey.random();
@@ -67,7 +69,7 @@ test("deposits come in the order of the ledger, each once, over restarts and whe
   );
 });
 
-test("what an account pays itself is no deposit, not even where its logs are lost", async () => {
+test("change is not a deposit, even if the transaction logs are lost", async () => {
   network.fund(exchange.subaddress(2n), [3n * MOB]);
   const open = (store: Store) => testEngine({ network, store });
   const options = { nextSubaddressIndex: 4n };
@@ -85,4 +87,33 @@ test("what an account pays itself is no deposit, not even where its logs are los
   cursor = undefined;
   await readOn(restored, 4);
   expect(seen).toEqual([3n * MOB, 7n, 3n * MOB, 7n]);
+});
+
+test("a cursor resumes on a service that learns of an address late, and redelivery is opt-in until then", async () => {
+  for (const [index, value] of [
+    [2n, 1n],
+    [3n, 2n],
+    [2n, 3n],
+  ] as const)
+    network.fund(exchange.subaddress(index), [value]);
+  await using first = await open();
+  await first.importAccount({ accountKey: exchange }, { nextSubaddressIndex: 4n });
+  await readOn(first, 3);
+  network.fund(exchange.subaddress(2n), [4n]);
+
+  await using restored = await testEngine({ network });
+  const account = await restored.importAccount({ accountKey: exchange }, { nextSubaddressIndex: 3n });
+  const source = depositSource(restored);
+  expect(() => startingCursor(source, cursor, true)).toThrow(expect.objectContaining({ retryable: true }));
+  await synced(restored, network);
+  expect(() => startingCursor(source, cursor, false)).toThrow(/assign the missing addresses/);
+  expect(startingCursor(source, cursor, true)).toBeUndefined();
+  expect(source.read(undefined, 1)).toEqual(depositSource(first).read(undefined, 1));
+
+  await account.assignAddress();
+  await synced(restored, network);
+  expect(startingCursor(source, cursor, true)).toBe(cursor);
+  await readOn(restored, 4);
+  expect(seen).toEqual([1n, 2n, 3n, 4n]);
+  expect(restored.deposits(cursor)).toEqual([]);
 });

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { SyncMonitor } from "./sync-monitor.ts";
+
+function monitored() {
+  let now = 0;
+  const monitor = new SyncMonitor({ now: () => now, sleep: async () => {} });
+  return (seconds: number, [network, local, scanned]: readonly [bigint, bigint, bigint], responds = true) => {
+    now = seconds * 1000;
+    if (responds) monitor.noteResponse();
+    const accounts = [{ nextBlockIndex: scanned, isInStep: true }];
+    return monitor.update({ heights: { network, local }, accounts, hasBacklog: false });
+  };
+}
+
+test("is not ready until it has caught up once", () => {
+  const at = monitored();
+  expect(at(0, [0n, 0n, 0n], false)).toMatchObject({ state: "starting", isReady: false });
+  expect(at(1, [9n, 9n, 8n])).toMatchObject({ state: "scanning", isReady: false, blocksBehind: 1n });
+  expect(at(2, [9n, 9n, 9n])).toMatchObject({ state: "synced", isReady: true, lagSeconds: 0 });
+});
+
+test("stays ready while it keeps up with a busy network, but not once it stalls", () => {
+  const at = monitored();
+  at(0, [9n, 9n, 9n]);
+  for (let i = 1n; i < 20n; i++) expect(at(Number(i), [9n + i, 8n + i, 8n + i]).isReady).toBe(true);
+  expect(at(30, [28n, 27n, 27n])).toMatchObject({ state: "ledgerBehind", isReady: false, lagSeconds: 11 });
+  expect(at(31, [28n, 28n, 28n]).isReady).toBe(true);
+  expect(at(60, [28n, 28n, 28n], false)).toMatchObject({ state: "unreachable", isReady: false });
+});
