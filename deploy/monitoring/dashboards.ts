@@ -210,6 +210,7 @@ const around: Dashboard = {
           queries: {
             "network {{instance}}": chosen("wallet_service_network_blocks"),
             "read {{instance}}": chosen("wallet_service_local_blocks"),
+            "scanned {{instance}}": chosen("wallet_service_synced_blocks"),
           },
         },
         {

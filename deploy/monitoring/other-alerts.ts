@@ -115,6 +115,35 @@ export const walletAlerts: AlertGroup = {
       },
     },
     {
+      name: "WalletServiceIsNotReady",
+      when: "wallet_service_ready == 0",
+      lasting: "10m",
+      severity: "critical",
+      summary:
+        "The wallet service {{ $labels.instance }} is not keeping up with the network: balances and deposits are out of date",
+      todo: "Check `sync_status` in `get_wallet_status`. `scanning` is expected after an import or a rescan; otherwise check the nodes, the archives or Fog.",
+      example: { 'wallet_service_ready{instance="s"}': "0x30" },
+    },
+    {
+      name: "AccountIsNotServed",
+      when: "wallet_service_unserved_accounts > 0",
+      lasting: "5m",
+      severity: "critical",
+      summary: "The wallet service {{ $labels.instance }} cannot find payments to {{ $value }} accounts",
+      todo: "These accounts have no Fog, and the service has no ledger. Start it with `--ledger-db`. Its log lists the accounts.",
+      example: { 'wallet_service_unserved_accounts{instance="s"}': "1x30" },
+    },
+    {
+      name: "DepositsAreUncertain",
+      when: "delta(wallet_service_uncertain_deposits[1h]) > 0",
+      lasting: "15m",
+      severity: "warning",
+      summary:
+        "The wallet service {{ $labels.instance }} has new outputs that may be either deposits or change",
+      todo: "Sync key images if the account is view-only, then [review the remaining entries](../wallet-service/deposits.md#uncertain-entries).",
+      example: { 'wallet_service_uncertain_deposits{instance="s"}': "0x2 1x40" },
+    },
+    {
       name: "WithdrawalsFail",
       when: 'increase(wallet_service_payments_total{outcome="failed"}[15m]) > 0',
       lasting: "0m",

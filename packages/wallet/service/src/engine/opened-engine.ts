@@ -5,7 +5,7 @@ import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogAccess, LedgerAccess, NetworkState } from "@mobilecoin-ts/sdk";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { AccountContext } from "./accounts/account-wallet.ts";
-import { requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
+import { isInvisibleToFog, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
 import { AssignedAddresses } from "./accounts/assigned-addresses.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
@@ -52,6 +52,9 @@ const FIRST_ASSIGNED = 2n;
 
 /** Milliseconds between questions what the network asks for and how far it is. */
 const STATE_INTERVAL_MS = 2_000;
+
+/** The number of blocks by which a healthy Fog can trail consensus on a busy network. */
+const USUAL_FOG_LAG = 2n;
 
 /** `migrated` accounts come from another program, which may have had the same keys twice. */
 type AccountOrigin = "created" | "imported" | "migrated";
@@ -133,13 +136,14 @@ export class OpenedEngine implements WalletEngine {
     if (!this.#isOverFog || this.#accounts.size === 0) return { local: this.#local, network: known };
     // Over Fog, `#local` is the height of consensus. Only the accounts show how far Fog itself is.
     let served = 0n;
-    for (const { nextBlockIndex } of this.#accounts.values())
-      if (nextBlockIndex > served) served = nextBlockIndex;
+    for (const { scannedBlockCount } of this.#accounts.values())
+      if (scannedBlockCount > served) served = scannedBlockCount;
     return { local: served < known ? served : known, network: known };
   }
 
   get syncStatus(): SyncStatus {
-    return this.#updateSyncStatus();
+    const unserved = this.#isOverFog ? this.accounts.filter(isInvisibleToFog) : [];
+    return { ...this.#updateSyncStatus(), unservedAccountIds: unserved.map(({ id }) => id) };
   }
 
   async networkState(): Promise<NetworkState> {
@@ -294,7 +298,7 @@ export class OpenedEngine implements WalletEngine {
     return "openAccount" in this.#options.network;
   }
 
-  #updateSyncStatus(): SyncStatus {
+  #updateSyncStatus() {
     const { accounts, heights } = this;
     const hasBacklog =
       this.#collector.hasBacklog(accounts) || accounts.some(({ opened }) => opened.needsSync);
@@ -425,7 +429,8 @@ export class OpenedEngine implements WalletEngine {
     this.#syncing.add(account);
     try {
       await account.opened.sync();
-      if (account.opened.blockCount >= this.#local) await account.noteInStep();
+      const tolerance = this.#isOverFog ? USUAL_FOG_LAG : 0n;
+      if (account.opened.blockCount + tolerance >= this.#local) await account.noteInStep();
       await this.#tell();
       this.#merging.run(account, this.#closing.signal).catch((error) => this.#noteFailure(error));
     } catch (error) {

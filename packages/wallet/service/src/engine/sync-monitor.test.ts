@@ -7,7 +7,7 @@ function monitored() {
   return (seconds: number, [network, local, scanned]: readonly [bigint, bigint, bigint], responds = true) => {
     now = seconds * 1000;
     if (responds) monitor.noteResponse();
-    const accounts = [{ nextBlockIndex: scanned, isInStep: true }];
+    const accounts = [{ scannedBlockCount: scanned, isInStep: true }];
     return monitor.update({ heights: { network, local }, accounts, hasBacklog: false });
   };
 }

@@ -12,7 +12,7 @@ const MAX_SILENCE_MS = 15_000;
 
 export interface SyncProgress {
   readonly heights: EngineHeights;
-  readonly accounts: readonly { readonly nextBlockIndex: bigint; readonly isInStep: boolean }[];
+  readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
   /** Whether some outputs have yet to be considered for the deposit feed. */
   readonly hasBacklog: boolean;
 }
@@ -22,7 +22,7 @@ export class SyncMonitor {
   readonly #clock: Clock;
   #respondedAt: number;
   #hasResponse = false;
-  #wasSynced = false;
+  #hasCaughtUp = false;
   /** The network height that the service is working towards, and when that height was first seen. */
   #target: { readonly blockCount: bigint; readonly since: number } | undefined;
 
@@ -38,12 +38,13 @@ export class SyncMonitor {
   }
 
   /** Records the current progress and returns the status. Call it regularly, because lag is measured between calls. */
-  update({ heights, accounts, hasBacklog }: SyncProgress): SyncStatus {
+  update({ heights, accounts, hasBacklog }: SyncProgress): Omit<SyncStatus, "unservedAccountIds"> {
     const now = this.#clock.now();
     let synced = heights.local;
-    for (const { nextBlockIndex } of accounts) if (nextBlockIndex < synced) synced = nextBlockIndex;
+    for (const { scannedBlockCount } of accounts) if (scannedBlockCount < synced) synced = scannedBlockCount;
     const blocksBehind = heights.network - synced;
-    if (this.#target !== undefined && synced >= this.#target.blockCount) this.#target = undefined;
+    const hasReachedTarget = this.#target !== undefined && synced >= this.#target.blockCount;
+    if (hasReachedTarget) this.#target = undefined;
     if (blocksBehind > 0n) this.#target ??= { blockCount: heights.network, since: now };
     const lagMs = now - (this.#target?.since ?? now);
     const isRescanning = accounts.some(({ isInStep }) => !isInStep);
@@ -54,12 +55,13 @@ export class SyncMonitor {
     else if (heights.local < heights.network) state = "ledgerBehind";
     else if (blocksBehind > 0n || isRescanning || hasBacklog) state = "scanning";
     const isSynced = state === "synced";
-    this.#wasSynced ||= isSynced;
+    // On a busy network, Fog may always be a block behind.
+    this.#hasCaughtUp ||= isSynced || (hasReachedTarget && this.#hasResponse && !hasBacklog);
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
     return {
       state,
       isSynced,
-      isReady: this.#wasSynced && state !== "unreachable" && isKeepingUp,
+      isReady: this.#hasCaughtUp && state !== "unreachable" && isKeepingUp,
       networkBlockCount: heights.network,
       syncedBlockCount: synced,
       blocksBehind,

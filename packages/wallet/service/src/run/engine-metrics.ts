@@ -24,6 +24,17 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     "Outputs that may be either deposits or change",
     () => engine.uncertainDepositCount,
   );
+  gauge(
+    "unserved_accounts",
+    "Accounts without Fog on a service without a ledger",
+    () => status().unservedAccountIds.length,
+  );
+  for (const account of status().unservedAccountIds) {
+    logger.error(
+      { account },
+      "this account has no Fog, so payments to it will not be found: start the service with --ledger-db",
+    );
+  }
   gauge("accounts", "Accounts of the service", () => engine.accounts.length);
   gauge("pending_payments", "Payments that were sent and are in no block yet", () => pending.size);
   const deposits = metrics.counter({

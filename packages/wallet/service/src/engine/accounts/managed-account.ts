@@ -32,6 +32,9 @@ import { accountIdOf } from "./txo-id.ts";
 
 const U64_LIMIT = 1n << 64n;
 
+/** The most subaddresses that a wallet over Fog accepts in one range. */
+const MAX_FOG_RANGE = 1000n;
+
 export interface ManagedAccountContext extends AccountContext {
   /** Queries the network, and returns the last known heights if it is unreachable. */
   readonly currentHeights: () => Promise<EngineHeights>;
@@ -129,6 +132,11 @@ export class ManagedAccount implements ServiceAccount {
 
   get nextBlockIndex(): BlockIndex {
     return this.#opened.blockCount + 0n;
+  }
+
+  /** Like `nextBlockIndex`, but a new account over Fog is not behind on the blocks before its first one. */
+  get scannedBlockCount(): BlockIndex {
+    return this.nextBlockIndex === 0n ? this.firstBlockIndex : this.nextBlockIndex;
   }
 
   get nextSubaddressIndex(): bigint {
@@ -297,8 +305,17 @@ function walletOwner(
   return {
     ...{ id, keys, mainAddress, firstBlock: firstBlockIndex },
     hasUnscannedPast: isImported && firstBlockIndex > 0n,
-    subaddresses: [{ from: 0n, to: assigned.next }, ...subaddresses],
+    subaddresses: [...assignedRanges(mainAddress, assigned.next), ...subaddresses],
   };
+}
+
+/** Returns the subaddresses below `next`. For an account with Fog, each range is small enough for a wallet over Fog. */
+function assignedRanges({ fogReportUrl }: PublicAddress, next: bigint): readonly Subaddresses[] {
+  const size = fogReportUrl === "" ? next : MAX_FOG_RANGE;
+  const ranges: Subaddresses[] = [];
+  for (let from = 0n; from < next; from += size)
+    ranges.push({ from, to: from + size < next ? from + size : next });
+  return ranges;
 }
 
 type Range = AccountRecord["lookedAt"][number];

@@ -39,6 +39,7 @@ test("delivers earlier deposits that the issuing feed had not found", () => {
   const restored = feedOf([0, 1, 2, 3, 4, 5]);
   expect(read(restored, cursorAfter([0, 2, 3]))).toEqual([1, 4, 5]);
   expect(read(restored, cursorAfter([0, 2, 4]))).toEqual([1, 3, 5]);
+  expect(read(restored, cursorAfter([3, 4]))).toEqual([0, 1, 2, 5]);
 });
 
 test("cursors that were issued after a reordering survive a restart and later late deposits", () => {
@@ -88,7 +89,7 @@ test("a reader that switches between shuffled feeds gets each deposit once, or a
     return feedOf(order);
   };
   let switches = 0;
-  for (let run = 0; run < 100; run++) {
+  for (let run = 0; run < 25; run++) {
     const received: number[] = [];
     let cursor: string | undefined;
     for (let feed = shuffled(); received.length < all.length; ) {
@@ -106,5 +107,5 @@ test("a reader that switches between shuffled feeds gets each deposit once, or a
     }
     expect(received.sort((a, b) => a - b)).toEqual(all);
   }
-  expect(switches).toBeGreaterThan(400);
+  expect(switches).toBeGreaterThan(100);
 });

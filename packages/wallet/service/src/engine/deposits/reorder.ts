@@ -4,7 +4,7 @@ import { type LegacyMark, type Mark, type ReceivedSet, toDigest, weightOf } from
 import type { DepositRecord } from "./deposit-record.ts";
 
 /** The most earlier states of the feed that are searched. Each search takes linear time. */
-const MAX_EARLIER_STATES = 8;
+const MAX_EARLIER_STATES = 4;
 
 /**
  * Returns the positions of `rows`, reordered so that the deposits of `mark` come first and the others keep their order.
@@ -14,7 +14,10 @@ export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly nu
   if (mark.count > rows.length) return undefined;
   const positions = rows.map((_, position) => position);
   const sorted = positions.toSorted((a, b) => compareInLedger(rows[a]!, rows[b]!));
-  const received = "digest" in mark ? findSet(rows, sorted, mark) : findLegacy(rows, sorted, mark);
+  const received =
+    "digest" in mark
+      ? (findSet(rows, sorted, mark) ?? findRange(rows, sorted, mark))
+      : findLegacy(rows, sorted, mark);
   if (received === undefined) return undefined;
   const isReceived = new Set(received);
   return [...received, ...positions.filter((position) => !isReceived.has(position))];
@@ -49,6 +52,21 @@ function findSet(rows: readonly DepositRecord[], sorted: readonly number[], { co
     const first = earlier.get(toDigest(surplus - weight));
     if (first !== undefined) return positions.filter((_, i) => i !== first && i !== second);
     earlier.set(weight, second);
+  }
+  return undefined;
+}
+
+/** Looks for a reader that has all deposits between two points in the ledger, because its service had a later first block. */
+function findRange(
+  rows: readonly DepositRecord[],
+  sorted: readonly number[],
+  { count, digest }: ReceivedSet,
+) {
+  const weightAt = (i: number) => (i < 0 ? 0n : weightOf(rows[sorted[i]!]!));
+  let sum = 0n;
+  for (let end = 1; end <= sorted.length; end++) {
+    sum = toDigest(sum + weightAt(end - 1) - weightAt(end - 1 - count));
+    if (end >= count && sum === digest) return sorted.slice(end - count, end);
   }
   return undefined;
 }

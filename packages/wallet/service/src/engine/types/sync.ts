@@ -25,4 +25,6 @@ export interface SyncStatus {
   readonly blocksBehind: bigint;
   /** How long the service has been waiting to reach a block that the network was seen to have. */
   readonly lagSeconds: number;
+  /** The ids of stored accounts without Fog on a service without a ledger. Payments to them are not found. */
+  readonly unservedAccountIds: readonly string[];
 }

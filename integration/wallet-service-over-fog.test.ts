@@ -1,0 +1,67 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { memoryStore } from "@mobilecoin-ts/sdk";
+import { openEngine } from "@mobilecoin-ts/wallet-service";
+import { expect, test } from "vitest";
+import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+
+const PATIENTLY = { timeout: 30_000, interval: 10 };
+
+async function overFog() {
+  const network = await MemoryFogNetwork.create();
+  network.fund(AccountKey.random().defaultSubaddress, [1n]);
+  const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const store = memoryStore();
+  const open = (access: MemoryFogNetwork | MemoryFogNetwork["fog"] = network.fog) =>
+    openEngine({ store, passphrase: "correct horse", scryptCostLog2: 4, pollInterval: 10, network: access });
+  return { network, accountKey, open };
+}
+
+test("a wallet service reports that it is behind while Fog view lacks blocks", async () => {
+  const { network, accountKey, open } = await overFog();
+  await using engine = await open();
+  await engine.importAccount({ accountKey });
+  await expect.poll(() => engine.syncStatus, PATIENTLY).toMatchObject({ state: "synced", isReady: true });
+
+  network.isHeldBack = true;
+  for (let i = 0; i < 12; i++) network.fund(accountKey.defaultSubaddress, [1n]);
+  network.feed("ledger");
+  await expect
+    .poll(() => engine.syncStatus, PATIENTLY)
+    .toMatchObject({ state: "ledgerBehind", isReady: false, blocksBehind: 12n });
+  expect(engine.heights).toEqual({ network: 13n, local: 1n });
+
+  network.feed("view");
+  await expect.poll(() => engine.syncStatus, PATIENTLY).toMatchObject({ state: "synced", isReady: true });
+  expect(engine.deposits()).toHaveLength(12);
+});
+
+test("a deposit to an address that is assigned later is found without a new block", async () => {
+  const { network, accountKey, open } = await overFog();
+  network.fund(accountKey.subaddress(2n), [7n]);
+  await using engine = await open();
+  const account = await engine.importAccount({ accountKey });
+  await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+  await account.assignAddress("late");
+  await expect.poll(() => engine.deposits(), PATIENTLY).toMatchObject([{ comment: "late" }]);
+});
+
+test("an account without Fog is rejected, or reported if it is already stored", async () => {
+  const { network, open } = await overFog();
+  const overLedger = await open(network);
+  const { id } = await overLedger.createAccount();
+  await overLedger.close();
+
+  await using engine = await open();
+  expect(engine.syncStatus.unservedAccountIds).toEqual([id]);
+  await expect(engine.createAccount()).rejects.toThrow(/fog_info/);
+  await engine.importAccount({ viewAccountKey: AccountKey.random().viewAccountKey() });
+});
+
+test("an account with more than 1000 addresses opens over Fog", async () => {
+  const { network, accountKey, open } = await overFog();
+  const overLedger = await open(network);
+  await overLedger.importAccount({ accountKey }, { nextSubaddressIndex: 1001n });
+  await overLedger.close();
+  await using engine = await open();
+  expect(engine.accounts).toMatchObject([{ nextSubaddressIndex: 1001n }]);
+});
