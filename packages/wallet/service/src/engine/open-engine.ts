@@ -1,5 +1,12 @@
+import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { type FogAccess, type LedgerAccess, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import {
+  type FogAccess,
+  type LedgerAccess,
+  openWallet,
+  type Store,
+  type TransactionSigner,
+} from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
 import type { WalletEngine } from "./engine.ts";
@@ -24,6 +31,8 @@ export interface EngineOptions {
   readonly merging?: MergingLimits;
   /** Binary logarithm of what a guess at the passphrase costs, for a new store; 17 unless given. */
   readonly scryptCostLog2?: number;
+  /** Returns the signer of an account that has a spend key. By default, the service signs with that key. */
+  readonly signerFor?: (account: AccountKey) => TransactionSigner;
   readonly clock?: Clock;
 }
 
@@ -33,7 +42,7 @@ export interface EngineOptions {
  * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`; SdkError as the store's
  */
 export async function openEngine(options: EngineOptions): Promise<WalletEngine> {
-  const { store, passphrase, network, tombstoneDistance, clock = systemClock } = options;
+  const { store, passphrase, network, tombstoneDistance, signerFor, clock = systemClock } = options;
   const secret = await openKeyring(store, passphrase, options.scryptCostLog2);
   const readable = "openAccount" in network ? network : sharedLedger(network);
   return OpenedEngine.open({
@@ -49,6 +58,9 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
         ...{ network: readable, store, clock, gapLimit: 0n },
         softReservations: true,
         spendsUnverified: true,
+        ...(signerFor !== undefined && account.account instanceof AccountKey
+          ? { signer: signerFor(account.account) }
+          : {}),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     merging: options.merging ?? new Map(),
