@@ -110,3 +110,7 @@ describe("placeInJson", () => {
     expect(placeInJson(text, ["id"])).toEqual({ line: 1, column: 1 });
   });
 });
+
+it("reads many repeated names in linear time", () => {
+  expect(parseJson(`{${'"a":1,'.repeat(200_000)}"a":2}`)).toEqual(new Map([["a", 2]]));
+});

@@ -33,6 +33,10 @@ async function start(options: Partial<HttpServerOptions> = {}): Promise<void> {
       throw new Error("planted secret");
     }),
   );
+  app.get(
+    "/ends-twice",
+    nodeRoute((_request, response) => void response.end("once").write("again")),
+  );
   server = await startHttpServer({ host: "127.0.0.1", port: 0, app, ...options });
 }
 
@@ -104,7 +108,8 @@ test("survives failing handlers and malformed requests, and logs no error messag
   expect(failed).toMatch(/^HTTP\/1.1 500/);
   await exchange(get("/fails-late"));
   await exchange(head("GET /feed", ...WEBSOCKET));
-  expect(lines).toHaveLength(3);
+  await exchange(get("/ends-twice"));
+  expect(lines).toHaveLength(4);
   expect(failed + lines.join()).not.toContain("planted secret");
   for (const bad of [
     "nonsense\r\n\r\n",

@@ -7,6 +7,7 @@ import { type HttpApp, nodeListener, sendError } from "./app.ts";
 import { corsWriter } from "./cors.ts";
 import { errorLocation, HttpError } from "./http-error.ts";
 import { type RequestPolicy, type RequestPolicyOptions, requestPolicy } from "./request-policy.ts";
+import { requestClassForUpgrades } from "./upgrade-filter.ts";
 
 /** Takes over a connection, as a WebSocket server does. */
 export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => unknown;
@@ -66,7 +67,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     headersTimeout: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs),
     connectionsCheckingInterval: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs) / 2,
     maxHeaderSize: MAX_HEADER_BYTES,
-    shouldUpgradeCallback: (request) => request.method !== "CONNECT" && upgradeOf(request) !== undefined,
+    IncomingMessage: requestClassForUpgrades((request) => upgradeOf(request) !== undefined),
   });
   server.maxConnections = options.maxConnections ?? 1000;
   server.on("connection", (socket) => {
@@ -75,6 +76,8 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     socket.once("close", () => sockets.delete(socket));
   });
   server.on("request", (request, response) => {
+    // For example, a route writes after it has ended the response. Without a listener, that would end the process.
+    response.on("error", (error) => sendError(response, error, logger));
     response.once("close", () => {
       // A request that finishes during shutdown would leave its keep-alive connection open.
       if (!server.listening) server.closeIdleConnections();

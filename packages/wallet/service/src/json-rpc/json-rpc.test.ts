@@ -182,3 +182,33 @@ test("a request that is too long is refused before it has come", async () => {
   });
   expect(status).toBe(413);
 });
+
+test("custom pages override built-in ones, and `otherwise` gets the rest", async () => {
+  const url = await start({
+    pages: {
+      "GET /health": (_request, response) => void setImmediate(() => response.end("custom")),
+      "HEAD /health": (_request, response) => response.writeHead(204).end(),
+      "GET /fails": () => Promise.reject(new Error("failed")),
+    },
+    otherwise: (request, response) => response.end(`${request.method} ${request.url}`),
+  });
+  const page = (path: string, method = "GET") => fetch(new URL(path, url), { method });
+  expect(await (await page("/health")).text()).toBe("custom");
+  expect((await page("/health", "HEAD")).status).toBe(204);
+  expect((await page("/fails")).status).toBe(500);
+  expect(await (await page("/wallet?a=1", "PUT")).text()).toBe("PUT /wallet?a=1");
+  expect((await post(url, call("version"))).text).toContain('"result"');
+});
+
+test.each([
+  ["[".repeat(100), "nested more than"],
+  [`[${"{},".repeat(1_000_000)}{}]`, "more than 1000000 elements"],
+  [`{"id":${"9".repeat(1_000_000)}}`, "number of more than"],
+])("a request beyond limit %# is a parse error", async (body, details) => {
+  const { status, text } = await post(await start(), body);
+  expect(status).toBe(400);
+  expect(JSON.parse(text).error).toMatchObject({
+    code: -32700,
+    data: { details: expect.stringContaining(details) },
+  });
+});

@@ -16,10 +16,19 @@ export interface ServiceServerOptions {
 
 /** Starts one of the wallet service's HTTP ports. @throws ServiceError `Listen`, `AccessPolicy` */
 export async function startServiceServer(
-  { host = "127.0.0.1", port = 9090, allowedOrigins, allowedHosts, logger }: ServiceServerOptions,
+  { host = "127.0.0.1", port = 9090, allowedOrigins, allowedHosts = [], logger }: ServiceServerOptions,
   served: Pick<HttpServerOptions, "app" | "upgrades" | "acceptsAnyHost">,
 ): Promise<HttpServer> {
-  const server = await startHttpServer({ host, port, allowedOrigins, allowedHosts, logger, ...served });
+  // The name on which the operator chose to listen is part of the server's own URL.
+  const hosts = host === "" ? allowedHosts : [host, ...allowedHosts];
+  const server = await startHttpServer({
+    host,
+    port,
+    allowedOrigins,
+    allowedHosts: hosts,
+    logger,
+    ...served,
+  });
   logger?.info({ host, port: server.port }, "the wallet service is listening");
   return server;
 }
