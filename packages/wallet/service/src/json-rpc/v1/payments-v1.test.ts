@@ -62,8 +62,20 @@ test("a proposal from another service is submitted, and logged if its account is
   await wallet.account([], mnemonic);
   await builder.synced();
   const tx_proposal = await build();
-  const broken = { ...tx_proposal, outlay_index_to_tx_out_index: [["0", "9"]] };
-  expect((await wallet.client.refusal("submit_transaction", { tx_proposal: broken })).code).toBe(-32600);
+  const [outlay] = tx_proposal.outlay_list;
+  for (const broken of [
+    { outlay_index_to_tx_out_index: [["0", "9"]] },
+    { outlay_list: [{ ...outlay, receiver: { ...outlay.receiver, view_public_key: "ff".repeat(32) } }] },
+    { tx: { prefix: tx_proposal.tx.prefix } },
+  ]) {
+    const error = await wallet.client.refusal("submit_transaction", {
+      tx_proposal: { ...tx_proposal, ...broken },
+    });
+    expect(error.data).toMatchObject({
+      code: "InvalidRequest",
+      details: expect.stringContaining("params.tx_proposal"),
+    });
+  }
   const { transaction_log } = await wallet.client.call("submit_transaction", {
     tx_proposal,
     account_id,

@@ -1,12 +1,17 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
+import { CodedError } from "@mobilecoin-ts/runtime";
+import { plainJson } from "@mobilecoin-ts/service/http";
+import { txFromApi } from "@mobilecoin-ts/transaction";
+import { z } from "zod";
 import type { BuiltOutput, Txo } from "../../engine/engine.ts";
+import { addressFromApi } from "../../mobilecoind/api-messages.ts";
+import { addressJson, txJson } from "../../mobilecoind/json/transaction-shapes.ts";
 import { txModel, txOutModel } from "../models/protocol.ts";
 import type { SignedTransaction } from "../models/tx-proposal.ts";
 import * as take from "../values/parameters.ts";
 import { decimal, hex, integer, listOf, model, nullable, text } from "../values/results.ts";
 import { inMob } from "./mob.ts";
-import { txParameter } from "./tx-parameter.ts";
 
 const inputModel = model(
   "UnspentTxOutV1",
@@ -67,13 +72,23 @@ function outputIndex(outputs: readonly { readonly publicKey: Uint8Array }[], wan
   return outputs.findIndex(({ publicKey }) => compareBytes(publicKey, wanted) === 0);
 }
 
-const receiverParameter = take.object({
-  viewPublicKey: take.bytes32,
-  spendPublicKey: take.bytes32,
-  fogReportUrl: take.withDefault(take.code, ""),
-  fogAuthoritySig: take.withDefault(take.bytes(64), new Uint8Array(0)),
-  fogReportId: take.withDefault(take.code, ""),
-});
+/** Returns a parameter that parses a message of mobilecoind's JSON API and validates it with `fromApi`. */
+function gatewayParameter<Message, T>(
+  json: z.ZodType<Message>,
+  fromApi: (message: Message) => T,
+): take.Parameter<T> {
+  return z.preprocess(plainJson, json).transform((message, context) => {
+    try {
+      return fromApi(message);
+    } catch (error) {
+      if (!(error instanceof CodedError)) throw error;
+      context.addIssue(`is invalid: ${error.message}`);
+      return z.NEVER;
+    }
+  });
+}
+
+const receiverParameter = gatewayParameter(addressJson, addressFromApi);
 
 const confirmationParameter = take.converted(
   take.listOf(take.count, 32),
@@ -87,7 +102,7 @@ const MAX_OUTPUTS = 16;
 export const txProposalV1Parameter = take.converted(
   take.object(
     {
-      tx: txParameter,
+      tx: gatewayParameter(txJson, txFromApi),
       outlayList: take.listOf(take.object({ value: take.u64, receiver: receiverParameter }), MAX_OUTPUTS),
       outlayIndexToTxOutIndex: take.listOf(take.pairOf(take.count, take.count), MAX_OUTPUTS),
       outlayConfirmationNumbers: take.listOf(confirmationParameter, MAX_OUTPUTS),
