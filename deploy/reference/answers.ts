@@ -356,7 +356,10 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
   ],
   port: [
     { names: ["3222", "3223", "3225", "3226", "3228", "8443", "8090"], text: "the same in the manifests" },
-    { names: ["3229", "9090"], text: "mobilecoind and its JSON: the same by the same variables" },
+    {
+      names: ["3229", "9090"],
+      text: "mobilecoind and its JSON gateway use the same variables. If clients reach them by a DNS name with dots, such as a cluster's full service name, list it in `MC_ALLOWED_HOST`",
+    },
     {
       names: ["8000", "8001"],
       text: "admin page with metrics, and the admin API on loopback: the same in the manifests",

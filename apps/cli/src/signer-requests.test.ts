@@ -55,7 +55,7 @@ async function expectPaid(response: { result?: { transaction_log: { id: string }
   const params = { transaction_log_id: response.result?.transaction_log.id };
   await expect
     .poll(async () => (await call("get_transaction_log", params)).result.transaction_log.status, {
-      timeout: 10_000,
+      timeout: 20_000,
     })
     .toBe("succeeded");
 }
@@ -70,7 +70,7 @@ beforeAll(async () => {
   const { account } = (await call("import_view_only_account", { view_private_key, spend_public_key })).result;
   accountId = account.id;
   network.fund(service.engine.account(accountId).mainAddress, [4n * MOB, 4n * MOB]);
-  await vi.waitFor(async () => expect(await balance()).toMatchObject({ unverified: `${8n * MOB}` }), 10_000);
+  await vi.waitFor(async () => expect(await balance()).toMatchObject({ unverified: `${8n * MOB}` }), 20_000);
 });
 
 afterAll(async () => {

@@ -50,9 +50,7 @@ export function addMobilecoindJsonCommand(program: Command, { terminal }: Comman
         config: {},
         async start({ keep, logger }) {
           const client = createClient(MobilecoindAPI, keep(grpcTransport(mobilecoindUri)));
-          const { url } = keep(
-            await startMobilecoindJson({ client, ...{ host, port, allowedHosts }, logger }),
-          );
+          const { url } = keep(await startMobilecoindJson({ client, host, port, allowedHosts, logger }));
           printLine(terminal, `JSON of ${mobilecoindUri.href} at ${url} (Ctrl-C ends)`);
           return undefined;
         },

@@ -5,7 +5,7 @@ import { collectList } from "../environment.ts";
 export function allowedHostOption(): Option {
   return new Option(
     "--allowed-host <name...>",
-    "also accept requests without an API key that use this DNS name, such as wallet.internal.example; may be repeated",
+    "also accept requests without an API key that use this DNS name, such as wallet.internal.example, or * for all; may be repeated",
   )
     .env("MC_ALLOWED_HOST")
     .argParser(collectSettings)

@@ -333,7 +333,8 @@ export class OpenWallet implements AsyncDisposable {
 
   /**
    * Builds and stores a payment for an offline signer. Its inputs are reserved until it is made, expires or is
-   * discarded. Recipients do not learn who paid, because sender memos require the spend key.
+   * discarded, unless the wallet has `softReservations`. Recipients do not learn who paid, because sender memos require
+   * the spend key.
    *
    * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the
    * errors of `pay`.
