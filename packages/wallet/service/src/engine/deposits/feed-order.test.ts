@@ -72,6 +72,10 @@ test("resumes cursors of release 9ddaf5b", () => {
   const withTransfer = [0, deposit(1, { isOwnTransfer: true }), 2, 3];
   expect(read(feedOf(withTransfer), legacyCursor(1, 2))).toEqual([1, 3]);
   expect(() => read(feedOf(withTransfer, false), legacyCursor(1, 2))).toThrow(unresumable("wait"));
+  // The reader has deposits 0, 2 and 3. The omitted transfer must not be mistaken for the missing deposit 2.
+  expect(() => read(feedOf(withTransfer.toSpliced(2, 1)), legacyCursor(2, 3))).toThrow(
+    unresumable("redeliver"),
+  );
   // The row number matches by chance, and deposit 1 is missing.
   expect(() => read(feedOf([0, 3, 2]), legacyCursor(2, 2))).toThrow(unresumable("redeliver"));
 });

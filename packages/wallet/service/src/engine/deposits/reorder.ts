@@ -71,11 +71,13 @@ function findRange(
   return undefined;
 }
 
-/** Accepts a cursor of release 9ddaf5b if its count matches the ledger, with or without the account's own transfers. */
+/**
+ * Accepts a cursor of release 9ddaf5b if its count matches the ledger without the account's own transfers, which that release
+ * omitted. A count that includes them is rejected, because it could equally stand for deposits that this feed lacks.
+ */
 function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], mark: LegacyMark) {
   const last = sorted.findIndex((position) => hasKeyPrefix(rows[position]!, mark));
   const all = sorted.slice(0, last + 1);
-  if (all.length === mark.count) return all;
   const listed = all.filter((position, i) => i === last || !rows[position]!.isOwnTransfer);
   return listed.length === mark.count ? listed : undefined;
 }
