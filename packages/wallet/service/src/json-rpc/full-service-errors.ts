@@ -44,19 +44,16 @@ const GIFT_PENDING = {
   details: "Cannot claim a gift code which has not yet landed in the ledger",
 };
 
-function insufficientFunds({
-  tokenId = 0n,
-  available = 0n,
-  fee = 0n,
-  required = 0n,
-}: ErrorData): FullServiceError {
-  if (BigInt(available) === 0n) {
+function insufficientFunds({ tokenId, available, fee, required }: ErrorData): FullServiceError {
+  if (typeof available !== "bigint" || typeof fee !== "bigint")
+    return variant("InsufficientFunds", "Insufficient Funds");
+  if (available === 0n) {
     return {
       serverError: `NoSpendableTxos("${tokenId}")`,
       details: `No unspent Txos of token id ${tokenId} in wallet`,
     };
   }
-  const spendable = BigInt(available) - BigInt(fee);
+  const spendable = available - fee;
   return variant(
     "InsufficientFundsUnderMaxSpendable",
     "Insufficient funds from Txos under max_spendable_value",

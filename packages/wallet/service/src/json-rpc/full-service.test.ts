@@ -237,6 +237,8 @@ describe("payments", () => {
     const payment = { account_id: aliceId, recipient_public_address: code(bob.defaultSubaddress), amount };
     const { tx_blueprint_proposal } = await call("build_tx_blueprint", payment);
     await call("sign_and_submit_tx_blueprint", { tx_blueprint_proposal });
+    // The earlier payments may have spent any of the customer's outputs.
+    ledger.fund(alice.subaddress(2n), [MOB]);
     await inStep(engine, ledger);
     await call("set_require_spend_subaddress", { account_id: aliceId, require_spend_subaddress: true });
     expect((await refusal("build_transaction", payment)).data.code).toBe("SpendSubaddressRequired");

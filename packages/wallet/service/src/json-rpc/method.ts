@@ -18,7 +18,7 @@ export interface MethodContext {
   readonly engine: WalletEngine;
   readonly facts: ServiceFacts;
   /** Receives the names of unknown parameters. */
-  readonly logger?: Logger;
+  readonly logger: Logger;
 }
 
 interface DescribedParameter {
@@ -94,7 +94,7 @@ export function method<Fields extends Parameters, Written extends Results>(
     async call(context, given) {
       const sent = parameters.membersOf(given ?? {});
       const members = sent && withIdempotencyKey(sent);
-      if (members && context.logger) unknownParameters.report(context.logger, members.keys());
+      if (members !== undefined) unknownParameters.report(context.logger, members.keys());
       const written = await run(context, parameters.parseParams(schema, members ?? given));
       return result === undefined ? null : result.write(written);
     },
