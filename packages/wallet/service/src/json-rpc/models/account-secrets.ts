@@ -5,8 +5,14 @@ import {
   type ViewAccountKey,
 } from "@mobilecoin-ts/account";
 import { base64 } from "@scure/base";
+import { z } from "zod";
 import type { AccountSecrets, ServiceAccount } from "../../engine/engine.ts";
-import { bool, decimal, hex, model, nullable, text, wrappedHex } from "../values/results.ts";
+import { bool, decimal, hex, model, nullable, serialized, text, wrappedHex } from "../values/results.ts";
+
+/** A recovery phrase in standard form. It is stored as it was typed, which other wallets may not accept. */
+export const recoveryPhrase = serialized(z.string(), (phrase: string) =>
+  mnemonicFromEntropy(mnemonicEntropy(phrase)),
+);
 
 const accountKeyModel = model(
   "AccountKey",
@@ -43,7 +49,7 @@ export const accountSecretsModel = model(
     accountId: text,
     name: text,
     entropy: nullable(hex),
-    mnemonic: nullable(text),
+    mnemonic: nullable(recoveryPhrase),
     keyDerivationVersion: decimal,
     accountKey: nullable(accountKeyModel),
     viewAccountKey: nullable(viewAccountKeyModel),
@@ -53,8 +59,7 @@ export const accountSecretsModel = model(
     accountId: account.id,
     name: secrets.name,
     entropy: secrets.rootEntropy,
-    // The phrase is stored as it was typed, which other wallets may not accept.
-    mnemonic: secrets.mnemonic && mnemonicFromEntropy(mnemonicEntropy(secrets.mnemonic)),
+    mnemonic: secrets.mnemonic,
     keyDerivationVersion: account.keyDerivationVersion,
     accountKey: secrets.accountKey,
     viewAccountKey: secrets.accountKey === undefined ? secrets.viewAccountKey : undefined,
