@@ -49,6 +49,9 @@ export class Gifts {
   /**
    * Funds a gift, waits until it is in the ledger, and returns it with its code.
    *
+   * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift is claimed or
+   * cancelled. Do not create gifts from an account whose view key you have shared.
+   *
    * @throws SdkError The errors of `OpenWallet.pay` and `Payment.confirmed`, or `UnknownOutput` over Fog if a wallet
    * without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
    */

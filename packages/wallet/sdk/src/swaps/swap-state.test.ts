@@ -1,5 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test } from "vitest";
+import { requiredOutputsOf } from "../payments/inputs.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 
@@ -42,4 +44,17 @@ test("cancelling an expired offer leaves a newer offer of the same output open",
     data: { state: "expired" },
   });
   expect(await wallet.swaps.inspect(bytes)).toMatchObject({ state: "open" });
+});
+
+test("an offer is not taken if the block has its required output with another amount", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const { bytes } = await wallet.swaps.offer(MOB, price);
+  const offer = signedContingentInputCodec.decode(bytes);
+  const { maskedAmount } = ledger.newest;
+  ledger.append(
+    requiredOutputsOf(offer).map((txOut) => ({ ...txOut, maskedAmount })),
+    [sciKeyImage(offer)],
+  );
+  await using stranger = await walletOf(AccountKey.random(), ledger);
+  expect(await stranger.swaps.inspect(bytes)).toMatchObject({ state: "cancelled" });
 });

@@ -1,11 +1,17 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { type SignedContingentInput, sciKeyImage, txOutEquals } from "@mobilecoin-ts/transaction";
+import {
+  maskedAmountEquals,
+  type SignedContingentInput,
+  sciKeyImage,
+  txOutEquals,
+} from "@mobilecoin-ts/transaction";
 import type { PaymentContext } from "../payments/context.ts";
 import { requiredOutputsOf } from "../payments/inputs.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**
  * Returns an offer's state. It is `taken` only if the block that spent its input contains the outputs that it requires.
+ * For a partial offer, that does not show how much was paid, so a payee should check its own balance.
  *
  * @throws SdkError `InvalidOffer` if the offer belongs to another ledger or block version, or can never be taken.
  */
@@ -32,9 +38,12 @@ export async function offerStateOf(
   if (spentIn !== undefined) {
     if (tombstoneBlock !== undefined && tombstoneBlock <= spentIn) return "expired";
     const contents = await ledger.contentsOf(spentIn);
-    for (const { publicKey, targetKey } of required) {
-      const found = await contents(publicKey);
-      if (found === undefined || !equalBytes(found.targetKey, targetKey)) return "cancelled";
+    for (const txOut of required) {
+      const found = await contents(txOut.publicKey);
+      if (found === undefined || !equalBytes(found.targetKey, txOut.targetKey)) return "cancelled";
+      // The taker chooses the amounts of a partial fill.
+      const isExact = txIn.inputRules?.requiredOutputs.includes(txOut) === true;
+      if (isExact && !maskedAmountEquals(found.maskedAmount, txOut.maskedAmount)) return "cancelled";
     }
     return "taken";
   }

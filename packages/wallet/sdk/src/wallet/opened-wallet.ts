@@ -377,6 +377,9 @@ export class OpenWallet implements AsyncDisposable {
    * Returns the JSON file with which `parseViewKeys` or full-service watches this account. It cannot spend, but it
    * reveals the balance and the history. After a sync it also includes the first block that a watcher has to scan.
    *
+   * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift is claimed or
+   * cancelled. Do not share this file if the account has created or will create gifts.
+   *
    * @throws SdkError `SpendKeyNeeded`.
    */
   viewKeysFile(): string {
