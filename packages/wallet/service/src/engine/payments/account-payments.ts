@@ -21,6 +21,7 @@ import { WalletServiceError } from "../error.ts";
 import { builtOutputsOf, loggedInputOf, loggedOutputOf, spentBy } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
 import { required, transactionLogOf } from "../logs/transaction-logs.ts";
+import { notSynced } from "./not-synced.ts";
 import { type Movement, openOwnOutput, outflowOf, type Spender } from "./outflow.ts";
 import { generatedKey, keyOfTransaction } from "./payment-ids.ts";
 
@@ -40,7 +41,7 @@ export class AccountPayments {
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
     const { id } = await this.#logged(idempotencyKey, order.comment, (wallet) =>
-      this.#account.kind === "full"
+      this.#account.kind === "full" && !order.isUnsigned
         ? wallet.prepare(payees, options)
         : wallet.prepareUnsigned(payees, options),
     );
@@ -237,18 +238,17 @@ export class AccountPayments {
 
   /** Runs a step of a payment and returns its log. @throws WalletServiceError `NotSynced` if lag may explain missing funds. */
   async #logged(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
-    try {
-      return transactionLogOf(await this.#account.opened.logOf(...step));
-    } catch (error) {
-      if (!(error instanceof SdkError && FUNDS_ERRORS.has(error.code))) throw error;
+    for (let isRetry = false; ; isRetry = true) {
+      // Coin selection sees at least these blocks. A sync that finishes after it must not make its error look final.
       const scanned = this.#account.nextBlockIndex;
-      const { network } = await this.#context.currentHeights();
-      if (scanned >= network) throw error;
-      throw new WalletServiceError(
-        "NotSynced",
-        `the account is synced to ${scanned} of ${network} blocks, and the funds found so far do not cover the payment; retry when it has caught up`,
-        { retryable: true, cause: error },
-      );
+      try {
+        return transactionLogOf(await this.#account.opened.logOf(...step));
+      } catch (error) {
+        if (!(error instanceof SdkError && FUNDS_ERRORS.has(error.code))) throw error;
+        const { network } = await this.#context.currentHeights();
+        if (scanned >= network) throw error;
+        if (isRetry) throw notSynced(scanned, network, error);
+      }
     }
   }
 

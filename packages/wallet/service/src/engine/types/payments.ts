@@ -24,6 +24,8 @@ export interface ServiceOrder {
   readonly comment?: string;
   /** Whether the payee is a new gift code, whose address differs in every request. */
   readonly isGift?: boolean;
+  /** Makes `build` leave the transaction unsigned although the account has a spend key. */
+  readonly isUnsigned?: boolean;
   readonly authorize?: Authorize;
 }
 

@@ -16,10 +16,10 @@ export function chooseUtxos(
   const ascending = byValue(utxos);
   if (sumOf(ascending.slice(-maxInputs)) < need) {
     throw sumOf(ascending) < need
-      ? failed("InsufficientFunds", "the inputs are worth less than what is to be paid and its fee")
+      ? failed("InsufficientFunds", "Insufficient funds: the inputs do not cover the amount and the fee")
       : failed(
           "InsufficientFundsFragmentedUtxos",
-          `no ${maxInputs} of the inputs are worth what is to be paid; merge some by an optimization transaction`,
+          `Insufficient funds due to UTXO fragmentation: no ${maxInputs} inputs cover the payment; merge some with GenerateOptimizationTx`,
         );
   }
   // A window that moves up until it is worth enough.

@@ -1,8 +1,9 @@
-import type { HandlerContext } from "@connectrpc/connect";
+import { ConnectError, type HandlerContext } from "@connectrpc/connect";
 import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import { notSynced } from "../../engine/payments/not-synced.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
@@ -99,6 +100,7 @@ async function payOnce(
   outlays: readonly Outlay[],
 ): Promise<TxProposal> {
   const { tokenId, senderSubaddress: subaddressIndex, maxInputUtxoValue } = options;
+  const scanned = open.monitors.accountOf(monitor).nextBlockIndex;
   const utxos = unspentOutputs(open.engine, monitor, { subaddressIndex, tokenId })
     .filter(({ status, amount }) => {
       return status === "unspent" && (maxInputUtxoValue === 0n || amount.value <= maxInputUtxoValue);
@@ -114,7 +116,11 @@ async function payOnce(
     changeSubaddress: options.overrideChangeSubaddress ? options.changeSubaddress : subaddressIndex,
     memoBuilder: memoBuilderOf(memo, account),
   };
-  const proposal = await buildFromSome(open.engine, order, utxos);
+  const proposal = await buildFromSome(open.engine, order, utxos).catch((error: unknown) => {
+    const { blockCount } = order.terms.network;
+    const lacksFunds = error instanceof ConnectError && error.rawMessage.startsWith("InsufficientFunds");
+    throw lacksFunds && scanned < blockCount ? notSynced(scanned, blockCount, error) : error;
+  });
   const paying = payer.account(monitor.accountId);
   const { changeSubaddress } = order;
   const log = await paying.register({ ...paymentOf(proposal), origin: "service", changeSubaddress, memo });
