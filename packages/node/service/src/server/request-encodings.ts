@@ -8,8 +8,8 @@ import type { Compression } from "@connectrpc/connect/protocol";
 /** Messages that are decompressed at once; each may grow to the longest message that is taken. */
 const MAX_AT_ONCE = 4;
 
-/** Told how long a message of the request under way has become, bytes. */
-const growth = new AsyncLocalStorage<(bytes: number) => void>();
+/** Receives each decompressed message of the current request. */
+const observer = new AsyncLocalStorage<(message: Uint8Array) => void>();
 
 type Decompress = (bytes: Uint8Array, options: { readonly maxOutputLength: number }) => Promise<Uint8Array>;
 
@@ -38,9 +38,9 @@ export function isCompressed({ headers }: { readonly headers: IncomingHttpHeader
   return ENCODING_HEADERS.some((name) => headers[name] !== undefined);
 }
 
-/** Answers a request, `onGrowth` being told of the bytes that its messages have when they are decompressed. */
-export function countingGrowth<T>(onGrowth: (bytes: number) => void, answer: () => T): T {
-  return growth.run(onGrowth, answer);
+/** Handles a request, passing each of its decompressed messages to `onMessage`, which may reject it by throwing. */
+export function observingDecompression<T>(onMessage: (message: Uint8Array) => void, answer: () => T): T {
+  return observer.run(onMessage, answer);
 }
 
 let running = 0;
@@ -69,7 +69,7 @@ function compression(name: string, decompress: Decompress): Compression {
       const message = await inTurn(() => decompress(bytes, { maxOutputLength })).catch((cause: unknown) => {
         throw refusal(name, maxOutputLength, cause);
       });
-      growth.getStore()?.(message.length);
+      observer.getStore()?.(message);
       return new Uint8Array(message.buffer as ArrayBuffer, message.byteOffset, message.length);
     },
   };

@@ -25,9 +25,15 @@ import {
   withoutGatewayPrefix,
 } from "./http-gateway.ts";
 import { type HttpAnswer, sendAnswer } from "./http-pages.ts";
+import { checkedBody, checkMessageLimits } from "./message-limits.ts";
 import { type MessageStreamHandler, MessageStreams } from "./message-streams.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
-import { countingGrowth, isCompressed, requestCompressions, tellEncodings } from "./request-encodings.ts";
+import {
+  isCompressed,
+  observingDecompression,
+  requestCompressions,
+  tellEncodings,
+} from "./request-encodings.ts";
 import { countedBody, RequestMemory } from "./request-memory.ts";
 import { dropEndlessTimeout, endAfterAnswer, limitArrival } from "./request-times.ts";
 import { UnaryCalls } from "./unary-calls.ts";
@@ -165,9 +171,16 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
         () => arrived,
         () => request.complete,
       );
-    const counted = { ...universal, body: countedBody(request, hold) };
+    const counted = {
+      ...universal,
+      body: checkedBody(countedBody(bodyOf(request, response), hold), request.headers),
+    };
+    const onDecompressed = (message: Uint8Array): void => {
+      hold(message.length);
+      checkMessageLimits(message, request.headers);
+    };
     const answer = () => (isGateway ? answerGatewayCall(handler, counted) : handler(counted));
-    (isCompressed(request) ? countingGrowth(hold, answer) : answer())
+    (isCompressed(request) ? observingDecompression(onDecompressed, answer) : answer())
       .then((answered) => {
         if (isGrpcCall(request) && answered.header !== undefined) tellEncodings(answered.header);
         return universalResponseToNodeResponse(answered, response);
@@ -204,6 +217,13 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       rejectionOf(admit, { method: headers[":method"], url: headers[":path"], headers }) === undefined &&
       (unaryCalls.answer(stream, headers, rawHeaders) || streams.answer(stream, headers)),
   };
+}
+
+/** Returns the body. Over HTTP/1.1, the unread rest of a rejected body is discarded so that the connection stays usable. */
+function bodyOf(request: Request, response: Response): AsyncIterable<Uint8Array> {
+  if ("stream" in request) return request;
+  response.once("finish", () => request.removeAllListeners("readable").resume());
+  return request.iterator({ destroyOnReturn: false });
 }
 
 function refuse(response: Response, status: number): void {

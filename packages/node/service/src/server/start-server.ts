@@ -152,8 +152,10 @@ class RpcServer implements RunningServer {
     this.#http1 = createHttp1Server(
       { maxHeaderSize, keepAliveTimeout: this.#handshakeTimeoutMs },
       (request, response) => {
-        this.#stopExpecting(request.socket);
-        response.once("close", () => this.#expectHeaders(request.socket));
+        // Node.js sets `request.socket` to null if the request is destroyed while it is being read.
+        const { socket } = request;
+        this.#stopExpecting(socket);
+        response.once("close", () => this.#expectHeaders(socket));
         if (this.#closing !== undefined) response.setHeader("connection", "close");
         onRequest(request, response);
       },
