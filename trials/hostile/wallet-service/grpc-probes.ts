@@ -1,17 +1,23 @@
+import { type DescMessage, type DescMethod, ScalarType } from "@bufbuild/protobuf";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { mutateProtobuf, repeatedField } from "../../fuzz/protobuf-mutation.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { framed } from "../pipeline.ts";
 import { bytesField, varintField } from "../proto-fields.ts";
-import { ADMIN, EMPTY, GRPC, grpc, HEALTH } from "../shots/requests.ts";
-import type { HttpRequest } from "./http-exchange.ts";
+import { ADMIN, ascii, EMPTY, GRPC, grpc, HEALTH } from "../shots/requests.ts";
+import { chunked, type HttpRequest } from "./http-exchange.ts";
 import { anyTarget, type Probe, type ProbeKind, webPageHeaders, wrongKey } from "./probe.ts";
 
 const MIB = 1024 * 1024;
-const API = MobilecoindAPI.methods.map(({ name }) => `/${MobilecoindAPI.typeName}/${name}`);
-const PROTECTED = [...API, `${ADMIN}GetInfo`, `${ADMIN}SetRustLog`, `${ADMIN}GetPrometheusMetrics`];
+const pathOf = ({ parent, name }: DescMethod): string => `/${parent.typeName}/${name}`;
+const PROTECTED = [
+  ...MobilecoindAPI.methods.map(pathOf),
+  `${ADMIN}GetInfo`,
+  `${ADMIN}SetRustLog`,
+  `${ADMIN}GetPrometheusMetrics`,
+];
 /** A password would lock the honest client out. */
-const HARMLESS = API.filter((path) => !path.endsWith("/SetDbPassword"));
+const HARMLESS = MobilecoindAPI.methods.filter(({ name }) => name !== "SetDbPassword");
 
 /** Returns an HTTP/1.1 call in one of the port's other protocols, and the form that an error with a gRPC status takes in it. */
 function otherProtocol(
@@ -40,13 +46,25 @@ function otherProtocol(
   ]);
 }
 
-function sampleMessage(random: FuzzRandom): Uint8Array {
-  const fields = Array.from({ length: random.below(5) }, (_, index) =>
-    random.once(2)
-      ? varintField(index + 1, random.pick([0n, 1n, 2n ** 32n, 2n ** 64n - 1n]))
-      : bytesField(index + 1, random.pick([EMPTY, random.bytes(32), bytesField(1, random.bytes(32))])),
+/** Returns a decodable message with some of its fields set to extreme values. No string is a URL or a host name. */
+function sampleMessage(random: FuzzRandom, message: DescMessage, depth = 0): Uint8Array {
+  const fields = message.fields.filter(() => depth < 4 && !random.once(4));
+  return Buffer.concat(
+    fields.map(({ number, message: inner, scalar }) => {
+      if (inner !== undefined) return bytesField(number, sampleMessage(random, inner, depth + 1));
+      if (scalar === ScalarType.STRING)
+        return bytesField(number, ascii(random.pick(["", "x", "1".repeat(3000)])));
+      if (scalar === ScalarType.BYTES) {
+        const validScalar = Uint8Array.of(...random.bytes(31), 0);
+        return bytesField(
+          number,
+          random.pick([EMPTY, validScalar, validScalar, random.bytes(random.below(70))]),
+        );
+      }
+      if (scalar === ScalarType.FIXED64) return EMPTY;
+      return varintField(number, random.pick([0n, 1n, 1000n, 2n ** 31n, 2n ** 64n - 1n]));
+    }),
   );
-  return Buffer.concat(fields);
 }
 
 /** Requests to mobilecoind's gRPC port, in every protocol that it speaks. */
@@ -83,9 +101,12 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
     weight: 200,
     make: (random, targets) => {
       const { service } = anyTarget(random, targets);
-      const sample = sampleMessage(random);
-      const message = random.once(2) ? sample : mutateProtobuf(random, sample, sampleMessage(random));
-      return { http2: grpc(random.pick(HARMLESS), message, service.credentials), service };
+      const method = random.pick(HARMLESS);
+      const sample = sampleMessage(random, method.input);
+      const message = random.once(4)
+        ? mutateProtobuf(random, sample, sampleMessage(random, method.input))
+        : sample;
+      return { http2: grpc(pathOf(method), message, service.credentials), service };
     },
   },
   {
@@ -93,10 +114,20 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
     weight: 30,
     make: (random, targets) => {
       const { service } = anyTarget(random, targets);
-      const body = framed(sampleMessage(random), random.below(3), random.pick([0, 7, random.u32()]));
+      const body = framed(random.bytes(20), random.below(3), random.pick([0, 7, random.u32()]));
       const reset = random.once(2) ? { resetAfterMs: random.below(20) } : {};
       const headers = { ...GRPC, ...service.credentials };
-      return { http2: { path: random.pick(HARMLESS), headers, body, ...reset }, service };
+      return { http2: { path: pathOf(random.pick(HARMLESS)), headers, body, ...reset }, service };
+    },
+  },
+  {
+    name: "gRPC: oversized chunked body",
+    weight: 2,
+    make: (random, targets) => {
+      const port = anyTarget(random, targets).service.ports.grpc;
+      const headers = { "content-type": "application/proto", "transfer-encoding": "chunked" };
+      const body = chunked(new Uint8Array(5 * MIB));
+      return { http1: { port, path: `${HEALTH}Ping`, headers, body }, expected: ["http:429", "closed"] };
     },
   },
   {
@@ -107,7 +138,7 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
       // Health checks are the only calls that a keyed service reads without a key.
       const [path, headers] = random.once(2)
         ? [`${HEALTH}Ping`, {}]
-        : [random.pick(HARMLESS), service.credentials];
+        : [pathOf(random.pick(HARMLESS)), service.credentials];
       const message = repeatedField(1 + random.below(4), 2, random.pick([30_000, 2 * MIB - 8, 3 * MIB]));
       if (random.once(2)) return { http2: grpc(path, message, headers), service };
       const [type, body] = random.pick([

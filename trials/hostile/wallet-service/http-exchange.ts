@@ -24,6 +24,11 @@ export interface HttpOutcome {
 const LINGER_MS = 150;
 const MAX_TEXT_LENGTH = 64 * 1024;
 
+/** Encodes a body as one chunk, for `transfer-encoding: chunked`. */
+export function chunked(body: Uint8Array): Uint8Array {
+  return Buffer.concat([Buffer.from(`${body.length.toString(16)}\r\n`), body, Buffer.from("\r\n0\r\n\r\n")]);
+}
+
 /** Sends a request on a new loopback connection and returns the outcome. */
 export function exchange(request: HttpRequest, timeoutMs: number): Promise<HttpOutcome> {
   const { port, path, body, method = body === undefined ? "GET" : "POST", afterResponse } = request;

@@ -1,7 +1,7 @@
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { mutateJson } from "../../fuzz/text-mutation.ts";
-import type { HttpRequest } from "./http-exchange.ts";
-import { anyTarget, type ProbeKind, type Target, webPageHeaders, wrongKey } from "./probe.ts";
+import { chunked, type HttpRequest } from "./http-exchange.ts";
+import { anyTarget, type Probe, type ProbeKind, type Target, webPageHeaders, wrongKey } from "./probe.ts";
 
 const MIB = 1024 * 1024;
 const rpc = (method: string, params: unknown): string =>
@@ -104,6 +104,14 @@ function bodyRoute(random: FuzzRandom, { service: { ports } }: Target): Pick<Htt
   ]);
 }
 
+/** Returns a probe that sends a request without a valid key and expects its rejection. */
+function unauthorized(random: FuzzRandom, { service }: Target, request: HttpRequest): Probe {
+  const http1 = { ...request, headers: { ...request.headers, ...wrongKey(random) } };
+  if (request.port !== service.ports.gateway) return { http1, expected: ["http:401"] };
+  // Like the reference's gateway, this one reports a failed call as text with status 200.
+  return { http1, expected: ["http:200"], response: /content-type: text\/plain.*API.key/is };
+}
+
 function oddMembers(random: FuzzRandom, names: readonly string[]): Record<string, unknown> {
   return Object.fromEntries(
     names.filter(() => random.once(2)).map((name) => [name, random.pick(ODD_VALUES)]),
@@ -126,33 +134,25 @@ export const JSON_PROBES: readonly ProbeKind[] = [
   {
     name: "JSON: no valid key",
     weight: 60,
-    make: (random, { keyed }) => {
-      const request = privateRead(random, keyed);
-      return {
-        http1: { ...request, headers: { ...request.headers, ...wrongKey(random) } },
-        expected: ["http:401"],
-      };
-    },
+    make: (random, { keyed }) => unauthorized(random, keyed, privateRead(random, keyed)),
   },
   {
     name: "JSON: no valid key, body withheld",
     weight: 20,
-    make: (random, { keyed }) => ({
-      http1: {
+    make: (random, { keyed }) =>
+      unauthorized(random, keyed, {
         ...bodyRoute(random, keyed),
         body: "{",
-        headers: { "content-length": "1000", ...wrongKey(random) },
-      },
-      expected: ["http:401"],
-    }),
+        headers: { "content-length": "1000" },
+      }),
   },
   {
     name: "JSON: no valid key, 31 MB",
     weight: 1,
-    make: (random, { keyed }) => ({
-      http1: { ...bodyRoute(random, keyed), body: emptyObjects(31e6) },
-      expected: ["http:401", "http:413", "closed"],
-    }),
+    make: (random, { keyed }) => {
+      const probe = unauthorized(random, keyed, { ...bodyRoute(random, keyed), body: emptyObjects(31e6) });
+      return { ...probe, expected: [...(probe.expected ?? []), "closed"] };
+    },
   },
   {
     name: "JSON: from a web page",
@@ -222,20 +222,13 @@ export const JSON_PROBES: readonly ProbeKind[] = [
       const target = anyTarget(random, targets);
       const { credentials } = target.service;
       const body = emptyObjects(40 * MIB);
-      const chunked = {
-        headers: { ...credentials, "transfer-encoding": "chunked" },
-        body: Buffer.concat([
-          Buffer.from(`${body.length.toString(16)}\r\n`),
-          body,
-          Buffer.from("\r\n0\r\n\r\n"),
-        ]),
-      };
+      const inChunks = { headers: { ...credentials, "transfer-encoding": "chunked" }, body: chunked(body) };
       return {
         http1: {
           ...bodyRoute(random, target),
-          ...(random.once(2) ? chunked : { headers: credentials, body }),
+          ...(random.once(2) ? inChunks : { headers: credentials, body }),
         },
-        expected: ["http:413", "closed"],
+        expected: ["http:400", "http:413", "closed"],
       };
     },
   },

@@ -22,7 +22,7 @@ export type Probe = (
 ) & {
   /** The only correct outcomes. */
   readonly expected?: readonly string[];
-  /** A pattern that the response must match. */
+  /** A pattern that the response must match, if there is a response. */
   readonly response?: RegExp;
 };
 

@@ -195,6 +195,7 @@ function failureOf(probe: Probe, { outcome, text }: HttpOutcome): string | undef
   if (outcome.startsWith("reset:")) return undefined;
   const { expected, response } = probe;
   if (expected?.includes(outcome) === false) return `expected ${expected.join(" or ")}, got ${outcome}`;
-  if (response?.test(text) === false) return `the response does not match ${response}`;
+  if (outcome !== "closed" && response?.test(text) === false)
+    return `the response does not match ${response}`;
   return outcome === "http:500" ? `internal error: ${text.slice(-200)}` : undefined;
 }
