@@ -10,7 +10,7 @@ const fields = { reportUrl: take.code, reportId: take.optional(take.code), autho
 export const fogInfoParameter = take.object(fields);
 
 /**
- * Validates `fog_info`, because nobody can pay an account whose Fog details are malformed. Values often come from files, so
+ * Validates `fog_info`, because an account with malformed Fog details cannot receive payments. Values often come from files, so
  * surrounding whitespace and line breaks in the key are ignored. Returns undefined for an empty URL, which means no Fog.
  *
  * @throws RpcError `InvalidParams`, naming the member
