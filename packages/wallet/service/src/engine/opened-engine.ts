@@ -131,7 +131,7 @@ export class OpenedEngine implements WalletEngine {
   }
 
   get heights(): EngineHeights {
-    const network = this.#state?.blockCount ?? 0n;
+    const network: bigint = this.#monitor.networkBlockCount;
     const known = network > this.#local ? network : this.#local;
     if (!this.#isOverFog || this.#accounts.size === 0) return { local: this.#local, network: known };
     // Over Fog, `#local` is the height of consensus. Only the accounts show how far Fog itself is.
@@ -148,7 +148,7 @@ export class OpenedEngine implements WalletEngine {
 
   async networkState(): Promise<NetworkState> {
     this.#state = await this.#options.network.networkState();
-    this.#monitor.noteResponse();
+    this.#monitor.noteResponse(this.#state.blockCount);
     return this.#state;
   }
 

@@ -6,9 +6,13 @@ function monitored() {
   const monitor = new SyncMonitor({ now: () => now, sleep: async () => {} });
   return (seconds: number, [network, local, scanned]: readonly [bigint, bigint, bigint], responds = true) => {
     now = seconds * 1000;
-    if (responds) monitor.noteResponse();
+    if (responds) monitor.noteResponse(network);
     const accounts = [{ scannedBlockCount: scanned, isInStep: true }];
-    return monitor.update({ heights: { network, local }, accounts, hasBacklog: false });
+    return monitor.update({
+      heights: { network: monitor.networkBlockCount, local },
+      accounts,
+      hasBacklog: false,
+    });
   };
 }
 
@@ -26,4 +30,12 @@ test("stays ready while it keeps up with a busy network, but not once it stalls"
   expect(at(30, [28n, 27n, 27n])).toMatchObject({ state: "ledgerBehind", isReady: false, lagSeconds: 11 });
   expect(at(31, [28n, 28n, 28n]).isReady).toBe(true);
   expect(at(60, [28n, 28n, 28n], false)).toMatchObject({ state: "unreachable", isReady: false });
+});
+
+test("a lagging node does not hide a block, and an overstated height expires", () => {
+  const at = monitored();
+  at(0, [9n, 9n, 9n]);
+  at(1, [10n, 9n, 9n]);
+  expect(at(2, [9n, 9n, 9n])).toMatchObject({ isSynced: false, networkBlockCount: 10n });
+  expect(at(12, [9n, 9n, 9n])).toMatchObject({ isSynced: true, isReady: true, lagSeconds: 0 });
 });

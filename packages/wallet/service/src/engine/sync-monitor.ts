@@ -10,6 +10,9 @@ const MAX_BLOCKS_BEHIND = 10n;
 /** The network counts as unreachable after this long without a response. */
 const MAX_SILENCE_MS = 15_000;
 
+/** A reported height counts for this long, so that a lagging node cannot hide a block and a wrong height expires. */
+const HEIGHT_MEMORY_MS = 10_000;
+
 export interface SyncProgress {
   readonly heights: EngineHeights;
   readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
@@ -21,7 +24,8 @@ export interface SyncProgress {
 export class SyncMonitor {
   readonly #clock: Clock;
   #respondedAt: number;
-  #hasResponse = false;
+  /** The recent reports that no later one has reached. The highest and oldest is first. */
+  #reports: readonly { readonly blockCount: bigint; readonly at: number }[] = [];
   #hasCaughtUp = false;
   /** The network height that the service is working towards, and when that height was first seen. */
   #target: { readonly blockCount: bigint; readonly since: number } | undefined;
@@ -31,10 +35,19 @@ export class SyncMonitor {
     this.#respondedAt = clock.now();
   }
 
+  /** The highest block count that the network has reported recently. */
+  get networkBlockCount(): bigint {
+    return this.#reports[0]?.blockCount ?? 0n;
+  }
+
   /** Records that the network reported its height. */
-  noteResponse(): void {
-    this.#hasResponse = true;
-    this.#respondedAt = this.#clock.now();
+  noteResponse(blockCount: bigint): void {
+    const now = this.#clock.now();
+    const higher = this.#reports.filter(
+      (report) => report.blockCount > blockCount && now - report.at < HEIGHT_MEMORY_MS,
+    );
+    this.#reports = [...higher, { blockCount, at: now }];
+    this.#respondedAt = now;
   }
 
   /** Records the current progress and returns the status. Call it regularly, because lag is measured between calls. */
@@ -44,19 +57,20 @@ export class SyncMonitor {
     for (const { scannedBlockCount } of accounts) if (scannedBlockCount < synced) synced = scannedBlockCount;
     const blocksBehind = heights.network - synced;
     const hasReachedTarget = this.#target !== undefined && synced >= this.#target.blockCount;
-    if (hasReachedTarget) this.#target = undefined;
+    if (hasReachedTarget || blocksBehind === 0n) this.#target = undefined;
     if (blocksBehind > 0n) this.#target ??= { blockCount: heights.network, since: now };
     const lagMs = now - (this.#target?.since ?? now);
     const isRescanning = accounts.some(({ isInStep }) => !isInStep);
 
+    const hasResponse = this.#reports.length > 0;
     let state: SyncState = "synced";
     if (now - this.#respondedAt > MAX_SILENCE_MS) state = "unreachable";
-    else if (!this.#hasResponse) state = "starting";
+    else if (!hasResponse) state = "starting";
     else if (heights.local < heights.network) state = "ledgerBehind";
     else if (blocksBehind > 0n || isRescanning || hasBacklog) state = "scanning";
     const isSynced = state === "synced";
     // On a busy network, Fog may always be a block behind.
-    this.#hasCaughtUp ||= isSynced || (hasReachedTarget && this.#hasResponse && !hasBacklog);
+    this.#hasCaughtUp ||= isSynced || (hasReachedTarget && hasResponse && !hasBacklog);
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
     return {
       state,
