@@ -7,7 +7,6 @@ import { describeStrayCharacter } from "../stray-character.ts";
 const MAX_DEPTH = 128;
 
 const INTEGER = /^-?(?:0|[1-9][0-9]*)$/;
-const SPACE = /[ \t\r\n]*/y;
 const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
 /** All but the characters that stand for themselves in a text: quotation mark, backslash, controls. */
 const IN_STRING = /[^ !#-[\]-\uffff]/g;
@@ -20,6 +19,8 @@ const LITERALS: ReadonlyMap<string, Document> = new Map([
   ["false", false],
   ["null", null],
 ]);
+
+const isSpace = (code: number) => code === 0x20 || code === 0x0a || code === 0x0d || code === 0x09;
 
 /** Told of every value, with the offset where it begins, or where its name does. */
 export type JsonVisitor = (path: DocumentPath, offset: number) => void;
@@ -56,10 +57,10 @@ export class JsonReader {
 
   /** @throws DocumentError `Malformed`, `LimitExceeded` */
   read(): Document {
-    this.#take(SPACE);
+    this.#skipSpace();
     if (this.#at === this.#text.length) throw this.#refusal(this.#at, "there is nothing in this text");
     const document = this.#value();
-    this.#take(SPACE);
+    this.#skipSpace();
     if (this.#at < this.#text.length) {
       throw this.#refusal(
         this.#at,
@@ -111,13 +112,13 @@ export class JsonReader {
         throw this.#refusal(start, this.#stray() ?? "a name is expected here, in double quotation marks");
       }
       const name = this.#string();
-      this.#take(SPACE);
+      this.#skipSpace();
       if (this.#text[this.#at] !== ":") {
         const reason = "a colon is missing here, between a name and its value, or a quotation mark before";
         throw this.#refusal(this.#at, this.#stray() ?? reason);
       }
       this.#at += 1;
-      this.#take(SPACE);
+      this.#skipSpace();
       this.#path.push(name);
       this.#visit?.(this.#path, start);
       if (members.has(name)) this.#tellAgain(start);
@@ -135,7 +136,7 @@ export class JsonReader {
     }
     this.#at += 1;
     for (let comma: number | undefined; ; ) {
-      this.#take(SPACE);
+      this.#skipSpace();
       if (this.#at >= this.#text.length) {
         throw this.#refusal(
           start,
@@ -149,7 +150,7 @@ export class JsonReader {
         return;
       }
       readEntry();
-      this.#take(SPACE);
+      this.#skipSpace();
       comma = undefined;
       if (this.#text[this.#at] === ",") {
         comma = this.#at;
@@ -225,6 +226,10 @@ export class JsonReader {
     if (rest.startsWith(",")) return "there is a comma too many here: remove it";
     if (rest.startsWith(";")) return "values are followed by a comma, not by a semicolon";
     return describeStrayCharacter(rest);
+  }
+
+  #skipSpace(): void {
+    while (isSpace(this.#text.charCodeAt(this.#at))) this.#at += 1;
   }
 
   #take(pattern: RegExp): string {

@@ -1,4 +1,4 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-server";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { type Context, type Handler, Hono } from "hono";
@@ -16,6 +16,8 @@ export type HttpContext = Context<HttpEnv>;
 export type NodeHandler = (request: IncomingMessage, response: ServerResponse) => unknown;
 
 const TEXT = "text/plain; charset=utf-8";
+/** How long to wait for more of a rejected request's body, which is discarded. The request timeout limits the total. */
+const DISCARD_BODY_MS = 2_000;
 
 /**
  * Creates a Hono app that ignores a trailing slash. Errors go to the server's error boundary, unless `onError` is set to give them the
@@ -47,13 +49,42 @@ export function sendJson(c: HttpContext, status: number, json: string): Response
 }
 
 function write(response: ServerResponse, status: number, type: string, body: string | Uint8Array): void {
-  response.writeHead(status, { "content-type": type, "content-length": Buffer.byteLength(body) }).end(body);
+  const { req: request } = response;
+  response.writeHead(status, { "content-type": type, "content-length": Buffer.byteLength(body) });
+  const hasBody = () =>
+    Number(request.headers["content-length"]) > 0 || "transfer-encoding" in request.headers;
+  if (request.complete || !hasBody()) return void response.end(body);
+  // Ending the response may close the connection, and a client that is still sending would see a broken pipe instead of the rejection.
+  response.write(body);
+  const timer = setTimeout(() => response.end(), DISCARD_BODY_MS);
+  response.once("close", () => clearTimeout(timer));
+  request.on("data", () => timer.refresh()).once("end", () => response.end());
 }
+
+/** The handlers behind the listeners that `routeListener` created. */
+const routeHandlers = new WeakMap<NodeHandler, Handler<HttpEnv>>();
 
 /** Adapts a `node:http` handler to a route. Exceptions and rejected promises reach the error boundary. */
 export function nodeRoute(handler: NodeHandler): Handler<HttpEnv> {
   return async (c, next) =>
     (await handler(c.env.incoming, c.env.outgoing)) === false ? next() : RESPONSE_ALREADY_SENT;
+}
+
+/** Adapts a `node:http` listener, which always responds whatever it returns, to a route. */
+export function listenerRoute(listener: NodeHandler): Handler<HttpEnv> {
+  return (
+    routeHandlers.get(listener) ??
+    nodeRoute(async (request, response) => {
+      await listener(request, response);
+    })
+  );
+}
+
+/** Adapts a route to a `node:http` listener for any method and path. `listenerRoute` reverses this at no cost per request. */
+export function routeListener(handler: Handler<HttpEnv>, logger?: Logger): RequestListener {
+  const listener = nodeListener(httpApp().all("*", handler), logger);
+  routeHandlers.set(listener, handler);
+  return listener;
 }
 
 /** Adapts an app to a `node:http` listener that never throws or rejects. */

@@ -5,6 +5,7 @@ test.each([
   ["[".repeat(65), /nested more than 64 levels/],
   [`[${"{},".repeat(50)}${"[],".repeat(50)}0]`, /more than 100 elements/],
   [`[${"0,".repeat(100)}0]`, /more than 100 elements/],
+  [`[${`[${"0,".repeat(90)}0],`.repeat(8)}0]`, /more than 700 numbers/],
   [`{"a":${"9".repeat(41)}}`, /number of more than 40 characters/],
   [`["\\\\",1e${"9".repeat(41)}]`, /number of more than 40 characters/],
 ])("rejects body %#", (text, message) => {

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { connect } from "node:net";
+import { text as readAll } from "node:stream/consumers";
 import { afterEach, expect, test } from "vitest";
 import { z } from "zod";
 import { createLogger } from "../logger.ts";
@@ -141,15 +142,32 @@ test.each([
 
 test("rejects an oversized body before it has arrived", async () => {
   await start();
-  const announced = exchange(head("POST /echo", JSON_TYPE, "Content-Length: 1000000"));
+  const announced = exchange(head("POST /echo", JSON_TYPE, "Connection: close", "Content-Length: 1000000"));
   const chunk = `800\r\n${" ".repeat(0x800)}\r\n`;
-  const chunked = exchange(head("POST /echo", JSON_TYPE, "Transfer-Encoding: chunked"), chunk);
+  const chunked = exchange(
+    head("POST /echo", JSON_TYPE, "Connection: close", "Transfer-Encoding: chunked"),
+    chunk,
+  );
   for (const response of await Promise.all([announced, chunked])) expect(response).toMatch(/^HTTP\/1.1 413/);
+});
+
+test("lets a client that writes its whole body first read the rejection", async () => {
+  await start();
+  const body = Buffer.alloc(16 * 1024 * 1024, " ");
+  const socket = connect(server.port, "127.0.0.1").pause();
+  socket.write(head("POST /echo", JSON_TYPE, "Connection: close", `Content-Length: ${body.length}`));
+  expect(await new Promise((resolve) => socket.write(body, resolve))).toBeFalsy();
+  expect(await readAll(socket)).toMatch(/^HTTP\/1.1 413/);
 });
 
 test("closes a connection whose request does not arrive in time", async () => {
   await start({ requestTimeoutMs: 100 });
   expect(await exchange(head("POST /echo", JSON_TYPE, "Content-Length: 10"))).toMatch(/^HTTP\/1.1 408/);
+});
+
+test("keeps idle connections open for longer than clients reuse them", async () => {
+  await start();
+  expect((await fetch(`${server.url}/a/b`)).headers.get("keep-alive")).toBe("timeout=75");
 });
 
 test("sends CORS headers to allowed origins only", async () => {

@@ -39,6 +39,8 @@ export interface HttpServer extends AsyncDisposable {
 
 const HEADERS_TIMEOUT_MS = 10_000;
 const MAX_HEADER_BYTES = 16 * 1024;
+/** Longer than clients and load balancers reuse an idle connection (up to 60 s), because they do not retry a POST that races its closing. */
+const KEEP_ALIVE_MS = 75_000;
 const GRACE_MS = 10_000;
 
 const DEFAULT_HOST_POLICY = requestPolicy({ allowedOrigins: ["*"] });
@@ -66,6 +68,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     requestTimeout: requestTimeoutMs,
     headersTimeout: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs),
     connectionsCheckingInterval: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs) / 2,
+    keepAliveTimeout: KEEP_ALIVE_MS,
     maxHeaderSize: MAX_HEADER_BYTES,
     IncomingMessage: requestClassForUpgrades((request) => upgradeOf(request) !== undefined),
   });

@@ -67,7 +67,10 @@ function describePath(path: readonly PropertyKey[]): string {
     .replace(/^\./, "");
 }
 
-const u64 = z.bigint().min(0n).max(U64_MAX);
+/** Stops validating a list at the first value that fails a check. */
+const ABORT = { abort: true };
+
+const u64 = z.bigint().min(0n, ABORT).max(U64_MAX, ABORT);
 const unlessMissing = (message: string) => ({
   error: ({ input }: { readonly input?: unknown }) => (input === undefined ? undefined : message),
 });
@@ -79,7 +82,11 @@ export const u64Number = z.codec(z.union([z.int(), z.bigint()], unlessMissing("m
 });
 
 /** An unsigned 64-bit integer that JSON represents as a decimal string, so that no client rounds it. */
-export const u64String = z.codec(z.string().regex(/^[0-9]{1,20}$/, "must have 1 to 20 decimal digits"), u64, {
-  decode: (digits) => BigInt(digits),
-  encode: (value) => value.toString(),
-});
+export const u64String = z.codec(
+  z.string().regex(/^[0-9]{1,20}$/, { message: "must have 1 to 20 decimal digits", ...ABORT }),
+  u64,
+  {
+    decode: (digits) => BigInt(digits),
+    encode: (value) => value.toString(),
+  },
+);

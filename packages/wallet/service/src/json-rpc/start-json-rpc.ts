@@ -3,6 +3,7 @@ import { type MetricsRegistry, VERSION } from "@mobilecoin-ts/service";
 import {
   type HttpServer,
   httpApp,
+  listenerRoute,
   type RequestHead,
   sendText,
   type UpgradeListener,
@@ -12,7 +13,7 @@ import type { Pages } from "../pages/guarded-routes.ts";
 import { type CallGuard, JsonRpcApi } from "./api.ts";
 import { METHODS_V2 } from "./methods-v2.ts";
 import { addApiRoutes } from "./server/api-routes.ts";
-import { addPages, pageRoute } from "./server/custom-pages.ts";
+import { addPages } from "./server/custom-pages.ts";
 import { type ServiceServerOptions, startServiceServer } from "./server/service-server.ts";
 import type { NetworkFacts } from "./service-facts.ts";
 import { readTokenMetadata, type TokenMetadataOptions } from "./token-metadata.ts";
@@ -70,7 +71,7 @@ export function startJsonRpc(options: JsonRpcOptions): Promise<HttpServer> {
   app.get("/health", (c) => sendText(c, 200, ""));
   addApiRoutes(app, "/wallet/v2", new JsonRpcApi({ ...shared, methods: METHODS_V2 }), VERSION);
   addApiRoutes(app, "/wallet", new JsonRpcApi({ ...shared, methods: METHODS_V1 }), VERSION);
-  if (otherwise !== undefined) app.all("*", pageRoute(otherwise));
+  if (otherwise !== undefined) app.all("*", listenerRoute(otherwise));
   return startServiceServer(options, { app, upgrades, acceptsAnyHost: hostExemption(guard) });
 }
 

@@ -2,10 +2,9 @@ import type { IncomingMessage, RequestListener } from "node:http";
 import type { Logger } from "@mobilecoin-ts/service";
 import {
   type HttpContext,
-  httpApp,
-  nodeListener,
   readJson,
   requireAllowedHost,
+  routeListener,
   sendJson,
   validate,
 } from "@mobilecoin-ts/service/http";
@@ -44,28 +43,32 @@ const BODY_LIMITS = { maxBytes: 8 * 1024 * 1024, maxElements: 100_000 };
  * @throws TypeError if a route has no entry in the access table
  */
 export function guardedPages(guard: Guard, routes: GuardedRoutes, logger: Logger): Pages {
-  const app = httpApp().onError((error, c) => {
-    if (c.env.outgoing.headersSent) throw error;
-    const { status, body } = pageError(error, logger);
-    return sendJson(c, status, body);
-  });
-  for (const [name, route] of Object.entries(routes)) {
-    const authorize = authorizer(guard, name);
-    const [method = "", path = ""] = name.split(" ");
-    app.on(method, path, async (c) => {
-      const authorized = await authorize(c.env.incoming);
-      if (method === "POST" && hasIdempotencyKeyOutsideBody(c.env.incoming)) {
-        throw new WalletServiceError(
-          "InvalidArgument",
-          `${name} does not support an idempotency key: omit it, and read the current state before you retry a request`,
-        );
-      }
-      const result = await route(c, authorized);
-      return typeof result === "string" ? sendJson(c, 200, `${result}\n`) : result;
-    });
-  }
-  const listener = nodeListener(app, logger);
-  return Object.fromEntries(Object.keys(routes).map((name) => [name, listener]));
+  return Object.fromEntries(
+    Object.entries(routes).map(([name, route]) => {
+      const authorize = authorizer(guard, name);
+      const listener = routeListener(async (c) => {
+        try {
+          const authorized = await authorize(c.env.incoming);
+          if (name.startsWith("POST ")) rejectIdempotencyKey(c.env.incoming, name);
+          const result = await route(c, authorized);
+          return typeof result === "string" ? sendJson(c, 200, `${result}\n`) : result;
+        } catch (error) {
+          if (c.env.outgoing.headersSent) throw error;
+          const { status, body } = pageError(error, logger);
+          return sendJson(c, status, body);
+        }
+      }, logger);
+      return [name, listener];
+    }),
+  );
+}
+
+function rejectIdempotencyKey(request: IncomingMessage, route: string): void {
+  if (!hasIdempotencyKeyOutsideBody(request)) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    `${route} does not support an idempotency key: omit it, and read the current state before you retry a request`,
+  );
 }
 
 /**
@@ -79,7 +82,11 @@ export function authorizer(guard: Guard, name: string): (request: IncomingMessag
   return async (request) => {
     const caller = callerOf(request);
     // These routes can be mounted on any server, so they do not rely on its host check.
-    if (caller.apiKey === undefined || !requiresKey(guard)) requireAllowedHost(request);
+    try {
+      requireAllowedHost(request);
+    } catch (rejection) {
+      if (caller.apiKey === undefined || !requiresKey(guard)) throw rejection;
+    }
     const call = { caller, method: name, scope: access.scope };
     return { call, key: await guard.identify(call) };
   };

@@ -7,7 +7,7 @@ import { statusPages } from "./status-pages.ts";
 test("a service that is behind is alive but not ready", async () => {
   const syncStatus = {
     ...({ state: "ledgerBehind", isSynced: false, isReady: false, lagSeconds: 60 } as const),
-    ...{ networkBlockCount: 9n, syncedBlockCount: 2n, blocksBehind: 7n },
+    ...{ networkBlockCount: 9n, syncedBlockCount: 2n, blocksBehind: 7n, unservedAccountIds: [] },
   };
   const pages = statusPages({ syncStatus }, new MetricsRegistry(), silentLogger);
   const guard = { admit: async () => new ScriptedEngine().engine };

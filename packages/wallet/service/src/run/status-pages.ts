@@ -1,5 +1,5 @@
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
-import { httpApp, nodeListener, sendJson, sendText } from "@mobilecoin-ts/service/http";
+import { routeListener, sendJson, sendText } from "@mobilecoin-ts/service/http";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Pages } from "../pages/guarded-routes.ts";
 
@@ -9,13 +9,12 @@ export function statusPages(
   metrics: MetricsRegistry,
   logger: Logger,
 ): Pages {
-  const app = httpApp();
-  app.get("/metrics", async (c) => sendText(c, 200, await metrics.text()));
-  app.get("/ready", (c) => {
-    const { isReady, state, blocksBehind } = engine.syncStatus;
-    const body = JSON.stringify({ is_ready: isReady, state, blocks_behind: String(blocksBehind) });
-    return sendJson(c, isReady ? 200 : 503, `${body}\n`);
-  });
-  const listener = nodeListener(app, logger);
-  return { "GET /metrics": listener, "GET /ready": listener };
+  return {
+    "GET /metrics": routeListener(async (c) => sendText(c, 200, await metrics.text()), logger),
+    "GET /ready": routeListener((c) => {
+      const { isReady, state, blocksBehind } = engine.syncStatus;
+      const body = JSON.stringify({ is_ready: isReady, state, blocks_behind: String(blocksBehind) });
+      return sendJson(c, isReady ? 200 : 503, `${body}\n`);
+    }, logger),
+  };
 }

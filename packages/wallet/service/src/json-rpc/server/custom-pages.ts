@@ -1,5 +1,4 @@
-import type { RequestListener } from "node:http";
-import { type HttpApp, nodeRoute, routePath } from "@mobilecoin-ts/service/http";
+import { type HttpApp, listenerRoute, routePath } from "@mobilecoin-ts/service/http";
 import type { Pages } from "../../pages/guarded-routes.ts";
 
 /** Adds `node:http` listeners as routes. Routes that are added earlier take precedence. */
@@ -10,15 +9,8 @@ export function addPages(app: HttpApp, pages: Pages): void {
   });
   // Hono routes HEAD as GET, so dedicated HEAD listeners are added first and pass on other requests.
   for (const { path, listener } of entries.filter(({ method }) => method === "HEAD")) {
-    const route = pageRoute(listener);
+    const route = listenerRoute(listener);
     app.get(path, (c, next) => (c.env.incoming.method === "HEAD" ? route(c, next) : next()));
   }
-  for (const { method, path, listener } of entries) app.on(method, path, pageRoute(listener));
-}
-
-/** Adapts a listener that always responds, whatever it returns. */
-export function pageRoute(listener: RequestListener): ReturnType<typeof nodeRoute> {
-  return nodeRoute(async (request, response) => {
-    await listener(request, response);
-  });
+  for (const { method, path, listener } of entries) app.on(method, path, listenerRoute(listener));
 }

@@ -146,10 +146,14 @@ const outputIndicesJson = z.codec(
   },
 );
 
-const byteArrayJson = z.codec(z.array(z.int().min(0).max(255, { abort: true })), z.custom<Uint8Array>(), {
-  decode: (bytes) => Uint8Array.from(bytes),
-  encode: (bytes) => [...bytes],
-});
+const byteArrayJson = z.codec(
+  z.array(z.int().min(0, { abort: true }).max(255, { abort: true })),
+  z.custom<Uint8Array>(),
+  {
+    decode: (bytes) => Uint8Array.from(bytes),
+    encode: (bytes) => [...bytes],
+  },
+);
 
 export const txProposalJson = messageJson(Daemon.TxProposalSchema, {
   inputList: ["input_list", z.array(unspentTxOutJson)],

@@ -33,7 +33,7 @@ const processedJson = messageJson(Api.ProcessedTxOutSchema, {
 });
 
 /** The members of an encoded address, with its code beside them. */
-const addressWithCodeJson = z.looseObject({ b58_address_code: z.string() });
+const addressWithCodeJson = z.record(z.string(), z.unknown());
 
 /** Routes that manage monitors and return what they found. */
 export const monitorRoutes: readonly Route[] = [
