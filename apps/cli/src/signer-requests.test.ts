@@ -115,3 +115,11 @@ test("error responses and damaged proposals are rejected with the reason", async
     "unsigned_tx_proto_bytes_hex",
   );
 });
+
+test("an account that has its spend key in the service builds unsigned transactions too", async () => {
+  const account = await service.engine.createAccount();
+  accountId = account.id;
+  writeFileSync(path("secrets"), JSON.stringify({ mnemonic: account.secrets().mnemonic }));
+  network.fund(account.mainAddress, [4n * MOB]);
+  await expectPaid(await post(await carry("sign-tx", await build(MOB))));
+});

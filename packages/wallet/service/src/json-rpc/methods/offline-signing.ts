@@ -18,13 +18,7 @@ import {
 const unsignedResult = { accountId: text, unsignedTxProposal: unsignedTxProposalModel };
 
 async function buildUnsigned({ account, order }: AccountOrder) {
-  if (account.kind === "full") {
-    throw new RpcError(
-      "InvalidParams",
-      "the account has its spend key here: build_transaction builds and signs",
-    );
-  }
-  const built = await account.build(order);
+  const built = await account.build({ ...order, isUnsigned: true });
   const { unsigned } = built;
   if (unsigned === undefined) {
     throw new RpcError(
