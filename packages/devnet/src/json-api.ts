@@ -18,7 +18,7 @@ export function jsonApp(routes: string): HttpApp {
     .notFound((c) => reply(c, 404, { error: `unknown route; this server has ${routes}` }))
     .onError((error, c) => {
       if (c.env.outgoing.headersSent) throw error;
-      return reply(c, error instanceof HttpError ? error.status : 500, { error: reasonOf(error) });
+      return reply(c, error instanceof HttpError ? 400 : 500, { error: reasonOf(error) });
     });
 }
 

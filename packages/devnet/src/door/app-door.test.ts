@@ -79,7 +79,7 @@ test("accepts JSON under any content type, and reports errors as JSON", async ()
   };
   expect(await post(JSON.stringify({ address: ADDRESS }))).toMatchObject({ status: 200, tokenId: "0" });
   expect(await post("{")).toEqual({ status: 400, error: expect.stringContaining("not valid JSON") });
-  expect(await post(" ".repeat(20_000))).toEqual({ status: 413, error: expect.any(String) });
+  expect(await post(" ".repeat(20_000))).toEqual({ status: 400, error: expect.stringContaining("larger") });
   expect(await (await fetch(`${url}/nothing`)).json()).toEqual({
     error: expect.stringContaining("unknown route"),
   });
