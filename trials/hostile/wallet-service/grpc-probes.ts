@@ -148,6 +148,8 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
       ] as const);
       return {
         http1: { port: service.ports.grpc, path, headers: { ...headers, "content-type": type }, body },
+        // Like the reference, mobilecoind reports most rejected calls as INTERNAL, which is status 500 here.
+        expected: ["http:200", "http:400", "http:429", "http:500", "closed"],
       };
     },
   },

@@ -15,7 +15,7 @@ export interface Targets {
   readonly methods: readonly RpcMethod[];
 }
 
-/** One hostile request. A timeout, a status of 500 and a logged error are failures for every probe. */
+/** One hostile request. A timeout, a logged error and an unexpected status of 500 are failures for every probe. */
 export type Probe = (
   | { readonly http1: HttpRequest }
   | { readonly http2: RawRequest; readonly service: TargetService }

@@ -197,5 +197,5 @@ function failureOf(probe: Probe, { outcome, text }: HttpOutcome): string | undef
   if (expected?.includes(outcome) === false) return `expected ${expected.join(" or ")}, got ${outcome}`;
   if (outcome !== "closed" && response?.test(text) === false)
     return `the response does not match ${response}`;
-  return outcome === "http:500" ? `internal error: ${text.slice(-200)}` : undefined;
+  return outcome === "http:500" && expected === undefined ? `internal error: ${text.slice(-200)}` : undefined;
 }

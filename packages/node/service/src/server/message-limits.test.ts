@@ -1,6 +1,8 @@
+import { once } from "node:events";
+import { connect } from "node:http2";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { testServers } from "../testing/test-servers.ts";
+import { beginPing, testServers } from "../testing/test-servers.ts";
 
 const { serve } = testServers();
 
@@ -12,6 +14,13 @@ function envelope(message: Buffer, flags: number): Buffer {
   header.writeUInt32BE(message.length, 1);
   return Buffer.concat([header, message]);
 }
+
+test("the gRPC fast path rejects a message with too many fields", async () => {
+  const session = connect(`http://127.0.0.1:${(await serve()).port}`);
+  const [trailers] = await once(beginPing(session).end(envelope(emptyFields(250_000), 0)), "trailers");
+  session.destroy();
+  expect(trailers["grpc-status"]).toBe("8");
+});
 
 test.each([
   ["application/proto", emptyFields],

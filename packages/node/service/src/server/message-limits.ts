@@ -1,5 +1,5 @@
 /**
- * Connect creates an object for every protobuf field and JSON value before any interceptor runs, so 4 MiB of empty fields would take
+ * Decoding creates an object for every protobuf field and JSON value before any interceptor runs, so 4 MiB of empty fields would take
  * hundreds of megabytes and block the process for seconds. These checks count the elements first, without allocating them.
  */
 import type { IncomingHttpHeaders } from "node:http";

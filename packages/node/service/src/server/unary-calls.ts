@@ -26,6 +26,7 @@ import { nodeHeaders } from "../web-headers.ts";
 import { readMessage } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
+import { checkMessageLimits } from "./message-limits.ts";
 import { isPlainCall } from "./plain-call.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
 import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
@@ -122,7 +123,10 @@ export class UnaryCalls {
     );
     endAfterAnswer(stream);
     this.#receive(stream)
-      .then((bytes) => this.#run(call, implementation, readMessage(method.input, bytes)))
+      .then((bytes) => {
+        checkMessageLimits(bytes, headers);
+        return this.#run(call, implementation, readMessage(method.input, bytes));
+      })
       .then(
         (message) => send(stream, call, message),
         (error: unknown) => refuse(stream, call, error),
