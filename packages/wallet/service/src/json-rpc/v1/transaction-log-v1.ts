@@ -1,7 +1,6 @@
 import type { LoggedOutput, TransactionLog, Txo, WalletEngine } from "../../engine/engine.ts";
 import { WalletServiceError, type WalletServiceErrorCode } from "../../engine/error.ts";
 import {
-  address,
   bool,
   decimal,
   formatAddress,
@@ -28,7 +27,7 @@ const logFields = {
   inputTxos: txoSummaries,
   outputTxos: txoSummaries,
   changeTxos: txoSummaries,
-  assignedAddressId: nullable(address),
+  assignedAddressId: nullable(text),
   valuePmob: decimal,
   feePmob: nullable(decimal),
   submittedBlockIndex: nullable(decimal),
@@ -56,6 +55,7 @@ const CONSTANT_FIELDS = {
 
 /** Returns the v1 log of a transaction that an account built. */
 export function sentLog(engine: WalletEngine, log: TransactionLog): TransactionLogV1 {
+  const outputTxos = log.outputs.map(outputSummary);
   return {
     ...CONSTANT_FIELDS,
     transactionLogId: log.id,
@@ -68,9 +68,9 @@ export function sentLog(engine: WalletEngine, log: TransactionLog): TransactionL
       // Empty if the account has not scanned the block that contains the input.
       publicKey: findTxoById(engine, txoId)?.txOut.publicKey ?? new Uint8Array(0),
     })),
-    outputTxos: log.outputs.map(outputSummary),
+    outputTxos,
     changeTxos: log.change.map(outputSummary),
-    assignedAddressId: log.outputs[0]?.recipient,
+    assignedAddressId: outputTxos[0]?.recipientAddressId,
     valuePmob: log.outputs.reduce((sum, { amount }) => sum + amount.value, 0n),
     feePmob: log.fee.value,
     submittedBlockIndex: log.submittedBlockIndex,
@@ -89,14 +89,26 @@ function outputSummary({ txoId, recipient, amount, publicKey }: LoggedOutput): W
   };
 }
 
-/** Returns the v1 log of a received output, which has the output's id, or undefined if no account received it. */
-export function receivedLog(engine: WalletEngine, txo: Txo): TransactionLogV1 | undefined {
-  const { id, accountId, subaddressIndex, amount, txOut } = txo;
-  if (accountId === undefined) return undefined;
-  const assigned =
-    subaddressIndex === undefined
-      ? undefined
-      : unless("AddressNotFound", () => engine.account(accountId).assignedAddress(subaddressIndex));
+/** Returns the v1 logs of those outputs that an account received. Each log has the id of its output. */
+export function receivedLogs(engine: WalletEngine, txos: readonly Txo[]): readonly TransactionLogV1[] {
+  // Deriving and encoding an address costs far more than the rest of a log, and many outputs share one.
+  const addresses = new Map<string, string | undefined>();
+  return txos.flatMap((txo) => {
+    const { accountId, subaddressIndex } = txo;
+    if (accountId === undefined) return [];
+    const key = `${accountId} ${subaddressIndex}`;
+    if (subaddressIndex !== undefined && !addresses.has(key)) {
+      const assigned = unless("AddressNotFound", () =>
+        engine.account(accountId).assignedAddress(subaddressIndex),
+      );
+      addresses.set(key, assigned && formatAddress(assigned.address));
+    }
+    return [receivedLog(txo, accountId, addresses.get(key))];
+  });
+}
+
+function receivedLog(txo: Txo, accountId: string, assignedAddressId: string | undefined): TransactionLogV1 {
+  const { id, amount, txOut } = txo;
   return {
     ...CONSTANT_FIELDS,
     transactionLogId: id,
@@ -107,7 +119,7 @@ export function receivedLog(engine: WalletEngine, txo: Txo): TransactionLogV1 | 
       { txoIdHex: id, recipientAddressId: "", valuePmob: amount.value, publicKey: txOut.publicKey },
     ],
     changeTxos: [],
-    assignedAddressId: assigned?.address,
+    assignedAddressId,
     valuePmob: amount.value,
     feePmob: undefined,
     submittedBlockIndex: undefined,

@@ -9,7 +9,7 @@ import { decimal, listOf, mapOf, object, text, wrappedHex } from "../values/resu
 import { pageParameters } from "./paging.ts";
 import {
   findTxoById,
-  receivedLog,
+  receivedLogs,
   sentLog,
   type TransactionLogV1,
   transactionLogV1Model,
@@ -23,7 +23,7 @@ function findLogs(
 ): ReadonlyMap<string, TransactionLogV1> {
   const txos = findTxos(engine, { ...received, tokenId: MOB_TOKEN_ID });
   const logs = [
-    ...txos.flatMap((txo) => receivedLog(engine, txo) ?? []),
+    ...receivedLogs(engine, txos),
     ...engine.transactionLogs(sent).map((log) => sentLog(engine, log)),
   ];
   return new Map(logs.map((log) => [log.transactionLogId, log]));
@@ -38,7 +38,7 @@ export const transactionLogMethodsV1 = [
     result: { transactionLog: transactionLogV1Model },
     run({ engine }, { transactionLogId: id }) {
       const txo = findTxoById(engine, id);
-      const received = txo && receivedLog(engine, txo);
+      const [received] = receivedLogs(engine, txo ? [txo] : []);
       return { transactionLog: received ?? sentLog(engine, engine.transactionLog(id)) };
     },
   }),
