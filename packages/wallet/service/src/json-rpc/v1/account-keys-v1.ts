@@ -2,7 +2,7 @@ import type { AccountKey } from "@mobilecoin-ts/account";
 import type { AccountOptions, ServiceAccount } from "../../engine/engine.ts";
 import { method } from "../method.ts";
 import { accountOptions } from "../methods/account-keys.ts";
-import { viewAccountKeyModel } from "../models/account-secrets.ts";
+import { recoveryPhrase, viewAccountKeyModel } from "../models/account-secrets.ts";
 import type { ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
 import { decimal, hex, model, nullable, text, whereKnown, wrappedHex } from "../values/results.ts";
@@ -58,7 +58,7 @@ const accountSecretsModel = model(
     accountId: text,
     name: text,
     entropy: nullable(hex),
-    mnemonic: nullable(text),
+    mnemonic: nullable(recoveryPhrase),
     keyDerivationVersion: decimal,
     accountKey: whereKnown(accountKeyModel),
     viewAccountKey: whereKnown(viewAccountKeyModel),

@@ -87,7 +87,7 @@ test("a claim assigns one labelled address, appears only as received, and cannot
   expect((await client.call("get_account", { account_id })).account.next_subaddress_index).toBe("3");
 });
 
-test("a claim pays the given address, whoever owns it", async () => {
+test("a claim pays the given address, even in another account or wallet", async () => {
   await using wallet = await openV1Wallet();
   await using elsewhere = await openV1Wallet(wallet.ledger);
   wallet.ledger.validates = true;

@@ -1,4 +1,5 @@
-import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { generateKeyPairSync } from "node:crypto";
+import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
 import type { Answer } from "../../testing/api-client.ts";
 import { FEE, MOB } from "../../testing/test-engine.ts";
@@ -205,4 +206,25 @@ test("a payment request reports its token only if it is not MOB", async () => {
     paymentId: 0n,
   };
   expect((await check(encodePrintable({ kind: "paymentRequest", request }))).data.token_id).toBe("1");
+});
+
+test("an imported Fog account exports its normalized phrase, its authority key in hex and no report id", async () => {
+  await using wallet = await openV1Wallet();
+  const spki = generateKeyPairSync("ed25519").publicKey.export({ format: "der", type: "spki" });
+  const mnemonic = generateMnemonic();
+  const { account } = await wallet.client.call("import_account", {
+    mnemonic: ` ${mnemonic}\n`,
+    fog_report_url: "fog://fog.example",
+    fog_report_id: "ignored",
+    fog_authority_spki: spki.toString("base64"),
+  });
+  const exported = await wallet.client.call("export_account_secrets", { account_id: account.account_id });
+  expect(exported.account_secrets).toMatchObject({
+    mnemonic,
+    account_key: {
+      fog_report_url: "fog://fog.example",
+      fog_report_id: "",
+      fog_authority_spki: spki.toString("hex"),
+    },
+  });
 });
