@@ -10,11 +10,16 @@ import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { inStep, ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
+import type { MemorySample } from "./soak.ts";
 
 const USAGE = `usage: npm run -s bench:wallet-service -- [--outputs N] [--json]
+       npm run -s bench:wallet-service -- --soak MINUTES [--json]
 
-Measures balance calls, and how soon a deposit is told, for an account with N outputs (100000) at 10000 subaddresses, and how long it
-takes to import and to open. Nothing else should run meanwhile.
+Measures import time, startup time, balance calls and deposit latency for an account with N outputs (default: 100000) on 10000
+subaddresses. Run it on an idle machine.
+
+--soak instead applies steady deposits, withdrawals and reads to a service in its own process on a one-node network, and prints
+that process's heap after garbage collection, its external memory and its resident memory over time, in MB.
 `;
 
 const SUBADDRESSES = 10_000;
@@ -24,14 +29,37 @@ const DEPOSITS = 20;
 const { values: options } = parseArgs({
   options: {
     outputs: { type: "string", default: "100000" },
+    soak: { type: "string" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
 });
 const outputs = Number(options.outputs);
-if (options.help || !Number.isSafeInteger(outputs) || outputs < 1) {
+const minutes = Number(options.soak ?? 1);
+if (
+  options.help ||
+  !Number.isSafeInteger(outputs) ||
+  outputs < 1 ||
+  !Number.isFinite(minutes) ||
+  minutes <= 0
+) {
   process.stdout.write(USAGE);
   process.exit(options.help ? 0 : 2);
+}
+
+if (options.soak !== undefined) {
+  const { soak } = await import("./soak.ts");
+  const samples: MemorySample[] = [];
+  const printRow = (cells: readonly unknown[]) =>
+    console.log(cells.map((cell) => String(cell).padStart(12)).join(""));
+  await soak(minutes, (sample) => {
+    samples.push(sample);
+    if (options.json) return;
+    if (samples.length === 1) printRow(Object.keys(sample));
+    printRow(Object.values(sample));
+  });
+  if (options.json) console.log(JSON.stringify({ minutes, samples }));
+  process.exit(0);
 }
 
 const figures: Figure[] = [];
