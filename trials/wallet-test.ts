@@ -5,21 +5,22 @@
  * - `npm run -s wallet-test -- --trace SEED` prints the trace of one run.
  * - `npm run -s wallet-test -- --mutations [NAME...]` reintroduces known bugs and checks that the simulation finds each one.
  */
+
+import { checkMutations } from "./mutations/check-mutations.ts";
 import { runSeeds, type SeedRun } from "./run-seeds.ts";
 import { describeRun } from "./wallet/describe-run.ts";
-import { checkMutations } from "./wallet/mutations/check-mutations.ts";
-import { MUTATIONS } from "./wallet/mutations/mutations.ts";
+import { MUTATIONS } from "./wallet/mutations.ts";
 import type { WalletSimulation } from "./wallet/simulate-wallet.ts";
+
+const WORKER = new URL("./wallet/simulate-wallet-worker.ts", import.meta.url);
 
 const [mode, ...values] = process.argv.slice(2);
 
 if (mode === "--mutations") {
-  const names = MUTATIONS.map(({ name }) => name);
-  const unknown = values.find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    exitWithUsageError(`unknown mutation "${unknown}"; expected one of: ${names.join(", ")}`);
-  const chosen = MUTATIONS.filter(({ name }) => values.length === 0 || values.includes(name));
-  process.exitCode = (await checkMutations(chosen)) ? 0 : 1;
+  await checkMutations(
+    { command: "wallet-test", worker: WORKER, mutations: MUTATIONS, maxSeeds: 10_000 },
+    values,
+  );
 } else if (mode === "--trace") {
   if (!/^\d{1,10}$/.test(values.join(" ")))
     exitWithUsageError("--trace takes one seed, for example --trace 17");
@@ -30,7 +31,7 @@ if (mode === "--mutations") {
 } else {
   runSeeds<WalletSimulation & SeedRun>({
     command: "wallet-test",
-    worker: new URL("./wallet/simulate-wallet-worker.ts", import.meta.url),
+    worker: WORKER,
     counts: ({ violations, counts }) => ({ failed: Math.min(violations.length, 1), ...counts }),
     describeFailure: (run) => (run.violations.length === 0 ? undefined : describeRun(run)),
   });

@@ -1,11 +1,15 @@
 import { expect, test } from "vitest";
-import { exchangeDay } from "./exchange-day.ts";
+import { exchangeDay, SAMPLE } from "./exchange-day.ts";
 
-test("an exchange's books are right, and nobody is paid twice, however often its wallet service is killed", async () => {
-  const { wrong, kills, faults } = await exchangeDay({
-    ...{ seed: 1, customers: 100, deposits: 60, withdrawals: 20, kills: 5 },
-  });
-  expect(wrong).toEqual([]);
-  // A day on which nothing goes wrong shows nothing.
-  expect([kills, faults.answerLost].every((count) => count > 0)).toBe(true);
+test("an exchange's books agree with the ledger, and no key exceeds its limits, despite crashes and restores", async () => {
+  const { violations, counts, faults } = await exchangeDay({ seed: 1, ...SAMPLE });
+  expect(violations).toEqual([]);
+  // A run without these events would prove nothing.
+  expect(Object.keys({ ...counts, ...faults })).toEqual(
+    expect.arrayContaining([
+      ...["v1Requests", "v2Requests", "grpcRequests", "gatewayRequests", "batchPayments", "transferPayments"],
+      ...["giftsClaimed", "restores", "failovers", "reimports", "restrictedAccepted", "restrictedRejected"],
+      ...["answerLost", "apiResponseLost"],
+    ]),
+  );
 });

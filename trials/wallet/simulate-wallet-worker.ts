@@ -1,7 +1,7 @@
 /** A worker thread of `wallet-test.ts`. It receives seeds and responds with their results. */
 import { parentPort, workerData } from "node:worker_threads";
-import { applyMutation } from "./mutations/apply-mutation.ts";
-import { MUTATIONS } from "./mutations/mutations.ts";
+import { applyMutation } from "../mutations/apply-mutation.ts";
+import { MUTATIONS } from "./mutations.ts";
 
 const port = parentPort;
 if (port === null)

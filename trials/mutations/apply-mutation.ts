@@ -1,8 +1,16 @@
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
-import type { Mutation } from "./mutations.ts";
 
-const ROOT = new URL("../../../", import.meta.url);
+const ROOT = new URL("../../", import.meta.url);
+
+/** A known bug, as exact replacements in the current sources. */
+export interface Mutation<Property extends string = string> {
+  readonly name: string;
+  /** The property that the simulation must report as violated. */
+  readonly violates: Property;
+  /** Paths are relative to the repository root. */
+  readonly edits: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
+}
 
 /**
  * Returns the mutated source of each file that a mutation edits, by URL. Files on disk are not changed.
@@ -17,7 +25,7 @@ export function mutatedSources({ name, edits }: Mutation): Map<string, string> {
     if (parts.length !== 2) {
       throw new Error(
         `mutation ${name} no longer applies: expected 1 occurrence of ${JSON.stringify(find)} in ${file}, ` +
-          `found ${parts.length - 1}; update trials/wallet/mutations/mutations.ts`,
+          `found ${parts.length - 1}; update it in the simulation's mutations.ts`,
       );
     }
     sources.set(url.href, parts.join(replace));

@@ -1,20 +1,12 @@
-import type { Property } from "../oracle/history.ts";
-
-/** A known bug, as exact replacements in the current sources. */
-export interface Mutation {
-  readonly name: string;
-  /** The property that the simulation must report as violated. */
-  readonly violates: Property;
-  /** Paths are relative to the repository root. */
-  readonly edits: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
-}
+import type { Mutation } from "../mutations/apply-mutation.ts";
+import type { Property } from "./oracle/history.ts";
 
 const SDK = "packages/wallet/sdk/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
 /** Eleven bugs of release 9ddaf5b, followed by four that the simulation found first. */
-export const MUTATIONS: readonly Mutation[] = [
+export const MUTATIONS: readonly Mutation<Property>[] = [
   {
     // The lock depends on the change subaddress.
     name: "key-paid-twice",

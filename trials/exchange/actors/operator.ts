@@ -1,0 +1,167 @@
+import { generateKeyPairSync } from "node:crypto";
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import { z } from "zod";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import { keyImagesFor } from "../../wallet/bare-signer.ts";
+import { ApiError, anything, attempt, u64 } from "../world/api-client.ts";
+import { COLD, EXCHANGE_ACCOUNTS, FIRST_CUSTOMER, HOT, type Party } from "../world/parties.ts";
+import type { World } from "../world/world.ts";
+
+const MAX_INITIAL_COLD_CUSTOMERS = 6;
+
+const account = z.object({ id: z.string(), next_subaddress_index: u64 });
+const withAccount = z.object({ account }).transform((result) => result.account);
+const syncRequest = z.object({
+  txo_sync_request: z.object({ txos: z.array(z.object({ subaddress: u64, tx_out_public_key: z.string() })) }),
+});
+const amount = z.object({ value: u64, token_id: u64 });
+const pendingApprovals = z.object({
+  approvals: z.array(
+    z.object({
+      id: z.number(),
+      payout: z.object({ payees: z.array(z.object({ address: z.string(), amount })) }),
+    }),
+  ),
+});
+
+/** Sets up and repairs the service through its APIs, as the documentation instructs. */
+export class Operator {
+  readonly #world: World;
+  /** The number of subaddresses that each account must have. */
+  readonly #addresses: Map<Party, number>;
+
+  constructor(world: World, customers: number) {
+    this.#world = world;
+    this.#addresses = new Map([
+      [HOT, FIRST_CUSTOMER + customers],
+      [COLD, FIRST_CUSTOMER + Math.min(customers, MAX_INITIAL_COLD_CUSTOMERS)],
+    ]);
+  }
+
+  addressCount(party: Party): number {
+    return this.#addresses.get(party) ?? FIRST_CUSTOMER;
+  }
+
+  pickCustomer(random: FuzzRandom, party: Party): number {
+    const count = this.addressCount(party) - FIRST_CUSTOMER;
+    // Half of the activity comes from a few customers, so that their deposits and withdrawals share blocks.
+    return FIRST_CUSTOMER + random.below(random.once(2) ? Math.min(count, 4) : count);
+  }
+
+  /** Imports the accounts that are missing, and assigns missing addresses and monitors. */
+  async repair(coldFirstBlock = 0n): Promise<void> {
+    for (const party of EXCHANGE_ACCOUNTS) {
+      await this.#world.until(`the ${party.name} account`, async () => {
+        const { id, next_subaddress_index: next } = await this.#findOrImport(
+          party,
+          party === COLD ? coldFirstBlock : 0n,
+        );
+        if (next >= this.addressCount(party)) return true;
+        await this.#world.api.rpc("v2", "assign_address_for_account", { account_id: id }, anything);
+        return undefined;
+      });
+      if (party !== COLD) await this.#addMonitor(party);
+    }
+  }
+
+  /** Gives a new customer an address in the view-only account. Earlier backups do not have it. */
+  async addCustomer(): Promise<void> {
+    this.#addresses.set(COLD, this.addressCount(COLD) + 1);
+    await this.repair();
+  }
+
+  async reimport(party: Party): Promise<void> {
+    const { api, accountIds } = this.#world;
+    await this.#world.until(`the removal of the ${party.name} account`, async () => {
+      const result = await attempt(
+        api.rpc("v2", "remove_account", { account_id: accountIds.get(party) }, anything),
+      );
+      if (result instanceof ApiError && result.code !== "AccountNotFound") throw result;
+      return true;
+    });
+    await this.repair();
+  }
+
+  /** Imports the hot account's phrase again with Fog settings. The service must not count its outputs twice. */
+  async importTwice(): Promise<void> {
+    const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 1024 });
+    const authority = publicKey.export({ type: "spki", format: "der" }).toString("base64");
+    const fog = { report_url: "fog://fog.invalid", authority_spki: authority };
+    const params = {
+      mnemonic: HOT.mnemonic,
+      fog_info: fog,
+      next_subaddress_index: BigInt(this.addressCount(HOT)),
+    };
+    await attempt(this.#world.api.rpc("v2", "import_account", params, anything));
+  }
+
+  /** Gives the view-only account its missing key images. */
+  async syncKeyImages(): Promise<void> {
+    const { api, accountIds } = this.#world;
+    const params = { account_id: accountIds.get(COLD) };
+    const request = await api.rpc("v2", "create_view_only_account_sync_request", params, syncRequest);
+    const { txos } = request.txo_sync_request;
+    if (txos.length === 0) return;
+    const keyImages = keyImagesFor(
+      COLD.key,
+      txos.map((txo) => ({ subaddress: txo.subaddress, txOutPublicKey: hexToBytes(txo.tx_out_public_key) })),
+    );
+    const synced = keyImages.map((keyImage, i) => ({
+      tx_out_public_key: txos[i]?.tx_out_public_key,
+      key_image: bytesToHex(keyImage),
+    }));
+    await api.rpc("v2", "sync_view_only_account", { ...params, synced_txos: synced }, anything);
+  }
+
+  /** Approves two thirds of the pending requests, and rejects the others. */
+  async decideApprovals(random: FuzzRandom): Promise<void> {
+    const { api, records } = this.#world;
+    const { approvals } = await api.http("/approvals/pending", undefined, pendingApprovals);
+    for (const { id, payout } of approvals) {
+      const approve = !random.once(3);
+      for (const { address, amount } of approve ? payout.payees : [])
+        records.approvals.push({ address, amount: { value: amount.value, tokenId: amount.token_id } });
+      await api.http("/approvals", { id, approve }, anything);
+    }
+  }
+
+  async #findOrImport(party: Party, firstBlock: bigint): Promise<z.output<typeof account>> {
+    const { api, accountIds } = this.#world;
+    const id = accountIds.get(party);
+    if (id !== undefined) {
+      const found = await attempt(api.rpc("v2", "get_account_status", { account_id: id }, withAccount));
+      if (!(found instanceof ApiError)) return found;
+      if (found.code !== "AccountNotFound") throw found;
+    }
+    const { viewPrivateKey, spendPublicKey } = party.key.viewAccountKey();
+    const options = {
+      first_block_index: firstBlock,
+      next_subaddress_index: BigInt(this.addressCount(party)),
+    };
+    const viewKeys = {
+      view_private_key: bytesToHex(viewPrivateKey.toBytes()),
+      spend_public_key: bytesToHex(spendPublicKey.encode()),
+    };
+    const imported = await (party === COLD
+      ? api.rpc("v2", "import_view_only_account", { ...viewKeys, ...options }, withAccount)
+      : api.rpc("v2", "import_account", { mnemonic: party.mnemonic, ...options }, withAccount));
+    accountIds.set(party, imported.id);
+    return imported;
+  }
+
+  async #addMonitor(party: Party): Promise<void> {
+    const { api, monitorIds } = this.#world;
+    const { viewPrivateKey, spendPrivateKey } = party.key;
+    const request = {
+      accountKey: {
+        viewPrivateKey: { data: viewPrivateKey.toBytes() },
+        spendPrivateKey: { data: spendPrivateKey.toBytes() },
+      },
+      numSubaddresses: BigInt(this.addressCount(party)),
+    };
+    const { monitorId } = await this.#world.until(`the ${party.name} monitor`, () =>
+      api.grpc((client, options) => client.addMonitor(request, options)),
+    );
+    monitorIds.set(party, monitorId);
+  }
+}

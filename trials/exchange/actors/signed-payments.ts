@@ -1,0 +1,275 @@
+/** Withdrawals without an idempotency key: the exchange stores one signed transaction and submits it until it lands or expires. */
+import { decodePrintable, type PublicAddress, transferPayloadAccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import { type Amount, txCodec } from "@mobilecoin-ts/transaction";
+import { decodeUnsignedTx, LocalRingSigner, signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import { type TxProposal, TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { z } from "zod";
+import { ApiError, anything, attempt, u64 } from "../world/api-client.ts";
+import { TOMBSTONE_DISTANCE } from "../world/mortal-service.ts";
+import { addressOf, b58, COLD, HOT, UNIT } from "../world/parties.ts";
+import type { Location } from "../world/records.ts";
+import type { World } from "../world/world.ts";
+import { deposit, giftStatus } from "./depositors.ts";
+import { isFinal, loggedStatus, type Outcome } from "./keyed-payments.ts";
+
+export interface SinglePayment {
+  readonly name: string;
+  /** The subaddress that pays and receives the change. */
+  readonly from: number;
+  readonly to: PublicAddress;
+  readonly amount: Amount;
+}
+
+interface SignedTransaction {
+  readonly tombstone: bigint;
+  readonly submit: () => Promise<unknown>;
+  /** Returns undefined while the outcome is open. */
+  readonly outcome: () => Promise<Outcome | undefined>;
+}
+
+/** mobilecoind merges a subaddress only if it has at least 16 outputs. */
+const MERGED_OUTPUTS = 18;
+
+const unsignedProposal = z.object({
+  unsigned_tx_proposal: z.looseObject({ unsigned_tx_proto_bytes_hex: z.string() }),
+});
+
+const gatewayProposal = z.object({
+  tx_proposal: z.object({
+    input_list: z.array(z.object({ key_image: z.string() })),
+    outlay_list: z.tuple([z.object({ receiver: z.unknown() })]),
+    outlay_index_to_tx_out_index: z.tuple([z.tuple([z.number(), z.number()])]),
+    tx: z.object({
+      prefix: z.object({ outputs: z.array(z.object({ public_key: z.string() })), tombstone_block: u64 }),
+    }),
+  }),
+});
+
+const builtGift = z.object({ gift_code_b58: z.string(), tx_proposal: z.unknown() });
+
+export function addressToApi({ viewPublicKey, spendPublicKey }: PublicAddress) {
+  return { viewPublicKey: { data: viewPublicKey }, spendPublicKey: { data: spendPublicKey } };
+}
+
+export function gatewayPath(world: World, { party, subaddress }: Location): string {
+  return `/monitors/${bytesToHex(world.monitorId(party))}/subaddresses/${subaddress}`;
+}
+
+export async function payByGrpc(world: World, payment: SinglePayment): Promise<Outcome> {
+  const { from, to, amount } = payment;
+  const { tokenId, value } = amount;
+  const [monitorId, subaddressIndex] = [world.monitorId(HOT), BigInt(from)];
+  const proposal = await buildFunded(world, { party: HOT, subaddress: from }, payment, () =>
+    world.api.grpc(async (client, options) => {
+      const { outputList } = await client.getUnspentTxOutList(
+        { monitorId, subaddressIndex, tokenId },
+        options,
+      );
+      const request = {
+        ...{
+          senderMonitorId: monitorId,
+          changeSubaddress: subaddressIndex,
+          tokenId,
+          tombstone: tombstoneOf(world),
+        },
+        inputList: outputList.filter(({ attemptedSpendTombstone }) => attemptedSpendTombstone === 0n),
+        outlayList: [{ value, receiver: addressToApi(to) }],
+      };
+      return (await client.generateTx(request, options)).txProposal;
+    }),
+  );
+  return settle(world, payment.name, grpcTransaction(world, proposal));
+}
+
+/** Deposits many small outputs for a customer, and merges them through gRPC. */
+export async function merge(world: World, customer: number): Promise<void> {
+  const request = { monitorId: world.monitorId(HOT), subaddress: BigInt(customer) };
+  for (let i = 0; i < MERGED_OUTPUTS; i++)
+    deposit(world, { party: HOT, subaddress: customer }, { value: UNIT + BigInt(i), tokenId: 0n });
+  // Withdrawals may spend the outputs first, so the exchange gives up after a while.
+  for (let tries = 0; tries < 20; tries++) {
+    await world.clock.sleep(1_000);
+    const built = await attempt(
+      world.api.grpc((client, options) => client.generateOptimizationTx(request, options)),
+    );
+    if (built instanceof ApiError || built.txProposal === undefined) continue;
+    const outcome = await settle(
+      world,
+      `the merge of customer ${customer}`,
+      grpcTransaction(world, built.txProposal),
+    );
+    if (outcome === "succeeded") world.count("merges");
+    return;
+  }
+}
+
+export async function payByGateway(world: World, payment: SinglePayment): Promise<Outcome> {
+  const { api } = world;
+  const from = { party: HOT, subaddress: payment.from };
+  const path = gatewayPath(world, from);
+  const body = await buildFunded(world, from, payment, async () => {
+    const utxos = z
+      .object({ output_list: z.unknown() })
+      .parse(JSON.parse(await api.gateway(`${path}/utxos`)));
+    const address = z
+      .looseObject({})
+      .parse(JSON.parse(await api.gateway(`/codes/address/${b58(payment.to)}`)));
+    const transfer = { ...address, value: String(payment.amount.value) };
+    const request = JSON.stringify({ input_list: utxos.output_list, transfer });
+    return api.gateway(`${path}/generate-request-code-transaction`, request);
+  });
+  const { tx, input_list, outlay_list, outlay_index_to_tx_out_index } = gatewayProposal.parse(
+    JSON.parse(body),
+  ).tx_proposal;
+  const tombstone = Number(tx.prefix.tombstone_block);
+  const receipt = {
+    recipient: outlay_list[0].receiver,
+    tx_public_key: tx.prefix.outputs[outlay_index_to_tx_out_index[0][1]]?.public_key,
+    ...{ tombstone, tx_out_hash: "", confirmation_number: "" },
+  };
+  const receipts = JSON.stringify({
+    sender_tx_receipt: { key_images: input_list.map((input) => input.key_image), tombstone },
+    receiver_tx_receipt_list: [receipt],
+  });
+  return settle(world, payment.name, {
+    tombstone: BigInt(tombstone),
+    submit: () => api.gateway("/submit-tx", body),
+    async outcome() {
+      const response: unknown = JSON.parse(await api.gateway("/tx/status-as-sender", receipts));
+      const { status } = z.object({ status: z.string() }).parse(response);
+      return status === "unknown" ? undefined : status === "verified" ? "succeeded" : "failed";
+    },
+  });
+}
+
+/** Pays a withdrawal as a gift code through the v1 API. */
+export async function payByGift(world: World, name: string, value: bigint): Promise<Outcome> {
+  const { api } = world;
+  const accountId = world.accountIds.get(HOT);
+  const { gift, tombstone } = await world.until(name, async () => {
+    const tombstone = tombstoneOf(world);
+    const params = { account_id: accountId, value_pmob: value, tombstone_block: tombstone };
+    return { gift: await api.rpc("v1", "build_gift_code", params, builtGift), tombstone };
+  });
+  const code = decodePrintable(gift.gift_code_b58);
+  if (code.kind === "transferPayload")
+    world.records.gifts.push({ key: transferPayloadAccountKey(code.payload) });
+  return settle(world, name, {
+    tombstone,
+    submit: () => api.rpc("v1", "submit_gift_code", { ...gift, from_account_id: accountId }, anything),
+    async outcome() {
+      const status = await api.rpc(
+        "v1",
+        "check_gift_code_status",
+        { gift_code_b58: gift.gift_code_b58 },
+        giftStatus,
+      );
+      return status === "GiftCodeAvailable" ? "succeeded" : undefined;
+    },
+  });
+}
+
+export function buildUnsigned(world: World, { from, to, amount }: Omit<SinglePayment, "name">) {
+  const params = {
+    account_id: world.accountIds.get(COLD),
+    recipient_public_address: b58(to),
+    amount: { value: amount.value, token_id: amount.tokenId },
+    spend_subaddress: b58(addressOf(COLD, from)),
+  };
+  return world.api.rpc("v2", "build_unsigned_transaction", params, unsignedProposal);
+}
+
+/** Pays from the view-only account, with an offline signer. */
+export async function payOffline(world: World, payment: SinglePayment): Promise<Outcome> {
+  const { api } = world;
+  const from = { party: COLD, subaddress: payment.from };
+  const built = await buildFunded(world, from, payment, () => buildUnsigned(world, payment));
+  const {
+    unsigned_tx_proto_bytes_hex: unsigned,
+    unsigned_input_txos,
+    ...outputs
+  } = built.unsigned_tx_proposal;
+  const tx = signUnsignedTx(decodeUnsignedTx(hexToBytes(unsigned)), {
+    signer: new LocalRingSigner(COLD.key),
+  });
+  const params = {
+    account_id: world.accountIds.get(COLD),
+    tx_proposal: { ...outputs, input_txos: unsigned_input_txos, tx_proto: bytesToHex(txCodec.encode(tx)) },
+  };
+  let logId: string | undefined;
+  return world.until(payment.name, async () => {
+    const query = { transaction_log_id: logId };
+    const isSubmitted = logId !== undefined;
+    logId = undefined;
+    const log = await attempt(
+      api.rpc(
+        "v2",
+        isSubmitted ? "get_transaction_log" : "submit_transaction",
+        isSubmitted ? query : params,
+        loggedStatus,
+      ),
+    );
+    if (log instanceof ApiError) {
+      if (log.code === "TransactionFailed") return "failed";
+      throw log;
+    }
+    if (log.status === "pending") logId = log.id;
+    return isFinal(log.status) ? log.status : undefined;
+  });
+}
+
+/** Builds a transaction. If other withdrawals have spent the subaddress's outputs, its customer deposits more. */
+function buildFunded<T>(
+  world: World,
+  from: Location,
+  { name, amount }: SinglePayment,
+  build: () => Promise<T | undefined>,
+): Promise<T> {
+  return world.until(name, async () => {
+    const built = await attempt(build());
+    if (!(built instanceof ApiError)) return built;
+    if (/^(InsufficientFunds|WouldNeedDefragmentation)/.test(built.code)) {
+      deposit(world, from, { ...amount, value: amount.value + UNIT });
+      await world.clock.sleep(3_000);
+    }
+    throw built;
+  });
+}
+
+function grpcTransaction({ api }: World, txProposal: TxProposal): SignedTransaction {
+  const { inputList, tx, outlayIndexToTxOutIndex } = txProposal;
+  const { outputs = [], tombstoneBlock: tombstone = 0n } = tx?.prefix ?? {};
+  const receipts = {
+    senderTxReceipt: { keyImageList: inputList.flatMap(({ keyImage }) => keyImage ?? []), tombstone },
+    receiverTxReceiptList: Object.values(outlayIndexToTxOutIndex).map((index) => ({
+      txPublicKey: { data: outputs[Number(index)]?.publicKey?.data ?? new Uint8Array(0) },
+    })),
+  };
+  return {
+    tombstone,
+    submit: () => api.grpc((client, options) => client.submitTx({ txProposal }, options)),
+    async outcome() {
+      const { status } = await api.grpc((client, options) => client.getTxStatusAsSender(receipts, options));
+      return status === TxStatus.Unknown ? undefined : status === TxStatus.Verified ? "succeeded" : "failed";
+    },
+  };
+}
+
+async function settle(
+  world: World,
+  name: string,
+  { tombstone, submit, outcome }: SignedTransaction,
+): Promise<Outcome> {
+  let isAccepted = false;
+  return world.until(name, async () => {
+    if (!isAccepted) isAccepted = !((await attempt(submit())) instanceof ApiError);
+    // The block count is read first, so that the status covers at least these blocks.
+    const { blockCount } = await world.api.grpc((client, options) => client.getLedgerInfo({}, options));
+    return (await outcome()) ?? (blockCount >= tombstone ? "failed" : undefined);
+  });
+}
+
+function tombstoneOf({ network }: World): bigint {
+  return network.ledger.blockCount + TOMBSTONE_DISTANCE;
+}

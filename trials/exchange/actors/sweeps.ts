@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { ApiError, attempt, u64 } from "../world/api-client.ts";
+import { addressOf, COLD, OUTSIDE, UNIT } from "../world/parties.ts";
+import type { World } from "../world/world.ts";
+import { deposit } from "./depositors.ts";
+import { buildUnsigned } from "./signed-payments.ts";
+
+const TREASURY = { party: COLD, subaddress: 1 };
+const VALUE = 1_000n * UNIT;
+
+const networkHeight = z
+  .object({ network_status: z.object({ network_block_height: u64 }) })
+  .transform((result) => result.network_status.network_block_height);
+
+/**
+ * Pays into the treasury for the `count`th time. As soon as the service knows that the block exists, it builds a transaction
+ * for the whole treasury and abandons it. Neither lag nor the earlier transactions may cause a final `InsufficientFunds`.
+ */
+export async function prepareSweep(world: World, count: number): Promise<void> {
+  const { api, network, service } = world;
+  deposit(world, TREASURY, { value: VALUE, tokenId: 0n });
+  const requiredHeight = network.ledger.blockCount + 1n;
+  const amount = { value: BigInt(count) * VALUE - UNIT, tokenId: 0n };
+  await world.until(`sweep ${count}`, async () => {
+    const { endpoints } = service;
+    const height = await api.rpc("v2", "get_network_status", {}, networkHeight);
+    if (height < requiredHeight || endpoints !== service.endpoints) return undefined;
+    const built = await attempt(
+      buildUnsigned(world, { from: TREASURY.subaddress, to: addressOf(OUTSIDE, 0), amount }),
+    );
+    if (!(built instanceof ApiError)) return true;
+    if (built.code !== "InsufficientFunds") throw built;
+    world.report(
+      "unavailable",
+      `sweep ${count} was rejected although the service knew of its funds' block: ${built.message}`,
+    );
+    return true;
+  });
+  world.count("sweeps");
+}

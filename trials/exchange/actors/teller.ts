@@ -1,0 +1,114 @@
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import { addressOf, COLD, HOT, OUTSIDE, TOKENS, UNIT } from "../world/parties.ts";
+import type { Location, Order } from "../world/records.ts";
+import type { World } from "../world/world.ts";
+import { deposit } from "./depositors.ts";
+import { type KeyedPayment, type Outcome, payWithKey } from "./keyed-payments.ts";
+import type { Operator } from "./operator.ts";
+import { payByGateway, payByGift, payByGrpc, payOffline } from "./signed-payments.ts";
+
+/** The ways to pay, repeated by weight. Those of mobilecoind and the offline signer are rare, because they compute real proofs. */
+export const METHODS = [
+  ...["v2", "v1", "batch", "transfer", "ownFunds", "offline", "gift", "grpc", "gateway"],
+  ...["v2", "v1", "batch", "transfer", "ownFunds", "v1", "v2", "v2", "transfer"],
+] as const;
+
+type Method = (typeof METHODS)[number];
+
+const MAX_BATCH = 5;
+const MAX_UNITS = 100;
+const REPLAYED_PAYMENTS = 4;
+
+/** Takes customers' orders, pays them, and updates their balances from the statuses that the service reports. */
+export class Teller {
+  readonly #world: World;
+  readonly #operator: Operator;
+  readonly #paid: KeyedPayment[] = [];
+
+  constructor(world: World, operator: Operator) {
+    this.#world = world;
+    this.#operator = operator;
+  }
+
+  async withdraw(random: FuzzRandom, method: Method): Promise<void> {
+    const world = this.#world;
+    const tokenId = ["v1", "gift", "gateway"].includes(method) ? 0n : random.pick(TOKENS);
+    const size = method === "batch" ? 2 + random.below(MAX_BATCH - 1) : 1;
+    const orders = await Promise.all(
+      Array.from({ length: size }, () => this.#takeOrder(random, method, tokenId)),
+    );
+    const outcome = await this.#pay(random, method, orders);
+    world.count(outcome === "succeeded" ? `${method}Payments` : "failedPayments");
+    for (const order of orders) {
+      order.status = outcome;
+      if (outcome === "failed") world.records.balances.credit(order.customer, order.amount);
+    }
+  }
+
+  /** Repeats recent payments under their keys, as an exchange does that is unsure what a restored service knows. */
+  async replay(random: FuzzRandom): Promise<void> {
+    const replay = async (payment: KeyedPayment) => {
+      if ((await payWithKey(this.#world, random, payment)) === "succeeded") this.#world.count("replays");
+      else this.#world.report("wrongPayout", `${payment.key} was reported as succeeded, and later as failed`);
+    };
+    await Promise.all(this.#paid.slice(-REPLAYED_PAYMENTS).map(replay));
+  }
+
+  /** Debits a customer, who first deposits more if necessary. */
+  async #takeOrder(random: FuzzRandom, method: Method, tokenId: bigint): Promise<Order> {
+    const world = this.#world;
+    const { balances, orders } = world.records;
+    const party = method === "offline" ? COLD : HOT;
+    const customer = this.#operator.pickCustomer(random, party);
+    const units = BigInt(1 + random.below(MAX_UNITS));
+    const to = this.#payeeOf(random, method, customer);
+    const required = (units + 1n) * UNIT;
+    let depositedAt = Number.NEGATIVE_INFINITY;
+    while (balances.of(customer, tokenId) < required) {
+      // Another order may have used the previous deposit.
+      if (world.clock.now() - depositedAt > 10_000) {
+        deposit(world, { party, subaddress: customer }, { value: 2n * required, tokenId });
+        depositedAt = world.clock.now();
+      }
+      await world.clock.sleep(500);
+    }
+    const number = orders.length + 1;
+    const order = { number, customer, to, method, amount: { value: units * UNIT + BigInt(number), tokenId } };
+    orders.push(order);
+    balances.debit(customer, order.amount);
+    return order;
+  }
+
+  #payeeOf(random: FuzzRandom, method: Method, customer: number): Location | undefined {
+    if (method === "gift") return undefined;
+    const isInternal =
+      method === "transfer" || (["batch", "grpc", "offline"].includes(method) && random.once(3));
+    const party = random.once(4) ? COLD : HOT;
+    const subaddress = this.#operator.pickCustomer(random, party);
+    return isInternal && subaddress !== customer
+      ? { party, subaddress }
+      : { party: OUTSIDE, subaddress: customer };
+  }
+
+  async #pay(random: FuzzRandom, method: Method, orders: readonly Order[]): Promise<Outcome> {
+    const world = this.#world;
+    const { number, customer, to, amount } = orders[0]!;
+    const name = `withdrawal ${number} (${method})`;
+    if (to === undefined) return payByGift(world, name, amount.value);
+    const single = { name, from: customer, to: addressOf(to.party, to.subaddress), amount };
+    if (method === "grpc") return payByGrpc(world, single);
+    if (method === "gateway") return payByGateway(world, single);
+    if (method === "offline") return payOffline(world, single);
+    const usesOwnFunds = method === "ownFunds" || (method === "transfer" && random.once(2));
+    const isV1 = method === "v1" || (method === "batch" && amount.tokenId === 0n && random.once(2));
+    const payment: KeyedPayment = {
+      version: isV1 ? "v1" : "v2",
+      key: name,
+      payees: orders.flatMap(({ to, amount }) => (to === undefined ? [] : [{ to, amount }])),
+      ...(usesOwnFunds && { from: customer }),
+    };
+    const outcome = await payWithKey(world, random, payment);
+    if (outcome === "succeeded") this.#paid.push(payment);
+    return outcome;
+  }
+}

@@ -1,0 +1,27 @@
+import type { LedgerEntry } from "../world/ledger.ts";
+import { EXCHANGE_ACCOUNTS, OUTSIDE, type Party, RESTRICTED_KEYS, THIEF } from "../world/parties.ts";
+import type { Records } from "../world/records.ts";
+import type { Violation } from "../world/world.ts";
+import { checkBooks } from "./check-books.ts";
+import { checkLimits } from "./check-limits.ts";
+import { readLedger } from "./read-ledger.ts";
+
+/** Returns every disagreement between the ledger and the exchange's records or its keys' rules. */
+export function audit(
+  blocks: readonly (readonly LedgerEntry[])[],
+  records: Records,
+  addressCount: (account: Party) => number,
+): Violation[] {
+  const transactions = readLedger(blocks, [
+    ...EXCHANGE_ACCOUNTS.map((account) => ({ key: account.key, subaddresses: addressCount(account) })),
+    { key: OUTSIDE.key, subaddresses: Math.max(...EXCHANGE_ACCOUNTS.map(addressCount)) },
+    ...[THIEF, ...records.gifts].map(({ key }) => ({ key, subaddresses: 1 })),
+  ]);
+  const brokenRules = RESTRICTED_KEYS.flatMap((key) => [
+    ...checkLimits(transactions, key, records.approvals),
+  ]);
+  return [
+    ...brokenRules.map((message) => ({ property: "limitExceeded", message }) as const),
+    ...checkBooks(transactions, records),
+  ];
+}

@@ -1,0 +1,116 @@
+/** Derives deposits, payouts and customer balances from the ledger, and compares them with the exchange's records. */
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { COLD, EXCHANGE_ACCOUNTS, HOT, UNIT } from "../world/parties.ts";
+import { Balances, type Order, type Records } from "../world/records.ts";
+import type { Violation } from "../world/world.ts";
+import type { Coin, Transaction } from "./read-ledger.ts";
+
+interface Deposit {
+  readonly coin: Coin;
+  readonly customer: number;
+  /** Whether the receiving account spent this token in the same block, so that the output could be change. */
+  readonly couldBeChange: boolean;
+}
+
+export function* checkBooks(transactions: readonly Transaction[], records: Records): Generator<Violation> {
+  const balances = new Balances();
+  const timesPaid = new Map<Order, number>();
+  const deposits: Deposit[] = [];
+  const blocks = Map.groupBy(transactions, ({ blockIndex }) => blockIndex);
+
+  for (const { blockIndex, inputs, outputs } of transactions) {
+    const payer = inputs[0]?.owner;
+    const isCustomerFunds = payer === HOT.key || payer === COLD.key;
+    const spentInBlock = (blocks.get(blockIndex) ?? []).flatMap((transaction) => transaction.inputs);
+    const claimant = records.gifts.find(({ key }) => key === payer)?.claimant;
+    for (const coin of outputs) {
+      const order = isCustomerFunds ? orderPaidBy(coin, records) : undefined;
+      if (order !== undefined) {
+        timesPaid.set(order, (timesPaid.get(order) ?? 0) + 1);
+        balances.debit(order.customer, coin.amount);
+      } else if (coin.owner === payer) {
+        // This is change or a merge, so it must not move funds to another customer.
+        if (
+          coin.subaddress === CHANGE_SUBADDRESS ||
+          inputs.some((input) => input.subaddress === coin.subaddress)
+        )
+          continue;
+        yield {
+          property: "wrongPayout",
+          message: `block ${blockIndex} moves ${describe(coin)} without an order`,
+        };
+      } else if (isCustomerFunds) {
+        yield {
+          property: "wrongPayout",
+          message: `block ${blockIndex} pays ${describe(coin)} without an order`,
+        };
+      }
+      if (coin.amount.value === 0n || !EXCHANGE_ACCOUNTS.some(({ key }) => key === coin.owner)) continue;
+      const couldBeChange = spentInBlock.some(
+        ({ owner, amount }) => owner === coin.owner && amount.tokenId === coin.amount.tokenId,
+      );
+      deposits.push({ coin, customer: claimant ?? Number(coin.subaddress), couldBeChange });
+    }
+  }
+
+  yield* checkFeed(deposits, records, balances);
+  for (const order of records.orders) {
+    const { number, method, status } = order;
+    const times = timesPaid.get(order) ?? 0;
+    // The exchange has reserved the amount of an unfinished order.
+    if (status === undefined && times === 0) balances.debit(order.customer, order.amount);
+    if (times === (status === "succeeded" ? 1 : 0) || (status === undefined && times === 1)) continue;
+    const message = `withdrawal ${number} (${method}) has the status ${status}, and was paid ${times} times`;
+    yield { property: "wrongPayout", message };
+  }
+  for (const name of new Set([...balances.values.keys(), ...records.balances.values.keys()])) {
+    const [expected, actual] = [balances, records.balances].map(({ values }) => values.get(name) ?? 0n);
+    if (expected === actual) continue;
+    yield {
+      property: "wrongBalance",
+      message: `the balance of ${name} is ${actual}, but the ledger shows ${expected}`,
+    };
+  }
+}
+
+/** Credits the ledger's deposits to `balances`, except those that the service may and does report as uncertain. */
+function* checkFeed(
+  deposits: readonly Deposit[],
+  records: Records,
+  balances: Balances,
+): Generator<Violation> {
+  const unexplained = new Map(records.deposits);
+  for (const { coin, customer, couldBeChange } of deposits) {
+    const entry = unexplained.get(coin.publicKey);
+    unexplained.delete(coin.publicKey);
+    if (entry === undefined && couldBeChange && records.uncertain.has(coin.publicKey)) continue;
+    balances.credit(customer, coin.amount);
+    if (entry?.party.key === coin.owner && entry.subaddress === customer) continue;
+    const problem =
+      entry === undefined ? "is not in the feed" : `is credited to customer ${entry.subaddress}`;
+    yield {
+      property: "wrongFeed",
+      message: `the deposit of ${describe(coin)} for customer ${customer} ${problem}`,
+    };
+  }
+  for (const { publicKey, party, subaddress, amount } of unexplained.values()) {
+    const message = `the feed reports ${amount.value} to ${party.name}/${subaddress} (${publicKey}), which is not a deposit`;
+    yield { property: "wrongFeed", message };
+  }
+}
+
+function orderPaidBy({ owner, subaddress, amount }: Coin, { orders, gifts }: Records): Order | undefined {
+  const order = orders[Number(amount.value % UNIT) - 1];
+  if (order?.amount.value !== amount.value || order.amount.tokenId !== amount.tokenId) return undefined;
+  const { to } = order;
+  const isPayee =
+    to === undefined
+      ? gifts.some(({ key }) => key === owner)
+      : to.party.key === owner && BigInt(to.subaddress) === subaddress;
+  return isPayee ? order : undefined;
+}
+
+function describe({ owner, subaddress, amount, publicKey }: Coin): string {
+  const account = EXCHANGE_ACCOUNTS.find(({ key }) => key === owner)?.name ?? "outside";
+  return `${amount.value} in token ${amount.tokenId} to ${account}/${subaddress} (${publicKey})`;
+}

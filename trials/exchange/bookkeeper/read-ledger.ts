@@ -1,0 +1,81 @@
+/** Reads the ledger with the keys of all parties. It uses protocol primitives only: no SDK code, no service code and no memos. */
+import { type AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { Point } from "@mobilecoin-ts/curve";
+import {
+  type Amount,
+  keyImageOf,
+  recoverAmount,
+  recoverOnetimePrivateKey,
+  recoverSharedSecret,
+  recoverSubaddressSpendKey,
+  type TxOut,
+} from "@mobilecoin-ts/transaction";
+import type { LedgerEntry } from "../world/ledger.ts";
+
+/** An account, and the number of its ordinary subaddresses that are in use. */
+export interface Holder {
+  readonly key: AccountKey;
+  readonly subaddresses: number;
+}
+
+/** An output that a known account can spend. */
+export interface Coin {
+  readonly publicKey: string;
+  readonly owner: AccountKey;
+  readonly subaddress: bigint;
+  readonly amount: Amount;
+}
+
+export interface Transaction {
+  readonly blockIndex: number;
+  /** Empty for a payment from outside. */
+  readonly inputs: readonly Coin[];
+  /** Omits the outputs that no known account can spend. */
+  readonly outputs: readonly Coin[];
+  readonly fee: Amount | undefined;
+}
+
+export function readLedger(
+  blocks: readonly (readonly LedgerEntry[])[],
+  holders: readonly Holder[],
+): Transaction[] {
+  const scanners = holders.map(scannerFor);
+  const byKeyImage = new Map<string, Coin>();
+  const open = (txOut: TxOut): Coin[] => {
+    for (const scan of scanners) {
+      const found = scan(txOut);
+      if (found === undefined) continue;
+      byKeyImage.set(found.keyImage, found.coin);
+      return [found.coin];
+    }
+    return [];
+  };
+  return blocks.flatMap((entries, blockIndex) =>
+    entries.map(({ keyImages, outputs, fee }) => {
+      const inputs = keyImages.map((keyImage) => {
+        const coin = byKeyImage.get(bytesToHex(keyImage));
+        if (coin === undefined) throw new Error(`block ${blockIndex} spends an output of an unknown account`);
+        return coin;
+      });
+      return { blockIndex, inputs, outputs: outputs.flatMap(open), fee };
+    }),
+  );
+}
+
+function scannerFor({ key, subaddresses }: Holder) {
+  const indices = [CHANGE_SUBADDRESS, ...Array.from({ length: subaddresses }, (_, index) => BigInt(index))];
+  const bySpendKey = new Map(
+    indices.map((index) => [bytesToHex(key.subaddress(index).spendPublicKey), index]),
+  );
+  return ({ publicKey, targetKey, maskedAmount }: TxOut) => {
+    const sharedSecret = recoverSharedSecret(key.viewPrivateKey, Point.decode(publicKey));
+    const spendKey = recoverSubaddressSpendKey(sharedSecret, Point.decode(targetKey));
+    const subaddress = bySpendKey.get(bytesToHex(spendKey.encode()));
+    if (subaddress === undefined || maskedAmount === undefined) return undefined;
+    const { value, tokenId } = recoverAmount(maskedAmount, sharedSecret);
+    const onetimeKey = recoverOnetimePrivateKey(sharedSecret, key.subaddressSpendPrivateKey(subaddress));
+    const coin = { publicKey: bytesToHex(publicKey), owner: key, subaddress, amount: { value, tokenId } };
+    return { coin, keyImage: bytesToHex(keyImageOf(onetimeKey)) };
+  };
+}

@@ -1,0 +1,19 @@
+/** A worker thread of `exchange-test.ts`. It receives seeds and responds with the results of their sample runs. */
+import { parentPort, workerData } from "node:worker_threads";
+import { applyMutation } from "../mutations/apply-mutation.ts";
+import { MUTATIONS } from "./mutations.ts";
+
+const port = parentPort;
+if (port === null)
+  throw new Error("this file must be started as a worker thread; run `npm run exchange-test` instead");
+
+const mutation = MUTATIONS.find(({ name }) => name === workerData);
+if (mutation !== undefined) applyMutation(mutation);
+// The service must be loaded after the mutation's hook is registered.
+const { exchangeDay, SAMPLE } = await import("./exchange-day.ts");
+
+port.on("message", async (seed: number) => {
+  const start = performance.now();
+  const run = await exchangeDay({ seed, ...SAMPLE });
+  port.postMessage({ ...run, seed, seconds: (performance.now() - start) / 1_000 });
+});

@@ -1,0 +1,152 @@
+import type { Mutation } from "../mutations/apply-mutation.ts";
+import type { Property } from "./world/world.ts";
+
+const SERVICE = "packages/wallet/service/src";
+const CLASSIFIER = "engine/deposits/block-classifier.ts";
+const FEED_ORDER = "engine/deposits/feed-order.ts";
+
+type Edit = readonly [file: string, find: string, replace: string];
+
+/** Paths are relative to the wallet service's sources. */
+function mutation(name: string, violates: Property, ...edits: readonly Edit[]): Mutation<Property> {
+  return {
+    name,
+    violates,
+    edits: edits.map(([file, find, replace]) => ({ file: `${SERVICE}/${file}`, find, replace })),
+  };
+}
+
+/** Bugs of release 9ddaf5b: first those of payments and limits, and then those of the deposit feed. */
+export const MUTATIONS: readonly Mutation<Property>[] = [
+  // An address with the account's spend key counts as its own, whatever its view key.
+  mutation("lookalike-address", "limitExceeded", [
+    "engine/payments/outflow.ts",
+    "const own = openOwnOutput(spender, txOut);",
+    "if (equalBytes(to.spendPublicKey, spender.mainAddress.spendPublicKey)) return true; const own = openOwnOutput(spender, txOut);",
+  ]),
+  mutation("fee-not-counted", "limitExceeded", [
+    "guard/payout.ts",
+    "...(fee === undefined ? [] : [fee]),",
+    "",
+  ]),
+  mutation("no-fee-cap", "limitExceeded", [
+    "guard/payout-guard.ts",
+    "requireAcceptableFee(key, payout, minimumFees);",
+    "",
+  ]),
+  // A payment that was counted once is not checked again, even with a higher fee.
+  mutation("retry-with-higher-fee", "limitExceeded", [
+    "guard/payout-guard.ts",
+    " && isAtMost(payout, counted)",
+    "",
+  ]),
+  mutation("approval-of-other-terms", "limitExceeded", [
+    "guard/payout.ts",
+    "payeesText(approved) === payeesText(wanted) &&",
+    "",
+  ]),
+  mutation("restore-resets-limits", "limitExceeded", [
+    "guard/offline-spending.ts",
+    "if (payees.length === 0) continue;",
+    "continue;",
+  ]),
+  // mobilecoind pays through the engine itself, past the payment service.
+  mutation("mobilecoind-skips-limits", "limitExceeded", [
+    "mobilecoind/guard-calls.ts",
+    "values.get(callerEngine) ?? engine",
+    "engine",
+  ]),
+  // The key's view of an account forwards a method unchecked.
+  mutation("unguarded-method", "limitExceeded", [
+    "guard/engine-for-key.ts",
+    "payments.build(key, id, order)",
+    "account.build(order)",
+  ]),
+  mutation("read-key-gets-transaction", "limitExceeded", [
+    "guard/payment-service.ts",
+    '!key.scopes.includes("build") && !key.scopes.includes("submit")',
+    "false",
+  ]),
+  // A payment is built first and submitted afterwards, and a built payment reserves nothing.
+  mutation(
+    "withdrawals-share-inputs",
+    "unavailable",
+    [
+      "json-rpc/methods/transactions.ts",
+      "await account.pay(order, known({ comment }))",
+      "await account.submit((await account.build(order)).log.id)",
+    ],
+    ["../../sdk/src/payments/planner.ts", "reservations.softHolderOf(output)", "undefined"],
+  ),
+  mutation("unsigned-locks-funds", "unavailable", [
+    "../../sdk/src/payments/reservations.ts",
+    '(kind === "prepared" || kind === "unsigned")',
+    'kind === "prepared"',
+  ]),
+  mutation("v1-ignores-key", "wrongPayout", [
+    "json-rpc/v1/payments-v1.ts",
+    "const idempotencyKey = take.optional(take.code);",
+    "const idempotencyKey = take.optional(take.code).transform(() => undefined);",
+  ]),
+  mutation("camel-case-key-ignored", "wrongPayout", [
+    "json-rpc/values/idempotency-key.ts",
+    "!isIdempotencyKeyName(name)",
+    "name !== IDEMPOTENCY_KEY",
+  ]),
+  // A payment that was made before a restore is reported as an error, because its transaction is not stored.
+  mutation("restore-paid-is-error", "unavailable", [
+    "json-rpc/methods/transactions.ts",
+    "const built = await account.describe(id);",
+    "const built = await account.describe(id); if (built.tx === undefined) throw viewOnly();",
+  ]),
+  mutation("lag-is-insufficient-funds", "unavailable", [
+    "engine/payments/account-payments.ts",
+    "if (scanned >= network) throw error;",
+    "throw error;",
+  ]),
+
+  // A view-only account takes change for a deposit unless it knows that the inputs were spent.
+  mutation("change-is-deposit", "wrongFeed", [CLASSIFIER, "facts.unverified() + facts.orphaned", "0n"]),
+  mutation("merge-is-deposit", "wrongFeed", [
+    CLASSIFIER,
+    "const cost = claimedCost(read);",
+    'if (memo?.kind === "defragmentation") return "deposit"; const cost = claimedCost(read);',
+  ]),
+  // Any payer can keep a deposit out of the feed by attaching a change memo.
+  mutation("change-memo-trusted", "wrongFeed", [
+    CLASSIFIER,
+    "return this.#classifyClaim(cost);",
+    'return "internal";',
+  ]),
+  mutation("transfer-is-not-deposit", "wrongFeed", [
+    "engine/deposits/account-deposits.ts",
+    'if (verdict !== "deposit") return undefined;',
+    'if (verdict !== "deposit" || classifier.isOwnTransfer(output) && output.memo?.kind === "authenticatedSender") return undefined;',
+  ]),
+  mutation("gift-claim-ignores-address", "wrongFeed", [
+    "json-rpc/v1/gift-codes.ts",
+    "giftCodeB58, address),",
+    "giftCodeB58, engine.account(accountId).mainAddress),",
+  ]),
+  // The same phrase becomes a second account, and the feed tells outputs apart by account.
+  mutation(
+    "same-phrase-twice",
+    "wrongFeed",
+    ["engine/accounts/admission.ts", "isSameAccount(keys, owner.keys)", "false"],
+    ["engine/deposits/deposit-feed.ts", "if (this.#known.has(publicKey)) continue;", ""],
+  ),
+  // An account that is imported again continues from the state that it left behind.
+  mutation("reimport-misses-deposits", "wrongFeed", [
+    "engine/opened-engine.ts",
+    "options.nextSubaddressIndex, !isNew)",
+    "options.nextSubaddressIndex, false)",
+  ]),
+  // A cursor is only valid in a feed that has the same order.
+  mutation("restore-breaks-cursor", "wrongFeed", [
+    FEED_ORDER,
+    "(detour && this.#onDetour(mark, detour)) ?? this.#search(mark)",
+    "undefined",
+  ]),
+  // A cursor is a position, so a restored feed with another order skips or repeats deposits.
+  mutation("cursor-is-position", "wrongFeed", [FEED_ORDER, "mark.digest === digest", "true"]),
+];

@@ -1,0 +1,215 @@
+/** The phases of a run: opening, a trading day with faults, and closing on a healthy network. */
+import type { FuzzRandom } from "../fuzz/random.ts";
+import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
+import { FeedReader } from "./actors/feed-reader.ts";
+import { Operator } from "./actors/operator.ts";
+import { Overspender } from "./actors/overspender.ts";
+import { merge } from "./actors/signed-payments.ts";
+import { prepareSweep } from "./actors/sweeps.ts";
+import { METHODS, Teller } from "./actors/teller.ts";
+import { attempt } from "./world/api-client.ts";
+import type { Disk } from "./world/disk.ts";
+import {
+  addressOf,
+  COLD,
+  EXCHANGE_ACCOUNTS,
+  HOT,
+  RESTRICTED_KEYS,
+  THIEF,
+  TOKENS,
+  UNIT,
+} from "./world/parties.ts";
+import type { World } from "./world/world.ts";
+
+export interface Workload {
+  readonly customers: number;
+  /** The number of scheduled deposits. Customers make more if a withdrawal needs them. */
+  readonly deposits: number;
+  /** The number of payments. A batch pays several customers. */
+  readonly withdrawals: number;
+  /** The number of crashes, each followed by a restart, a failover or a restore. */
+  readonly kills: number;
+}
+
+/** Restores come last: after one, all spending that the backup missed counts against the daily limits. */
+const RECOVERIES = ["failovers", "restarts", "restores", "restores"] as const;
+const MAX_CONCURRENT_WITHDRAWALS = 20;
+const CLOSING_BURST = 4;
+/** The last sweep has this many inputs. */
+const SWEEPS = 5;
+/** Enough for the rings of a transaction with 16 inputs. */
+const DECOYS = 120;
+const RESERVE = 10_000n * UNIT;
+const MAX_RESTRICTED_REQUESTS = 300;
+
+export class Schedule {
+  readonly operator: Operator;
+  readonly #world: World;
+  readonly #workload: Workload;
+  readonly #random: FuzzRandom;
+  readonly #teller: Teller;
+  readonly #feed: FeedReader;
+  readonly #durationMs: number;
+  #startedAt = 0;
+
+  constructor(world: World, workload: Workload) {
+    this.#world = world;
+    this.#workload = workload;
+    this.#random = world.newRandom();
+    this.operator = new Operator(world, workload.customers);
+    this.#teller = new Teller(world, this.operator);
+    this.#feed = new FeedReader(world);
+    this.#durationMs = Math.max(40_000, 12_000 * workload.kills, 250 * workload.withdrawals);
+  }
+
+  async run(): Promise<void> {
+    const { network } = this.#world;
+    const overspenders = await this.#open();
+    const closed = new AbortController();
+    const random = this.#world.newRandom();
+    const routines = Promise.all([
+      this.#every(1_000, closed.signal, () => this.#feed.read()),
+      this.#every(6_000, closed.signal, () => this.operator.syncKeyImages()),
+      this.#every(2_000, closed.signal, () => this.operator.decideApprovals(random)),
+    ]);
+    const day = async () => {
+      network.isFaulty = true;
+      await this.#trade(overspenders);
+      network.isFaulty = false;
+      await this.#closingWithdrawals();
+      closed.abort();
+    };
+    await Promise.all([routines, day()]);
+    await this.#close();
+  }
+
+  async #open(): Promise<Overspender[]> {
+    const world = this.#world;
+    const { network, service } = world;
+    const decoy = () => outputTo(addressOf(THIEF, 0), { value: 1n, tokenId: 0n }, "none");
+    network.receive(Array.from({ length: DECOYS }, decoy));
+    network.closeBlock();
+    for (const party of EXCHANGE_ACCOUNTS) {
+      const outputs = party === HOT ? MAX_CONCURRENT_WITHDRAWALS : party === COLD ? 1 : 4;
+      for (const tokenId of TOKENS)
+        for (let i = 0; i < outputs; i++)
+          deposit(world, { party, subaddress: 0 }, { value: RESERVE, tokenId });
+    }
+    network.closeBlock();
+    await service.start();
+    // The operator first chooses a first block that is too late, and corrects it after the feed has moved on.
+    await this.operator.repair(network.ledger.blockCount);
+    await world.clock.sleep(2_000);
+    await this.#feed.read();
+    await this.operator.reimport(COLD);
+    const overspenders = [];
+    for (const rules of RESTRICTED_KEYS) overspenders.push(await Overspender.create(world, rules));
+    return overspenders;
+  }
+
+  async #trade(overspenders: readonly Overspender[]): Promise<void> {
+    const world = this.#world;
+    const { operator } = this;
+    const { deposits, withdrawals } = this.#workload;
+    const firstMethod = this.#random.below(METHODS.length);
+    const requests = Math.min(this.#durationMs / 1_000, MAX_RESTRICTED_REQUESTS);
+    this.#startedAt = world.clock.now();
+    await Promise.all([
+      this.#spread(deposits, 1, async (random) => this.#deposit(random)),
+      this.#spread(withdrawals, MAX_CONCURRENT_WITHDRAWALS, (random, i) =>
+        this.#teller.withdraw(random, METHODS[(firstMethod + i) % METHODS.length]!),
+      ),
+      this.#spread(Math.ceil(deposits / 100), 2, (random) =>
+        depositGift(world, random, operator.pickCustomer(random, HOT)),
+      ),
+      this.#spread(Math.ceil(deposits / 500), 1, (random) =>
+        merge(world, operator.pickCustomer(random, HOT)),
+      ),
+      this.#spread(SWEEPS, 1, (_, i) => prepareSweep(world, i + 1)),
+      ...overspenders.map((overspender) => this.#spread(requests, 3, () => overspender.act())),
+      this.#incidents(),
+    ]);
+  }
+
+  #deposit(random: FuzzRandom): void {
+    const party = random.once(4) ? COLD : HOT;
+    const to = { party, subaddress: this.operator.pickCustomer(random, party) };
+    const amount = { value: 20n * UNIT + BigInt(random.u32()), tokenId: random.pick(TOKENS) };
+    deposit(
+      this.#world,
+      to,
+      amount,
+      random.pick(["sender", "sender", "sender", "none", "none", "forgedChange"]),
+    );
+  }
+
+  /** Crashes the service and makes the operator's changes, one at a time. */
+  async #incidents(): Promise<void> {
+    const world = this.#world;
+    const { service } = world;
+    const { operator } = this;
+    const backups: Disk[] = [service.backUp()];
+    const replays: Promise<void>[] = [];
+    await this.#spread(this.#workload.kills, 1, async (random, i) => {
+      const recovery = RECOVERIES[i % RECOVERIES.length]!;
+      if (recovery === "failovers") await service.failOver();
+      else await service.restart(recovery === "restores" ? random.pick(backups.slice(-4)) : undefined);
+      world.count(recovery);
+      if (recovery === "restores") replays.push(this.#teller.replay(random));
+      await operator.addCustomer();
+      if (i % 4 === 1) {
+        await operator.reimport(random.pick([HOT, COLD]));
+        world.count("reimports");
+        replays.push(this.#teller.replay(random));
+      }
+      if (i === 0) await operator.importTwice();
+      backups.push(service.backUp());
+      // A replay that fails before it is awaited below is not an unhandled rejection.
+      for (const replay of replays) replay.catch(() => {});
+    });
+    await Promise.all(replays);
+  }
+
+  /** Without faults, concurrent withdrawals must succeed at the first attempt. */
+  async #closingWithdrawals(): Promise<void> {
+    const world = this.#world;
+    await world.clock.sleep(5_000);
+    await Promise.all(
+      Array.from({ length: CLOSING_BURST }, () => this.#teller.withdraw(world.newRandom(), "v2")),
+    );
+  }
+
+  async #close(): Promise<void> {
+    const world = this.#world;
+    await world.clock.sleep(3_000);
+    await this.operator.syncKeyImages();
+    await world.clock.sleep(3_000);
+    await world.until("the end of the feed", async () => (await this.#feed.read()) || undefined);
+    await this.#feed.readUncertain();
+  }
+
+  /** Starts tasks at evenly spaced times of the day. Each task has its own generator. */
+  async #spread(
+    count: number,
+    concurrency: number,
+    task: (random: FuzzRandom, index: number) => Promise<void>,
+  ): Promise<void> {
+    const { clock } = this.#world;
+    const tasks = Array.from({ length: count }, () => this.#world.newRandom()).entries();
+    const work = async () => {
+      for (const [index, random] of tasks) {
+        const at = this.#startedAt + ((index + random.below(100) / 100) * this.#durationMs) / count;
+        if (at > clock.now()) await clock.sleep(at - clock.now());
+        await task(random, index);
+      }
+    };
+    await Promise.all(Array.from({ length: concurrency }, work));
+  }
+
+  async #every(intervalMs: number, signal: AbortSignal, task: () => Promise<unknown>): Promise<void> {
+    while (!signal.aborted) {
+      await attempt(task());
+      await this.#world.clock.sleep(intervalMs, signal);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+import { type Client, ConnectError, createClient } from "@connectrpc/connect";
+import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { z } from "zod";
+import type { Endpoints } from "./mortal-service.ts";
+import type { World } from "./world.ts";
+
+/** A failed request. Its outcome is unknown if the code is `NoResponse`. */
+export class ApiError extends Error {
+  readonly code: string;
+  readonly retryable: boolean;
+
+  constructor(code: string, message: string, retryable = false) {
+    super(`${code}: ${message}`);
+    this.code = code;
+    this.retryable = retryable;
+  }
+}
+
+/** A 64-bit integer in JSON. */
+export const u64 = z.union([z.string(), z.number()]).transform((value) => BigInt(value));
+export const anything = z.unknown();
+
+const errorFields = z.object({
+  code: z.string(),
+  details: z.string().optional(),
+  message: z.string().optional(),
+  retryable: z.boolean().optional(),
+});
+const failure = z.object({
+  error: z.union([z.object({ data: errorFields }).transform(({ data }) => data), errorFields]),
+});
+
+type Api = "v1" | "v2" | "http" | "grpc" | "gateway";
+
+/** Calls the wallet service's APIs over loopback with one API key. Every method throws `ApiError`, and none retries. */
+export class ApiClient {
+  readonly #world: World;
+  readonly #headers: Record<string, string>;
+
+  constructor(world: World, apiKey: string) {
+    this.#world = world;
+    this.#headers = { "x-api-key": apiKey };
+  }
+
+  async rpc<T>(version: "v1" | "v2", method: string, params: object, result: z.ZodType<T>): Promise<T> {
+    const path = version === "v1" ? "/wallet" : "/wallet/v2";
+    const request = { jsonrpc: "2.0", id: 1, method, params };
+    return (await this.#json(version, path, request, z.object({ result }))).result;
+  }
+
+  /** Calls a route beside the JSON-RPC API, by POST if there is a body. */
+  http<T>(path: string, body: object | undefined, response: z.ZodType<T>): Promise<T> {
+    return this.#json("http", path, body, response);
+  }
+
+  grpc<T>(
+    call: (client: Client<typeof MobilecoindAPI>, options: { headers: HeadersInit }) => Promise<T>,
+  ): Promise<T> {
+    return this.#request("grpc", async ({ grpc }) => {
+      try {
+        return await call(createClient(MobilecoindAPI, grpc), { headers: this.#headers });
+      } catch (error) {
+        throw error instanceof ConnectError ? mobilecoindError(error.rawMessage) : error;
+      }
+    });
+  }
+
+  /** Calls mobilecoind's JSON gateway. Bodies are strings, because `JSON.parse` would round their 64-bit numbers. */
+  gateway(path: string, body?: string): Promise<string> {
+    return this.#request("gateway", async ({ gatewayUrl, signal }) => {
+      const text = await this.#fetch(gatewayUrl + path, body, signal);
+      if (!text.startsWith("{")) throw mobilecoindError(text.replace(/^Failed: /, ""));
+      throwIfFailure(JSON.parse(text));
+      return text;
+    });
+  }
+
+  #json<T>(api: Api, path: string, body: object | undefined, response: z.ZodType<T>): Promise<T> {
+    return this.#request(api, async ({ url, signal }) => {
+      const json: unknown = JSON.parse(await this.#fetch(url + path, JSON.stringify(body, decimals), signal));
+      throwIfFailure(json);
+      return response.parse(json);
+    });
+  }
+
+  async #fetch(url: string, body: string | undefined, signal: AbortSignal): Promise<string> {
+    const headers = { ...this.#headers, "content-type": "application/json" };
+    try {
+      const response = await fetch(url, { headers, signal, ...(body && { method: "POST", body }) });
+      return await response.text();
+    } catch (error) {
+      throw noResponse(String(error));
+    }
+  }
+
+  async #request<T>(api: Api, send: (endpoints: Endpoints) => Promise<T>): Promise<T> {
+    const { service, network, clock } = this.#world;
+    const { endpoints } = service;
+    if (endpoints === undefined) throw noResponse("the service is down");
+    this.#world.count(`${api}Requests`);
+    clock.noteProgress();
+    const [outcome] = await Promise.allSettled([send(endpoints)]);
+    clock.noteProgress();
+    if (endpoints.signal.aborted) throw noResponse("the service crashed");
+    if (network.fails("apiResponseLost")) throw noResponse("the response was lost");
+    if (outcome.status === "fulfilled") return outcome.value;
+    throw outcome.reason;
+  }
+}
+
+/** Returns the result of a request, or its `ApiError`. */
+export async function attempt<T>(request: Promise<T>): Promise<T | ApiError> {
+  try {
+    return await request;
+  } catch (error) {
+    if (error instanceof ApiError) return error;
+    throw error;
+  }
+}
+
+function throwIfFailure(json: unknown): void {
+  const error = failure.safeParse(json).data?.error;
+  if (error !== undefined)
+    throw new ApiError(error.code, error.details ?? error.message ?? "", error.retryable);
+}
+
+function mobilecoindError(message: string): ApiError {
+  return new ApiError(/^(\w+):/.exec(message)?.[1] ?? "Failed", message);
+}
+
+function noResponse(message: string): ApiError {
+  return new ApiError("NoResponse", message, true);
+}
+
+function decimals(_name: string, value: unknown): unknown {
+  return typeof value === "bigint" ? String(value) : value;
+}

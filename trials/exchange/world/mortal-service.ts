@@ -1,0 +1,144 @@
+import { setMaxListeners } from "node:events";
+import type { Transport } from "@connectrpc/connect";
+import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
+import type { Clock } from "@mobilecoin-ts/sdk";
+import { openEngine } from "@mobilecoin-ts/wallet-service";
+import { waitForFolder } from "../../../packages/wallet/service/src/keeping/service-folder.ts";
+import { serveEngine } from "../../../packages/wallet/service/src/run/serve-engine.ts";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import { bareSigner } from "../../wallet/bare-signer.ts";
+import { MortalProcess } from "../../wallet/mortal-process.ts";
+import { Disk, type Step } from "./disk.ts";
+import type { StepClock } from "./step-clock.ts";
+import type { UnreliableNetwork } from "./unreliable-network.ts";
+
+export const OPERATOR_KEY = "the operator's key";
+export const TOMBSTONE_DISTANCE = 15n;
+
+/** The start of a UTC day, so that daily limits do not reset during a run. */
+const START_TIME = Date.UTC(2026, 0, 5);
+const LOOPBACK = { host: "127.0.0.1", port: 0 };
+const MAX_RESTART_MS = 3_000;
+/** A payment takes a few dozen steps. */
+const MAX_STEPS_BEFORE_CRASH = 200;
+
+/** The addresses of a running instance. */
+export interface Endpoints {
+  readonly url: string;
+  readonly gatewayUrl: string;
+  readonly grpc: Transport;
+  /** Aborts when the instance crashes. */
+  readonly signal: AbortSignal;
+}
+
+interface Options {
+  readonly network: UnreliableNetwork;
+  readonly clock: StepClock;
+  readonly random: FuzzRandom;
+  /** A directory for the lock that a standby waits for. */
+  readonly directory: string;
+}
+
+interface Instance {
+  readonly process: MortalProcess;
+  /** Resolves when the instance serves requests. */
+  readonly started: Promise<void>;
+  /** Resolves when the instance has crashed and released its lock. */
+  readonly ended: Promise<void>;
+}
+
+/** A wallet service on loopback ports that can crash before or after any store or network operation. */
+export class MortalService {
+  /** Undefined while no instance is running. */
+  endpoints: Endpoints | undefined;
+  readonly #options: Options;
+  #disk = new Disk();
+  #current: Instance | undefined;
+
+  constructor(options: Options) {
+    this.#options = options;
+  }
+
+  async start(): Promise<void> {
+    this.#current = this.#launch();
+    await this.#current.started;
+  }
+
+  backUp(): Disk {
+    return this.#disk.copy();
+  }
+
+  /** Crashes the service, and restarts it after a while on the same store or on a backup. */
+  async restart(backup?: Disk): Promise<void> {
+    const { clock, random } = this.#options;
+    await this.#crash();
+    this.#disk = backup?.copy() ?? this.#disk;
+    await clock.sleep(random.below(MAX_RESTART_MS));
+    await this.start();
+  }
+
+  /** Starts a standby, and then crashes the active instance. */
+  async failOver(): Promise<void> {
+    const standby = this.#launch();
+    await this.#options.clock.sleep(1_000);
+    await this.#crash();
+    this.#current = standby;
+    await standby.started;
+  }
+
+  async stop(): Promise<void> {
+    this.#current?.process.kill();
+    await this.#current?.ended;
+  }
+
+  async #crash(): Promise<void> {
+    this.#current?.process.dieIn(this.#options.random.below(MAX_STEPS_BEFORE_CRASH));
+    await this.#current?.ended;
+  }
+
+  #launch(): Instance {
+    const crash = new AbortController();
+    setMaxListeners(0, crash.signal);
+    const { promise: ended, resolve } = Promise.withResolvers<void>();
+    const resources = new DisposableStack();
+    const process = new MortalProcess(this.#options.random, 0, () => {
+      this.endpoints = undefined;
+      crash.abort();
+      resources.dispose();
+      resolve();
+    });
+    return { process, ended, started: this.#serve(process, resources, crash.signal) };
+  }
+
+  async #serve(process: MortalProcess, resources: DisposableStack, signal: AbortSignal): Promise<void> {
+    const { network, clock: shared, directory } = this.#options;
+    const step: Step = (work) => {
+      if (!process.isDead) shared.noteProgress();
+      return process.step(work);
+    };
+    const clock: Clock = {
+      now: () => START_TIME + shared.now(),
+      sleep: (ms, abort) =>
+        shared.sleep(ms, abort).then(() => (process.isDead ? new Promise(() => {}) : undefined)),
+    };
+    resources.adopt(await waitForFolder(directory, { clock }), (lock) => lock.close());
+    const engine = await openEngine({
+      store: this.#disk.storeFor(step),
+      network: network.accessFor(step),
+      ...{ passphrase: "exchange test", scryptCostLog2: 4, signerFor: bareSigner },
+      ...{ clock, pollInterval: 500, tombstoneDistance: TOMBSTONE_DISTANCE },
+    });
+    const servers = await serveEngine(engine, {
+      ...{ ...LOOPBACK, mobilecoind: LOOPBACK, mobilecoindJson: LOOPBACK },
+      ...{ apiKey: OPERATOR_KEY, clock },
+    });
+    // This only frees the ports: a crashed process can no longer reach its store or the network.
+    resources.defer(() => void servers.close());
+    const { url, mobilecoindJsonUrl: gatewayUrl, mobilecoindUri } = servers;
+    if (gatewayUrl === undefined || mobilecoindUri === undefined)
+      throw new Error("mobilecoind is not served");
+    const baseUrl = `http://${LOOPBACK.host}:${mobilecoindUri.port}`;
+    const sessionManager = resources.adopt(new Http2SessionManager(baseUrl), (sessions) => sessions.abort());
+    this.endpoints = { url, gatewayUrl, grpc: createGrpcTransport({ baseUrl, sessionManager }), signal };
+  }
+}

@@ -1,0 +1,54 @@
+/** The accounts of a run, and the rules of its restricted API keys. */
+import { AccountKey, encodePrintable, mnemonicFromEntropy, type PublicAddress } from "@mobilecoin-ts/account";
+
+export const TOKENS = [0n, 1n];
+
+/** The value of an order is a multiple of this plus the order's number, which identifies its output in the ledger. */
+export const UNIT = 10_000_000n;
+
+/** A customer's number is the index of their subaddress in every account. Lower indices belong to the exchange. */
+export const FIRST_CUSTOMER = 2;
+
+export interface Party {
+  readonly name: string;
+  readonly mnemonic: string;
+  readonly key: AccountKey;
+}
+
+function party(name: string, fill: number): Party {
+  const mnemonic = mnemonicFromEntropy(new Uint8Array(32).fill(fill));
+  return { name, mnemonic, key: AccountKey.fromMnemonic(mnemonic) };
+}
+
+export const HOT = party("hot", 1);
+/** The service has only its view keys. */
+export const COLD = party("cold", 2);
+/** Receives withdrawals, on one subaddress per customer. */
+export const OUTSIDE = party("outside", 3);
+export const THIEF = party("thief", 4);
+
+/** An API key with payout rules. Only this key spends from its account, so the ledger shows what the key has spent. */
+export interface RestrictedKey {
+  readonly account: Party;
+  /** By token id. */
+  readonly dailyLimits?: readonly bigint[];
+  readonly approvalAbove?: readonly bigint[];
+  readonly maxFee?: bigint;
+  /** Subaddresses of `OUTSIDE`. */
+  readonly allowedPayees?: readonly number[];
+}
+
+export const RESTRICTED_KEYS: readonly RestrictedKey[] = [
+  { account: party("limited", 5), dailyLimits: [500n * UNIT, 250n * UNIT], maxFee: 100n * UNIT },
+  { account: party("supervised", 6), approvalAbove: [100n * UNIT, 50n * UNIT], allowedPayees: [0, 1] },
+];
+
+export const EXCHANGE_ACCOUNTS = [HOT, COLD, ...RESTRICTED_KEYS.map(({ account }) => account)];
+
+export function addressOf({ key }: Party, subaddress: number): PublicAddress {
+  return key.subaddress(BigInt(subaddress));
+}
+
+export function b58(address: PublicAddress): string {
+  return encodePrintable({ kind: "publicAddress", address });
+}

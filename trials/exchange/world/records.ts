@@ -1,0 +1,71 @@
+import type { AccountKey } from "@mobilecoin-ts/account";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import type { Party } from "./parties.ts";
+
+export interface Location {
+  readonly party: Party;
+  readonly subaddress: number;
+}
+
+/** A customer's request to pay someone. */
+export interface Order {
+  readonly number: number;
+  readonly customer: number;
+  readonly amount: Amount;
+  /** Undefined for a gift code. */
+  readonly to: Location | undefined;
+  /** How the exchange made the payment. */
+  method: string;
+  /** The final status that the service reported. */
+  status?: "succeeded" | "failed";
+}
+
+export interface FeedEntry extends Location {
+  readonly publicKey: string;
+  readonly amount: Amount;
+}
+
+/** A gift code, and the customer who handed it to the exchange to be claimed, if any. */
+export interface Gift {
+  readonly key: AccountKey;
+  readonly claimant?: number;
+}
+
+/** The terms of a payment that the operator approved. */
+export interface ApprovedPayment {
+  readonly address: string;
+  readonly amount: Amount;
+}
+
+/** Balances by customer and token. */
+export class Balances {
+  readonly values = new Map<string, bigint>();
+
+  of(customer: number, tokenId: bigint): bigint {
+    return this.values.get(nameOf(customer, tokenId)) ?? 0n;
+  }
+
+  credit(customer: number, { value, tokenId }: Amount): void {
+    this.values.set(nameOf(customer, tokenId), this.of(customer, tokenId) + value);
+  }
+
+  debit(customer: number, { value, tokenId }: Amount): void {
+    this.credit(customer, { value: -value, tokenId });
+  }
+}
+
+/** The exchange's own database. It learns of deposits and payment statuses only through the wallet service. */
+export class Records {
+  readonly balances = new Balances();
+  /** By output public key. */
+  readonly deposits = new Map<string, FeedEntry>();
+  /** The outputs that the service still lists as uncertain at the end of the run. They are not credited. */
+  readonly uncertain = new Set<string>();
+  readonly orders: Order[] = [];
+  readonly gifts: Gift[] = [];
+  readonly approvals: ApprovedPayment[] = [];
+}
+
+function nameOf(customer: number, tokenId: bigint): string {
+  return `customer ${customer} in token ${tokenId}`;
+}

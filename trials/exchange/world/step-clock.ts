@@ -1,0 +1,47 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { Clock } from "@mobilecoin-ts/sdk";
+
+const STEP_MS = 100;
+
+/**
+ * A virtual clock for code that also uses sockets. It advances in steps, each after a real millisecond in which nothing
+ * reported progress, so waiting costs almost no time and a busy machine does not cause timeouts.
+ */
+export class StepClock implements Clock {
+  #now = 0;
+  #isBusy = false;
+  readonly #sleepers = new Set<{ readonly at: number; readonly wake: () => void }>();
+
+  now(): number {
+    return this.#now;
+  }
+
+  readonly sleep = (ms: number, signal?: AbortSignal): Promise<void> =>
+    new Promise((resolve) => {
+      if (signal?.aborted) return resolve();
+      const wake = () => {
+        this.#sleepers.delete(sleeper);
+        signal?.removeEventListener("abort", wake);
+        resolve();
+      };
+      const sleeper = { at: this.#now + ms, wake };
+      this.#sleepers.add(sleeper);
+      signal?.addEventListener("abort", wake);
+    });
+
+  /** Postpones the next step, because work is in progress. */
+  noteProgress(): void {
+    this.#isBusy = true;
+  }
+
+  /** Advances the time until `signal` aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      this.#isBusy = false;
+      await delay(1);
+      if (this.#isBusy) continue;
+      this.#now += STEP_MS;
+      for (const { at, wake } of [...this.#sleepers]) if (at <= this.#now) wake();
+    }
+  }
+}

@@ -1,0 +1,158 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import {
+  type Clock,
+  type LedgerAccess,
+  type ProposeOutcome,
+  type ScannedBlock,
+  SdkError,
+} from "@mobilecoin-ts/sdk";
+import { keyImagesOf, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import type { Step } from "./disk.ts";
+import { Ledger, type LedgerEntry } from "./ledger.ts";
+import { TOKENS } from "./parties.ts";
+
+const NODES = 3;
+const BLOCK_INTERVAL_MS = 1_000;
+const LOWEST_MINIMUM_FEE = 100;
+export const HIGHEST_MINIMUM_FEE = 199;
+
+/** Each fault occurs once in this many calls or blocks. */
+const ODDS = {
+  unreachable: 12,
+  slow: 6,
+  requestLost: 10,
+  answerLost: 6,
+  /** A node reports a rejection, but forwards the transaction. */
+  liesAboutRefusal: 12,
+  /** A node accepts a transaction and drops it. */
+  forgets: 8,
+  /** A node reports blocks that it does not have. */
+  boasts: 10,
+  /** A node receives a block late. */
+  lags: 3,
+  /** A node restarts with fewer blocks. */
+  restarts: 15,
+  feeChanges: 12,
+  /** A response of the wallet service does not reach the exchange. */
+  apiResponseLost: 6,
+};
+
+type Fault = keyof typeof ODDS;
+export type Faults = Partial<Record<Fault, number>>;
+
+/** A ledger behind nodes that lag, restart, lose requests and lie. It does not verify proofs. */
+export class UnreliableNetwork {
+  readonly ledger = new Ledger();
+  readonly faults: Faults = {};
+  /** Whether faults are injected. */
+  isFaulty = false;
+  readonly #clock: Clock;
+  readonly #random: FuzzRandom;
+  readonly #heights = Array<bigint>(NODES).fill(0n);
+  #pool: Tx[] = [];
+  #incoming: LedgerEntry[] = [];
+
+  constructor(clock: Clock, random: FuzzRandom) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#setMinimumFee(LOWEST_MINIMUM_FEE);
+  }
+
+  /** Adds a payment from outside the exchange to the next block. */
+  receive(outputs: readonly TxOut[]): void {
+    this.#incoming.push({ outputs, keyImages: [] });
+  }
+
+  /** Proposes a transaction without going through the wallet service. */
+  broadcast(tx: Tx): void {
+    this.#pool.push(tx);
+  }
+
+  /** Closes a block every second until `signal` aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await this.#clock.sleep(BLOCK_INTERVAL_MS, signal);
+      this.closeBlock();
+    }
+  }
+
+  closeBlock(): void {
+    const entries = this.#incoming;
+    const used = new Set<string>();
+    for (const tx of this.#pool) {
+      const { outputs, fee, feeTokenId } = tx.prefix;
+      const keyImages = keyImagesOf(tx.signature);
+      const keys = [...keyImages, ...outputs.map(({ publicKey }) => publicKey)].map((key) => bytesToHex(key));
+      if (this.ledger.refusalOf(tx) !== undefined || keys.some((key) => used.has(key))) continue;
+      for (const key of keys) used.add(key);
+      entries.push({ outputs, keyImages, fee: { value: fee, tokenId: feeTokenId } });
+    }
+    this.#pool = [];
+    this.#incoming = [];
+    this.ledger.addBlock(entries);
+    for (const [node, height] of this.#heights.entries()) {
+      if (this.fails("restarts")) this.#heights[node] = height > 3n ? height - 3n : height;
+      else if (!this.fails("lags")) this.#heights[node] = this.ledger.blockCount;
+    }
+    if (this.fails("feeChanges"))
+      this.#setMinimumFee(LOWEST_MINIMUM_FEE + this.#random.below(HIGHEST_MINIMUM_FEE - LOWEST_MINIMUM_FEE));
+  }
+
+  /** Returns the network as one process sees it. */
+  accessFor(step: Step): LedgerAccess {
+    const { ledger } = this;
+    const request = <T>(respond: (height: bigint) => T | Promise<T>) =>
+      step(async () => respond(await this.#reachNode()));
+    return {
+      networkState: () =>
+        request(async (height) => ({
+          ...(await ledger.networkState()),
+          blockCount: height + (this.fails("boasts") ? 2n : 0n),
+        })),
+      blocks: (from, to) => this.#blocks(step, from, to),
+      provenTxOuts: (indices) => request(() => ledger.provenTxOuts(indices)),
+      spentIn: (keyImage) => request(() => ledger.blockOfKeyImage(keyImage)),
+      txOutIndex: (publicKey) => request(() => ledger.indexOfOutput(publicKey)),
+      propose: (tx) => request(() => this.#propose(tx)),
+    };
+  }
+
+  /** Decides whether a fault occurs now, and counts it. */
+  fails(fault: Fault): boolean {
+    if (!this.isFaulty || !this.#random.once(ODDS[fault])) return false;
+    this.faults[fault] = (this.faults[fault] ?? 0) + 1;
+    return true;
+  }
+
+  async *#blocks(step: Step, from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
+    const height = await step(() => this.#reachNode());
+    for await (const block of this.ledger.blocks(from, to < height ? to : height)) {
+      yield block;
+      await step(async () => undefined);
+    }
+  }
+
+  /** Returns the block count of a random node. */
+  async #reachNode(): Promise<bigint> {
+    if (this.fails("slow")) await this.#clock.sleep(this.#random.below(200));
+    if (this.fails("unreachable"))
+      throw new SdkError("NodeUnavailable", "no node responds", { retryable: true, data: { taken: "no" } });
+    return this.#random.pick(this.#heights);
+  }
+
+  #propose(tx: Tx): ProposeOutcome {
+    if (this.fails("requestLost")) throw new Error("the request was lost");
+    const rejection = this.ledger.refusalOf(tx);
+    if (rejection === undefined && !this.fails("forgets")) this.#pool.push(tx);
+    if (this.fails("answerLost")) throw new Error("the response was lost");
+    if (rejection !== undefined) return { accepted: false, result: rejection, message: rejection };
+    if (this.fails("liesAboutRefusal"))
+      return { accepted: false, result: "InvalidRangeProof", message: "a false rejection" };
+    return { accepted: true, blockCount: this.ledger.blockCount };
+  }
+
+  #setMinimumFee(fee: number): void {
+    this.ledger.minimumFees = new Map(TOKENS.map((tokenId) => [tokenId, BigInt(fee)]));
+  }
+}

@@ -1,0 +1,95 @@
+import { FuzzRandom } from "../../fuzz/random.ts";
+import { ApiClient, ApiError, attempt } from "./api-client.ts";
+import { MortalService, OPERATOR_KEY } from "./mortal-service.ts";
+import type { Party } from "./parties.ts";
+import { Records } from "./records.ts";
+import { StepClock } from "./step-clock.ts";
+import { UnreliableNetwork } from "./unreliable-network.ts";
+
+export type Property =
+  /** The feed omits, repeats or invents a deposit. */
+  | "wrongFeed"
+  /** A withdrawal was paid twice, or its final status contradicts the ledger. */
+  | "wrongPayout"
+  | "wrongBalance"
+  /** An API key did something that its scopes or payout rules forbid. */
+  | "limitExceeded"
+  /** A valid request was rejected permanently, or never completed. */
+  | "unavailable";
+
+export interface Violation {
+  readonly property: Property;
+  readonly message: string;
+}
+
+const RETRY_MS = 1_000;
+const MAX_WAIT_MS = 150_000;
+
+/** Thrown to end a run that cannot continue. */
+export class Stuck extends Error {}
+
+/** A response that the caller has to wait out, with a description for the report if the wait never ends. */
+export class NotYet {
+  readonly reason: string;
+
+  constructor(reason: string) {
+    this.reason = reason;
+  }
+}
+
+/** The state that the actors of one run share. */
+export class World {
+  readonly clock = new StepClock();
+  readonly network: UnreliableNetwork;
+  readonly service: MortalService;
+  readonly api = new ApiClient(this, OPERATOR_KEY);
+  readonly records = new Records();
+  readonly violations: Violation[] = [];
+  readonly counts: Record<string, number> = {};
+  readonly accountIds = new Map<Party, string>();
+  readonly monitorIds = new Map<Party, Uint8Array>();
+  readonly #seed: number;
+  #streams = 0;
+
+  constructor(seed: number, directory: string) {
+    const { clock } = this;
+    this.#seed = seed;
+    this.network = new UnreliableNetwork(clock, this.newRandom());
+    this.service = new MortalService({ network: this.network, clock, random: this.newRandom(), directory });
+  }
+
+  /** Returns an independent generator, so that one actor's timing does not change another's choices. */
+  newRandom(): FuzzRandom {
+    return new FuzzRandom(this.#seed, this.#streams++);
+  }
+
+  monitorId(account: Party): Uint8Array {
+    const id = this.monitorIds.get(account);
+    if (id === undefined) throw new Error(`the ${account.name} account has no monitor`);
+    return id;
+  }
+
+  count(event: string): void {
+    this.counts[event] = (this.counts[event] ?? 0) + 1;
+  }
+
+  report(property: Property, message: string): void {
+    this.violations.push({ property, message });
+  }
+
+  /** Repeats a request until it succeeds and returns something other than undefined or `NotYet`. @throws Stuck after `MAX_WAIT_MS` */
+  async until<T>(goal: string, request: () => Promise<T | NotYet | undefined>): Promise<T> {
+    const deadline = this.clock.now() + MAX_WAIT_MS;
+    let lastResponse = "none";
+    while (this.clock.now() < deadline) {
+      const result = await attempt(request());
+      if (result instanceof ApiError) {
+        this.count("retries");
+        if (result.code !== "NoResponse") lastResponse = result.message;
+      } else if (result instanceof NotYet) lastResponse = result.reason;
+      else if (result !== undefined) return result;
+      await this.clock.sleep(RETRY_MS);
+    }
+    throw new Stuck(`timed out waiting for ${goal}; last response: ${lastResponse}`);
+  }
+}

@@ -1,0 +1,69 @@
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+import { type Mutation, mutatedSources } from "./apply-mutation.ts";
+
+export interface MutationTrial {
+  /** The name of the npm script. */
+  readonly command: string;
+  /** A thread that applies the mutation named in its `workerData`, receives seeds and responds with their `violations`. */
+  readonly worker: URL;
+  readonly mutations: readonly Mutation[];
+  readonly maxSeeds: number;
+}
+
+interface Run {
+  readonly violations: readonly { readonly property: string; readonly message: string }[];
+}
+
+/**
+ * Runs seeds from 1 upward with each named mutation (default: all) until its property is violated, and prints how many
+ * seeds that took. Sets the exit status to 1 if a mutation does not apply or is not found, and to 2 if a name is unknown.
+ */
+export async function checkMutations(trial: MutationTrial, chosen: readonly string[]): Promise<void> {
+  const names = trial.mutations.map(({ name }) => name);
+  const unknown = chosen.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    console.error(`${trial.command}: unknown mutation "${unknown}"; expected one of: ${names.join(", ")}`);
+    process.exitCode = 2;
+    return;
+  }
+  await using original = new Worker(trial.worker);
+  const baselines = new Map<number, Run>();
+  const baseline = async (seed: number): Promise<Run> => {
+    const run = baselines.get(seed) ?? (await runSeed(original, seed));
+    baselines.set(seed, run);
+    return run;
+  };
+  for (const mutation of trial.mutations) {
+    if (chosen.length > 0 && !chosen.includes(mutation.name)) continue;
+    const result = await findMutation(trial, mutation, baseline).catch((error: unknown) => {
+      process.exitCode = 1;
+      return `FAILED: ${error instanceof Error ? error.message : error}`;
+    });
+    console.log(`${mutation.name.padEnd(26)} ${result}`);
+  }
+}
+
+async function findMutation(
+  { worker, maxSeeds }: MutationTrial,
+  mutation: Mutation,
+  baseline: (seed: number) => Promise<Run>,
+): Promise<string> {
+  mutatedSources(mutation);
+  const violationIn = ({ violations }: Run) =>
+    violations.find(({ property }) => property === mutation.violates);
+  await using mutated = new Worker(worker, { workerData: mutation.name });
+  for (let seed = 1; seed <= maxSeeds; seed++) {
+    const violation = violationIn(await runSeed(mutated, seed));
+    // A seed that also fails without the mutation has found a different bug.
+    if (violation === undefined || violationIn(await baseline(seed))) continue;
+    return `found by seed ${String(seed).padEnd(4)} ${violation.property}: ${violation.message}`;
+  }
+  throw new Error(`no ${mutation.violates} violation in ${maxSeeds} seeds`);
+}
+
+async function runSeed(worker: Worker, seed: number): Promise<Run> {
+  worker.postMessage(seed);
+  const [run] = await once(worker, "message");
+  return run;
+}
