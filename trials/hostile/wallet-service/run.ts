@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync } from "node:fs";
+import { constants } from "node:http2";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FuzzRandom } from "../../fuzz/random.ts";
@@ -164,7 +165,10 @@ class Run implements Disposable {
   async #send(probe: Probe): Promise<HttpOutcome> {
     if ("http1" in probe) return exchange(probe.http1, this.#patienceMs);
     const { pipeline } = this.#watched.find(({ service }) => service === probe.service)!;
-    return { outcome: (await pipeline.send(probe.http2)).outcome, text: "" };
+    const { outcome } = await pipeline.send(probe.http2);
+    // Rejected large messages can use up a session's memory. It would then reset every later probe unseen.
+    if (outcome === `reset:${constants.NGHTTP2_ENHANCE_YOUR_CALM}`) pipeline.close();
+    return { outcome, text: "" };
   }
 
   #conclude({ name, service, footprints: [before, warm, last] }: Watched): void {
