@@ -9,7 +9,7 @@ export function watchArchives(
   directory: string,
   { txSourceUrl, pollInterval }: Pick<NetworkSourceOptions, "txSourceUrl" | "pollInterval">,
   { ledger, ...observed }: { log: Logger; metrics: MetricsRegistry; ledger: LedgerStore | undefined },
-): Closeable {
+): Closeable & { readonly db: WatcherDb } {
   const urls = txSourceUrl.map(archiveUrl);
   const db = new WatcherDb(directory, urls);
   const stop = new AbortController();
@@ -19,6 +19,7 @@ export function watchArchives(
   });
   const watching = watcher.run(stop.signal, pollInterval * 1_000);
   return {
+    db,
     async close() {
       stop.abort();
       await watching;

@@ -77,15 +77,16 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
           `the ledger in ${ledgerDb} is empty: accounts and addresses can be created, but balances are unknown`,
         );
       }
-      if (options.watcherDb !== undefined) {
+      const watching =
+        options.watcherDb &&
         keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger: source?.ledger }));
-      }
       const start = (passphrase: string) =>
         startWalletService({
           ...{ folder: walletDb, passphrase, network: access, logger, metrics },
           ...{ host, port, allowedHosts: options.allowedHost, allowedOrigins: options.allowedOrigin },
           facts: { offline, chainId, peers: network?.consensus ?? [], txSources: txSourceUrl },
           ...(options.standby && { standby: { signal: stop } }),
+          ...(watching && { watcher: watching.db }),
           ...(takesOver && { takesOver }),
           ...(apiKey && { apiKey }),
           ...(options.merge && { merging: options.merge }),

@@ -1,6 +1,18 @@
-import type { Block, BlockData } from "@mobilecoin-ts/ledger";
+import type { Block, BlockData, BlockSignature } from "@mobilecoin-ts/ledger";
 import type { ProvenTxOut } from "@mobilecoin-ts/sdk";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+
+/** A block's signature, and the archive that a watcher found it in. Both strings are empty for the ledger's own signature. */
+export interface ArchivedSignature {
+  readonly sourceUrl: string;
+  readonly archiveFilename: string;
+  readonly signature: BlockSignature;
+}
+
+/** A watcher database. */
+export interface SignatureSource {
+  signatures(index: BlockIndex): readonly ArchivedSignature[];
+}
 
 /** A block of the ledger, as everybody sees it. */
 export interface LedgerBlock {
@@ -16,6 +28,7 @@ export interface LedgerBlock {
   readonly firstTxOutIndex: bigint;
   /** Unix seconds, where the ledger tells. */
   readonly signedAt: bigint | undefined;
+  readonly signatures?: readonly ArchivedSignature[];
 }
 
 /** Questions to the ledger. Over Fog, its servers learn what is asked for. */

@@ -12,6 +12,7 @@ import type { MergingLimits } from "./accounts/auto-merging.ts";
 import type { WalletEngine } from "./engine.ts";
 import { LedgerLookups } from "./ledger/ledger-lookups.ts";
 import { sharedLedger } from "./ledger/shared-ledger.ts";
+import type { SignatureSource } from "./ledger-reads.ts";
 import { OpenedEngine } from "./opened-engine.ts";
 import { changePassphrase, openKeyring } from "./store/keyring.ts";
 import { StrictRecords } from "./store/strict-records.ts";
@@ -23,6 +24,8 @@ export interface EngineOptions {
   readonly passphrase: string;
   /** A ledger to be read, or a network with Fog; the caller closes it, after the engine. */
   readonly network: LedgerAccess | FogAccess;
+  /** Supplies block signatures and timestamps, which a ledger that is synced from archives does not store. */
+  readonly watcher?: SignatureSource;
   /** Milliseconds between looks whether there are new blocks: 200 unless given, 1,000 over Fog. */
   readonly pollInterval?: number;
   /** Blocks that a payment may take before it expires. */
@@ -48,7 +51,11 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
   return OpenedEngine.open({
     records: new StrictRecords(store, secret),
     network: readable,
-    ledger: new LedgerLookups(readable, network instanceof StoreAccess ? network.store : undefined),
+    ledger: new LedgerLookups(
+      readable,
+      network instanceof StoreAccess ? network.store : undefined,
+      options.watcher,
+    ),
     clock,
     pollInterval: options.pollInterval ?? ("openAccount" in network ? 1_000 : 200),
     // The wallets of all accounts have records of their own in the same store.

@@ -7,7 +7,7 @@ import { takeOver } from "../takeover/take-over.ts";
 import { type ServeOptions, serveEngine } from "./serve-engine.ts";
 
 export interface WalletServiceOptions
-  extends Pick<EngineOptions, "passphrase" | "network" | "merging" | "scryptCostLog2">,
+  extends Pick<EngineOptions, "passphrase" | "network" | "watcher" | "merging" | "scryptCostLog2">,
     ServeOptions {
   /** The data directory, which is created if necessary. */
   readonly folder: string;

@@ -3,7 +3,7 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type LedgerAccess, OutputLookup, type PaymentAccess, type ProvenTxOut } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../error.ts";
-import type { LedgerBlock, LedgerReads } from "../ledger-reads.ts";
+import type { LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
 import { chooseOutputs } from "./choose-outputs.ts";
 
 /** Answers from the ledger that wallets read, or from what the network tells of it. */
@@ -11,9 +11,11 @@ export class LedgerLookups implements LedgerReads {
   readonly #network: PaymentAccess | LedgerAccess;
   readonly #store: LedgerStore | undefined;
   readonly #outputs: OutputLookup;
+  readonly #watcher: SignatureSource | undefined;
 
   /** @param store the ledger itself, where that is one's own */
-  constructor(network: PaymentAccess | LedgerAccess, store?: LedgerStore) {
+  constructor(network: PaymentAccess | LedgerAccess, store?: LedgerStore, watcher?: SignatureSource) {
+    this.#watcher = watcher;
     this.#network = network;
     this.#store = store;
     this.#outputs = new OutputLookup(network);
@@ -26,7 +28,13 @@ export class LedgerLookups implements LedgerReads {
     if (!("blocks" in network)) throw noBlock(index, "Fog does not tell blocks; keep a ledger of your own");
     for await (const block of network.blocks(index, index + 1n)) {
       const data = this.#store?.blockData(index);
-      return { ...block, index, header: data?.block, data };
+      const own = data?.signature && { sourceUrl: "", archiveFilename: "", signature: data.signature };
+      const watched = this.#watcher?.signatures(index) ?? [];
+      const signatures = watched.length === 0 && own !== undefined ? [own] : watched;
+      const [signedAt = block.signedAt] = signatures
+        .map(({ signature }) => signature.signedAt)
+        .sort((a, b) => Number(a - b));
+      return { ...block, index, header: data?.block, data, signedAt, signatures };
     }
     throw noBlock(index, "the ledger does not give it");
   }

@@ -1,7 +1,7 @@
-import type { Block, BlockSignature } from "@mobilecoin-ts/ledger";
+import type { Block } from "@mobilecoin-ts/ledger";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { txoIdOf } from "../../engine/accounts/txo-id.ts";
-import type { LedgerBlock } from "../../engine/ledger-reads.ts";
+import type { ArchivedSignature, LedgerBlock } from "../../engine/ledger-reads.ts";
 import { decimal, hex, listOf, model, nullable, object, text, wrappedHex } from "../values/results.ts";
 import { membershipElementModel, txOutFields, viewOfTxOut } from "./protocol.ts";
 
@@ -37,8 +37,11 @@ const signatureModel = model(
     archiveFilename: text,
     blockSignature: object({ signature: hex, signer: hex, signedAt: decimal }),
   },
-  // The ledger does not keep which archive a block came from.
-  (blockSignature: BlockSignature) => ({ srcUrl: "", archiveFilename: "", blockSignature }),
+  ({ sourceUrl, archiveFilename, signature }: ArchivedSignature) => ({
+    srcUrl: sourceUrl,
+    archiveFilename,
+    blockSignature: signature,
+  }),
 );
 
 /** When a block was signed and by whom, where the ledger tells. */
@@ -48,18 +51,18 @@ export const watcherInfoModel = nullable(
     { timestamp: decimal, timestampResultCode: text, signatures: listOf(signatureModel) },
     ({
       signedAt,
-      signature,
+      signatures,
     }: {
       readonly signedAt: bigint;
-      readonly signature: BlockSignature | undefined;
+      readonly signatures: readonly ArchivedSignature[];
     }) => ({
       timestamp: signedAt,
       timestampResultCode: "TimestampFound",
-      signatures: signature === undefined ? [] : [signature],
+      signatures,
     }),
   ),
 );
 
-export function watcherInfoOf({ signedAt, data }: LedgerBlock) {
-  return signedAt === undefined ? undefined : { signedAt, signature: data?.signature };
+export function watcherInfoOf({ signedAt, signatures = [] }: LedgerBlock) {
+  return signedAt === undefined ? undefined : { signedAt, signatures };
 }
