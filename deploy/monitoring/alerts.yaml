@@ -193,6 +193,30 @@ groups:
         annotations:
           summary: "The wallet service {{ $labels.instance }} is {{ $value }} blocks behind: deposits are seen late"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#depositsareseenlate"
+      - alert: WalletServiceIsNotReady
+        expr: wallet_service_ready == 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The wallet service {{ $labels.instance }} is not keeping up with the network: balances and deposits are out of date"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#walletserviceisnotready"
+      - alert: AccountIsNotServed
+        expr: wallet_service_unserved_accounts > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The wallet service {{ $labels.instance }} cannot find payments to {{ $value }} accounts
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#accountisnotserved"
+      - alert: DepositsAreUncertain
+        expr: delta(wallet_service_uncertain_deposits[1h]) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The wallet service {{ $labels.instance }} has new outputs that may be either deposits or change
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#depositsareuncertain"
       - alert: WithdrawalsFail
         expr: increase(wallet_service_payments_total{outcome="failed"}[15m]) > 0
         for: 0m

@@ -126,7 +126,14 @@ export class Gifts {
     if (gift === undefined) throw unavailable("pending");
     const intent = sweepIntent("claimGift", gift, () => new GiftCodeSenderMemoBuilder(note));
     if (subaddress !== undefined) this.#core.source.lookAt(subaddress);
-    return this.#take({ ...intent, terms: { ...intent.terms, changeSubaddress: subaddress } }, code, waiting);
+    const payment = await this.#take(
+      { ...intent, terms: { ...intent.terms, changeSubaddress: subaddress } },
+      code,
+      waiting,
+    );
+    // An earlier claim of this account may have named another subaddress.
+    if (subaddress !== undefined && payment.changeSubaddress !== subaddress) throw unavailable("claimed");
+    return payment;
   }
 
   /** Takes back a gift that the account made and nobody has taken. Throws as `claim`. */

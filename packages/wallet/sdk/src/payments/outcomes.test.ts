@@ -169,3 +169,14 @@ test("a batch cannot pay requests with different ids, because its memos share on
   const batch = [1n, 2n].map((paymentRequestId) => ({ ...invoice, paymentRequestId }));
   await expect(wallet.pay(batch)).rejects.toMatchObject({ code: "InvalidPayment" });
 });
+
+test("a gift that was claimed to one subaddress is not reported as paid to another", async () => {
+  await using giver = await walletOf(shop, ledger);
+  const { code } = await giver.gifts.create(MOB, QUICKLY);
+  await using wallet = await walletOf(AccountKey.random(), ledger);
+  await (await wallet.gifts.claim(code, { subaddress: 7n })).confirmed(QUICKLY);
+  expect((await wallet.sync()).balancesBySubaddress().get(7n)?.get(0n)?.total).toBe(MOB - FEE);
+  await expect(wallet.gifts.claim(code, { subaddress: 8n })).rejects.toMatchObject({
+    code: "GiftUnavailable",
+  });
+});

@@ -8,9 +8,7 @@ import {
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Guard } from "../guard/guard.ts";
 import { accessOf } from "../guard/method-access.ts";
-
-/** Services that need no API key. */
-const PUBLIC_SERVICES: ReadonlySet<string> = new Set(["grpc.health.v1.Health", "build_info.BuildInfoApi"]);
+import { PUBLIC_SERVICES } from "./admit-calls.ts";
 
 const callerEngine = createContextKey<WalletEngine | undefined>(undefined);
 

@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LogFilter, LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import { isKeyOfClaim } from "../payments/payment-ids.ts";
 import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
 import { type LogOutput, type LogRecord, logRecordCodec } from "./log-record.ts";
 
@@ -99,7 +100,13 @@ export class TransactionLogs {
     for (const log of this.#candidates(filter)) {
       if (accountId !== undefined && log.accountId !== accountId) continue;
       if (status !== undefined && log.status !== status) continue;
-      if (idempotencyKey === undefined ? !isClaim(log) : log.idempotencyKey === idempotencyKey) yield log;
+      // Clients show every listed log as money sent, so a gift claim appears only as a received output, as in full-service.
+      if (
+        idempotencyKey === undefined
+          ? !isKeyOfClaim(log.idempotencyKey)
+          : log.idempotencyKey === idempotencyKey
+      )
+        yield log;
     }
   }
 
@@ -194,11 +201,6 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
 function loggedOutputOf(output: LogOutput): LoggedOutput {
   const { txoId, value, tokenId, txOut, recipient, confirmationNumber } = output;
   return { txoId, amount: { value, tokenId }, publicKey: txOut.publicKey, recipient, confirmationNumber };
-}
-
-/** Clients show every listed log as money sent, so a gift claim appears only as a received output, as in full-service. */
-function isClaim({ idempotencyKey }: LogRecord): boolean {
-  return /^claimGift [0-9a-f]{64}$/.test(idempotencyKey);
 }
 
 function keyOf(accountId: string, idempotencyKey: string): string {

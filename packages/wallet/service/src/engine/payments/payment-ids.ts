@@ -15,3 +15,12 @@ export function keyOfTransaction(tx: Tx): string {
 export function isKeyOfTransaction(key: string): boolean {
   return /^transaction-[0-9a-f]{64}$/.test(key);
 }
+
+/** Returns the id that the SDK gives to the claim of the gift with this key image. */
+export function keyOfClaim(keyImage: Uint8Array): string {
+  return `claimGift ${bytesToHex(keyImage)}`;
+}
+
+export function isKeyOfClaim(key: string): boolean {
+  return /^claimGift [0-9a-f]{64}$/.test(key);
+}

@@ -6,7 +6,6 @@ import {
   type TransferPayload,
   transferPayloadAccountKey,
 } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { txoIdOf } from "../../engine/accounts/txo-id.ts";
 import type { ServiceAccount, WalletEngine } from "../../engine/engine.ts";
@@ -59,7 +58,7 @@ function earlierRecipient(
   { id: accountId }: ServiceAccount,
   { keyImage }: UnspentTxOut,
 ): PublicAddress | undefined {
-  const [log] = engine.transactionLogs({ accountId, idempotencyKey: `claimGift ${bytesToHex(keyImage)}` });
+  const [log] = engine.transactionLogs({ accountId, idempotencyKey: keyOfClaim(keyImage) });
   return log?.outputs[0]?.recipient;
 }
 
