@@ -42,10 +42,13 @@ export function requestPolicy(options: RequestPolicyOptions): RequestPolicy {
   const { allowsOwnOrigin = false, acceptsAnyHost } = options;
   const hosts = new Set(options.allowedHosts?.map(normalizeHost));
   const origins = new Set(options.allowedOrigins?.map(normalizeOrigin));
+  // Almost all requests name the same host.
+  let lastAllowed: string | undefined;
   return (request) => {
     const { origin, host, ":authority": authority = host } = request.headers;
-    const isHostAllowed = hosts.has("*") || isTrustedHost(String(authority ?? ""), hosts);
-    if (!isHostAllowed && acceptsAnyHost?.(request) !== true) return HOST_REJECTION;
+    const name = String(authority ?? "");
+    if (name === lastAllowed || hosts.has("*") || isTrustedHost(name, hosts)) lastAllowed = name;
+    else if (acceptsAnyHost?.(request) !== true) return HOST_REJECTION;
     if (origin === undefined || origins.has("*") || origins.has(origin)) return undefined;
     if (origin === "null") return needsNoPreflight(request) ? ORIGIN_REJECTION : undefined;
     // Desktop apps and browser extensions use other schemes, which a web page cannot claim.

@@ -1,4 +1,4 @@
-import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+import { hash as hashOnce, randomBytes, timingSafeEqual } from "node:crypto";
 import { hexBytes, list, optional, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
 import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds, oneOf, shortText, valuesByToken } from "../records/shapes.ts";
@@ -91,7 +91,7 @@ export function idOfSecret(secret: string): string | undefined {
 
 /** Keys are random, so that a plain hash keeps them. */
 export function hashOfSecret(secret: string): Uint8Array {
-  return createHash("sha256").update(secret).digest();
+  return hashOnce("sha256", secret, "buffer");
 }
 
 /** In a time that tells nothing of the key. */

@@ -34,7 +34,7 @@ export function pageError(error: unknown, logger: Logger): PageError {
   const { code, message, retryable, data }: CodedError<string> = error;
   const status = STATUSES[code];
   const isInvalidRequest = error instanceof HttpError && status === undefined;
-  // Tells a feed reader whether to wait or to request redelivery.
+  // Specifies whether a feed reader should wait or request redelivery.
   const recovery = data.recovery?.toString();
   return response(status ?? 400, {
     code: isInvalidRequest ? "InvalidArgument" : code,
