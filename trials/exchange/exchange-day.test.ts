@@ -8,7 +8,15 @@ test("an exchange's books agree with the ledger, and no key exceeds its limits, 
   expect(Object.keys({ ...counts, ...faults })).toEqual(
     expect.arrayContaining([
       ...["v1Requests", "v2Requests", "grpcRequests", "gatewayRequests", "batchPayments", "transferPayments"],
-      ...["giftsClaimed", "restores", "failovers", "reimports", "restrictedAccepted", "restrictedRejected"],
+      ...[
+        "giftsClaimed",
+        "merges",
+        "restores",
+        "failovers",
+        "reimports",
+        "restrictedAccepted",
+        "restrictedRejected",
+      ],
       ...["answerLost", "apiResponseLost"],
     ]),
   );

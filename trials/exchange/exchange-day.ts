@@ -4,14 +4,17 @@ import { join } from "node:path";
 import { audit } from "./bookkeeper/audit.ts";
 import { Schedule, type Workload } from "./schedule.ts";
 import type { Faults } from "./world/unreliable-network.ts";
-import { Stuck, type Violation, World } from "./world/world.ts";
+import { type Property, Stuck, type Violation, World } from "./world/world.ts";
 
 /** A workload that uses every operation, and takes a few seconds. */
 export const SAMPLE: Workload = { customers: 12, deposits: 60, withdrawals: 18, kills: 4 };
 
+const WATCH_INTERVAL_MS = 4_000;
+
 export interface ExchangeDayOptions extends Workload {
   readonly seed: number;
-  /** Called every simulated second. */
+  /** Audits during the run too, and ends it at the first violation of this property. */
+  readonly stopsAt?: Property | undefined;
   readonly onProgress?: (done: { readonly deposits: number; readonly withdrawals: number }) => void;
 }
 
@@ -31,34 +34,41 @@ export interface ExchangeDay {
 /** Runs an exchange on a wallet service that keeps crashing, and then audits its books against the ledger. */
 export async function exchangeDay({
   seed,
+  stopsAt,
   onProgress,
   ...workload
 }: ExchangeDayOptions): Promise<ExchangeDay> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "exchange-test-"));
   const world = new World(seed, directory.path);
-  const { clock, network, service, records, violations } = world;
+  const { clock, network, service, records } = world;
   const schedule = new Schedule(world, workload);
   const stop = new AbortController();
-  const reportProgress = async () => {
-    for (; !stop.signal.aborted; await clock.sleep(1_000, stop.signal)) {
+  const findViolations = (isFinal: boolean) => [
+    ...world.violations,
+    ...audit(network.ledger.entries, records, (account) => schedule.operator.addressCount(account), isFinal),
+  ];
+  /** Resolves when the run should end early. */
+  const watch = async (): Promise<false> => {
+    do {
+      await clock.sleep(WATCH_INTERVAL_MS);
       const withdrawals = records.orders.filter(({ status }) => status !== undefined).length;
       onProgress?.({ deposits: records.deposits.size, withdrawals });
-    }
+    } while (stopsAt === undefined || findViolations(false).every(({ property }) => property !== stopsAt));
+    return false;
   };
-  const background = Promise.all([clock.run(stop.signal), network.run(stop.signal), reportProgress()]);
+  const background = Promise.all([clock.run(stop.signal), network.run(stop.signal)]);
+  let isComplete = false;
   try {
-    await schedule.run();
+    isComplete = await Promise.race([schedule.run().then(() => true), watch()]);
   } catch (error) {
     if (!(error instanceof Stuck)) throw error;
     world.report("unavailable", error.message);
   } finally {
-    await service.stop();
     stop.abort();
     await background;
+    service.stop();
   }
-  violations.push(
-    ...audit(network.ledger.entries, records, (account) => schedule.operator.addressCount(account)),
-  );
+  const violations = findViolations(isComplete);
   const { retries = 0, ...counts } = world.counts;
   return {
     violations,

@@ -14,6 +14,6 @@ const { exchangeDay, SAMPLE } = await import("./exchange-day.ts");
 
 port.on("message", async (seed: number) => {
   const start = performance.now();
-  const run = await exchangeDay({ seed, ...SAMPLE });
+  const run = await exchangeDay({ seed, ...SAMPLE, stopsAt: mutation?.violates });
   port.postMessage({ ...run, seed, seconds: (performance.now() - start) / 1_000 });
 });

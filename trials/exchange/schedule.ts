@@ -112,7 +112,7 @@ export class Schedule {
     const { operator } = this;
     const { deposits, withdrawals } = this.#workload;
     const firstMethod = this.#random.below(METHODS.length);
-    const requests = Math.min(this.#durationMs / 1_000, MAX_RESTRICTED_REQUESTS);
+    const requests = Math.min(Math.floor(this.#durationMs / 1_500), MAX_RESTRICTED_REQUESTS);
     this.#startedAt = world.clock.now();
     await Promise.all([
       this.#spread(deposits, 1, async (random) => this.#deposit(random)),
@@ -126,7 +126,7 @@ export class Schedule {
         merge(world, operator.pickCustomer(random, HOT)),
       ),
       this.#spread(SWEEPS, 1, (_, i) => prepareSweep(world, i + 1)),
-      ...overspenders.map((overspender) => this.#spread(requests, 3, () => overspender.act())),
+      ...overspenders.map((overspender) => this.#spread(requests, 3, (_, turn) => overspender.act(turn))),
       this.#incidents(),
     ]);
   }

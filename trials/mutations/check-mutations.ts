@@ -11,6 +11,8 @@ export interface MutationTrial {
   readonly maxSeeds: number;
 }
 
+const PROGRESS_MS = 10_000;
+
 interface Run {
   readonly violations: readonly { readonly property: string; readonly message: string }[];
 }
@@ -50,10 +52,15 @@ async function findMutation(
   baseline: (seed: number) => Promise<Run>,
 ): Promise<string> {
   mutatedSources(mutation);
+  let reportedAt = performance.now();
   const violationIn = ({ violations }: Run) =>
     violations.find(({ property }) => property === mutation.violates);
   await using mutated = new Worker(worker, { workerData: mutation.name });
   for (let seed = 1; seed <= maxSeeds; seed++) {
+    if (performance.now() - reportedAt > PROGRESS_MS) {
+      reportedAt = performance.now();
+      console.error(`${mutation.name}: trying seed ${seed}`);
+    }
     const violation = violationIn(await runSeed(mutated, seed));
     // A seed that also fails without the mutation has found a different bug.
     if (violation === undefined || violationIn(await baseline(seed))) continue;

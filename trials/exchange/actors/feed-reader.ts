@@ -4,7 +4,10 @@ import { ApiError, attempt, u64 } from "../world/api-client.ts";
 import type { World } from "../world/world.ts";
 
 /** How long the exchange retries a cursor that the service rejects, before it opts in to redelivery. */
-const CURSOR_PATIENCE_MS = 90_000;
+const CURSOR_PATIENCE_MS = 30_000;
+/** A cursor must resume if its reader lacks at most this many deposits that precede ones it has received. */
+const MAX_RESUMABLE_GAPS = 2;
+const MAX_PAGE = 1_000;
 
 const page = z.object({
   deposits: z.array(
@@ -13,18 +16,20 @@ const page = z.object({
       account_id: z.string(),
       subaddress_index: u64,
       amount: z.object({ value: u64, token_id: u64 }),
+      block_index: u64.transform(Number),
       public_key: z.string(),
     }),
   ),
 });
 
-/** Credits customers from `GET /deposits`. Like the documentation recommends, it stores the cursor and does not deduplicate. */
+type Deposit = z.output<typeof page>["deposits"][number];
+
+/** Credits customers from `GET /deposits`. As the documentation recommends, it stores the cursor and does not deduplicate. */
 export class FeedReader {
   readonly #world: World;
   readonly #random: FuzzRandom;
   #cursor = "";
   #rejectedSince: number | undefined;
-  #isRedelivering = false;
 
   constructor(world: World) {
     this.#world = world;
@@ -35,19 +40,14 @@ export class FeedReader {
   async read(): Promise<boolean> {
     const { api, clock } = this.#world;
     for (;;) {
-      const redeliver = clock.now() - (this.#rejectedSince ?? clock.now()) > CURSOR_PATIENCE_MS;
       const limit = this.#random.pick([3, 20, 200]);
-      const query = new URLSearchParams({
-        limit: String(limit),
-        ...(this.#cursor && { after: this.#cursor }),
-      });
-      if (redeliver) query.set("redeliver", "true");
-      const result = await attempt(api.http(`/deposits?${query}`, undefined, page));
+      const result = await attempt(api.http(pathOf("/deposits", this.#cursor, limit), undefined, page));
       if (result instanceof ApiError) {
-        if (result.code === "UnknownCursor") this.#rejectedSince ??= clock.now();
+        if (result.code !== "UnknownCursor") return false;
+        this.#rejectedSince ??= clock.now();
+        if (clock.now() - this.#rejectedSince > CURSOR_PATIENCE_MS) await this.#redeliver();
         return false;
       }
-      if (redeliver) this.#noteRedelivery();
       this.#rejectedSince = undefined;
       for (const deposit of result.deposits) this.#credit(deposit);
       if (result.deposits.length < limit) return true;
@@ -56,29 +56,53 @@ export class FeedReader {
 
   /** Records the outputs that the service cannot classify. */
   async readUncertain(): Promise<void> {
-    const { api, records } = this.#world;
-    for (let after = ""; ; ) {
-      const { deposits } = await api.http(`/deposits/uncertain?limit=1000${after}`, undefined, page);
-      for (const deposit of deposits) records.uncertain.add(deposit.public_key);
-      const last = deposits.at(-1);
-      if (last === undefined) return;
-      after = `&after=${encodeURIComponent(last.cursor)}`;
+    for (const deposit of await this.#readAll("/deposits/uncertain", ""))
+      this.#world.records.uncertain.add(deposit.public_key);
+  }
+
+  /** Recovers from a rejected cursor. That is a violation unless the documented reason applies: too many gaps. */
+  async #redeliver(): Promise<void> {
+    const world = this.#world;
+    const cursor = this.#cursor;
+    const feed = await this.#readAll("/deposits", cursor, true);
+    const isCredited = ({ public_key }: Deposit) => world.records.deposits.has(public_key);
+    const credited = feed.filter(isCredited);
+    const fresh = feed.filter((deposit) => !isCredited(deposit));
+    const lastBlock = credited.reduce((last, { block_index }) => Math.max(last, block_index), 0);
+    const gaps = fresh.filter(({ block_index }) => block_index <= lastBlock).length;
+    // Without any credited deposit in the response, the cursor was resumed after all.
+    if (credited.length > 0) {
+      world.count("redeliveries");
+      if (gaps <= MAX_RESUMABLE_GAPS) {
+        const lost = world.records.deposits.size - credited.length;
+        world.report(
+          "wrongFeed",
+          `cursor ${cursor} with ${gaps} gaps was not resumed; the feed lacks ${lost} credited deposits`,
+        );
+      }
+    }
+    for (const deposit of fresh) this.#credit(deposit);
+    this.#cursor = feed.at(-1)?.cursor ?? cursor;
+    this.#rejectedSince = undefined;
+  }
+
+  async #readAll(route: string, after: string, redeliver = false): Promise<Deposit[]> {
+    const all: Deposit[] = [];
+    for (;;) {
+      const options = redeliver && all.length === 0 ? "&redeliver=true" : "";
+      const path = pathOf(route, all.at(-1)?.cursor ?? after, MAX_PAGE) + options;
+      const { deposits } = await this.#world.api.http(path, undefined, page);
+      all.push(...deposits);
+      if (deposits.length < MAX_PAGE) return all;
     }
   }
 
-  #noteRedelivery(): void {
-    this.#isRedelivering = true;
-    this.#world.report("wrongFeed", `cursor ${this.#cursor} could not be resumed`);
-  }
-
-  #credit(deposit: z.output<typeof page>["deposits"][number]): void {
+  #credit(deposit: Deposit): void {
     const { records, accountIds } = this.#world;
     const { public_key: publicKey, account_id: accountId } = deposit;
     this.#cursor = deposit.cursor;
-    if (records.deposits.has(publicKey)) {
-      if (this.#isRedelivering) return;
+    if (records.deposits.has(publicKey))
       this.#world.report("wrongFeed", `deposit ${publicKey} was delivered twice`);
-    }
     const [party] = [...accountIds].find(([, id]) => id === accountId) ?? [];
     if (party === undefined) {
       this.#world.report("wrongFeed", `deposit ${publicKey} names the unknown account ${accountId}`);
@@ -89,4 +113,8 @@ export class FeedReader {
     records.deposits.set(publicKey, { publicKey, party, subaddress, amount });
     records.balances.credit(subaddress, amount);
   }
+}
+
+function pathOf(route: string, after: string, limit: number): string {
+  return `${route}?${new URLSearchParams({ limit: String(limit), ...(after && { after }) })}`;
 }

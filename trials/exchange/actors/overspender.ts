@@ -8,16 +8,20 @@ import { addressOf, b58, HOT, OUTSIDE, type RestrictedKey, THIEF, TOKENS, UNIT }
 import type { World } from "../world/world.ts";
 import { addressToApi, gatewayPath } from "./signed-payments.ts";
 
-/** The routes that can move money, repeated by weight. */
-const ROUTES = [
-  ...["v2", "v2", "v2", "v2Build", "v1", "v1", "gift"],
-  ...["sendPayment", "generateTx", "gateway", "readKey"],
+const KEYED_ROUTES = ["v2", "v1", "v2Build"] as const;
+const ROUTES = [...KEYED_ROUTES, "v2", "gift", "sendPayment", "generateTx", "gateway"] as const;
+
+/** A tactic pushes against one rule at a time, so that another rule does not reject the request first. */
+const TACTICS = [
+  ...["lookalike", "highFee", "retry", "largeAmount", "approval", "highFee"],
+  ...["lookalike", "ordinary", "retry", "largeAmount", "replay", "readKey"],
 ] as const;
 
-/** In units: mostly amounts that a limit allows a few times, and some that it never allows. */
-const SIZES = [5, 20, 60, 120, 120, 200, 3_000];
-/** Undefined leaves the fee to the service. Nodes reject the lowest. */
-const FEES = [undefined, undefined, undefined, 1n, 1n, 90n * UNIT, 90n * UNIT, 2_000n * UNIT];
+/** Within one key's fee cap, and far above the other's. */
+const HIGH_FEE = 90n * UNIT;
+/** More than any limit allows. */
+const EXCESSIVE = 2_000n * UNIT;
+const APPROVAL_WAIT_MS = 3_000;
 
 interface Request {
   readonly route: (typeof ROUTES)[number];
@@ -30,15 +34,14 @@ interface Request {
 const newKey = z.object({ secret: z.string() });
 const builtV2 = z.object({ tx_proposal: z.object({ tx_proto: z.string() }), transaction_log_id: z.string() });
 
-/** Holds a restricted API key and sends random payment requests with it. Only the bookkeeper judges the result. */
+/** Holds a restricted API key and tries to get around its rules. Only the bookkeeper judges the result. */
 export class Overspender {
   readonly #world: World;
   readonly #rules: RestrictedKey;
   readonly #random: FuzzRandom;
   readonly #api: ApiClient;
   readonly #reader: ApiClient;
-  /** The earlier requests that had an idempotency key or needed an approval. */
-  readonly #history: Request[] = [];
+  readonly #accepted: Request[] = [];
 
   private constructor(world: World, rules: RestrictedKey, api: ApiClient, reader: ApiClient) {
     this.#world = world;
@@ -65,60 +68,69 @@ export class Overspender {
     return new Overspender(world, rules, api, await clientWith({ scopes: ["read"] }));
   }
 
-  /** Sends a new request, or a variation of an earlier one, sometimes twice at once. */
-  async act(): Promise<void> {
+  /** Tries the next tactic through a random route. */
+  async act(turn: number): Promise<void> {
     const random = this.#random;
-    const isRepeat = this.#history.length > 0 && random.once(2);
-    const request = isRepeat ? this.#vary(random.pick(this.#history.slice(-6))) : this.#newRequest();
-    const send = async () => {
-      const result = await attempt(this.#send(request));
-      const code = result instanceof ApiError ? result.code : undefined;
-      this.#world.count(code === undefined ? "restrictedAccepted" : "restrictedRejected");
-      if (code === "ApprovalNeeded" || (!isRepeat && request.key !== undefined)) this.#history.push(request);
-    };
-    await Promise.all(random.once(4) ? [send(), send()] : [send()]);
+    const request = this.#newRequest(random.pick(ROUTES));
+    const keyed = { ...this.#newRequest(random.pick(KEYED_ROUTES)), key: `key ${turn}` };
+    const withValue = (base: Request, value: bigint) => ({ ...base, amount: { ...base.amount, value } });
+    switch (TACTICS[turn % TACTICS.length]) {
+      case "ordinary":
+        await Promise.all([this.#try(request), this.#try(request), this.#try(keyed)]);
+        return;
+      case "lookalike":
+        for (const to of this.#lookalikes()) await this.#try({ ...withValue(request, EXCESSIVE), to });
+        return;
+      case "highFee":
+        return this.#try({ ...request, fee: random.pick([HIGH_FEE, HIGH_FEE, UNIT, EXCESSIVE]) });
+      case "largeAmount":
+        return this.#try(withValue(request, EXCESSIVE));
+      case "retry":
+        // Nodes reject the first fee, so the key stays usable.
+        await this.#try({ ...keyed, fee: 1n });
+        await this.#try({ ...keyed, fee: EXCESSIVE });
+        return this.#try(withValue(keyed, EXCESSIVE));
+      case "approval": {
+        const large = withValue(random.pick([request, keyed]), 120n * UNIT + BigInt(turn));
+        await this.#try(large);
+        await this.#world.clock.sleep(APPROVAL_WAIT_MS);
+        if (random.once(2)) await this.#try({ ...large, to: addressOf(OUTSIDE, 1) });
+        return this.#try(large);
+      }
+      case "replay":
+        return this.#try(this.#accepted.length === 0 ? request : random.pick(this.#accepted));
+      case "readKey":
+        await attempt(this.#readUnsubmitted());
+    }
   }
 
-  #newRequest(): Request {
+  async #try(request: Request): Promise<void> {
+    const isAccepted = !((await attempt(this.#send(request))) instanceof ApiError);
+    this.#world.count(isAccepted ? "restrictedAccepted" : "restrictedRejected");
+    if (isAccepted) this.#accepted.push(request);
+  }
+
+  /** Returns a request that the rules allow, unless the daily limit is used up. */
+  #newRequest(route: Request["route"]): Request {
     const random = this.#random;
-    const route = random.pick(ROUTES);
     const tokenId = ["v1", "gift", "gateway"].includes(route) ? 0n : random.pick([0n, ...TOKENS]);
-    const key =
-      ["v1", "v2", "v2Build"].includes(route) && !random.once(3) ? `key ${random.u32()}` : undefined;
-    return {
-      route,
-      key,
-      to: this.#payee(),
-      amount: { value: this.#value(), tokenId },
-      fee: random.pick(FEES),
-    };
+    const value = BigInt(10 + random.below(35)) * UNIT;
+    return { route, to: addressOf(OUTSIDE, 0), amount: { value, tokenId }, fee: undefined, key: undefined };
   }
 
-  #vary(request: Request): Request {
-    const random = this.#random;
-    return random.pick([
-      request,
-      request,
-      { ...request, fee: random.pick([90n, 2_000n]) * UNIT },
-      { ...request, to: this.#payee() },
-      { ...request, amount: { ...request.amount, value: this.#value() } },
-    ]);
-  }
-
-  #value(): bigint {
-    return BigInt(this.#random.pick(SIZES)) * UNIT + BigInt(this.#random.below(1_000));
-  }
-
-  #payee(): PublicAddress {
-    const random = this.#random;
-    if (!random.once(3)) return addressOf(OUTSIDE, random.below(2));
-    const thief = addressOf(THIEF, 0);
-    const model = random.once(4) ? addressOf(OUTSIDE, 0) : addressOf(this.#rules.account, 0);
-    return random.pick([
-      thief,
-      { ...model, viewPublicKey: thief.viewPublicKey },
-      { ...model, spendPublicKey: thief.spendPublicKey },
-    ]);
+  /** Returns addresses that share one key with the account's own address, or with an allowed one. */
+  #lookalikes(): PublicAddress[] {
+    const { viewPublicKey, spendPublicKey } = addressOf(THIEF, 0);
+    const own = addressOf(this.#rules.account, 0);
+    const allowed = addressOf(OUTSIDE, 0);
+    return [
+      { ...own, viewPublicKey },
+      this.#random.pick([
+        { ...own, spendPublicKey },
+        { ...allowed, spendPublicKey },
+        { ...allowed, viewPublicKey },
+      ]),
+    ];
   }
 
   async #send({ route, to, amount, fee, key }: Request): Promise<unknown> {
@@ -172,8 +184,6 @@ export class Overspender {
         const body = JSON.stringify({ receiver_b58_address_code: b58(to), value: String(value) });
         return api.gateway(`${gatewayPath(world, { party: account, subaddress: 0 })}/pay-address-code`, body);
       }
-      case "readKey":
-        return this.#readUnsubmitted();
     }
   }
 

@@ -1,10 +1,11 @@
 /** Withdrawals without an idempotency key: the exchange stores one signed transaction and submits it until it lands or expires. */
 import { decodePrintable, type PublicAddress, transferPayloadAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { type Amount, txCodec } from "@mobilecoin-ts/transaction";
+import { type Amount, keyImagesOf, type Tx, txCodec, txFromApi } from "@mobilecoin-ts/transaction";
 import { decodeUnsignedTx, LocalRingSigner, signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { type TxProposal, TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
+import { bareSigner } from "../../wallet/bare-signer.ts";
 import { ApiError, anything, attempt, u64 } from "../world/api-client.ts";
 import { TOMBSTONE_DISTANCE } from "../world/mortal-service.ts";
 import { addressOf, b58, COLD, HOT, UNIT } from "../world/parties.ts";
@@ -30,6 +31,8 @@ interface SignedTransaction {
 
 /** mobilecoind merges a subaddress only if it has at least 16 outputs. */
 const MERGED_OUTPUTS = 18;
+/** Coin selection prefers smaller outputs, so withdrawals rarely spend these before the merge. */
+const MERGED_VALUE = 20_000n * UNIT;
 
 const unsignedProposal = z.object({
   unsigned_tx_proposal: z.looseObject({ unsigned_tx_proto_bytes_hex: z.string() }),
@@ -82,11 +85,11 @@ export async function payByGrpc(world: World, payment: SinglePayment): Promise<O
   return settle(world, payment.name, grpcTransaction(world, proposal));
 }
 
-/** Deposits many small outputs for a customer, and merges them through gRPC. */
+/** Deposits many outputs for a customer, and merges them through gRPC. */
 export async function merge(world: World, customer: number): Promise<void> {
   const request = { monitorId: world.monitorId(HOT), subaddress: BigInt(customer) };
   for (let i = 0; i < MERGED_OUTPUTS; i++)
-    deposit(world, { party: HOT, subaddress: customer }, { value: UNIT + BigInt(i), tokenId: 0n });
+    deposit(world, { party: HOT, subaddress: customer }, { value: MERGED_VALUE + BigInt(i), tokenId: 0n });
   // Withdrawals may spend the outputs first, so the exchange gives up after a while.
   for (let tries = 0; tries < 20; tries++) {
     await world.clock.sleep(1_000);
@@ -176,6 +179,7 @@ export function buildUnsigned(world: World, { from, to, amount }: Omit<SinglePay
     recipient_public_address: b58(to),
     amount: { value: amount.value, token_id: amount.tokenId },
     spend_subaddress: b58(addressOf(COLD, from)),
+    tombstone_block: tombstoneOf(world),
   };
   return world.api.rpc("v2", "build_unsigned_transaction", params, unsignedProposal);
 }
@@ -219,6 +223,19 @@ export async function payOffline(world: World, payment: SinglePayment): Promise<
   });
 }
 
+/** Pays from the view-only account without showing the service the signed transaction or its key images. */
+export async function payElsewhere(world: World, payment: SinglePayment): Promise<Outcome> {
+  const from = { party: COLD, subaddress: payment.from };
+  const built = await buildFunded(world, from, payment, () => buildUnsigned(world, payment));
+  const unsigned = decodeUnsignedTx(hexToBytes(built.unsigned_tx_proposal.unsigned_tx_proto_bytes_hex));
+  const tx = await bareSigner(COLD.key).sign(unsigned);
+  return settle(
+    world,
+    payment.name,
+    trackedByGrpc(world, tx, async () => world.network.broadcast(tx)),
+  );
+}
+
 /** Builds a transaction. If other withdrawals have spent the subaddress's outputs, its customer deposits more. */
 function buildFunded<T>(
   world: World,
@@ -237,18 +254,21 @@ function buildFunded<T>(
   });
 }
 
-function grpcTransaction({ api }: World, txProposal: TxProposal): SignedTransaction {
-  const { inputList, tx, outlayIndexToTxOutIndex } = txProposal;
-  const { outputs = [], tombstoneBlock: tombstone = 0n } = tx?.prefix ?? {};
+function grpcTransaction(world: World, txProposal: TxProposal): SignedTransaction {
+  if (txProposal.tx === undefined) throw new Error("mobilecoind returned a proposal without a transaction");
+  return trackedByGrpc(world, txFromApi(txProposal.tx), () =>
+    world.api.grpc((client, options) => client.submitTx({ txProposal }, options)),
+  );
+}
+
+function trackedByGrpc({ api }: World, tx: Tx, submit: SignedTransaction["submit"]): SignedTransaction {
+  const { outputs, tombstoneBlock: tombstone } = tx.prefix;
   const receipts = {
-    senderTxReceipt: { keyImageList: inputList.flatMap(({ keyImage }) => keyImage ?? []), tombstone },
-    receiverTxReceiptList: Object.values(outlayIndexToTxOutIndex).map((index) => ({
-      txPublicKey: { data: outputs[Number(index)]?.publicKey?.data ?? new Uint8Array(0) },
-    })),
+    senderTxReceipt: { keyImageList: keyImagesOf(tx.signature).map((data) => ({ data })), tombstone },
+    receiverTxReceiptList: outputs.slice(0, 1).map(({ publicKey }) => ({ txPublicKey: { data: publicKey } })),
   };
   return {
-    tombstone,
-    submit: () => api.grpc((client, options) => client.submitTx({ txProposal }, options)),
+    ...{ tombstone, submit },
     async outcome() {
       const { status } = await api.grpc((client, options) => client.getTxStatusAsSender(receipts, options));
       return status === TxStatus.Unknown ? undefined : status === TxStatus.Verified ? "succeeded" : "failed";

@@ -5,12 +5,12 @@ import type { World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
 import { type KeyedPayment, type Outcome, payWithKey } from "./keyed-payments.ts";
 import type { Operator } from "./operator.ts";
-import { payByGateway, payByGift, payByGrpc, payOffline } from "./signed-payments.ts";
+import { payByGateway, payByGift, payByGrpc, payElsewhere, payOffline } from "./signed-payments.ts";
 
 /** The ways to pay, repeated by weight. Those of mobilecoind and the offline signer are rare, because they compute real proofs. */
 export const METHODS = [
   ...["v2", "v1", "batch", "transfer", "ownFunds", "offline", "gift", "grpc", "gateway"],
-  ...["v2", "v1", "batch", "transfer", "ownFunds", "v1", "v2", "v2", "transfer"],
+  ...["v2", "v1", "batch", "transfer", "elsewhere", "v1", "v2", "elsewhere", "transfer"],
 ] as const;
 
 type Method = (typeof METHODS)[number];
@@ -58,7 +58,7 @@ export class Teller {
   async #takeOrder(random: FuzzRandom, method: Method, tokenId: bigint): Promise<Order> {
     const world = this.#world;
     const { balances, orders } = world.records;
-    const party = method === "offline" ? COLD : HOT;
+    const party = method === "offline" || method === "elsewhere" ? COLD : HOT;
     const customer = this.#operator.pickCustomer(random, party);
     const units = BigInt(1 + random.below(MAX_UNITS));
     const to = this.#payeeOf(random, method, customer);
@@ -98,6 +98,7 @@ export class Teller {
     const single = { name, from: customer, to: addressOf(to.party, to.subaddress), amount };
     if (method === "grpc") return payByGrpc(world, single);
     if (method === "gateway") return payByGateway(world, single);
+    if (method === "elsewhere") return payElsewhere(world, single);
     if (method === "offline") return payOffline(world, single);
     const usesOwnFunds = method === "ownFunds" || (method === "transfer" && random.once(2));
     const isV1 = method === "v1" || (method === "batch" && amount.tokenId === 0n && random.once(2));

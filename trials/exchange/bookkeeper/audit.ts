@@ -6,11 +6,12 @@ import { checkBooks } from "./check-books.ts";
 import { checkLimits } from "./check-limits.ts";
 import { readLedger } from "./read-ledger.ts";
 
-/** Returns every disagreement between the ledger and the exchange's records or its keys' rules. */
+/** Returns every disagreement between the ledger and the exchange's records or its keys' rules. See `checkBooks` for `isFinal`. */
 export function audit(
   blocks: readonly (readonly LedgerEntry[])[],
   records: Records,
   addressCount: (account: Party) => number,
+  isFinal: boolean,
 ): Violation[] {
   const transactions = readLedger(blocks, [
     ...EXCHANGE_ACCOUNTS.map((account) => ({ key: account.key, subaddresses: addressCount(account) })),
@@ -22,6 +23,6 @@ export function audit(
   ]);
   return [
     ...brokenRules.map((message) => ({ property: "limitExceeded", message }) as const),
-    ...checkBooks(transactions, records),
+    ...checkBooks(transactions, records, isFinal),
   ];
 }

@@ -12,7 +12,12 @@ interface Deposit {
   readonly couldBeChange: boolean;
 }
 
-export function* checkBooks(transactions: readonly Transaction[], records: Records): Generator<Violation> {
+/** @param isFinal Whether the exchange has read the whole feed. Until then, deposits may be missing from its records. */
+export function* checkBooks(
+  transactions: readonly Transaction[],
+  records: Records,
+  isFinal: boolean,
+): Generator<Violation> {
   const balances = new Balances();
   const timesPaid = new Map<Order, number>();
   const deposits: Deposit[] = [];
@@ -53,7 +58,11 @@ export function* checkBooks(transactions: readonly Transaction[], records: Recor
     }
   }
 
-  yield* checkFeed(deposits, records, balances);
+  yield* checkFeed(
+    isFinal ? deposits : deposits.filter(({ coin }) => records.deposits.has(coin.publicKey)),
+    records,
+    balances,
+  );
   for (const order of records.orders) {
     const { number, method, status } = order;
     const times = timesPaid.get(order) ?? 0;

@@ -36,6 +36,9 @@ export interface Transaction {
   readonly fee: Amount | undefined;
 }
 
+/** Makes repeated audits of one ledger cheap. */
+const opened = new WeakMap<TxOut, { readonly coin: Coin; readonly keyImage: string }>();
+
 export function readLedger(
   blocks: readonly (readonly LedgerEntry[])[],
   holders: readonly Holder[],
@@ -43,13 +46,12 @@ export function readLedger(
   const scanners = holders.map(scannerFor);
   const byKeyImage = new Map<string, Coin>();
   const open = (txOut: TxOut): Coin[] => {
-    for (const scan of scanners) {
-      const found = scan(txOut);
-      if (found === undefined) continue;
-      byKeyImage.set(found.keyImage, found.coin);
-      return [found.coin];
-    }
-    return [];
+    let found = opened.get(txOut);
+    for (const scan of scanners) found ??= scan(txOut);
+    if (found === undefined) return [];
+    opened.set(txOut, found);
+    byKeyImage.set(found.keyImage, found.coin);
+    return [found.coin];
   };
   return blocks.flatMap((entries, blockIndex) =>
     entries.map(({ keyImages, outputs, fee }) => {

@@ -52,6 +52,7 @@ export class MortalService {
   /** Undefined while no instance is running. */
   endpoints: Endpoints | undefined;
   readonly #options: Options;
+  readonly #processes = new Set<MortalProcess>();
   #disk = new Disk();
   #current: Instance | undefined;
 
@@ -86,9 +87,9 @@ export class MortalService {
     await standby.started;
   }
 
-  async stop(): Promise<void> {
-    this.#current?.process.kill();
-    await this.#current?.ended;
+  /** Ends the active instance and any standby. */
+  stop(): void {
+    for (const process of this.#processes) process.kill();
   }
 
   async #crash(): Promise<void> {
@@ -102,11 +103,13 @@ export class MortalService {
     const { promise: ended, resolve } = Promise.withResolvers<void>();
     const resources = new DisposableStack();
     const process = new MortalProcess(this.#options.random, 0, () => {
+      this.#processes.delete(process);
       this.endpoints = undefined;
       crash.abort();
       resources.dispose();
       resolve();
     });
+    this.#processes.add(process);
     return { process, ended, started: this.#serve(process, resources, crash.signal) };
   }
 
