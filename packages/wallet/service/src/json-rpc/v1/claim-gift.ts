@@ -9,6 +9,7 @@ import {
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { txoIdOf } from "../../engine/accounts/txo-id.ts";
 import type { ServiceAccount, WalletEngine } from "../../engine/engine.ts";
+import { keyOfClaim } from "../../engine/payments/payment-ids.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildProposal } from "../../mobilecoind/building/build-proposal.ts";
 import { networkTerms } from "../../mobilecoind/building/network-terms.ts";
