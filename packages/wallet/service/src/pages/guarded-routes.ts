@@ -21,7 +21,7 @@ import { pageError } from "./page-error.ts";
 export type Pages = Readonly<Record<string, RequestListener>>;
 
 /** A route that has an entry in the access table. */
-export type RouteName = Extract<MethodName, `${string} /${string}`>;
+type RouteName = Extract<MethodName, `${string} /${string}`>;
 
 /** A request whose caller has the route's scope. */
 export interface Authorized {

@@ -37,7 +37,7 @@ export function spentBy(
 }
 
 /** The outputs of a transaction. */
-export function txOutsOf(built: BuiltPayment): readonly TxOut[] {
+function txOutsOf(built: BuiltPayment): readonly TxOut[] {
   return ("tx" in built ? built.tx.prefix : built.unsigned.txPrefix).outputs;
 }
 
