@@ -7,13 +7,24 @@ import {
 } from "@mobilecoin-ts/transaction/memos";
 import type { TransactionMemo } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { OrderMemo } from "../engine/engine.ts";
+import { isAddressOf } from "../engine/logs/log-of-payment.ts";
 import { invalidArgument } from "./refusals.ts";
+import type { Outlay } from "./tx-proposal.ts";
 
 /** Free bytes of a burn redemption memo. */
 export const REDEMPTION_MEMO_LENGTH = 64;
 
-/** What a client wants told; the history, from the default subaddress, where it says nothing. @throws ConnectError INVALID_ARGUMENT */
-export function memoFromApi(message: TransactionMemo | undefined): OrderMemo {
+/**
+ * Returns the subaddress that a payment's memos name unless the client chooses one. As in the reference, that is the default
+ * one, except within the account: the deposit feed needs the real source to tell a merge from a transfer.
+ */
+export function defaultSender(account: AccountKey, source: bigint, outlays: readonly Outlay[]): bigint {
+  const isInternal = outlays.some(({ receiver }) => isAddressOf({ keys: account }, receiver));
+  return isInternal ? source : DEFAULT_SUBADDRESS;
+}
+
+/** Returns the memos that a client requests. The default is the history. @throws ConnectError INVALID_ARGUMENT */
+export function memoFromApi(message: TransactionMemo | undefined, sender = DEFAULT_SUBADDRESS): OrderMemo {
   const memo = message?.transactionMemo;
   switch (memo?.case) {
     case "empty":
@@ -26,7 +37,7 @@ export function memoFromApi(message: TransactionMemo | undefined): OrderMemo {
       return { kind: "burn", redemptionMemo };
     }
     default: {
-      const { subaddressIndex: senderSubaddress = DEFAULT_SUBADDRESS, paymentId } = memo?.value ?? {};
+      const { subaddressIndex: senderSubaddress = sender, paymentId } = memo?.value ?? {};
       const id = paymentId?.case === undefined ? {} : { [paymentId.case]: paymentId.value };
       return { kind: "history", senderSubaddress, ...id };
     }

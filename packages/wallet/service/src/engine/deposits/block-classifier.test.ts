@@ -33,9 +33,9 @@ type Output = readonly [subaddress: bigint, value: bigint, memo?: Memo | Sender]
 
 const fromStranger: Sender = { names: "stranger", signer: stranger };
 const from = (names: bigint, signer = owner): Sender => ({ names, signer });
-const change = (totalOutlay: bigint, recipient = stranger.defaultSubaddress): Memo => {
+const change = (totalOutlay: bigint, recipient = stranger.defaultSubaddress, recipientCount = 1): Memo => {
   const recipientHash = shortAddressHash(recipient);
-  return { kind: "destination", recipientHash, recipientCount: 1, fee: 1n, totalOutlay };
+  return { kind: "destination", recipientHash, recipientCount, fee: 1n, totalOutlay };
 };
 const merge: Memo = { kind: "defragmentation", fee: 1n, totalOutlay: 150n, defragId: 0n };
 const gift: Memo = { kind: "giftCodeSender", fee: 1n, note: "" };
@@ -118,6 +118,33 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     ],
     deposits: [],
     uncertain: [30n],
+  },
+  "a batch that pays its own address, signed offline": {
+    spends: [100n],
+    outputs: [
+      [2n, 30n],
+      [2n, 64n, change(36n, stranger.defaultSubaddress, 2)],
+    ],
+    deposits: [],
+    uncertain: [30n],
+  },
+  "change without a memo on another subaddress, beside a tiny deposit": {
+    spends: [100n],
+    outputs: [
+      [1n, 89n],
+      [2n, 1n],
+    ],
+    deposits: [],
+    uncertain: [89n, 1n],
+  },
+  "change without a memo on another subaddress, beside another withdrawal": {
+    spends: [100n, 70n],
+    outputs: [
+      [1n, 89n],
+      [4n, 59n, change(11n)],
+    ],
+    deposits: [],
+    uncertain: [89n, 59n],
   },
   "a transfer to another customer": {
     spends: [100n],
@@ -322,4 +349,12 @@ test("another wallet's payments, locks, merges and gifts add only its transfer t
   await engine.importAccount({ accountKey: owner }, ADDRESSES);
   await synced(engine, network);
   expect(verdictsOf(engine)).toEqual({ deposits: [2n, 5n, 6n, 7n].map((mob) => mob * MOB), uncertain: [] });
+});
+
+test("change without a memo is not a deposit while some of its inputs are on an unassigned address", async () => {
+  const network = await ledgerOf({ spends: [50n, 70n], outputs: [[2n, 110n]] });
+  await using engine = await testEngine({ network });
+  await engine.importAccount({ accountKey: owner }, { nextSubaddressIndex: 4n });
+  await synced(engine, network);
+  expect(verdictsOf(engine)).toEqual({ deposits: [], uncertain: [110n] });
 });

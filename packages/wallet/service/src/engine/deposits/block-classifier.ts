@@ -88,8 +88,13 @@ export class BlockClassifier {
   isOwnTransfer(output: UnverifiedTxOut): boolean {
     if (output.subaddressIndex === CHANGE_SUBADDRESS) return true;
     if (output.amount.value >= this.#spent) return false;
-    const { memo } = readOutput(output);
-    if (memo === undefined || !("senderHash" in memo)) return true;
+    const read = readOutput(output);
+    const { memo } = read;
+    if (memo === undefined || !("senderHash" in memo)) {
+      const { unexplained, isBalanced, reserved, claims } = this.#account();
+      const hasOnlyMemos = isBalanced || (unexplained === 0n && !reserved.some(isUnmarkedChange));
+      return !hasOnlyMemos || [...reserved, ...claims].some((change) => this.#mayHavePaid(change, read));
+    }
     const { inputs, addressHash } = this.#facts;
     const senders = new Set([DEFAULT_SUBADDRESS, ...inputs.map(({ subaddressIndex }) => subaddressIndex)]);
     return [...senders].some((index) => equalBytes(memo.senderHash, addressHash(index)));
@@ -130,26 +135,31 @@ export class BlockClassifier {
     const unverified = this.#facts.unverified(takesAnyChange ? undefined : subaddressIndex);
     if (unverified > 0n && value < unverified + (takesAnyChange ? this.#spent : spentHere))
       return "unknownSpends";
+    const claimed = sum(claims.map((claim) => claimedCost(claim) ?? 0n));
+    const remaining = claimed > unexplained ? unexplained : unexplained - claimed;
+    // A transaction that no memo explains may also have spent outputs of unassigned addresses.
+    if (remaining > 0n && this.#facts.orphaned > 0n) return "unknownSpends";
+    // If another output is mistaken for the change, its payer has paid in at least as much as is credited.
+    const total = sum(candidates.map((candidate) => candidate.value));
     if (value < spentHere) {
-      // If a claim is forged and this output is the real change, the forger has paid in at least as much.
-      const total = sum(candidates.map((candidate) => candidate.value));
       return isBalanced && claims.every((claim) => total <= claim.value) ? "deposit" : this.#uncertain;
     }
-    const hasOtherChange =
-      claims.length > 0 || candidates.length > 0 || reserved.some((change) => isUnmarkedChange(change));
-    return value >= unexplained || hasOtherChange ? "deposit" : this.#uncertain;
+    const hasOtherChange = value <= total || reserved.some((change) => isUnmarkedChange(change));
+    return value >= remaining || hasOtherChange ? "deposit" : this.#uncertain;
   }
 
-  /** Returns whether a change memo states that an address paid this output to itself. Offline signers write no sender memos. */
-  #recordsPaymentToSelf({ memo, subaddressIndex }: ReadOutput, output: ReadOutput): boolean {
-    const payer = subaddressIndex === CHANGE_SUBADDRESS ? DEFAULT_SUBADDRESS : subaddressIndex;
-    return (
-      memo !== undefined &&
-      "recipientHash" in memo &&
-      payer === output.subaddressIndex &&
-      memo.totalOutlay - memo.fee === output.value &&
-      equalBytes(memo.recipientHash, this.#facts.addressHash(payer))
-    );
+  /** Returns whether a change memo allows that an address paid this output to itself. Offline signers write no sender memos. */
+  #recordsPaymentToSelf(change: ReadOutput, output: ReadOutput): boolean {
+    const payer = change.subaddressIndex === CHANGE_SUBADDRESS ? DEFAULT_SUBADDRESS : change.subaddressIndex;
+    return payer === output.subaddressIndex && this.#mayHavePaid(change, output);
+  }
+
+  /** Returns whether a change memo is consistent with `output` being one of its payees. It names only the last of them. */
+  #mayHavePaid({ memo }: ReadOutput, { subaddressIndex, value }: ReadOutput): boolean {
+    if (memo === undefined || !("recipientHash" in memo)) return false;
+    const paid = memo.totalOutlay - memo.fee;
+    if (memo.recipientCount > 1) return value < paid;
+    return value === paid && equalBytes(memo.recipientHash, this.#facts.addressHash(subaddressIndex));
   }
 
   #account(): Accounting {

@@ -165,7 +165,7 @@ function statusOf({ status }: Payment): TransactionStatus {
 }
 
 /** Whether an address is one of the account's, whichever subaddress: of all its subaddresses, view and spend key have this relation. */
-export function isAddressOf({ keys }: AddressOwner, address: PublicAddress): boolean {
+export function isAddressOf({ keys }: Pick<AddressOwner, "keys">, address: PublicAddress): boolean {
   const spendPublicKey = Point.tryDecode(address.spendPublicKey);
   if (spendPublicKey === undefined) return false;
   return equalBytes(spendPublicKey.multiply(keys.viewPrivateKey).encode(), address.viewPublicKey);

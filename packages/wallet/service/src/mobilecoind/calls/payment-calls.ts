@@ -2,14 +2,14 @@ import { ConnectError, type HandlerContext } from "@connectrpc/connect";
 import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import type { OrderMemo, TransactionLog, WalletEngine } from "../../engine/engine.ts";
 import { notSynced } from "../../engine/payments/not-synced.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
 import { payingEngine } from "../guard-calls.ts";
-import { memoBuilderOf, memoFromApi } from "../memo.ts";
+import { defaultSender, memoBuilderOf, memoFromApi } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
 import { failed, invalidArgument } from "../refusals.ts";
@@ -38,9 +38,11 @@ export function paymentCalls(daemon: Daemon) {
     if (!isWatched(monitor, options.senderSubaddress)) {
       throw failed("InsufficientFunds", "sender_subaddress is none of the monitor's");
     }
+    const sender = defaultSender(open.monitors.keyOf(monitor), options.senderSubaddress, outlays);
+    const memo = memoFromApi(options.memo, sender);
     const proposal = outlays.some(({ txPrivateKey }) => txPrivateKey !== undefined)
-      ? await payOnce(open, payer, monitor, options, outlays)
-      : await pay(payer, monitor, options, outlays);
+      ? await payOnce(open, payer, monitor, options, outlays, memo)
+      : await pay(payer, monitor, options, outlays, memo);
     return { ...receiptsToApi(proposal), txProposal: txProposalToApi(proposal) };
   };
 
@@ -77,6 +79,7 @@ async function pay(
   monitor: Monitor,
   options: PaymentOptions,
   outlays: readonly Outlay[],
+  memo: OrderMemo,
 ): Promise<TxProposal> {
   const { fee, tokenId, tombstone, maxInputUtxoValue, overrideChangeSubaddress } = options;
   const log = await engine.account(monitor.accountId).pay({
@@ -86,7 +89,7 @@ async function pay(
     ...(fee === 0n ? {} : { fee: { value: fee, tokenId } }),
     ...(tombstone === 0n ? {} : { tombstoneBlock: tombstone }),
     ...(maxInputUtxoValue === 0n ? {} : { maxSpendableValue: maxInputUtxoValue }),
-    memo: memoFromApi(options.memo),
+    memo,
   });
   return proposalOf(engine, log, outlays);
 }
@@ -98,6 +101,7 @@ async function payOnce(
   monitor: Monitor,
   options: PaymentOptions,
   outlays: readonly Outlay[],
+  memo: OrderMemo,
 ): Promise<TxProposal> {
   const { tokenId, senderSubaddress: subaddressIndex, maxInputUtxoValue } = options;
   const scanned = open.monitors.accountOf(monitor).nextBlockIndex;
@@ -107,7 +111,6 @@ async function payOnce(
     })
     .map((txo) => unspentTxOutOf(txo, open.attempts.of(txo)));
   const account = open.monitors.keyOf(monitor);
-  const memo = memoFromApi(options.memo);
   const order = {
     account,
     outlays,

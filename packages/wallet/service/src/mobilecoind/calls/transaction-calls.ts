@@ -23,7 +23,7 @@ import { chooseUtxosToMerge, sumOf } from "../building/choose-utxos.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
 import { payingEngine } from "../guard-calls.ts";
-import { memoBuilderOf, memoFromApi, REDEMPTION_MEMO_LENGTH } from "../memo.ts";
+import { defaultSender, memoBuilderOf, memoFromApi, REDEMPTION_MEMO_LENGTH } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
 import { failed, invalidArgument } from "../refusals.ts";
@@ -67,7 +67,9 @@ export function transactionCalls(daemon: Daemon) {
   return {
     async generateTx(request, context) {
       const outlays = request.outlayList.map((outlay) => outlayFromApi(outlay, request.tokenId));
-      const proposal = await generate(request, context, outlays, { memo: memoFromApi(request.memo) });
+      const source = request.inputList[0]?.subaddressIndex ?? 0n;
+      const sender = defaultSender((await senderOf(daemon, request)).account, source, outlays);
+      const proposal = await generate(request, context, outlays, { memo: memoFromApi(request.memo, sender) });
       return { txProposal: txProposalToApi(proposal) };
     },
 

@@ -1,0 +1,82 @@
+import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
+import { expect, onTestFinished, test } from "vitest";
+import { openGuarded } from "../open-guarded.ts";
+import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
+import { accountKeyToApi } from "./api-messages.ts";
+import { guardCalls } from "./guard-calls.ts";
+import { Mobilecoind } from "./mobilecoind.ts";
+
+const shop = AccountKey.random();
+const monitor = { accountKey: accountKeyToApi(shop), numSubaddresses: 5n };
+const outlays = (value: bigint, to = AccountKey.random().defaultSubaddress) => [
+  { value, receiver: publicAddressToApi(to) },
+];
+
+async function openDaemon() {
+  const network = ledgerOfStrangers();
+  network.fund(shop.subaddress(2n), [10n * MOB, 10n * MOB]);
+  const engine = await testEngine({ network });
+  const guarded = await openGuarded({ engine, apiKey: "operator" });
+  onTestFinished(async () => {
+    await guarded.close();
+    await engine.close();
+  });
+  const { guard } = guarded;
+  const daemon = new Mobilecoind({ engine, chainId: "test", interceptors: [guardCalls(guard)] });
+  const client = daemon.clientFor("operator");
+  const { monitorId } = await client.addMonitor(monitor);
+  await synced(engine, network);
+  const operator = await guard.identify({ caller: { apiKey: "operator" }, method: "", scope: "manage" });
+  const { secret } = await guard.createKey(operator, {
+    ...{
+      name: "limited",
+      scopes: ["read", "build", "submit", "export"],
+      dailyLimits: new Map([[0n, MOB + FEE]]),
+    },
+    ...{ callsPerMinute: undefined, approvalAbove: undefined, allowedAddresses: undefined },
+  });
+  const sender = { senderMonitorId: monitorId, senderSubaddress: 2n };
+  return { network, engine, client, monitorId, sender, limited: daemon.clientFor(secret) };
+}
+
+test("a key's limit applies to generated and to sent transactions, which count once", async () => {
+  const { limited, monitorId, sender, network } = await openDaemon();
+  const { outputList: inputList } = await limited.getUnspentTxOutList({ monitorId, subaddressIndex: 2n });
+  const generate = (value: bigint) =>
+    limited.generateTx({
+      senderMonitorId: monitorId,
+      changeSubaddress: 4n,
+      inputList,
+      outlayList: outlays(value),
+    });
+  await expect(generate(2n * MOB)).rejects.toThrow("LimitExceeded");
+  const { txProposal } = await generate(MOB);
+  await limited.submitTx(txProposal === undefined ? {} : { txProposal });
+  await expect(limited.sendPayment({ ...sender, outlayList: outlays(1n) })).rejects.toThrow("LimitExceeded");
+  await expect(limited.getMonitorStatus({ monitorId })).rejects.toThrow("without payout limits");
+  expect(network.proposed).toHaveLength(1);
+});
+
+test("a payment from a subaddress to itself is not a deposit, but a sweep to the main address is", async () => {
+  const { client, engine, network, sender } = await openDaemon();
+  await client.sendPayment({ ...sender, outlayList: outlays(15n * MOB, shop.subaddress(2n)) });
+  await client.sendPayment({ ...sender, outlayList: outlays(MOB, shop.defaultSubaddress) });
+  await synced(engine, network);
+  expect(engine.deposits().slice(2)).toMatchObject([{ subaddressIndex: 0n, amount: { value: MOB } }]);
+});
+
+test("an idempotency key in the metadata is rejected, not ignored", async () => {
+  const { client, sender } = await openDaemon();
+  const payment = client.sendPayment(
+    { ...sender, outlayList: outlays(1n) },
+    { headers: { "idempotency-key": "1" } },
+  );
+  await expect(payment).rejects.toThrow("tx_private_key");
+});
+
+test("a monitor ends with its account, and can be added again", async () => {
+  const { client, engine } = await openDaemon();
+  await engine.removeAccount(engine.accounts[0]!.id);
+  expect((await client.getMonitorList({})).monitorIdList).toEqual([]);
+  expect(await client.addMonitor(monitor)).toMatchObject({ isNew: true });
+});
