@@ -66,7 +66,7 @@ export async function exchangeDay({
   } finally {
     stop.abort();
     await background;
-    service.stop();
+    await service.stop();
   }
   const violations = findViolations(isComplete);
   const { retries = 0, ...counts } = world.counts;

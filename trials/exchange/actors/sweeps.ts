@@ -21,6 +21,7 @@ export async function prepareSweep(world: World, count: number): Promise<void> {
   deposit(world, TREASURY, { value: VALUE, tokenId: 0n });
   const requiredHeight = network.ledger.blockCount + 1n;
   const amount = { value: BigInt(count) * VALUE - UNIT, tokenId: 0n };
+  while (network.ledger.blockCount < requiredHeight) await world.clock.sleep(100);
   await world.until(`sweep ${count}`, async () => {
     const { endpoints } = service;
     const height = await api.rpc("v2", "get_network_status", {}, networkHeight);

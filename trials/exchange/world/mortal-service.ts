@@ -1,4 +1,5 @@
 import { setMaxListeners } from "node:events";
+import { setTimeout as delay } from "node:timers/promises";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
 import type { Clock } from "@mobilecoin-ts/sdk";
@@ -18,6 +19,8 @@ export const TOMBSTONE_DISTANCE = 15n;
 /** The start of a UTC day, so that daily limits do not reset during a run. */
 const START_TIME = Date.UTC(2026, 0, 5);
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
+/** In real time. */
+const MAX_CLOSE_MS = 10_000;
 const MAX_RESTART_MS = 3_000;
 /** A payment takes a few dozen steps. */
 const MAX_STEPS_BEFORE_CRASH = 200;
@@ -53,6 +56,7 @@ export class MortalService {
   endpoints: Endpoints | undefined;
   readonly #options: Options;
   readonly #processes = new Set<MortalProcess>();
+  readonly #closing: Promise<void>[] = [];
   #disk = new Disk();
   #current: Instance | undefined;
 
@@ -87,9 +91,10 @@ export class MortalService {
     await standby.started;
   }
 
-  /** Ends the active instance and any standby. */
-  stop(): void {
+  /** Ends all instances, and waits for their servers: Node.js aborts if a thread is terminated while HTTP/2 data arrives. */
+  async stop(): Promise<void> {
     for (const process of this.#processes) process.kill();
+    await Promise.race([Promise.all(this.#closing), delay(MAX_CLOSE_MS, undefined, { ref: false })]);
   }
 
   async #crash(): Promise<void> {
@@ -136,7 +141,7 @@ export class MortalService {
       ...{ apiKey: OPERATOR_KEY, clock },
     });
     // This only frees the ports: a crashed process can no longer reach its store or the network.
-    resources.defer(() => void servers.close());
+    resources.defer(() => void this.#closing.push(servers.close()));
     const { url, mobilecoindJsonUrl: gatewayUrl, mobilecoindUri } = servers;
     if (gatewayUrl === undefined || mobilecoindUri === undefined)
       throw new Error("mobilecoind is not served");

@@ -39,7 +39,7 @@ export interface RestrictedKey {
 }
 
 export const RESTRICTED_KEYS: readonly RestrictedKey[] = [
-  { account: party("limited", 5), dailyLimits: [500n * UNIT, 250n * UNIT], maxFee: 100n * UNIT },
+  { account: party("limited", 5), dailyLimits: [200n * UNIT, 130n * UNIT], maxFee: 100n * UNIT },
   { account: party("supervised", 6), approvalAbove: [100n * UNIT, 50n * UNIT], allowedPayees: [0, 1] },
 ];
 

@@ -112,8 +112,9 @@ export class UnreliableNetwork {
         })),
       blocks: (from, to) => this.#blocks(step, from, to),
       provenTxOuts: (indices) => request(() => ledger.provenTxOuts(indices)),
-      spentIn: (keyImage) => request(() => ledger.blockOfKeyImage(keyImage)),
-      txOutIndex: (publicKey) => request(() => ledger.indexOfOutput(publicKey)),
+      // A service answers these from its own copy of the ledger.
+      spentIn: (keyImage) => step(async () => ledger.blockOfKeyImage(keyImage)),
+      txOutIndex: (publicKey) => step(async () => ledger.indexOfOutput(publicKey)),
       propose: (tx) => request(() => this.#propose(tx)),
     };
   }
