@@ -21,7 +21,7 @@ const TACTICS = [
 const HIGH_FEE = 90n * UNIT;
 /** More than any limit allows. */
 const EXCESSIVE = 2_000n * UNIT;
-const APPROVAL_WAIT_MS = 3_000;
+const APPROVAL_WAIT_MS = 5_000;
 
 interface Request {
   readonly route: (typeof ROUTES)[number];
@@ -94,7 +94,7 @@ export class Overspender {
         const large = withValue(random.pick([request, keyed]), 120n * UNIT + BigInt(turn));
         await this.#try(large);
         await this.#world.clock.sleep(APPROVAL_WAIT_MS);
-        if (random.once(2)) await this.#try({ ...large, to: addressOf(OUTSIDE, 1) });
+        await this.#try({ ...large, to: addressOf(OUTSIDE, 1) });
         return this.#try(large);
       }
       case "replay":

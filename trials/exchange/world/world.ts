@@ -24,6 +24,8 @@ export interface Violation {
 
 const RETRY_MS = 1_000;
 const MAX_WAIT_MS = 150_000;
+/** In a large run, a request can wait in a queue until the next crash, so time alone does not show that it is stuck. */
+const MIN_ATTEMPTS = 100;
 
 /** Thrown to end a run that cannot continue. */
 export class Stuck extends Error {}
@@ -77,11 +79,11 @@ export class World {
     this.violations.push({ property, message });
   }
 
-  /** Repeats a request until it succeeds and returns something other than undefined or `NotYet`. @throws Stuck after `MAX_WAIT_MS` */
+  /** Repeats a request until it succeeds and returns something other than undefined or `NotYet`. @throws Stuck if that takes too long */
   async until<T>(goal: string, request: () => Promise<T | NotYet | undefined>): Promise<T> {
     const deadline = this.clock.now() + MAX_WAIT_MS;
     let lastResponse = "none";
-    while (this.clock.now() < deadline) {
+    for (let attempts = 0; attempts < MIN_ATTEMPTS || this.clock.now() < deadline; attempts++) {
       const result = await attempt(request());
       if (result instanceof ApiError) {
         this.count("retries");
