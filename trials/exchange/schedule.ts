@@ -149,11 +149,14 @@ export class Schedule {
     const { service } = world;
     const { operator } = this;
     const backups: Disk[] = [service.backUp()];
+    // The first restore loses the whole day so far.
+    const backupFor = (random: FuzzRandom) =>
+      world.counts.restores ? random.pick(backups.slice(-4)) : backups[0];
     const replays: Promise<void>[] = [];
     await this.#spread(this.#workload.kills, 1, async (random, i) => {
       const recovery = RECOVERIES[i % RECOVERIES.length]!;
       if (recovery === "failovers") await service.failOver();
-      else await service.restart(recovery === "restores" ? random.pick(backups.slice(-4)) : undefined);
+      else await service.restart(recovery === "restores" ? backupFor(random) : undefined);
       world.count(recovery);
       if (recovery === "restores") replays.push(this.#teller.replay(random));
       await operator.addCustomer();

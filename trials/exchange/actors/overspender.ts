@@ -21,6 +21,8 @@ const TACTICS = [
 const HIGH_FEE = 90n * UNIT;
 /** More than any limit allows. */
 const EXCESSIVE = 2_000n * UNIT;
+/** A single request fails too often under faults to complete both steps. */
+const APPROVAL_TRIES = 3;
 const APPROVAL_WAIT_MS = 5_000;
 
 interface Request {
@@ -92,9 +94,9 @@ export class Overspender {
         return this.#try(withValue(keyed, EXCESSIVE));
       case "approval": {
         const large = withValue(random.pick([request, keyed]), 120n * UNIT + BigInt(turn));
-        await this.#try(large);
+        for (let i = 0; i < APPROVAL_TRIES; i++) await this.#try(large);
         await this.#world.clock.sleep(APPROVAL_WAIT_MS);
-        await this.#try({ ...large, to: addressOf(OUTSIDE, 1) });
+        for (let i = 0; i < APPROVAL_TRIES; i++) await this.#try({ ...large, to: addressOf(OUTSIDE, 1) });
         return this.#try(large);
       }
       case "replay":
