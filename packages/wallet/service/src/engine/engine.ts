@@ -205,6 +205,8 @@ export interface ServiceAccount {
    * ledger is read anew where it was read from a later block.
    */
   lookAt(subaddresses: Subaddresses, firstBlockIndex?: BlockIndex): Promise<void>;
+  /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */
+  isTracked(subaddressIndex: bigint): boolean;
   /** Any address, assigned or not. @throws WalletServiceError `InvalidArgument` for an index that is no u64 */
   addressAt(subaddressIndex: bigint): PublicAddress;
   /** @throws WalletServiceError `AddressNotFound` */

@@ -72,6 +72,11 @@ export function hasPayoutRules({
   return [dailyLimits, approvalAbove, allowedAddresses, maxFees].some((rule) => rule !== undefined);
 }
 
+/** Returns whether earlier payments determine what the key may pay. */
+export function dependsOnHistory({ dailyLimits, approvalAbove }: ApiKeySettings): boolean {
+  return dailyLimits !== undefined || approvalAbove !== undefined;
+}
+
 /** @throws WalletServiceError `Forbidden` if the key has payout rules. */
 export function requireUnrestricted(key: ApiKey, action: string): void {
   if (!hasPayoutRules(key)) return;

@@ -104,7 +104,13 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
       if (!hasPayoutRules(key)) return secrets;
       return { name: secrets.name, accountKey: undefined, viewAccountKey: secrets.viewAccountKey };
     },
+    async acceptKeyImages(txos) {
+      // A key image cannot be verified, and a wrong one makes a payment look failed, which would free its amount.
+      requireUnrestricted(key, "supply key images");
+      await account.acceptKeyImages(txos);
+    },
 
+    isTracked: (index) => account.isTracked(index),
     rename: (name) => account.rename(name),
     requireSpendSubaddress: (isRequired) => account.requireSpendSubaddress(isRequired),
     resync: () => account.resync(),
@@ -120,7 +126,6 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     isSenderOf: (txo, address) => account.isSenderOf(txo, address),
     acceptSigned: (logId, tx) => account.acceptSigned(logId, tx),
     unsyncedTxos: () => account.unsyncedTxos(),
-    acceptKeyImages: (txos) => account.acceptKeyImages(txos),
   };
 }
 

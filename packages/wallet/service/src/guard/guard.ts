@@ -5,6 +5,7 @@ import { WalletServiceError } from "../engine/error.ts";
 import {
   type ApiKey,
   type ApiKeySettings,
+  dependsOnHistory,
   hasPayoutRules,
   requireUnrestricted,
   type Scope,
@@ -89,9 +90,7 @@ export class Guard implements Disposable {
   }: GuardOptions): Promise<Guard> {
     const keys = await ApiKeys.open(engine.records, clock, apiKey);
     const log = await AuditLog.open(engine.records, clock);
-    const hasLimits = keys.all.some(
-      ({ dailyLimits, revokedAt }) => dailyLimits !== undefined && revokedAt === undefined,
-    );
+    const hasLimits = keys.all.some((key) => key.revokedAt === undefined && dependsOnHistory(key));
     const offlineSpending = await OfflineSpending.open({ engine, log, clock, hasLimits });
     const guard = new Guard(engine, keys, log, offlineSpending, clock, logger);
     await guard.#payouts.voidFailed();

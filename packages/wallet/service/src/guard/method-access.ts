@@ -83,7 +83,7 @@ export const METHOD_ACCESS = {
   sign_and_submit_tx_blueprint: scope("submit"),
   submit_gift_code: scope("submit"),
   submit_transaction: scope("submit"),
-  sync_view_only_account: scope("build"),
+  sync_view_only_account: unrestricted("build"),
   update_account_name: scope("build"),
   validate_confirmation: scope("read"),
   validate_proof_of_reserve_sci: scope("read"),

@@ -16,7 +16,7 @@ interface Options {
   readonly engine: WalletEngine;
   readonly log: AuditLog;
   readonly clock: Clock;
-  /** Whether any API key has a daily limit. */
+  /** Whether any API key has a daily limit or needs approvals. */
   readonly hasLimits: boolean;
 }
 
@@ -68,15 +68,17 @@ export class OfflineSpending implements Disposable {
       if (from === undefined) return;
       this.#to ??= (await engine.networkState()).blockCount;
       const to = this.#to;
-      // A view-only account cannot see what it spends, and the service cannot sign for it.
-      const accounts = engine.accounts.filter(({ kind }) => kind === "full");
+      const { accounts } = engine;
       if (from < to && accounts.some(({ nextBlockIndex }) => nextBlockIndex < to)) {
-        const message = `daily limits can be checked once all accounts are synced to ${to} blocks; retry shortly`;
+        const message = `limits can be checked once all accounts are synced to ${to} blocks; retry shortly`;
         throw new WalletServiceError("NotSynced", message, { retryable: true });
       }
       for (const account of from < to ? accounts : []) {
-        const payees = this.#unloggedSpending(account, from, to).map((amount) => ({ to: undefined, amount }));
-        if (payees.length === 0) continue;
+        const payees = this.#unloggedSpending(account, from, to)?.map((amount) => ({
+          to: undefined,
+          amount,
+        }));
+        if (payees === undefined) continue;
         const request = { accountId: account.id, idempotencyKey: `blocks from ${from}` };
         const payout = payoutOf(request, { payees, fee: { value: 0n, tokenId: 0n } });
         await log.add({ by: "ledger", action: "outflow_found", payout });
@@ -98,8 +100,8 @@ export class OfflineSpending implements Disposable {
     await this.#checkpoint.update((stored = 0n) => (blockCount > stored ? blockCount : stored));
   }
 
-  /** Returns the inputs that no log explains, less their change, for each of today's blocks and each token. */
-  #unloggedSpending(account: ServiceAccount, from: bigint, to: bigint): readonly Amount[] {
+  /** Returns the inputs that no log explains, less their change, in today's blocks, by token. Returns undefined if there are no such inputs on any day. */
+  #unloggedSpending(account: ServiceAccount, from: bigint, to: bigint): readonly Amount[] | undefined {
     const { engine, clock } = this.#options;
     const logs = engine
       .transactionLogs({ accountId: account.id })
@@ -114,6 +116,7 @@ export class OfflineSpending implements Disposable {
       .txos({ status: "spent" })
       .filter(({ spentBlockIndex = to }) => from <= spentBlockIndex && spentBlockIndex < to)
       .filter(({ id }) => !explained.has(id));
+    if (spent.length === 0) return undefined;
     const totals = new Map<bigint, bigint>();
     for (const [blockIndex = to, inputs] of Map.groupBy(spent, ({ spentBlockIndex }) => spentBlockIndex)) {
       const received = account.txos({ minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex });

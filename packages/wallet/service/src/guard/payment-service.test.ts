@@ -1,6 +1,6 @@
 import { AccountKey, burnAddress, type PublicAddress } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
+import { memoryStore, SdkError, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ServiceOrder } from "../engine/engine.ts";
@@ -240,5 +240,64 @@ describe("a payment", () => {
     const state = await network.networkState();
     vi.spyOn(network, "networkState").mockResolvedValue({ ...state, blockCount: 9n });
     await expect(account.pay(order(40n * MOB))).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+  });
+});
+
+describe("a restricted key", () => {
+  test("cannot redirect a payment that was allowed but never stored", async () => {
+    const service = await openService();
+    const account = await service.restricted({ allowedAddresses: [printableAddress(customer)] });
+    vi.spyOn(service.account, "pay").mockImplementationOnce(async ({ authorize }) => {
+      await authorize?.({ payees: [{ to: customer, amount: mob(MOB) }], fee: mob(FEE) });
+      throw new SdkError("OutcomeUnknown", "the wallet was closed");
+    });
+    await expect(account.pay(order(MOB, { idempotencyKey: "1" }))).rejects.toMatchObject({
+      code: "OutcomeUnknown",
+    });
+    const redirected = order(MOB, { idempotencyKey: "1" }, AccountKey.random().defaultSubaddress);
+    await expect(account.pay(redirected)).rejects.toMatchObject({ code: "PayeeNotAllowed" });
+  });
+
+  test("does not get its limit back when the account is imported again", async () => {
+    const service = await openService();
+    const secret = await service.newKey({ dailyLimits: limit(5n * MOB) });
+    await service.paid(
+      (await (await service.accountOf(secret)).pay(order(4n * MOB, { idempotencyKey: "1" }))).id,
+    );
+    await service.engine.removeAccount(service.account.id);
+    await service.engine.importAccount({ accountKey });
+    const account = await service.accountOf(secret);
+    await expect(account.pay(order(MOB, { idempotencyKey: "1" }))).rejects.toMatchObject({
+      code: "IdempotencyKeyReused",
+    });
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject({ code: "LimitExceeded" });
+  });
+
+  test("cannot use an approval again after a restore", async () => {
+    const store = memoryStore();
+    const original = await openService(store);
+    const secret = await original.newKey({ approvalAbove: limit(MOB) });
+    const pay = async (service: typeof original) => (await service.accountOf(secret)).pay(order(2n * MOB));
+    await expect(pay(original)).rejects.toMatchObject({ code: "ApprovalNeeded" });
+    await original.approveLast();
+    const backup = await copyOf(store);
+    await original.paid((await pay(original)).id);
+    await original.close();
+    await expect(pay(await openService(backup))).rejects.toMatchObject({ code: "ApprovalNeeded" });
+  });
+
+  test("cannot send change to an untracked subaddress, or supply key images", async () => {
+    const account = await (await openService()).restricted({ dailyLimits: limit(5n * MOB) });
+    await expect(account.pay(order(MOB, { changeSubaddress: 1n << 60n }))).rejects.toMatchObject({
+      code: "Forbidden",
+    });
+    await expect(account.acceptKeyImages([])).rejects.toMatchObject({ code: "Forbidden" });
+    await expect(account.pay(order(MOB, { changeSubaddress: 1n }))).resolves.toBeDefined();
+  });
+
+  test("cannot hide a payment under the id of a gift claim", async () => {
+    const account = await (await openService()).restricted({ dailyLimits: limit(5n * MOB) });
+    const hidden = order(MOB, { idempotencyKey: `claimGift ${"0".repeat(64)}` });
+    await expect(account.pay(hidden)).rejects.toMatchObject({ code: "InvalidArgument" });
   });
 });

@@ -85,13 +85,17 @@ export class PaymentService {
     return this.#reveal(key, logId, () => this.#engine.account(accountId).describe(logId));
   }
 
-  #order<T>(
+  async #order<T>(
     key: ApiKey,
     accountId: string,
     order: ServiceOrder,
     step: (checked: ServiceOrder) => Promise<T>,
   ): Promise<T> {
-    const { idempotencyKey = generatedKey() } = order;
+    const { idempotencyKey = generatedKey(), changeSubaddress } = order;
+    // Only the caller would know where to look for the change after a restore.
+    if (changeSubaddress !== undefined && !this.#engine.account(accountId).isTracked(changeSubaddress)) {
+      requireUnrestricted(key, "send change to a subaddress that is neither assigned nor monitored");
+    }
     return this.#guard.run(key, { ...order, accountId }, idempotencyKey, (authorize) =>
       step({ ...order, idempotencyKey, authorize }),
     );
@@ -116,9 +120,14 @@ export class PaymentService {
     step: () => Promise<T>,
   ): Promise<T> {
     if (status !== "built" && status !== "signed") return step();
-    return this.#guard.run(key, { accountId, idempotencyKey }, idempotencyKey, async (authorize) => {
-      await authorize(this.#engine.account(accountId).outflowOf(id));
-      return step();
-    });
+    return this.#guard.run(
+      key,
+      { accountId, idempotencyKey, isStored: true },
+      idempotencyKey,
+      async (authorize) => {
+        await authorize(this.#engine.account(accountId).outflowOf(id));
+        return step();
+      },
+    );
   }
 }

@@ -39,6 +39,11 @@ export class PayoutBook {
     }
     if (action === "outflow_found" && payout !== undefined) {
       this.#count({ by: EVERY_KEY, at, payout, approval: undefined });
+      // That spending may have used an approval. Only an idempotency key would keep it from paying again.
+      for (const one of this.#approvals.values()) {
+        const isAtRisk = one.payout.accountId === payout.accountId && one.payout.idempotencyKey === undefined;
+        if (isAtRisk && one.status === "approved") this.#decide(one.id, { status: "expired" });
+      }
       return undefined;
     }
     if (action === "payout_void" && payout !== undefined) {

@@ -2,11 +2,18 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import type { Authorize, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import { type ApiKey, hasPayoutRules } from "./api-key.ts";
+import { type ApiKey, dependsOnHistory, hasPayoutRules } from "./api-key.ts";
 import type { Approval } from "./approval.ts";
 import type { AuditLog } from "./audit-log.ts";
 import type { OfflineSpending } from "./offline-spending.ts";
-import { isAtMost, type Payout, type PayoutRequest, payoutOf } from "./payout.ts";
+import {
+  hasSameTerms,
+  isAtMost,
+  type Payout,
+  type PayoutRequest,
+  payoutOf,
+  withDetailsOf,
+} from "./payout.ts";
 import type { CountedPayout } from "./payout-book.ts";
 import {
   needsApproval,
@@ -49,12 +56,19 @@ export class PayoutGuard {
     step: (authorize: Authorize) => Promise<T>,
   ): Promise<T> {
     const payment = { accountId: request.accountId, idempotencyKey };
+    let isFirstCount = false;
     const authorize: Authorize = async (outflow) => {
-      if (key.dailyLimits !== undefined) await this.#offlineSpending.count();
+      if (dependsOnHistory(key)) await this.#offlineSpending.count();
       const minimumFees = hasPayoutRules(key) ? (await this.#engine.networkState()).minimumFees : undefined;
-      await this.#decisions.run(() =>
-        this.#allow(key, payoutOf(request, outflow), idempotencyKey, minimumFees),
-      );
+      await this.#decisions.run(async () => {
+        const wanted = payoutOf(request, outflow);
+        const counted = this.#log.payouts.counted(key.id, { ...wanted, idempotencyKey });
+        if (counted !== undefined && isAtMost(wanted, counted)) {
+          if (hasSameTerms(counted, request.isStored ? withDetailsOf(counted, wanted) : wanted)) return;
+        }
+        await this.#allow(key, wanted, idempotencyKey, minimumFees);
+        isFirstCount ||= counted === undefined;
+      });
     };
     this.#countCalls(payment, 1);
     try {
@@ -62,7 +76,8 @@ export class PayoutGuard {
     } catch (error) {
       const mayBeSent = error instanceof SdkError && error.code === "OutcomeUnknown";
       // If this cannot be stored, the payment continues to count, which errs on the safe side.
-      if (!mayBeSent) await this.voidUnmade(payment).catch(() => {});
+      // An earlier call's payment may have been made even if it has no log, because removing an account deletes its logs.
+      if (isFirstCount && !mayBeSent) await this.voidUnmade(payment).catch(() => {});
       throw error;
     }
   }
@@ -131,9 +146,6 @@ export class PayoutGuard {
     minimumFees: Fees | undefined,
   ): Promise<void> {
     const payout = { ...wanted, idempotencyKey };
-    // The SDK rejects other payees under the same idempotency key, so only the fee can differ from what was counted.
-    const counted = this.#log.payouts.counted(key.id, payout);
-    if (counted !== undefined && isAtMost(payout, counted)) return;
     if (minimumFees !== undefined) await this.#requireRules(key, payout, minimumFees);
     const approval = needsApproval(key, wanted) ? await this.#requireApproval(key, wanted) : undefined;
     await this.#log.add({ by: key.id, action: "payout_allowed", payout, approval: approval?.id });

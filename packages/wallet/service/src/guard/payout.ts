@@ -42,6 +42,8 @@ const UNKNOWN = "unknown";
 export interface PayoutRequest extends Pick<ServiceOrder, "memo" | "isGift"> {
   readonly accountId: string;
   readonly idempotencyKey?: string | undefined;
+  /** Whether the request names a stored transaction instead of describing a payment. */
+  readonly isStored?: boolean;
 }
 
 export function payoutOf(
@@ -74,10 +76,20 @@ export function isApprovedBy(approved: Payout, wanted: Payout): boolean {
   return (
     approved.accountId === wanted.accountId &&
     approved.idempotencyKey === wanted.idempotencyKey &&
-    approved.redemptionMemo === wanted.redemptionMemo &&
-    payeesText(approved) === payeesText(wanted) &&
+    hasSameTerms(approved, wanted) &&
     isAtMost(wanted, approved)
   );
+}
+
+export function hasSameTerms(a: Payout, b: Payout): boolean {
+  return a.redemptionMemo === b.redemptionMemo && payeesText(a) === payeesText(b);
+}
+
+/** Returns a stored transaction's payout with the details that only the request which built it, `counted`, had. */
+export function withDetailsOf(counted: Payout, stored: Payout): Payout {
+  const isGift = counted.payees.some(({ address }) => address === GIFT);
+  const payees = isGift ? stored.payees.map(({ amount }) => ({ address: GIFT, amount })) : stored.payees;
+  return { ...stored, payees, redemptionMemo: counted.redemptionMemo };
 }
 
 /** Returns whether `payout` takes no more of any token than `other`. */

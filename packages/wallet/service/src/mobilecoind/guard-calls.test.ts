@@ -1,6 +1,7 @@
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test } from "vitest";
 import { openGuarded } from "../open-guarded.ts";
+import { eventually } from "../testing/eventually.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { accountKeyToApi } from "./api-messages.ts";
 import { guardCalls } from "./guard-calls.ts";
@@ -79,4 +80,16 @@ test("a monitor ends with its account, and can be added again", async () => {
   await engine.removeAccount(engine.accounts[0]!.id);
   expect((await client.getMonitorList({})).monitorIdList).toEqual([]);
   expect(await client.addMonitor(monitor)).toMatchObject({ isNew: true });
+});
+
+test("payments with tx_private_key use different inputs, and a repeated one is not logged as failed", async () => {
+  const { client, engine, sender } = await openDaemon();
+  const payments = [1, 2].map((byte) => ({
+    ...sender,
+    outlayList: outlays(MOB).map((outlay) => ({ ...outlay, txPrivateKey: new Uint8Array(32).fill(byte) })),
+  }));
+  await Promise.all(payments.map((payment) => client.sendPayment(payment)));
+  await eventually(() => expect(engine.transactionLogs({ status: "succeeded" })).toHaveLength(2));
+  await expect(client.sendPayment(payments[0]!)).rejects.toThrow("do not pay it again");
+  expect(engine.transactionLogs()).toHaveLength(2);
 });

@@ -15,6 +15,16 @@ export function failed(name: string, message: string): ConnectError {
   return new ConnectError(`${name}: ${message}`, Code.Internal);
 }
 
+const OUTPUT_EXISTS = "ContainsExistingOutputPublicKey";
+
+/** Returns the error for a transaction that repeats the `tx_private_key` of an earlier outlay. */
+export function outlayExists(): ConnectError {
+  return failed(
+    OUTPUT_EXISTS,
+    "another transaction, pending or in the ledger, has the output of one of these outlays; do not pay it again",
+  );
+}
+
 /** The reference's names and texts for errors of the engine. Its clients match on both. */
 const REFERENCE_NAMES: Partial<Record<string, string>> = {
   InsufficientFunds: "InsufficientFunds: Insufficient funds",
@@ -41,6 +51,7 @@ export const statuses: Interceptor = (next) => async (request) => {
     const { code, message, data }: CodedError<string> = error;
     const status = STATUSES[code];
     if (status !== undefined) throw new ConnectError(message, status);
+    if (data.result === OUTPUT_EXISTS) throw outlayExists();
     throw failed(code === "Rejected" ? String(data.result) : (REFERENCE_NAMES[code] ?? code), message);
   }
 };

@@ -1,4 +1,4 @@
-import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Subaddresses } from "@mobilecoin-ts/sdk";
@@ -193,6 +193,11 @@ export class ManagedAccount implements ServiceAccount {
       this.#opened.lookAt(subaddresses);
       if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
     });
+  }
+
+  isTracked(index: bigint): boolean {
+    if (index < this.assigned.next || index === CHANGE_SUBADDRESS) return true;
+    return this.#record.lookedAt.some(({ first, last }) => first <= index && index <= last);
   }
 
   addressAt(subaddressIndex: bigint): PublicAddress {

@@ -1,4 +1,3 @@
-import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
 import { type PaymentOutput, SdkError, type UnsignedPayment } from "@mobilecoin-ts/sdk";
 import { keyImagesOf, type Tx, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
@@ -23,7 +22,7 @@ import type { LogRecord } from "../logs/log-record.ts";
 import { required, transactionLogOf } from "../logs/transaction-logs.ts";
 import { notSynced } from "./not-synced.ts";
 import { type Movement, openOwnOutput, outflowOf, type Spender } from "./outflow.ts";
-import { generatedKey, keyOfTransaction } from "./payment-ids.ts";
+import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 
 /** Errors that more blocks can resolve. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
@@ -181,6 +180,12 @@ export class AccountPayments {
         "this account pays from one subaddress at a time; set spend_subaddress",
       );
     }
+    if (isKeyOfClaim(idempotencyKey) || isKeyOfTransaction(idempotencyKey)) {
+      throw new WalletServiceError(
+        "InvalidArgument",
+        "this form of idempotency key is reserved for the service; choose another",
+      );
+    }
     const { payees, options } = walletOrderOf(order, idempotencyKey, this.#context.publicKeyOf);
     const isElsewhere = (txoId: string) => this.#find(txoId)?.subaddressIndex !== spendSubaddress;
     const stray = spendSubaddress === undefined ? undefined : order.inputs?.find(isElsewhere);
@@ -222,9 +227,7 @@ export class AccountPayments {
 
   /** Makes sure that a rescan finds outputs of this subaddress too. */
   async #track(index: bigint | undefined): Promise<void> {
-    if (index === undefined || index < this.#account.assigned.next || index >= FIRST_RESERVED_SUBADDRESS)
-      return;
-    await this.#account.lookAt(index);
+    if (index !== undefined && !this.#account.isTracked(index)) await this.#account.lookAt(index);
   }
 
   #find(txoId: string): OwnTxo | undefined {

@@ -1,8 +1,10 @@
 import { ConnectError, type HandlerContext } from "@connectrpc/connect";
 import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { OrderMemo, TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import { findTxo } from "../../engine/find-txo.ts";
 import { notSynced } from "../../engine/payments/not-synced.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
@@ -12,7 +14,7 @@ import { payingEngine } from "../guard-calls.ts";
 import { defaultSender, memoBuilderOf, memoFromApi } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
-import { failed, invalidArgument } from "../refusals.ts";
+import { failed, invalidArgument, outlayExists } from "../refusals.ts";
 import {
   type Outlay,
   outlayFromApi,
@@ -30,6 +32,8 @@ type PaymentOptions = Omit<SendPaymentRequest, "$typeName" | "$unknown" | "outla
 
 /** Calls that pay. */
 export function paymentCalls(daemon: Daemon) {
+  // These payments select their own inputs, which are reserved only when they are submitted.
+  const keyedPayments = new TaskQueue();
   const send = async (options: PaymentOptions, outlays: readonly Outlay[], context: HandlerContext) => {
     const open = await daemon.opened();
     const payer = payingEngine(context, open.engine);
@@ -41,7 +45,7 @@ export function paymentCalls(daemon: Daemon) {
     const sender = defaultSender(open.monitors.keyOf(monitor), options.senderSubaddress, outlays);
     const memo = memoFromApi(options.memo, sender);
     const proposal = outlays.some(({ txPrivateKey }) => txPrivateKey !== undefined)
-      ? await payOnce(open, payer, monitor, options, outlays, memo)
+      ? await keyedPayments.run(() => payOnce(open, payer, monitor, options, outlays, memo))
       : await pay(payer, monitor, options, outlays, memo);
     return { ...receiptsToApi(proposal), txProposal: txProposalToApi(proposal) };
   };
@@ -124,6 +128,11 @@ async function payOnce(
     const lacksFunds = error instanceof ConnectError && error.rawMessage.startsWith("InsufficientFunds");
     throw lacksFunds && scanned < blockCount ? notSynced(scanned, blockCount, error) : error;
   });
+  for (const { txOutIndex } of proposal.outlays) {
+    const { publicKey } = proposal.tx.prefix.outputs[txOutIndex]!;
+    const isPending = findTxo(open.engine, publicKey)?.status === "pending";
+    if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey)) !== undefined) throw outlayExists();
+  }
   const paying = payer.account(monitor.accountId);
   const { changeSubaddress } = order;
   const log = await paying.register({ ...paymentOf(proposal), origin: "service", changeSubaddress, memo });
