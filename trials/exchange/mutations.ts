@@ -37,17 +37,17 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A payment that was counted once is not checked again, even with a higher fee.
   mutation("retry-with-higher-fee", "limitExceeded", [
     "guard/payout-guard.ts",
-    " && isAtMost(payout, counted)",
+    " && isAtMost(wanted, counted)",
     "",
   ]),
   mutation("approval-of-other-terms", "limitExceeded", [
     "guard/payout.ts",
-    "payeesText(approved) === payeesText(wanted) &&",
+    "hasSameTerms(approved, wanted) &&",
     "",
   ]),
   mutation("restore-resets-limits", "limitExceeded", [
     "guard/offline-spending.ts",
-    "if (payees.length === 0) continue;",
+    "if (payees === undefined) continue;",
     "continue;",
   ]),
   // mobilecoind pays through the engine itself, past the payment service.
