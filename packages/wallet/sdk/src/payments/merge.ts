@@ -49,7 +49,8 @@ export async function* mergeSteps(
     const { inputs, ...step } = plan;
     let approved: Promise<Payment> | undefined;
     const approve = () => {
-      approved ??= core.pay(mergeIntent(core, plan, defragId), waiting);
+      const pay = () => core.pay(mergeIntent(core, plan, defragId), waiting);
+      approved = approved?.catch(pay) ?? pay();
       return approved;
     };
     yield { ...step, outputs: inputs.length, approve };

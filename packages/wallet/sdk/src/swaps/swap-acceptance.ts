@@ -1,7 +1,8 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { sumOf } from "../payments/inputs.ts";
+import { requiredOutputsOf, sumOf } from "../payments/inputs.ts";
 import type { Intent } from "../payments/intent.ts";
 import { idOfSpending } from "../payments/terms.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
@@ -17,13 +18,19 @@ export function acceptanceIntent(
   const change = partial && { value: partial.maxFill - (fill ?? partial.maxFill), tokenId };
   const detail = `${gives.value} ${tokenId}`;
   return {
-    id: `${idOfSpending("swap", sciKeyImage(offer))} ${gives.value}`,
+    // A maker can offer one output several times, with different payees.
+    id: `${legacyIdOf(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
     terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value, recipients: [], detail },
     taken: { offer, change, tokenId },
     isSelectable: (output) => !isInRing(output, offer),
     // No memo can describe two tokens.
     memoBuilder: () => new EmptyMemoBuilder(),
   };
+}
+
+/** Returns the id under which release 9ddaf5b took an offer. */
+export function legacyIdOf(offer: SignedContingentInput, received: bigint): string {
+  return `${idOfSpending("swap", sciKeyImage(offer))} ${received}`;
 }
 
 /** Returns whether an output is a member of the offer's ring. A transaction that takes the offer cannot spend it. */

@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../error.ts";
 import { requiredOutputsOf } from "../payments/inputs.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -57,4 +58,29 @@ test("an offer is not taken if the block has its required output with another am
   );
   await using stranger = await walletOf(AccountKey.random(), ledger);
   expect(await stranger.swaps.inspect(bytes)).toMatchObject({ state: "cancelled" });
+});
+
+test("an offer is not expired before the wallet has synced all blocks that could take it", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const { bytes } = await wallet.swaps.offer(MOB, price);
+  const state = await ledger.networkState();
+  Object.assign(ledger, { heights: async () => state });
+  vi.spyOn(ledger, "networkState").mockResolvedValue({ ...state, blockCount: 100n });
+  expect(await wallet.swaps.inspect(bytes)).toMatchObject({ state: "open" });
+});
+
+test("accepting an offer does not submit the stored acceptance of another offer of the same output", async () => {
+  const [taker, payee] = [AccountKey.random(), AccountKey.random()];
+  await using device = await walletOf(maker, ledger);
+  await using otherDevice = await walletOf(maker, ledger);
+  const first = await device.swaps.offer(MOB, price);
+  const second = await otherDevice.swaps.offer(MOB, price, { payTo: payee.defaultSubaddress });
+  ledger.fund(taker.defaultSubaddress, [price.value], 1n);
+  await using wallet = await walletOf(taker, ledger);
+  vi.spyOn(ledger, "propose").mockRejectedValueOnce(
+    new SdkError("NodeUnavailable", "down", { data: { taken: "no" } }),
+  );
+  await expect(wallet.swaps.accept(first)).rejects.toMatchObject({ code: "NodeUnavailable" });
+  await (await wallet.swaps.accept(second)).confirmed(QUICKLY);
+  expect(await wallet.swaps.inspect(second.bytes)).toMatchObject({ state: "taken" });
 });

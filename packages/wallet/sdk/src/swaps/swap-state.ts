@@ -20,7 +20,9 @@ export async function offerStateOf(
   offer: SignedContingentInput,
   { tombstoneBlock }: SwapTerms,
 ): Promise<"open" | "taken" | "cancelled" | "expired"> {
-  const { blockCount, txOutCount, blockVersion } = await network.networkState();
+  // Consensus may be further ahead, but only these blocks are checked for the key image.
+  const { blockCount } = source.outputs;
+  const { txOutCount, blockVersion } = await network.networkState();
   const { txIn, txOutGlobalIndices } = offer;
   const isKnown = txOutGlobalIndices.every((index) => index < txOutCount);
   const members = isKnown ? await network.provenTxOuts(txOutGlobalIndices) : [];
@@ -33,8 +35,7 @@ export async function offerStateOf(
   // Taking the offer creates these outputs, so they are checked before its key image.
   const isBlocked = required.some(({ publicKey }) => source.outputs.blockOf(publicKey) !== undefined);
   const { ledger } = pipeline;
-  const spentIn =
-    own === undefined ? await ledger.lookup.spentIn(keyImage, source.outputs.blockCount) : own.spentIn;
+  const spentIn = own === undefined ? await ledger.lookup.spentIn(keyImage, blockCount) : own.spentIn;
   if (spentIn !== undefined) {
     if (tombstoneBlock !== undefined && tombstoneBlock <= spentIn) return "expired";
     const contents = await ledger.contentsOf(spentIn);

@@ -12,7 +12,7 @@ import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { WaitOptions } from "../payments/prepared-payment.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
-import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
+import { acceptanceIntent, legacyIdOf, shortByRing } from "./swap-acceptance.ts";
 import { signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
@@ -127,7 +127,18 @@ export class Swaps {
     // If this account took the offer, on any device, the pipeline returns that payment.
     if (state === "cancelled" || (state === "expired" && !pipeline.journal.open.has(intent.id)))
       throw unavailable(state);
-    return this.#telling(taken, terms, () => pay(intent, waiting)).catch((error: unknown) => {
+    const payOrFind = () =>
+      pay(intent, waiting).catch((error: unknown) => {
+        // Release 9ddaf5b may have taken this offer under its own id. The offer is spent, so this cannot pay again.
+        const isSpent = error instanceof SdkError && error.code === "SpentByAnotherPayment";
+        if (!isSpent) throw error;
+        return offerStateOf(this.#core, taken, terms).then((now) =>
+          now === "taken"
+            ? pay({ ...intent, id: legacyIdOf(taken, terms.gives.value) }, waiting)
+            : Promise.reject(error),
+        );
+      });
+    return this.#telling(taken, terms, payOrFind).catch((error: unknown) => {
       throw shortByRing(error, this.#core, taken, terms) ?? error;
     });
   }
