@@ -2,6 +2,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../command-context.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../environment.ts";
+import { requireOptionIf } from "../required-options.ts";
 import { userPath } from "../user-path.ts";
 import { allowedHostOption, allowedOriginOption } from "../wallet-service/allowed-callers.ts";
 import { networkInEnvironment } from "../wallet-service/network-in-environment.ts";
@@ -24,6 +25,11 @@ type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
 const MOBILECOIND_URI = "insecure-mobilecoind://127.0.0.1:4444/";
 
 /** Adds `mobilecoin wallet-service`, which replaces full-service and mobilecoind and accepts full-service's options and variables. */
+const networkOf = (given: WalletServiceOptions) =>
+  given.network ?? networkInEnvironment() ?? impliedNetwork(given);
+const lacksNetwork = (given: WalletServiceOptions) =>
+  networkOf(given) === undefined && given.offline !== true;
+
 export function addWalletServiceCommand(program: Command, { terminal }: CommandContext): void {
   const command = withEnvironment(program.command("wallet-service"), {
     "--network": "MC_WALLET_NETWORK",
@@ -141,14 +147,15 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
       warnAboutEnvFile(terminal);
       const conflict = conflictOf(given);
       if (conflict !== undefined) command.error(`error: ${conflict}`);
-      const network = given.network ?? networkInEnvironment() ?? impliedNetwork(given);
-      if (network === undefined && given.offline !== true) {
+      const network = networkOf(given);
+      if (lacksNetwork(given)) {
         command.error(
           "error: required option '--network <name>' not specified, and --chain-id is not main, test or local",
         );
       }
       return runWalletService(network === undefined ? given : { ...given, network }, terminal);
     });
+  requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
   // Falling back to a default for one of these would silently open another wallet or ledger.
   ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
   addWalletServiceKeepingCommands(command, terminal);

@@ -2,6 +2,7 @@ import { createServer } from "node:net";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command, Option } from "commander";
+import { isRequired } from "../required-options.ts";
 import { userPath } from "../user-path.ts";
 import { checkFile, checkFolder, checkTlsFiles } from "./check-files.ts";
 import { checkLedger } from "./check-ledger.ts";
@@ -18,7 +19,7 @@ export async function checkOptions(findings: Findings, server: Command): Promise
     const value: unknown = server.getOptionValue(option.attributeName());
     const name = option.long ?? option.flags;
     if (value === undefined) {
-      if (option.mandatory) {
+      if (isRequired(server, option)) {
         const variable = option.envVar === undefined ? "" : `, or set ${option.envVar}`;
         findings.problem(name, "it is missing", `add ${option.flags}${variable}: ${option.description}`);
       }
