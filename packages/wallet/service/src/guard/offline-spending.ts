@@ -1,16 +1,24 @@
-import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
-import { u64 } from "@mobilecoin-ts/documents";
+import { list, struct, u64 } from "@mobilecoin-ts/documents";
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
-import type { Amount } from "@mobilecoin-ts/transaction";
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
+import { milliseconds } from "../records/shapes.ts";
 import { StoredValue } from "../records/stored-value.ts";
 import type { AuditLog } from "./audit-log.ts";
-import { payoutOf } from "./payout.ts";
-import { dayOf } from "./payout-book.ts";
+import { hasSameTerms, payoutOf } from "./payout.ts";
+import { dayOf, EVERY_KEY } from "./payout-book.ts";
+import { type BlockRange, unloggedSpending } from "./unlogged-spending.ts";
 
 /** How often the block count is stored, in milliseconds. */
 const CHECKPOINT_INTERVAL_MS = 10_000;
+
+/** Blocks that were added while this store was not in use. */
+interface Gap extends BlockRange {
+  /** When the service noticed it, in milliseconds since the Unix epoch. */
+  readonly foundAt: number;
+}
+
+const gap = struct<Gap>({ from: ["from", u64], to: ["to", u64], foundAt: ["found_at", milliseconds] });
 
 interface Options {
   readonly engine: WalletEngine;
@@ -26,65 +34,64 @@ interface Options {
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;
-  /** The block count up to which the audit log accounts for all spending. */
+  /** The block count up to which every block was either witnessed or is in a stored gap. */
   readonly #checkpoint: StoredValue<bigint>;
+  readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
-  readonly #unwatch: () => void;
-  /** The first block that the store has not witnessed. It is undefined once those blocks are counted. */
-  #from: bigint | undefined;
-  /** The network's block count when the service first reached it. */
-  #to: bigint | undefined;
+  /** What each account could see of its outputs when its spending was last counted. */
+  readonly #counted = new WeakMap<ServiceAccount, string>();
+  /** The accounts that the store had at startup. */
+  readonly #restored: ReadonlySet<ServiceAccount>;
+  #unwatch = () => {};
+  #gaps: readonly Gap[] = [];
+  /** The start of the gap that ends at this startup, until the network's height is known. */
+  #openFrom: bigint | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
 
-  private constructor(options: Options, checkpoint: StoredValue<bigint>, from: bigint | undefined) {
+  private constructor(options: Options) {
+    const { records, accounts } = options.engine;
     this.#options = options;
-    this.#checkpoint = checkpoint;
-    this.#from = from;
-    this.#unwatch = options.engine.watch((event) => {
-      // A failure is reported to the next payment that has a limit, which repeats the work.
-      if (event.type === "blocks") this.#advance(event.blockCount).catch(() => {});
-    });
+    this.#checkpoint = new StoredValue(records, ["payout-limits", "block-count"], u64);
+    this.#storedGaps = new StoredValue(records, ["payout-limits", "gaps"], list(gap));
+    this.#restored = new Set(accounts);
   }
 
   static async open(options: Options): Promise<OfflineSpending> {
     const { engine, hasLimits } = options;
-    const checkpoint = new StoredValue(engine.records, ["payout-limits", "block-count"], u64);
-    // Stores of release 9ddaf5b have no checkpoint.
-    const lastPayment = engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex;
-    const from = hasLimits ? ((await checkpoint.get()) ?? lastPayment ?? 0n) : undefined;
-    return new OfflineSpending(options, checkpoint, from);
+    const spending = new OfflineSpending(options);
+    if (hasLimits) {
+      // Stores of release 9ddaf5b have no checkpoint.
+      const lastPayment = engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex;
+      spending.#openFrom = (await spending.#checkpoint.get()) ?? lastPayment ?? 0n;
+      spending.#gaps = (await spending.#storedGaps.get()) ?? [];
+    }
+    spending.#unwatch = engine.watch((event) => {
+      // A failure is reported to the next payment that has a limit, which repeats the work.
+      if (event.type === "blocks") spending.#advance(event.blockCount).catch(() => {});
+    });
+    return spending;
   }
 
   /**
-   * Adds the spending of the missed blocks to the audit log, unless that is already done.
+   * Brings the audit log up to date with the spending in today's gaps. An account is counted again if it has been imported, or
+   * if new addresses or key images have revealed more of its outputs.
    *
-   * @throws WalletServiceError `NotSynced` until the accounts have scanned those blocks; SdkError `NodeUnavailable`.
+   * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gaps; SdkError `NodeUnavailable`.
    */
-  async count(): Promise<void> {
-    if (this.#from === undefined) return;
-    const { engine, log } = this.#options;
-    await this.#queue.run(async () => {
-      const from = this.#from;
-      if (from === undefined) return;
-      this.#to ??= (await engine.networkState()).blockCount;
-      const to = this.#to;
-      const { accounts } = engine;
-      if (from < to && accounts.some(({ nextBlockIndex }) => nextBlockIndex < to)) {
-        const message = `limits can be checked once all accounts are synced to ${to} blocks; retry shortly`;
-        throw new WalletServiceError("NotSynced", message, { retryable: true });
+  count(): Promise<void> {
+    return this.#queue.run(async () => {
+      const { engine, clock } = this.#options;
+      await this.#closeGap();
+      const gaps = this.#gaps.filter(({ foundAt }) => dayOf(foundAt) === dayOf(clock.now()));
+      const end = gaps.at(-1)?.to;
+      if (end === undefined) return;
+      for (const account of engine.accounts) {
+        if (account.nextBlockIndex >= end) await this.#countAccount(account, gaps);
+        else if (this.#restored.has(account) && !this.#counted.has(account)) {
+          const message = `limits can be checked once all accounts are synced to ${end} blocks; retry shortly`;
+          throw new WalletServiceError("NotSynced", message, { retryable: true });
+        }
       }
-      for (const account of from < to ? accounts : []) {
-        const payees = this.#unloggedSpending(account, from, to)?.map((amount) => ({
-          to: undefined,
-          amount,
-        }));
-        if (payees === undefined) continue;
-        const request = { accountId: account.id, idempotencyKey: `blocks from ${from}` };
-        const payout = payoutOf(request, { payees, fee: { value: 0n, tokenId: 0n } });
-        await log.add({ by: "ledger", action: "outflow_found", payout });
-      }
-      await this.#checkpoint.update(() => to);
-      this.#from = undefined;
     });
   }
 
@@ -92,52 +99,44 @@ export class OfflineSpending implements Disposable {
     this.#unwatch();
   }
 
+  async #closeGap(): Promise<void> {
+    const from = this.#openFrom;
+    if (from === undefined) return;
+    const { engine, clock } = this.#options;
+    const { blockCount: to } = await engine.networkState();
+    const foundAt = clock.now();
+    const gaps = this.#gaps.filter((known) => dayOf(known.foundAt) === dayOf(foundAt) && known.from < from);
+    this.#gaps = await this.#storedGaps.update(() => (from < to ? [...gaps, { from, to, foundAt }] : gaps));
+    if (from < to) await this.#checkpoint.update(() => to);
+    this.#openFrom = undefined;
+  }
+
+  async #countAccount(account: ServiceAccount, gaps: readonly Gap[]): Promise<void> {
+    const { engine, log, clock } = this.#options;
+    const hidden = [...account.balances().values()]
+      .map(({ orphaned, unverified }) => [orphaned, unverified])
+      .join();
+    if (this.#counted.get(account) === hidden) return;
+    for (const range of gaps) {
+      const payees = unloggedSpending(engine, account, range, clock.now())?.map((amount) => ({
+        to: undefined,
+        amount,
+      }));
+      if (payees === undefined) continue;
+      const request = { accountId: account.id, idempotencyKey: `blocks from ${range.from}` };
+      const payout = payoutOf(request, { payees, fee: { value: 0n, tokenId: 0n } });
+      const known = log.payouts.counted(EVERY_KEY, payout);
+      if (known === undefined || !hasSameTerms(known, payout))
+        await log.add({ by: "ledger", action: "outflow_found", payout });
+    }
+    this.#counted.set(account, hidden);
+  }
+
   async #advance(blockCount: bigint): Promise<void> {
-    await this.count();
+    await this.#queue.run(() => this.#closeGap());
     const now = this.#options.clock.now();
     if (now - this.#storedAt < CHECKPOINT_INTERVAL_MS) return;
     this.#storedAt = now;
     await this.#checkpoint.update((stored = 0n) => (blockCount > stored ? blockCount : stored));
   }
-
-  /** Returns the inputs that no log explains, less their change, in today's blocks, by token. Returns undefined if there are no such inputs on any day. */
-  #unloggedSpending(account: ServiceAccount, from: bigint, to: bigint): readonly Amount[] | undefined {
-    const { engine, clock } = this.#options;
-    const logs = engine
-      .transactionLogs({ accountId: account.id })
-      .filter(({ status, inputs }) => status !== "failed" && inputs.length > 0);
-    const logged = new Set(logs.flatMap((log) => [...log.outputs, ...log.change]).map(({ txoId }) => txoId));
-    // An input is explained only by a transaction that landed. A held one may have lost it to a later payment.
-    const hasLanded = ({ outputs, change }: (typeof logs)[number]) =>
-      [...outputs, ...change].some(({ txoId }) => engine.txo({ id: txoId }).receivedBlockIndex !== undefined);
-    const landed = logs.filter((log) => log.status === "succeeded" || hasLanded(log));
-    const explained = new Set(landed.flatMap(({ inputs }) => inputs.map(({ txoId }) => txoId)));
-    const spent = account
-      .txos({ status: "spent" })
-      .filter(({ spentBlockIndex = to }) => from <= spentBlockIndex && spentBlockIndex < to)
-      .filter(({ id }) => !explained.has(id));
-    if (spent.length === 0) return undefined;
-    const totals = new Map<bigint, bigint>();
-    for (const [blockIndex = to, inputs] of Map.groupBy(spent, ({ spentBlockIndex }) => spentBlockIndex)) {
-      const received = account.txos({ minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex });
-      const time = received[0]?.receivedAt;
-      if (time !== undefined && dayOf(Number(time) * 1000) < dayOf(clock.now())) continue;
-      const sources = new Set(inputs.map(({ subaddressIndex }) => subaddressIndex));
-      const change = received.filter(
-        ({ id, subaddressIndex: index }) =>
-          index !== undefined &&
-          (index >= FIRST_RESERVED_SUBADDRESS || sources.has(index)) &&
-          !logged.has(id),
-      );
-      for (const tokenId of new Set(inputs.map(({ amount }) => amount.tokenId))) {
-        const value = sumOf(inputs, tokenId) - sumOf(change, tokenId);
-        if (value > 0n) totals.set(tokenId, (totals.get(tokenId) ?? 0n) + value);
-      }
-    }
-    return [...totals].map(([tokenId, value]) => ({ tokenId, value }));
-  }
-}
-
-function sumOf(txos: readonly { readonly amount: Amount }[], tokenId: bigint): bigint {
-  return txos.reduce((sum, { amount }) => (amount.tokenId === tokenId ? sum + amount.value : sum), 0n);
 }

@@ -2,6 +2,7 @@ import { AccountKey, burnAddress, type PublicAddress } from "@mobilecoin-ts/acco
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { memoryStore, SdkError, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ServiceOrder } from "../engine/engine.ts";
 import { submitTransaction } from "../engine/payments/submit-transaction.ts";
@@ -299,5 +300,43 @@ describe("a restricted key", () => {
     const account = await (await openService()).restricted({ dailyLimits: limit(5n * MOB) });
     const hidden = order(MOB, { idempotencyKey: `claimGift ${"0".repeat(64)}` });
     await expect(account.pay(hidden)).rejects.toMatchObject({ code: "InvalidArgument" });
+  });
+});
+
+describe("after a restore, a daily limit", () => {
+  const exceeded = { code: "LimitExceeded" };
+
+  test("counts spending from an address that is assigned again later", async () => {
+    const store = memoryStore();
+    const original = await openService(store);
+    const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
+    const backup = await copyOf(store);
+    const { address, subaddressIndex: spendSubaddress } = await original.account.assignAddress();
+    network.fund(address, [9n * MOB]);
+    await original.paid(
+      (await (await original.accountOf(secret)).pay(order(4n * MOB, { spendSubaddress }))).id,
+    );
+    await original.close();
+
+    const restored = await openService(backup);
+    const account = await restored.accountOf(secret);
+    await account.pay(order(1n));
+    await restored.account.assignAddress();
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
+  });
+
+  test("does not mistake a deposit in the block of a withdrawal for its change", async () => {
+    const store = memoryStore();
+    const original = await openService(store);
+    const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
+    const backup = await copyOf(store);
+    const { tx } = await original.account.build(order(4n * MOB));
+    await original.close();
+    const elsewhere = ledgerOfStrangers(0);
+    elsewhere.fund(accountKey.defaultSubaddress, [6n * MOB]);
+    network.append([...tx!.prefix.outputs, elsewhere.newest], keyImagesOf(tx!.signature));
+
+    const account = await (await openService(backup)).accountOf(secret);
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
   });
 });

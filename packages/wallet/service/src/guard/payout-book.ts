@@ -12,7 +12,7 @@ const APPROVAL_MS = DAY_MS;
 export const MEMORY_MS = 2 * DAY_MS;
 
 /** Stands for all API keys in the sums, for spending that cannot be attributed to one. */
-const EVERY_KEY = "*";
+export const EVERY_KEY = "*";
 
 export interface CountedPayout {
   readonly by: string;
