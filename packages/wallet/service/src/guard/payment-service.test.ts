@@ -5,6 +5,7 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ServiceOrder } from "../engine/engine.ts";
+import { LedgerLookups } from "../engine/ledger/ledger-lookups.ts";
 import { submitTransaction } from "../engine/payments/submit-transaction.ts";
 import { openGuarded } from "../open-guarded.ts";
 import { printableAddress } from "../records/shapes.ts";
@@ -339,4 +340,18 @@ describe("after a restore, a daily limit", () => {
     const account = await (await openService(backup)).accountOf(secret);
     await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
   });
+});
+
+test("a log is corrected after a restore even if the ledger is unreadable at first", async () => {
+  const store = memoryStore();
+  const original = await openService(store);
+  const withdrawal = order(MOB, { idempotencyKey: "1" });
+  const { log } = await original.account.build(withdrawal);
+  const backup = await copyOf(store);
+  await original.paid((await original.account.pay({ ...withdrawal, fee: mob(2n * FEE) })).id);
+  await original.close();
+  const block = vi.spyOn(LedgerLookups.prototype, "block").mockRejectedValueOnce(new Error("unreachable"));
+  onTestFinished(() => block.mockRestore());
+  await (await openService(backup)).paid(log.id);
+  expect(block).toHaveBeenCalledTimes(2);
 });

@@ -51,6 +51,8 @@ export class AccountWallet {
   #lookups = 0;
   /** What callers say of payments that are being made, by idempotency key. */
   readonly #comments = new Map<string, string>();
+  /** The payments whose logs are out of date because the ledger or the journal could not be read. */
+  readonly #outdated = new Set<string>();
 
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet) {
     this.owner = owner;
@@ -88,7 +90,7 @@ export class AccountWallet {
 
   /** Whether a sync can find outputs even without a new block, as it can over Fog after subaddresses were added. */
   get needsSync(): boolean {
-    return this.#needsSync;
+    return this.#needsSync || this.#outdated.size > 0;
   }
 
   /** Tracks these subaddresses, and finds earlier payments to them by the next sync. */
@@ -105,6 +107,7 @@ export class AccountWallet {
       const lookups = this.#lookups;
       await this.wallet.catchUp({ signal: this.#closing.signal });
       this.#needsSync = this.#lookups !== lookups;
+      for (const id of [...this.#outdated]) await this.#relog(id).catch(this.#context.onFailure);
     });
   }
 
@@ -115,7 +118,13 @@ export class AccountWallet {
     const blockCount = max(heights().network, this.blockCount);
     return this.#notes.run(async () => {
       const known = logs.ofPayment(this.owner.id, payment.id);
-      const now = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
+      const now = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built).catch(
+        (error: unknown) => {
+          this.#outdated.add(payment.id);
+          throw error;
+        },
+      );
+      this.#outdated.delete(payment.id);
       const isSubmitted = now.status === "pending" || now.status === "succeeded";
       // Whom a transaction pays that another program has built only its log tells.
       const isBuiltHere = built !== undefined && payment.purpose !== "adopted";
@@ -172,8 +181,14 @@ export class AccountWallet {
   async #logged(payment: Payment): Promise<LogRecord> {
     await this.#notes.run(async () => {});
     const find = () => this.#context.logs.ofPayment(this.owner.id, payment.id);
-    if (find() === undefined) await this.note(payment, await this.wallet.transaction(payment.id));
+    if (find() === undefined || this.#outdated.has(payment.id)) await this.#relog(payment.id);
     return find()!;
+  }
+
+  /** Rewrites a payment's log from the journal. */
+  async #relog(id: string): Promise<void> {
+    const payment = await this.wallet.payment(id);
+    if (payment !== undefined) await this.note(payment, await this.wallet.transaction(id));
   }
 
   async close(): Promise<void> {
@@ -189,8 +204,9 @@ export class AccountWallet {
     for (const { accountId, idempotencyKey, status } of this.#context.logs.all) {
       const hasEnded = status === "succeeded" || status === "failed";
       if (accountId !== this.owner.id || hasEnded || open.has(idempotencyKey)) continue;
-      const payment = await this.wallet.payment(idempotencyKey);
-      if (payment !== undefined) await this.note(payment, await this.wallet.transaction(payment.id));
+      await this.#relog(idempotencyKey).catch((error: unknown) => {
+        if (!this.#outdated.has(idempotencyKey)) throw error;
+      });
     }
     await this.#notes.run(async () => {});
   }
