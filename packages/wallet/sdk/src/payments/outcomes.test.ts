@@ -180,3 +180,29 @@ test("a gift that was claimed to one subaddress is not reported as paid to anoth
     code: "GiftUnavailable",
   });
 });
+
+test("an accepted payment is still submitted if its rebuilt transaction reaches no node at first", async () => {
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+  ledger.fates.push("forgotten");
+  await using wallet = await walletOf(shop, ledger);
+  const payment = await wallet.pay(invoice, { idempotencyKey: "order-1" });
+  const unreached = new SdkError("NodeUnavailable", "down", { retryable: true, data: { taken: "no" } });
+  const propose = vi.spyOn(ledger, "propose").mockRejectedValueOnce(unreached);
+  ledger.append([], payment.keyImages);
+  await vi.waitFor(() => expect(propose).toHaveBeenCalled(), 10_000);
+  expect(await payment.confirmed({ signal: AbortSignal.timeout(10_000) })).toBe(4n);
+});
+
+test("another process's rejection is not forgotten when a later submission reaches no node", async () => {
+  const store = memoryStore();
+  await using first = await walletOf(shop, ledger, store);
+  await first.prepare(invoice, key);
+  await using second = await walletOf(shop, ledger, store);
+  ledger.fates.push("rejected");
+  await expect(first.submit("order-1")).rejects.toMatchObject({ code: "Rejected" });
+  vi.spyOn(ledger, "propose").mockRejectedValueOnce(
+    new SdkError("NodeUnavailable", "down", { data: { taken: "no" } }),
+  );
+  await expect(second.submit("order-1")).rejects.toMatchObject({ code: "NodeUnavailable" });
+  expect((await second.payment("order-1"))?.status.state).toBe("refused");
+});

@@ -127,6 +127,8 @@ export class Pipeline {
 
   /** Proposes the stored transaction of a payment as it is. Resolves like `pay`. */
   async submit(id: string, waiting: WaitOptions): Promise<PaymentRecord> {
+    // Another process may have recorded a rejection, which this submission must not erase.
+    if (this.tracker.find(id) === undefined) await this.journal.find(id);
     const running = this.tracker.find(id);
     const submission = running ?? this.tracker.submission(id, "submit");
     await this.tracker.accepted(submission, waiting);

@@ -292,7 +292,8 @@ export class Submission {
 
   /** Fails with `error` if no node is known to have taken the payment. The journal decides whether that is allowed. */
   async #withdraw(error: unknown, rejectedId?: string): Promise<void> {
-    if (this.#mayBeTaken || this.hasEnded || !this.#isOriginator) return;
+    // After an acceptance, the caller has returned and would not learn of the failure.
+    if (this.#mayBeTaken || this.isAccepted || this.hasEnded || !this.#isOriginator) return;
     // Without a key, the caller's retry would be a second payment if the rejecting node forwarded the transaction.
     const isRetryUnsafe = this.intent?.hasGeneratedId === true && this.#rejection !== undefined;
     if (isRetryUnsafe && error instanceof CodedError && error.retryable) return;
