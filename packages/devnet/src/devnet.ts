@@ -28,6 +28,7 @@ import {
 import type { NodeFaults } from "./node-faults.ts";
 import { removeNodeFile, requireFree, takeNodeFile } from "./node-file.ts";
 import { type NodeStatus, stoppedStatus } from "./node-host.ts";
+import { isPortTaken } from "./ports.ts";
 import { noFog, runCommand } from "./run-command.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import { type Standing, standingsOf } from "./standing.ts";
@@ -35,6 +36,8 @@ import { startNodes } from "./start-nodes.ts";
 import { readTokens, writeMinimumFee } from "./tokens-file.ts";
 import { writeTrustedEnclave } from "./trusted-enclave.ts";
 import { openWalletService } from "./wallet-service.ts";
+
+const START_ATTEMPTS = 3;
 
 export interface DevnetOptions {
   /** Of a network that is made now; one that exists keeps its own. */
@@ -112,7 +115,17 @@ export class Devnet implements AsyncDisposable {
    * with the reason of a node that does not start. Nothing runs then, and the folder is free.
    */
   static start(dataDir: string, options: DevnetOptions = {}): Promise<Devnet> {
-    return usingFolder(dataDir, () => Devnet.#start(dataDir, options));
+    return usingFolder(dataDir, async () => {
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return await Devnet.#start(dataDir, options);
+        } catch (error) {
+          // Networks that start at the same time can choose the same port. The next attempt moves to a free one.
+          const isRace = isPortTaken(error) && !(error instanceof DevnetError && error.code === "PortTaken");
+          if (!isRace || attempt === START_ATTEMPTS) throw error;
+        }
+      }
+    });
   }
 
   static async #start(dataDir: string, options: DevnetOptions): Promise<Devnet> {
