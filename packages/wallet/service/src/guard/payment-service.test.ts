@@ -355,3 +355,32 @@ test("a log is corrected after a restore even if the ledger is unreadable at fir
   await (await openService(backup)).paid(log.id);
   expect(block).toHaveBeenCalledTimes(2);
 });
+
+test("a retry is checked against the key's current settings", async () => {
+  const service = await openService();
+  const secret = await service.newKey({ allowedAddresses: [printableAddress(customer)] });
+  const pay = async () => (await service.accountOf(secret)).pay(order(MOB, { idempotencyKey: "1" }));
+  network.fates.push("rejected");
+  await expect(pay()).rejects.toMatchObject({ code: "Rejected" });
+  const key = service.guard.keys[0]!;
+  await service.guard.changeKey(key, key.id, { ...key, allowedAddresses: [] });
+  await expect(pay()).rejects.toMatchObject({ code: "PayeeNotAllowed" });
+});
+
+test.each(["here", "elsewhere"])(
+  "a saved proposal is not failed if its key pays the same output %s",
+  async (where) => {
+    const [before, restored] = [await openService(), await openService()];
+    const withdrawal = order(MOB, { idempotencyKey: "1" });
+    const { tx, outputs: payees, log } = await before.account.build(withdrawal);
+    network.fates.push("rejected");
+    await expect(submitTransaction(restored.engine, { tx: tx!, payees })).rejects.toMatchObject({
+      code: "Rejected",
+    });
+    await (where === "here" ? restored : before).account.pay({ ...withdrawal, fee: mob(2n * FEE) });
+    const isOpen = ({ status }: { status: string }) => status === "signed" || status === "pending";
+    await eventually(() => expect(restored.engine.transactionLogs().filter(isOpen)).toEqual([]));
+    expect(restored.engine.transactionLog(log.id).status).toBe("succeeded");
+    expect(restored.engine.transactionLogs({ status: "succeeded" })).toHaveLength(1);
+  },
+);

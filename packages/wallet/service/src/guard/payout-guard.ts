@@ -63,10 +63,12 @@ export class PayoutGuard {
       await this.#decisions.run(async () => {
         const wanted = payoutOf(request, outflow);
         const counted = this.#log.payouts.counted(key.id, { ...wanted, idempotencyKey });
-        if (counted !== undefined && isAtMost(wanted, counted)) {
-          if (hasSameTerms(counted, request.isStored ? withDetailsOf(counted, wanted) : wanted)) return;
-        }
-        await this.#allow(key, wanted, idempotencyKey, minimumFees);
+        const terms = counted !== undefined && request.isStored ? withDetailsOf(counted, wanted) : wanted;
+        // The key's settings may have changed since the payment was counted.
+        if (minimumFees !== undefined)
+          await this.#requireRules(key, { ...wanted, idempotencyKey }, minimumFees);
+        if (counted !== undefined && isAtMost(wanted, counted) && hasSameTerms(counted, terms)) return;
+        await this.#allow(key, wanted, idempotencyKey);
         isFirstCount ||= counted === undefined;
       });
     };
@@ -138,15 +140,8 @@ export class PayoutGuard {
     });
   }
 
-  /** @param minimumFees Undefined for a key without payout rules. */
-  async #allow(
-    key: ApiKey,
-    wanted: Payout,
-    idempotencyKey: string,
-    minimumFees: Fees | undefined,
-  ): Promise<void> {
+  async #allow(key: ApiKey, wanted: Payout, idempotencyKey: string): Promise<void> {
     const payout = { ...wanted, idempotencyKey };
-    if (minimumFees !== undefined) await this.#requireRules(key, payout, minimumFees);
     const approval = needsApproval(key, wanted) ? await this.#requireApproval(key, wanted) : undefined;
     await this.#log.add({ by: key.id, action: "payout_allowed", payout, approval: approval?.id });
   }

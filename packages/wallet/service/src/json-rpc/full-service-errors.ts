@@ -44,6 +44,11 @@ const GIFT_PENDING = {
   details: "Cannot claim a gift code which has not yet landed in the ledger",
 };
 
+const FRAGMENTED: FullServiceError = {
+  serverError: "InsufficientFundsFragmentedTxos",
+  details: "Txos are too fragmented to construct a transaction with MAX_INPUTS.\nPlease combine txos.",
+};
+
 function insufficientFunds({ tokenId, available, fee, required }: ErrorData): FullServiceError {
   if (typeof available !== "bigint" || typeof fee !== "bigint")
     return variant("InsufficientFunds", "Insufficient Funds");
@@ -53,6 +58,7 @@ function insufficientFunds({ tokenId, available, fee, required }: ErrorData): Fu
       details: `No unspent Txos of token id ${tokenId} in wallet`,
     };
   }
+  if (typeof required === "bigint" && available >= required) return FRAGMENTED;
   const spendable = available - fee;
   return variant(
     "InsufficientFundsUnderMaxSpendable",
@@ -94,13 +100,7 @@ export function fullServiceErrorOf({
     case "InsufficientFunds":
       return builder(walletDb(insufficientFunds(data)));
     case "WouldNeedDefragmentation":
-      return builder(
-        walletDb({
-          serverError: "InsufficientFundsFragmentedTxos",
-          details:
-            "Txos are too fragmented to construct a transaction with MAX_INPUTS.\nPlease combine txos.",
-        }),
-      );
+      return builder(walletDb(FRAGMENTED));
     case "SpendSubaddressRequired":
       return builder(
         variant(

@@ -93,3 +93,15 @@ test("payments with tx_private_key use different inputs, and a repeated one is n
   await expect(client.sendPayment(payments[0]!)).rejects.toThrow("do not pay it again");
   expect(engine.transactionLogs()).toHaveLength(2);
 });
+
+test("funds that cover a payment only in more than 16 outputs are reported as fragmented", async () => {
+  const { client, engine, network, sender } = await openDaemon();
+  network.fund(shop.subaddress(3n), Array<bigint>(20).fill(MOB));
+  await synced(engine, network);
+  const payment = client.sendPayment({
+    ...sender,
+    senderSubaddress: 3n,
+    outlayList: outlays(20n * MOB - FEE),
+  });
+  await expect(payment).rejects.toThrow("Insufficient funds due to UTXO fragmentation");
+});

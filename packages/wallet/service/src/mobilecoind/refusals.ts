@@ -52,6 +52,11 @@ export const statuses: Interceptor = (next) => async (request) => {
     const status = STATUSES[code];
     if (status !== undefined) throw new ConnectError(message, status);
     if (data.result === OUTPUT_EXISTS) throw outlayExists();
-    throw failed(code === "Rejected" ? String(data.result) : (REFERENCE_NAMES[code] ?? code), message);
+    // The SDK reports insufficient funds if the merges that a payment needs would cost too much.
+    const { available, required } = data;
+    const isFragmented =
+      typeof available === "bigint" && typeof required === "bigint" && available >= required;
+    const name = REFERENCE_NAMES[isFragmented ? "WouldNeedDefragmentation" : code] ?? code;
+    throw failed(code === "Rejected" ? String(data.result) : name, message);
   }
 };

@@ -7,6 +7,7 @@ import type { EngineHeights, TransactionLog } from "../engine.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import { type BuiltPayment, logOfPayment, spentBy } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
+import { paidOtherwiseIn } from "../logs/paid-otherwise.ts";
 import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import { AccountTxos, type OwnTxo } from "./account-txos.ts";
@@ -47,6 +48,8 @@ export class AccountWallet {
   readonly #syncs = new TaskQueue();
   readonly #closing = new AbortController();
   #needsSync = true;
+  /** The block count at the end of the last `sync`. */
+  #settledCount: BlockCount | undefined;
   /** Counts calls of `lookAt`, so that a sync notices one that happens while it runs. */
   #lookups = 0;
   /** What callers say of payments that are being made, by idempotency key. */
@@ -90,7 +93,8 @@ export class AccountWallet {
 
   /** Whether a sync can find outputs even without a new block, as it can over Fog after subaddresses were added. */
   get needsSync(): boolean {
-    return this.#needsSync || this.#outdated.size > 0;
+    // A payment syncs the wallet too, but settles only itself.
+    return this.#needsSync || this.#outdated.size > 0 || this.#settledCount !== this.blockCount;
   }
 
   /** Tracks these subaddresses, and finds earlier payments to them by the next sync. */
@@ -105,7 +109,7 @@ export class AccountWallet {
     return this.#syncs.run(async () => {
       if (this.#closing.signal.aborted) return;
       const lookups = this.#lookups;
-      await this.wallet.catchUp({ signal: this.#closing.signal });
+      this.#settledCount = await this.wallet.catchUp({ signal: this.#closing.signal });
       this.#needsSync = this.#lookups !== lookups;
       for (const id of [...this.#outdated]) await this.#relog(id).catch(this.#context.onFailure);
     });
@@ -118,12 +122,16 @@ export class AccountWallet {
     const blockCount = max(heights().network, this.blockCount);
     return this.#notes.run(async () => {
       const known = logs.ofPayment(this.owner.id, payment.id);
-      const now = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built).catch(
-        (error: unknown) => {
-          this.#outdated.add(payment.id);
-          throw error;
-        },
-      );
+      const read = async () => {
+        const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
+        const isLost = payment.purpose === "adopted" && log.status === "failed" && known !== undefined;
+        const finalizedBlockIndex = isLost ? await paidOtherwiseIn(ledger, known) : undefined;
+        return finalizedBlockIndex === undefined ? log : { ...log, status: "succeeded", finalizedBlockIndex };
+      };
+      const now = await read().catch((error: unknown) => {
+        this.#outdated.add(payment.id);
+        throw error;
+      });
       this.#outdated.delete(payment.id);
       const isSubmitted = now.status === "pending" || now.status === "succeeded";
       // Whom a transaction pays that another program has built only its log tells.

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LogFilter, LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { isKeyOfClaim } from "../payments/payment-ids.ts";
+import { hashInKey, isKeyOfClaim, isKeyOfTransaction } from "../payments/payment-ids.ts";
 import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
 import { type LogOutput, type LogRecord, logRecordCodec } from "./log-record.ts";
 
@@ -53,13 +53,21 @@ export class TransactionLogs {
   /** Adds a log, or puts it in the place of that of the same payment; resolves when that is stored. */
   async put(log: LogRecord): Promise<void> {
     const known = this.#byKey.get(keyOf(log.accountId, log.idempotencyKey));
-    if (known === undefined) this.#index(log, this.#table.add(log));
-    else {
-      this.#forget(this.#table.rows[known], known);
-      this.#table.set(known, log);
-      this.#index(log, known);
+    const holder = this.#byId.get(log.id);
+    const other = holder === known ? undefined : this.#at(holder);
+    // An id is a payee's output key. A registered transaction yields it to the payment that can create that output again.
+    if (holder !== undefined && other !== undefined && isKeyOfTransaction(other.idempotencyKey)) {
+      this.#replace(holder, { ...other, id: hashInKey(other.idempotencyKey) });
     }
+    if (known === undefined) this.#index(log, this.#table.add(log));
+    else this.#replace(known, log);
     await this.#table.flush();
+  }
+
+  #replace(position: number, log: LogRecord): void {
+    this.#forget(this.#table.rows[position], position);
+    this.#table.set(position, log);
+    this.#index(log, position);
   }
 
   /** Adds the logs of payments that have none; gives those. */

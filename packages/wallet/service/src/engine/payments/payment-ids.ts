@@ -24,3 +24,8 @@ export function keyOfClaim(keyImage: Uint8Array): string {
 export function isKeyOfClaim(key: string): boolean {
   return /^claimGift [0-9a-f]{64}$/.test(key);
 }
+
+/** Returns the transaction hash, in hex, in a result of `keyOfTransaction`. */
+export function hashInKey(key: string): string {
+  return key.slice(-64);
+}
