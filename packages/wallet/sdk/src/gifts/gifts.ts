@@ -126,14 +126,18 @@ export class Gifts {
     if (gift === undefined) throw unavailable("pending");
     const intent = sweepIntent("claimGift", gift, () => new GiftCodeSenderMemoBuilder(note));
     if (subaddress !== undefined) this.#core.source.lookAt(subaddress);
-    const payment = await this.#take(
-      { ...intent, terms: { ...intent.terms, changeSubaddress: subaddress } },
-      code,
-      waiting,
-    );
-    // An earlier claim of this account may have named another subaddress.
-    if (subaddress !== undefined && payment.changeSubaddress !== subaddress) throw unavailable("claimed");
-    return payment;
+    try {
+      return await this.#take(
+        { ...intent, terms: { ...intent.terms, changeSubaddress: subaddress } },
+        code,
+        waiting,
+      );
+    } catch (cause) {
+      if (!(cause instanceof SdkError && cause.code === "IdempotencyKeyReused")) throw cause;
+      const message =
+        "this account has already started to claim the gift to another subaddress; repeat that claim to learn its outcome";
+      throw new SdkError("GiftUnavailable", message, { data: { state: "claimed" }, cause });
+    }
   }
 
   /** Takes back a gift that the account made and nobody has taken. Throws as `claim`. */

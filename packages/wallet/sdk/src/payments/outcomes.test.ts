@@ -206,3 +206,20 @@ test("another process's rejection is not forgotten when a later submission reach
   await expect(second.submit("order-1")).rejects.toMatchObject({ code: "NodeUnavailable" });
   expect((await second.payment("order-1"))?.status.state).toBe("refused");
 });
+
+test("of two concurrent claims on one store, only the one whose subaddress is paid succeeds", async () => {
+  await using giver = await walletOf(shop, ledger);
+  const { code } = await giver.gifts.create(MOB, QUICKLY);
+  const [account, store] = [AccountKey.random(), memoryStore()];
+  await using first = await walletOf(account, ledger, store);
+  await using second = await walletOf(account, ledger, store);
+  ledger.fate = "forgotten";
+  const claims = await Promise.allSettled([
+    first.gifts.claim(code, { subaddress: 5n }),
+    second.gifts.claim(code, { subaddress: 7n }),
+  ]);
+  expect(claims.filter(({ status }) => status === "rejected")).toMatchObject([
+    { reason: { code: "GiftUnavailable" } },
+  ]);
+  expect(ledger.proposed).toHaveLength(1);
+});

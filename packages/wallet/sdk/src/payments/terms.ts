@@ -107,7 +107,10 @@ export function canonicalTerms(terms: PaymentTerms): string {
   const { purpose, tokenId, amount, detail } = terms;
   const details =
     purpose === "pay" ? payeesOf(terms).map(canonicalLeg).sort() : purpose === "swap" ? [detail] : [];
-  return [purpose, tokenId, amount, ...details].join(",");
+  // The subaddress of a claim is its payee.
+  const payee =
+    purpose === "claimGift" && terms.changeSubaddress !== undefined ? [terms.changeSubaddress] : [];
+  return [purpose, tokenId, amount, ...details, ...payee].join(",");
 }
 
 function keysOf({ viewPublicKey, spendPublicKey }: PublicAddress): string {
