@@ -221,5 +221,6 @@ test("of two concurrent claims on one store, only the one whose subaddress is pa
   expect(claims.filter(({ status }) => status === "rejected")).toMatchObject([
     { reason: { code: "GiftUnavailable" } },
   ]);
-  expect(ledger.proposed).toHaveLength(1);
+  // The first proposal funded the gift.
+  expect(ledger.proposed).toHaveLength(2);
 });

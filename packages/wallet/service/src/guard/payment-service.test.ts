@@ -381,6 +381,9 @@ test.each(["here", "elsewhere"])(
     const isOpen = ({ status }: { status: string }) => status === "signed" || status === "pending";
     await eventually(() => expect(restored.engine.transactionLogs().filter(isOpen)).toEqual([]));
     expect(restored.engine.transactionLog(log.id).status).toBe("succeeded");
-    expect(restored.engine.transactionLogs({ status: "succeeded" })).toHaveLength(1);
+    expect(restored.engine.transactionLogs()).toMatchObject([{ status: "succeeded" }]);
+    expect(await submitTransaction(restored.engine, { tx: tx!, payees })).toMatchObject({
+      status: "succeeded",
+    });
   },
 );

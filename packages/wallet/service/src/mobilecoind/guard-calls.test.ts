@@ -1,5 +1,5 @@
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { openGuarded } from "../open-guarded.ts";
 import { eventually } from "../testing/eventually.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
@@ -104,4 +104,14 @@ test("funds that cover a payment only in more than 16 outputs are reported as fr
     outlayList: outlays(20n * MOB - FEE),
   });
   await expect(payment).rejects.toThrow("Insufficient funds due to UTXO fragmentation");
+});
+
+test("a retry with tx_private_key after a rejection is logged and counted once", async () => {
+  const { client, engine, network, sender } = await openDaemon();
+  const outlayList = outlays(MOB).map((outlay) => ({ ...outlay, txPrivateKey: new Uint8Array(32).fill(1) }));
+  network.fates.push("rejected");
+  await expect(client.sendPayment({ ...sender, outlayList })).rejects.toThrow("InvalidRangeProof");
+  await client.sendPayment({ ...sender, outlayList });
+  await vi.waitFor(() => expect(engine.transactionLogs()).toMatchObject([{ status: "succeeded" }]), 5_000);
+  expect(engine.accounts[0]?.balances().get(0n)?.secreted).toBe(MOB);
 });

@@ -1,4 +1,5 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
@@ -56,6 +57,8 @@ export class AccountWallet {
   readonly #comments = new Map<string, string>();
   /** The payments whose logs are out of date because the ledger or the journal could not be read. */
   readonly #outdated = new Set<string>();
+  /** The public keys, in hex, of the paid outputs that have been counted. Several logs can share an output. */
+  readonly #secreted = new Set<string>();
 
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet) {
     this.owner = owner;
@@ -221,7 +224,11 @@ export class AccountWallet {
 
   #count({ status, outputs }: LogRecord): void {
     if (status !== "succeeded") return;
-    for (const output of outputs) if (!output.isOwn) this.txos.countSecreted(output, "add");
+    for (const output of outputs) {
+      const publicKey = bytesToHex(output.txOut.publicKey);
+      if (!output.isOwn && !this.#secreted.has(publicKey)) this.txos.countSecreted(output, "add");
+      this.#secreted.add(publicKey);
+    }
   }
 }
 

@@ -34,7 +34,20 @@ export class TransactionLogs {
   }
 
   find(id: string): LogRecord | undefined {
-    return this.#at(this.#byId.get(id));
+    const log = this.#at(this.#byId.get(id));
+    return log && (this.#supersededBy(log) ?? log);
+  }
+
+  /** Several transactions can have the same payee outputs. Once those are paid, the log that is named after them stands for all. */
+  #supersededBy({ id, idempotencyKey, outputs }: LogRecord): LogRecord | undefined {
+    if (!isKeyOfTransaction(idempotencyKey) || id !== hashInKey(idempotencyKey)) return undefined;
+    const named = outputs.map(({ txOut }) => this.#at(this.#byId.get(bytesToHex(txOut.publicKey))));
+    const paid = (other: LogRecord) => other.outputs.map(({ txOut }) => bytesToHex(txOut.publicKey));
+    return named.find(
+      (other) =>
+        other?.status === "succeeded" &&
+        outputs.every(({ txOut }) => paid(other).includes(bytesToHex(txOut.publicKey))),
+    );
   }
 
   ofPayment(accountId: string, idempotencyKey: string): LogRecord | undefined {
@@ -108,6 +121,7 @@ export class TransactionLogs {
     for (const log of this.#candidates(filter)) {
       if (accountId !== undefined && log.accountId !== accountId) continue;
       if (status !== undefined && log.status !== status) continue;
+      if (idempotencyKey === undefined && this.#supersededBy(log) !== undefined) continue;
       // Clients show every listed log as money sent, so a gift claim appears only as a received output, as in full-service.
       if (
         idempotencyKey === undefined

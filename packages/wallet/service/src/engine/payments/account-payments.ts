@@ -59,7 +59,10 @@ export class AccountPayments {
   }
 
   async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
-    const { idempotencyKey, status } = this.#log(logId);
+    const log = this.#log(logId);
+    const { idempotencyKey, status } = log;
+    // Another transaction may have paid a registered one's outputs, which the SDK does not know.
+    if (status === "succeeded" && isKeyOfTransaction(idempotencyKey)) return transactionLogOf(log);
     if (status === "failed") {
       throw new WalletServiceError(
         "TransactionFailed",
