@@ -387,3 +387,20 @@ test.each(["here", "elsewhere"])(
     });
   },
 );
+
+test("a log is not failed while a saved proposal with the same payee output can still land", async () => {
+  const [before, restored] = [await openService(), await openService()];
+  const withdrawal = order(MOB, { idempotencyKey: "1" });
+  const { tx, outputs: payees, log } = await before.account.build(withdrawal);
+  network.fate = "forgotten";
+  await submitTransaction(restored.engine, { tx: tx!, payees });
+  await restored.account.build({ ...withdrawal, tombstoneBlock: 3n });
+  network.append([]);
+  const own = { accountId: log.accountId, idempotencyKey: "1" };
+  await eventually(() => expect(restored.engine.transactionLogs(own)).toMatchObject([{ status: "failed" }]));
+  expect(restored.engine.transactionLog(log.id).status).toBe("pending");
+  expect(await submitTransaction(restored.engine, { tx: tx!, payees })).toMatchObject({ id: log.id });
+  network.append(tx!.prefix.outputs, keyImagesOf(tx!.signature));
+  await restored.paid(log.id);
+  expect(restored.engine.transactionLogs()).toMatchObject([{ id: log.id, status: "succeeded" }]);
+});

@@ -11,6 +11,8 @@ export interface MadeOutput {
   readonly output: LogOutput;
 }
 
+const PROGRESS: readonly string[] = ["failed", "built", "signed", "pending", "succeeded"];
+
 /** The transactions of all accounts. */
 export class TransactionLogs {
   readonly #table: PagedTable<LogRecord>;
@@ -21,6 +23,8 @@ export class TransactionLogs {
   readonly #submitted: number[] = [];
   readonly #unsubmitted = new Set<number>();
   readonly #pending = new Set<number>();
+  /** The positions of the logs that are named by their hash because another has their id, by their output keys. */
+  readonly #duplicates = new Map<string, Set<number>>();
   /** By the ids and, in hex, public keys of the outputs. */
   readonly #made = new Map<string, MadeOutput>();
 
@@ -33,21 +37,33 @@ export class TransactionLogs {
     return new TransactionLogs(await PagedTable.open(records, "transaction logs", logRecordCodec));
   }
 
+  /** Returns the log that callers see: of all transactions with the same payee outputs, the one that got furthest. */
   find(id: string): LogRecord | undefined {
-    const log = this.#at(this.#byId.get(id));
-    return log && (this.#supersededBy(log) ?? log);
+    const log = this.stored(id);
+    const group = log && this.#groupOf(log);
+    return group === undefined ? log : { ...group.leader, id: group.id };
   }
 
-  /** Several transactions can have the same payee outputs. Once those are paid, the log that is named after them stands for all. */
-  #supersededBy({ id, idempotencyKey, outputs }: LogRecord): LogRecord | undefined {
-    if (!isKeyOfTransaction(idempotencyKey) || id !== hashInKey(idempotencyKey)) return undefined;
-    const named = outputs.map(({ txOut }) => this.#at(this.#byId.get(bytesToHex(txOut.publicKey))));
-    const paid = (other: LogRecord) => other.outputs.map(({ txOut }) => bytesToHex(txOut.publicKey));
-    return named.find(
-      (other) =>
-        other?.status === "succeeded" &&
-        outputs.every(({ txOut }) => paid(other).includes(bytesToHex(txOut.publicKey))),
+  /** Returns the log of one particular transaction. */
+  stored(id: string): LogRecord | undefined {
+    return this.#at(this.#byId.get(id));
+  }
+
+  /** Returns undefined unless other logs have the same payee outputs. The group has the id that is named after those. */
+  #groupOf(log: LogRecord): { readonly id: string; readonly leader: LogRecord } | undefined {
+    if (this.#duplicates.size === 0) return undefined;
+    const outputs = outputKeysOf(log);
+    const duplicates = [...(this.#duplicates.get(outputs.join()) ?? [])].flatMap(
+      (position) => this.#at(position) ?? [],
     );
+    const named = this.stored(outputs[0] ?? "");
+    if (duplicates.length === 0 || named === undefined || outputKeysOf(named).join() !== outputs.join())
+      return undefined;
+    const rank = ({ status }: LogRecord) => PROGRESS.indexOf(status);
+    return {
+      id: named.id,
+      leader: duplicates.reduce((best, other) => (rank(other) > rank(best) ? other : best), named),
+    };
   }
 
   ofPayment(accountId: string, idempotencyKey: string): LogRecord | undefined {
@@ -121,14 +137,15 @@ export class TransactionLogs {
     for (const log of this.#candidates(filter)) {
       if (accountId !== undefined && log.accountId !== accountId) continue;
       if (status !== undefined && log.status !== status) continue;
-      if (idempotencyKey === undefined && this.#supersededBy(log) !== undefined) continue;
+      if (idempotencyKey !== undefined) {
+        if (log.idempotencyKey === idempotencyKey) yield log;
+        continue;
+      }
       // Clients show every listed log as money sent, so a gift claim appears only as a received output, as in full-service.
-      if (
-        idempotencyKey === undefined
-          ? !isKeyOfClaim(log.idempotencyKey)
-          : log.idempotencyKey === idempotencyKey
-      )
-        yield log;
+      if (isKeyOfClaim(log.idempotencyKey)) continue;
+      const group = this.#groupOf(log);
+      if (group === undefined) yield log;
+      else if (group.leader === log) yield { ...log, id: group.id };
     }
   }
 
@@ -162,6 +179,10 @@ export class TransactionLogs {
   #index(log: LogRecord, position: number): void {
     this.#byId.set(log.id, position);
     if (log.status === "pending") this.#pending.add(position);
+    if (isKeyOfTransaction(log.idempotencyKey) && log.id === hashInKey(log.idempotencyKey)) {
+      const outputs = outputKeysOf(log).join();
+      this.#duplicates.set(outputs, (this.#duplicates.get(outputs) ?? new Set<number>()).add(position));
+    }
     this.#byKey.set(keyOf(log.accountId, log.idempotencyKey), position);
     for (const output of [...log.outputs, ...log.change]) {
       const made = { log, output };
@@ -223,6 +244,10 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
 function loggedOutputOf(output: LogOutput): LoggedOutput {
   const { txoId, value, tokenId, txOut, recipient, confirmationNumber } = output;
   return { txoId, amount: { value, tokenId }, publicKey: txOut.publicKey, recipient, confirmationNumber };
+}
+
+function outputKeysOf({ outputs }: LogRecord): readonly string[] {
+  return outputs.map(({ txOut }) => bytesToHex(txOut.publicKey)).sort();
 }
 
 function keyOf(accountId: string, idempotencyKey: string): string {

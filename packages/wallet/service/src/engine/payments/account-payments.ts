@@ -59,10 +59,14 @@ export class AccountPayments {
   }
 
   async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
-    const log = this.#log(logId);
-    const { idempotencyKey, status } = log;
-    // Another transaction may have paid a registered one's outputs, which the SDK does not know.
-    if (status === "succeeded" && isKeyOfTransaction(idempotencyKey)) return transactionLogOf(log);
+    const { idempotencyKey, status } = this.#log(logId);
+    const shown = () => transactionLogOf(required(this.#context.logs.find(logId), logId));
+    // Another transaction may have paid the same outputs, or may still do so, which the SDK does not know.
+    const isSettled =
+      status === "failed"
+        ? shown().status !== "failed"
+        : isKeyOfTransaction(idempotencyKey) && shown().status === "succeeded";
+    if (isSettled) return shown();
     if (status === "failed") {
       throw new WalletServiceError(
         "TransactionFailed",
@@ -70,9 +74,10 @@ export class AccountPayments {
         { data: { id: logId } },
       );
     }
-    return this.#logged(idempotencyKey, comment, (wallet) =>
+    const log = await this.#logged(idempotencyKey, comment, (wallet) =>
       wallet.submit(idempotencyKey, signal && { signal }),
     );
+    return log.id === logId ? shown() : log;
   }
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
@@ -238,7 +243,7 @@ export class AccountPayments {
   }
 
   #log(logId: string): LogRecord {
-    const log = this.#context.logs.find(logId);
+    const log = this.#context.logs.stored(logId);
     return required(log?.accountId === this.#account.id ? log : undefined, logId);
   }
 
