@@ -134,9 +134,13 @@ export class Gifts {
       );
     } catch (cause) {
       if (!(cause instanceof SdkError && cause.code === "IdempotencyKeyReused")) throw cause;
+      const isPaid = (await this.#core.pipeline.journal.find(intent.id))?.state.kind === "paid";
       const message =
         "this account has already started to claim the gift to another subaddress; repeat that claim to learn its outcome";
-      throw new SdkError("GiftUnavailable", message, { data: { state: "claimed" }, cause });
+      throw new SdkError("GiftUnavailable", message, {
+        data: { state: isPaid ? "claimed" : "pending" },
+        cause,
+      });
     }
   }
 

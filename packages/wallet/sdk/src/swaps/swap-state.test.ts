@@ -84,3 +84,12 @@ test("accepting an offer does not submit the stored acceptance of another offer 
   await (await wallet.swaps.accept(second)).confirmed(QUICKLY);
   expect(await wallet.swaps.inspect(second.bytes)).toMatchObject({ state: "taken" });
 });
+
+test("a changed block version does not make an offer invalid while the wallet is behind", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const { bytes } = await wallet.swaps.offer(MOB, price);
+  const state = await ledger.networkState();
+  Object.assign(ledger, { heights: async () => state });
+  vi.spyOn(ledger, "networkState").mockResolvedValue({ ...state, blockCount: 9n, blockVersion: 3 });
+  await expect(wallet.swaps.accept(bytes)).rejects.toMatchObject({ retryable: true });
+});

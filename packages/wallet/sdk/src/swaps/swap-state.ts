@@ -5,6 +5,7 @@ import {
   sciKeyImage,
   txOutEquals,
 } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { requiredOutputsOf } from "../payments/inputs.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
@@ -13,7 +14,8 @@ import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
  * Returns an offer's state. It is `taken` only if the block that spent its input contains the outputs that it requires.
  * For a partial offer, that does not show how much was paid, so a payee should check its own balance.
  *
- * @throws SdkError `InvalidOffer` if the offer belongs to another ledger or block version, or can never be taken.
+ * @throws SdkError `InvalidOffer` if the offer belongs to another ledger or block version, or can never be taken;
+ * `FogUnavailable` if the wallet is too far behind to tell.
  */
 export async function offerStateOf(
   { source, network, pipeline }: PaymentContext,
@@ -22,9 +24,16 @@ export async function offerStateOf(
 ): Promise<"open" | "taken" | "cancelled" | "expired"> {
   // Consensus may be further ahead, but only these blocks are checked for the key image.
   const { blockCount } = source.outputs;
-  const { txOutCount, blockVersion } = await network.networkState();
+  const { txOutCount, blockVersion, blockCount: height } = await network.networkState();
+  // The missing blocks may contain the offer's input, or the swap that took it.
+  const requireSynced = () => {
+    if (blockCount >= height) return;
+    const message = `the offer cannot be checked yet, because the wallet has ${blockCount} of ${height} blocks; retry shortly`;
+    throw new SdkError("FogUnavailable", message, { retryable: true });
+  };
   const { txIn, txOutGlobalIndices } = offer;
   const isKnown = txOutGlobalIndices.every((index) => index < txOutCount);
+  if (!isKnown) requireSynced();
   const members = isKnown ? await network.provenTxOuts(txOutGlobalIndices) : [];
   if (!txIn.ring.every((txOut, i) => members[i] !== undefined && txOutEquals(txOut, members[i].txOut))) {
     throw invalidOffer("the ledger does not have what it is made of");
@@ -51,5 +60,6 @@ export async function offerStateOf(
   if (tombstoneBlock !== undefined && tombstoneBlock <= blockCount) return "expired";
   if (isBlocked) throw invalidOffer("the ledger already contains one of the outputs that it requires");
   if (offer.blockVersion === blockVersion) return "open";
+  requireSynced();
   throw invalidOffer("the network's block version has changed since it was made; ask for a new offer");
 }

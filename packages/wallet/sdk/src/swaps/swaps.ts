@@ -123,7 +123,10 @@ export class Swaps {
     const { sync, pay, pipeline } = this.#core;
     await sync();
     const intent = acceptanceIntent(taken, terms, fill);
-    const state = await offerStateOf(this.#core, taken, terms);
+    const stored = (await pipeline.journal.find(intent.id))?.state.kind;
+    // Only the ledger can end an acceptance that may have been sent.
+    const state =
+      stored === "pending" || stored === "paid" ? "open" : await offerStateOf(this.#core, taken, terms);
     // If this account took the offer, on any device, the pipeline returns that payment.
     if (state === "cancelled" || (state === "expired" && !pipeline.journal.open.has(intent.id)))
       throw unavailable(state);
