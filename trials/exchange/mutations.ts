@@ -37,8 +37,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A payment that was counted once is not checked again, even with a higher fee.
   mutation("retry-with-higher-fee", "limitExceeded", [
     "guard/payout-guard.ts",
-    " && isAtMost(wanted, counted)",
-    "",
+    "const terms = counted",
+    "if (counted !== undefined) return; const terms = counted",
   ]),
   mutation("approval-of-other-terms", "limitExceeded", [
     "guard/payout.ts",
