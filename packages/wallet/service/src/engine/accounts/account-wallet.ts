@@ -94,7 +94,7 @@ export class AccountWallet {
     return this.wallet.blockCount;
   }
 
-  /** Whether a sync can find outputs even without a new block, as it can over Fog after subaddresses were added. */
+  /** Whether a sync has work to do even without a new block: new subaddresses over Fog, outdated logs or unsettled payments. */
   get needsSync(): boolean {
     // A payment syncs the wallet too, but settles only itself.
     return this.#needsSync || this.#outdated.size > 0 || this.#settledCount !== this.blockCount;

@@ -37,7 +37,7 @@ export function spentBy(
 }
 
 /** The outputs of a transaction. */
-function txOutsOf(built: BuiltPayment): readonly TxOut[] {
+export function txOutsOf(built: BuiltPayment): readonly TxOut[] {
   return ("tx" in built ? built.tx.prefix : built.unsigned.txPrefix).outputs;
 }
 
@@ -164,7 +164,7 @@ function statusOf({ status }: Payment): TransactionStatus {
   }
 }
 
-/** Whether an address is one of the account's, whichever subaddress: of all its subaddresses, view and spend key have this relation. */
+/** Returns whether the account's view key opens payments to an address. Lookalike addresses pass too, so limits use `openOwnOutput`. */
 export function isAddressOf({ keys }: Pick<AddressOwner, "keys">, address: PublicAddress): boolean {
   const spendPublicKey = Point.tryDecode(address.spendPublicKey);
   if (spendPublicKey === undefined) return false;

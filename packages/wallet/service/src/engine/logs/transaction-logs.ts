@@ -11,6 +11,7 @@ export interface MadeOutput {
   readonly output: LogOutput;
 }
 
+/** The statuses in the order in which they take precedence among logs with the same payee outputs, lowest first. */
 const PROGRESS: readonly string[] = ["failed", "built", "signed", "pending", "succeeded"];
 
 /** The transactions of all accounts. */

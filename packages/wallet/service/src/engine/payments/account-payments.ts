@@ -17,7 +17,7 @@ import type {
   TransactionLog,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { builtOutputsOf, loggedInputOf, loggedOutputOf, spentBy } from "../logs/log-of-payment.ts";
+import { builtOutputsOf, loggedInputOf, loggedOutputOf, spentBy, txOutsOf } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
 import { required, transactionLogOf } from "../logs/transaction-logs.ts";
 import { notSynced } from "./not-synced.ts";
@@ -151,13 +151,12 @@ export class AccountPayments {
     if (payment === undefined || built === undefined) {
       return { log, tx: undefined, unsigned: undefined, inputs: [], outputs: [], change: [] };
     }
-    const { outputs } = "tx" in built ? built.tx.prefix : built.unsigned.txPrefix;
     return {
       log,
       tx: "tx" in built ? built.tx : undefined,
       unsigned: "unsigned" in built ? built.unsigned : undefined,
       inputs: spentBy(txos, built).map((txo) => receivedTxo(owner, txo, undefined)),
-      ...builtOutputsOf(owner, payment, await payment.outputs(), outputs),
+      ...builtOutputsOf(owner, payment, await payment.outputs(), txOutsOf(built)),
     };
   }
 

@@ -1,4 +1,4 @@
-/** All of it unless given. */
+/** Selects part of a list. The default is the whole list. */
 export interface Page {
   readonly offset?: number;
   readonly limit?: number;

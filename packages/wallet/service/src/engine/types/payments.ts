@@ -6,19 +6,19 @@ import type { Txo } from "./txos.ts";
 
 export interface ServiceOrder {
   readonly payees: readonly { readonly to: PublicAddress; readonly amount: Amount }[];
-  /** Names the payment: it is made once. Random unless given. */
+  /** Identifies the payment, which is made at most once. Defaults to a random key. */
   readonly idempotencyKey?: string;
-  /** Spends these outputs, by id, and no others. */
+  /** The ids of the exact outputs to spend. */
   readonly inputs?: readonly string[];
-  /** Spends what this subaddress received, and brings the change back to it. */
+  /** Spends only outputs of this subaddress, and returns the change to it. */
   readonly spendSubaddress?: bigint;
-  /** Brings the change to this subaddress instead. */
+  /** Overrides the subaddress that receives the change. */
   readonly changeSubaddress?: bigint;
-  /** The network's minimum in the token of the payment unless given. */
+  /** Defaults to the network's minimum fee in the payment's token. */
   readonly fee?: Amount;
-  /** The first block that cannot hold the transaction any more; some fifty blocks ahead unless given. */
+  /** The first block that can no longer contain the transaction. Defaults to 50 blocks ahead. */
   readonly tombstoneBlock?: BlockIndex;
-  /** Takes no output that is worth more. */
+  /** Excludes outputs that are worth more than this, in smallest units, from coin selection. */
   readonly maxSpendableValue?: bigint;
   readonly memo?: OrderMemo;
   readonly comment?: string;
@@ -54,17 +54,17 @@ export interface ClaimOptions {
   readonly subaddress?: bigint;
 }
 
-/** What the outputs tell payee and payer. `history` unless given. */
+/** The memos of a payment's outputs. Defaults to `history`. */
 export type OrderMemo =
   | {
       readonly kind: "history";
       readonly paymentRequestId?: bigint;
       readonly paymentIntentId?: bigint;
-      /** The subaddress that the payee sees as the sender; that which pays, or the main one, unless given. */
+      /** The subaddress that the payee sees as the sender. Defaults to `spendSubaddress`, and otherwise to 0. */
       readonly senderSubaddress?: bigint;
     }
   | { readonly kind: "none" }
-  /** 64 bytes for whoever gives something for what is burned; all payees have to be the burn address. */
+  /** The memo has 64 bytes for the party that redeems the burn. Every payee must be the burn address. */
   | { readonly kind: "burn"; readonly redemptionMemo: Uint8Array };
 
 export interface SubmitOptions {
@@ -76,21 +76,21 @@ export interface BuiltTransaction {
   readonly log: TransactionLog;
   /** Undefined if the transaction is unsigned, or if the payment was made elsewhere or before a restore. */
   readonly tx: Tx | undefined;
-  /** For the signer; undefined once there is `tx`. */
+  /** The transaction to pass to a signer. Undefined once it is signed. */
   readonly unsigned: UnsignedTx | undefined;
   readonly inputs: readonly Txo[];
   readonly outputs: readonly BuiltOutput[];
   readonly change: readonly BuiltOutput[];
 }
 
-/** An output of a transaction, as whoever made it knows it. */
+/** An output of a transaction, with the details that its sender knows. */
 export interface BuiltOutput {
   readonly txOut: TxOut;
   readonly amount: Amount;
   readonly recipient: PublicAddress;
   /** 32 bytes. */
   readonly confirmationNumber: Uint8Array;
-  /** 32 bytes: opens amount and memo. */
+  /** 32 bytes. It decrypts the amount and the memo. */
   readonly sharedSecret: Uint8Array;
 }
 
@@ -106,7 +106,7 @@ export interface TransactionLog {
   readonly outputs: readonly LoggedOutput[];
   readonly change: readonly LoggedOutput[];
   readonly fee: Amount;
-  /** What was paid, without change, by token id. */
+  /** The amounts paid, excluding change, in smallest units by token id. */
   readonly values: ReadonlyMap<bigint, bigint>;
   /** The block count at submission, which is the index of the first block that can contain the transaction. */
   readonly submittedBlockIndex: BlockIndex | undefined;
@@ -133,9 +133,9 @@ export interface LoggedOutput extends LoggedTxo {
 export interface LogFilter extends Page {
   readonly accountId?: string;
   readonly status?: TransactionStatus;
-  /** Each account has one log for it: that of the last attempt. */
+  /** An account has one log per key, which describes the latest attempt. */
   readonly idempotencyKey?: string;
-  /** Submitted in these blocks, both included. */
+  /** Inclusive bounds on `submittedBlockIndex`. */
   readonly minBlockIndex?: BlockIndex;
   readonly maxBlockIndex?: BlockIndex;
 }

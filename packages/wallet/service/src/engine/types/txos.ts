@@ -3,32 +3,32 @@ import type { Page } from "./page.ts";
 
 export type TxoStatus = "created" | "orphaned" | "pending" | "secreted" | "spent" | "unspent" | "unverified";
 
-/** What is in each state, as full-service means them; `maxSpendable` is what one payment can take, less its fee. */
+/** The totals in smallest units for full-service's output statuses. `maxSpendable` is the most that one payment can send after its fee. */
 export type TokenBalance = Readonly<
   Record<"maxSpendable" | "unverified" | "unspent" | "pending" | "spent" | "secreted" | "orphaned", bigint>
 >;
 
-/** An output that an account received, or made for somebody. */
+/** An output that an account received or created. */
 export interface Txo {
   readonly id: string;
   readonly status: TxoStatus;
   readonly amount: Amount;
   readonly txOut: TxOut;
-  /** Who received it; undefined for what went to others. */
+  /** The receiving account. Undefined for outputs sent to others. */
   readonly accountId: string | undefined;
-  /** Undefined while it is not known, as for `orphaned`, and for what went to others. */
+  /** Undefined for orphaned outputs and for outputs sent to others. */
   readonly subaddressIndex: bigint | undefined;
-  /** 32 bytes, where it is known. */
+  /** 32 bytes, if it is known. */
   readonly keyImage: Uint8Array | undefined;
   readonly receivedBlockIndex: BlockIndex | undefined;
   readonly spentBlockIndex: BlockIndex | undefined;
-  /** Unix seconds, where the ledger tells. */
+  /** Unix seconds, if the ledger has a timestamp for the block. */
   readonly receivedAt: bigint | undefined;
-  /** 32 bytes; of what the service's accounts made. */
+  /** 32 bytes. Defined only for outputs that one of the service's accounts created. */
   readonly confirmationNumber: Uint8Array | undefined;
-  /** 32 bytes; undefined for what went to others. */
+  /** 32 bytes. Undefined for outputs sent to others. */
   readonly sharedSecret: Uint8Array | undefined;
-  /** Undefined where there is none that is to be believed. */
+  /** Undefined if the output has no memo that can be trusted. */
   readonly memo: Memo | undefined;
 }
 
@@ -36,13 +36,13 @@ export interface TxoFilter extends Page {
   readonly status?: TxoStatus;
   readonly tokenId?: bigint;
   readonly subaddressIndex?: bigint;
-  /** Received in these blocks, both included. */
+  /** Inclusive bounds on `receivedBlockIndex`. */
   readonly minReceivedBlockIndex?: BlockIndex;
   readonly maxReceivedBlockIndex?: BlockIndex;
   /** Spent in this block. */
   readonly spentBlockIndex?: BlockIndex;
   /** Excludes outputs that the account created but has not received. */
   readonly receivedOnly?: boolean;
-  /** The last received first; those that no block holds yet stay last. */
+  /** Lists the newest outputs first. Outputs that are not in a block yet still come last. */
   readonly newestFirst?: boolean;
 }
