@@ -155,6 +155,13 @@ export function signedPayment(
   return { tx, txHash: txHash(tx), fee, tombstoneBlock, outputPublicKey, confirmationNumber };
 }
 
+/** Returns whether nodes reject a transaction because the network's fees have changed since it was built. */
+export function hasOutdatedFees({ tx, fee }: PreparedPayment, { minimumFees }: NetworkState): boolean {
+  const hasOtherDigest =
+    tx.feeMapDigest.length > 0 && !equalBytes(tx.feeMapDigest, feeMapDigest(minimumFees));
+  return hasOtherDigest || fee < (minimumFees.get(tx.prefix.feeTokenId) ?? 0n);
+}
+
 function takeOffer(
   builder: TransactionBuilder,
   { offer, change }: TakenOffer,

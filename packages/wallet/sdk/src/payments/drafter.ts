@@ -29,7 +29,11 @@ export interface DrafterOptions extends BuildContext {
 
 /** Specifies the event with which a new transaction is stored. */
 export type DraftRequest =
-  | { readonly type: "prepared"; readonly unsigned?: { readonly tombstoneDistance: bigint } }
+  | {
+      readonly type: "prepared";
+      readonly unsigned?: { readonly tombstoneDistance: bigint };
+      readonly outdatedId?: string | undefined;
+    }
   | { readonly type: "started" | "rebuilt"; readonly sender: string };
 
 export type Draft =
@@ -211,9 +215,9 @@ export class Drafter {
   }
 }
 
-function isWanted(record: PaymentRecord, { type }: DraftRequest): boolean {
-  if (type === "prepared") return needsTransaction(record);
-  return type === "started" ? record.state.kind !== "paid" : record.state.kind === "pending";
+function isWanted(record: PaymentRecord, request: DraftRequest): boolean {
+  if (request.type === "prepared") return needsTransaction(record, request.outdatedId);
+  return request.type === "started" ? record.state.kind !== "paid" : record.state.kind === "pending";
 }
 
 function isAboutFunds(error: unknown): boolean {

@@ -7,7 +7,7 @@ import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { isGeneratedKey } from "./arguments.ts";
 import { externalAttempt } from "./attempt.ts";
-import type { BuildContext } from "./build.ts";
+import { type BuildContext, hasOutdatedFees } from "./build.ts";
 import { Drafter } from "./drafter.ts";
 import { discarded, keyReused, outcomeUnknown, rejected, rejectedWithoutKey } from "./errors.ts";
 import type { Intent } from "./intent.ts";
@@ -94,9 +94,14 @@ export class Pipeline {
     );
     const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
     if (isUnsent) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
-    if (!needsTransaction(known)) return known;
+    const outdatedId = unsigned && (await this.#outdatedAttemptOf(known));
+    if (!needsTransaction(known, outdatedId)) return known;
     await this.resume();
-    const draft = await this.drafter.draft(intent, { type: "prepared", ...(unsigned && { unsigned }) });
+    const draft = await this.drafter.draft(intent, {
+      type: "prepared",
+      outdatedId,
+      ...(unsigned && { unsigned }),
+    });
     if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
     return draft.record;
   }
@@ -220,6 +225,14 @@ export class Pipeline {
     const record = await this.journal.findOrNew(payment);
     requireSameTerms(record, payment.terms);
     return record;
+  }
+
+  /** Returns the id of a pending transaction that was signed offline for other fees. No submission can rebuild it. */
+  async #outdatedAttemptOf({ state, attempts }: PaymentRecord): Promise<string | undefined> {
+    const newest = attempts.at(-1);
+    if (state.kind !== "pending" || newest?.isSignedOffline !== true || !("tx" in newest.built))
+      return undefined;
+    return hasOutdatedFees(newest.built, await this.#options.network.networkState()) ? newest.id : undefined;
   }
 
   #requireSigner(): void {

@@ -74,8 +74,8 @@ interface NewAttempt {
 }
 
 export type PaymentEvent =
-  /** A caller requested a transaction that is not to be proposed yet. */
-  | ({ readonly type: "prepared" } & NewAttempt)
+  /** A caller requested a transaction that is not to be proposed yet. For `outdatedId`, see `needsTransaction`. */
+  | ({ readonly type: "prepared"; readonly outdatedId?: string | undefined } & NewAttempt)
   /** A caller requested the payment, and its transaction is about to be proposed. */
   | ({ readonly type: "started"; readonly sender: string } & NewAttempt)
   /** A submission replaced the transaction of a pending payment. Unlike `started`, this never revives a void payment. */
@@ -138,7 +138,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
   if (state.kind === "paid" && event.type !== "discarded") return undefined;
   switch (event.type) {
     case "prepared": {
-      if (!needsTransaction(record)) return undefined;
+      if (!needsTransaction(record, event.outdatedId)) return undefined;
       return withAttempt(record, event, { kind: "tx" in event.attempt.built ? "prepared" : "unsigned" });
     }
     case "rebuilt":
@@ -285,9 +285,14 @@ export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boole
   return kind !== "new" && kind !== "paid" && kind !== "void" && kind !== "undecided";
 }
 
-/** Returns whether preparing the payment builds a transaction, instead of returning the stored one. */
-export function needsTransaction({ state: { kind } }: PaymentRecord): boolean {
-  return kind !== "prepared" && kind !== "unsigned" && kind !== "pending" && kind !== "paid";
+/**
+ * Returns whether preparing the payment builds a transaction, instead of returning the stored one.
+ *
+ * @param outdatedId An attempt that nodes no longer accept. A pending payment needs a transaction if this is its newest one.
+ */
+export function needsTransaction({ state: { kind }, attempts }: PaymentRecord, outdatedId?: string): boolean {
+  if (kind === "pending") return outdatedId !== undefined && outdatedId === attempts.at(-1)?.id;
+  return kind !== "prepared" && kind !== "unsigned" && kind !== "paid";
 }
 
 /** Returns the attempts that may still enter the ledger. */

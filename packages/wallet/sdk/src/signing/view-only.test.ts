@@ -11,7 +11,7 @@ import {
   txSignRequestFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction/offline";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -177,6 +177,29 @@ describe("a signer out of reach", () => {
     const { total, unverified } = (await third.sync()).balance();
     expect([total, unverified]).toEqual([3n * MOB, 2n * MOB - FEE]);
     expect(third.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  });
+
+  test("can replace a pending transaction after a fee increase, and only one of the two can land", async () => {
+    await using wallet = await open();
+    await wallet.acceptKeyImages(answerKeyImages((await wallet.keyImageRequest())!));
+    const prepare = () => wallet.prepareUnsigned(toBob, { idempotencyKey: "rent" });
+    const sign = async () => wallet.acceptSigned(answerSigned(await (await prepare()).signingRequest()));
+    ledger.fate = "forgotten";
+    const propose = vi.spyOn(ledger, "propose");
+    await wallet.submit(await sign());
+    const [first] = propose.mock.calls[0]!;
+    expect((await prepare()).status.state).toBe("underWay");
+
+    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+    ledger.fate = "appended";
+    expect((await prepare()).status.state).toBe("unsigned");
+    const payment = await wallet.submit(await sign());
+    await payment.confirmed();
+    expect(payment.fee).toBe(2n * FEE);
+
+    ledger.minimumFees = new Map([[0n, FEE]]);
+    expect(await ledger.propose(first)).toMatchObject({ accepted: false });
+    expect(await bobSees()).toEqual([[MOB, undefined]]);
   });
 
   test("reads from the block on that the file of its keys names, and keeps what it had read when it was stopped", async () => {
