@@ -50,7 +50,7 @@ async function charge(till: OpenWallet, amount: bigint, note: string): Promise<v
     // Customers may pay in parts, or in another token.
     const payments = event.snapshot.paidRequests().get(request.id) ?? [];
     const paid = payments
-      .filter(({ tokenId }) => tokenId === 0n)
+      .filter((entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === 0n)
       .reduce((sum, entry) => sum + entry.amount, 0n);
     if (paid > 0n) console.log(`${formatTokenAmount(paid)} paid`);
     if (paid >= amount) return;

@@ -154,7 +154,13 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A Fog wallet takes a genuine lock for a forgery because it cannot see the non-Fog funds that the payment spent.
     name: "non-fog-input",
     violates: "paidTwice",
-    edits: [{ file: `${SDK}/payments/key-evidence.ts`, find: "isVisible && !isBlind", replace: "isVisible" }],
+    edits: [
+      {
+        file: `${SDK}/payments/key-evidence.ts`,
+        find: "isVisible && coversAllBlocksThrough(owned.coverage, blockIndex)",
+        replace: "isVisible",
+      },
+    ],
   },
   {
     // A gift claim counts as landed if a third party pays for copies of its outputs.

@@ -66,7 +66,7 @@ export function keyContested(): SdkError {
   return new SdkError(
     "IdempotencyKeyContested",
     "the ledger contains an output for this idempotency key, but does not show whether the account created it, so " +
-      "nothing was paid now; call recover and retry, and if this error persists, check the account's activity before you use a new key",
+      "nothing was paid now; scan all blocks (call recover, or omit firstBlock) and retry, and if this error persists, check the account's activity before you use a new key",
   );
 }
 

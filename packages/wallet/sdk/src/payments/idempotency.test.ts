@@ -96,6 +96,11 @@ test("a view-only wallet shares its locks with the wallet that has the spend key
   await (await watcher.submit(signed)).confirmed(QUICKLY);
   expect((await payFromNewDevice([toAnn])).status).toEqual({ state: "paid", blockIndex: 2n });
   await expect(payFromNewDevice([toBen])).rejects.toMatchObject(reused);
+
+  // This wallet cannot see the input that the first payment spent, so it cannot rule out that the lock is genuine.
+  await using late = await openWallet({ network: ledger, account: shop, firstBlock: 2n });
+  await expect(late.pay(toBen, key)).rejects.toMatchObject({ code: "IdempotencyKeyContested" });
+  expect(await balanceOf(ben)).toBe(0n);
 });
 
 test("a batch of 15 pays once and keeps its history, wherever its change goes", async () => {

@@ -1,9 +1,10 @@
 import { AccountKey, DEFAULT_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
-import { type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/transaction";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { decryptMemo, type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { spentKeyImages } from "./attempt.ts";
+import { prefixOf, spentKeyImages } from "./attempt.ts";
 import type { GiftOutput, PaymentInput, TakenOffer } from "./inputs.ts";
 import type { PaymentOutput } from "./outputs.ts";
 import type { PaymentRecord } from "./state.ts";
@@ -57,6 +58,31 @@ export function satisfiesIntent(
     built.tombstoneBlock <= tombstoneBlock &&
     terms.changeSubaddress === intent.terms.changeSubaddress &&
     inputs.every((input) => !isReserved(input) && (isSelectable?.(input) ?? true))
+  );
+}
+
+/** Returns whether the newest transaction of a record gives its payees the memos that this intent would give them. */
+export function hasRequestedMemos(
+  { attempts }: PaymentRecord,
+  intent: Intent,
+  account: AccountKeys,
+): boolean {
+  const attempt = attempts.at(-1);
+  // Without the spend key, sender memos are either blank or completed by a signer, so they cannot be compared.
+  const leg = attempt?.outputs.find(
+    ({ role }) => role === "burn" || (role === "payee" && account instanceof AccountKey),
+  );
+  const { publicKey, amount, recipient, sharedSecret } = leg ?? {};
+  if (!attempt || !publicKey || !amount || !recipient || !sharedSecret) return true;
+  const eMemo = prefixOf(attempt.built).outputs.find((txOut) =>
+    equalBytes(txOut.publicKey, publicKey),
+  )?.eMemo;
+  if (eMemo === undefined || eMemo.length === 0) return true;
+  const memos = intent.memoBuilder();
+  memos.setFee({ value: attempt.built.fee, tokenId: amount.tokenId });
+  return equalBytes(
+    decryptMemo(eMemo, sharedSecret),
+    memos.memoForOutput(amount, recipient, { txPublicKey: publicKey }),
   );
 }
 

@@ -4,6 +4,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import { type Amount, type BlockIndex, decryptMemo, type Memo, type TxOut } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import { coversAllBlocksThrough } from "../sync/coverage.ts";
 import { readMemo } from "../sync/wallet-tx-out.ts";
 import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
 import { legacyLockOf, PaymentKeys, type Stamp } from "./lock.ts";
@@ -130,11 +131,8 @@ export class KeyEvidence {
       return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : foreign;
     }
     if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
-    // Another device may have spent outputs that Fog cannot find. A recovery scan settles that.
-    const { coverage } = owned;
-    const isBlind =
-      coverage.kind === "fogOnly" || (coverage.kind === "recovered" && coverage.blockCount <= blockIndex);
-    return isVisible && !isBlind ? foreign : "contested";
+    // Another device may have spent outputs that this wallet has not found. A scan of all blocks settles that.
+    return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? foreign : "contested";
   }
 
   /** Returns the payment's legs if the occupant's block contains all of them. */

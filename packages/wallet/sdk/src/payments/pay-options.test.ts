@@ -86,6 +86,32 @@ test("what is burned says what it is burned for", async () => {
   ).rejects.toThrow("burn");
 });
 
+test.each(["pay", "prepare"] as const)(
+  "%s replaces a prepared transaction whose memos differ",
+  async (method) => {
+    await using wallet = await walletOf(alice, ledger);
+    const burn = (byte: number) =>
+      [
+        { to: burnAddress(), amount: MOB },
+        { idempotencyKey: "burn", memos: { redemption: new Uint8Array(64).fill(byte) } },
+      ] as const;
+    const invoice = (paymentRequestId: bigint) =>
+      [{ to: bob.defaultSubaddress, amount: MOB, paymentRequestId }, { idempotencyKey: "invoice" }] as const;
+    for (const [first, second] of [
+      [burn(1), burn(2)],
+      [invoice(1n), invoice(2n)],
+    ] as const) {
+      const { txHash } = await wallet.prepare(first[0], first[1]);
+      expect((await wallet.prepare(first[0], first[1])).txHash).toBe(txHash);
+      const replaced = await wallet[method](second[0], second[1]);
+      expect(replaced.txHash).not.toBe(txHash);
+      await (await wallet.submit(replaced)).confirmed(QUICKLY);
+    }
+    await using payee = await walletOf(bob, ledger);
+    expect([...(await payee.sync()).paidRequests().keys()]).toEqual([2n]);
+  },
+);
+
 test("a watcher is told what the wallet has, and each change", async () => {
   const sums = new Map<string, bigint>();
   const payments: string[] = [];

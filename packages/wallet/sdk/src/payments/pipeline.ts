@@ -10,7 +10,7 @@ import { externalAttempt } from "./attempt.ts";
 import { type BuildContext, hasOutdatedFees } from "./build.ts";
 import { Drafter } from "./drafter.ts";
 import { discarded, keyReused, outcomeUnknown, rejected, rejectedWithoutKey } from "./errors.ts";
-import type { Intent } from "./intent.ts";
+import { hasRequestedMemos, type Intent } from "./intent.ts";
 import { Journal } from "./journal.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./planner.ts";
@@ -94,7 +94,8 @@ export class Pipeline {
     );
     const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
     if (isUnsent) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
-    const outdatedId = unsigned && (await this.#outdatedAttemptOf(known));
+    const isOutdated = await this.#isOutdated(known, intent, unsigned !== undefined);
+    const outdatedId = isOutdated ? known.attempts.at(-1)?.id : undefined;
     if (!needsTransaction(known, outdatedId)) return known;
     await this.resume();
     const draft = await this.drafter.draft(intent, {
@@ -227,12 +228,15 @@ export class Pipeline {
     return record;
   }
 
-  /** Returns the id of a pending transaction that was signed offline for other fees. No submission can rebuild it. */
-  async #outdatedAttemptOf({ state, attempts }: PaymentRecord): Promise<string | undefined> {
-    const newest = attempts.at(-1);
-    if (state.kind !== "pending" || newest?.isSignedOffline !== true || !("tx" in newest.built))
-      return undefined;
-    return hasOutdatedFees(newest.built, await this.#options.network.networkState()) ? newest.id : undefined;
+  /** Returns whether `prepare` has to replace the stored transaction of a payment. */
+  async #isOutdated(record: PaymentRecord, intent: Intent, isUnsigned: boolean): Promise<boolean> {
+    const { account, network } = this.#options;
+    const { kind } = record.state;
+    if (kind === "prepared" || kind === "unsigned") return !hasRequestedMemos(record, intent, account);
+    // No submission can rebuild a transaction that was signed offline.
+    const { built, isSignedOffline } = record.attempts.at(-1) ?? {};
+    if (kind !== "pending" || !isUnsigned || !isSignedOffline || !built || !("tx" in built)) return false;
+    return hasOutdatedFees(built, await network.networkState());
   }
 
   #requireSigner(): void {
@@ -254,6 +258,8 @@ export function outcomeOf({ record, failure }: Pick<Submission, "record" | "fail
   if (state.kind === "abandoned" && record.attempts.at(-1)?.failure !== undefined) {
     throw outcomeUnknown("the newest transaction failed, but an earlier one can still land");
   }
+  if (state.kind === "abandoned")
+    throw outcomeUnknown("the payment was discarded after its transaction had left the wallet");
   if (state.kind === "new") throw outcomeUnknown("the payment is missing from the journal");
   if (state.kind !== "unsigned") throw failureOf(record) ?? discarded();
   throw new SdkError(

@@ -1,4 +1,4 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { receiptCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test } from "vitest";
 import { verifyReserve } from "../swaps/reserve-proof.ts";
@@ -40,6 +40,13 @@ test("a receipt is worth what the ledger holds of it", async () => {
   const [again] = await (await phone.pay(invoice, order)).receipts();
   expect(await payee.verifyReceipt(again!.bytes)).toEqual(received);
   expect(await payee.verifyReceipt(other!.bytes)).toEqual({ state: "invalid", why: "confirmation" });
+});
+
+test("a receipt for an output on the gift subaddress is invalid, because a code holder could take it back", async () => {
+  const payment = await payer.pay({ to: bob.subaddress(GIFT_CODE_SUBADDRESS), amount: MOB });
+  await payment.confirmed(QUICKLY);
+  const [receipt] = await payment.receipts();
+  expect(await payee.verifyReceipt(receipt!.bytes)).toEqual({ state: "invalid", why: "confirmation" });
 });
 
 test("receipts that were altered are told from those that are late", async () => {

@@ -1,4 +1,4 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
+import { GIFT_CODE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import {
   type Amount,
   type BlockIndex,
@@ -60,8 +60,8 @@ export type ReceiptStatus =
   | {
       readonly state: "invalid";
       /**
-       * It is no receipt; it is somebody else's, or forged; its amount does not open, or is not that of the output; it claims to
-       * expire later than any transaction can.
+       * `encoding`: the bytes are not a receipt. `confirmation`: it is forged, or is not for a payment to this account.
+       * `amount`: its amount cannot be decrypted or differs from the output's. `tombstone`: it expires later than any transaction can.
        */
       readonly why: "encoding" | "confirmation" | "amount" | "tombstone";
     };
@@ -110,6 +110,8 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
   const { receipt, amount } = claim;
   const output = outputs.received(receipt.publicKey);
   if (output !== undefined) {
+    // A gift code reveals the spend key of the gift subaddress, so its holder can take such an output back.
+    if (output.subaddressIndex === GIFT_CODE_SUBADDRESS) return { state: "invalid", why: "confirmation" };
     const { value, tokenId } = output.amount;
     if (value !== amount.value || tokenId !== amount.tokenId) return { state: "invalid", why: "amount" };
     const { publicKey } = output.txOut;

@@ -288,11 +288,11 @@ export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boole
 /**
  * Returns whether preparing the payment builds a transaction, instead of returning the stored one.
  *
- * @param outdatedId An attempt that nodes no longer accept. A pending payment needs a transaction if this is its newest one.
+ * @param outdatedId An attempt that has to be replaced if it is still the newest one.
  */
 export function needsTransaction({ state: { kind }, attempts }: PaymentRecord, outdatedId?: string): boolean {
-  if (kind === "pending") return outdatedId !== undefined && outdatedId === attempts.at(-1)?.id;
-  return kind !== "prepared" && kind !== "unsigned" && kind !== "paid";
+  if (kind !== "prepared" && kind !== "unsigned" && kind !== "pending") return kind !== "paid";
+  return outdatedId !== undefined && outdatedId === attempts.at(-1)?.id;
 }
 
 /** Returns the attempts that may still enter the ledger. */

@@ -1,10 +1,11 @@
 import { abortable, type Clock, CodedError, growingPause, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import type { Drafter } from "./drafter.ts";
 import { outcomeUnknown, rejected } from "./errors.ts";
-import { type Intent, satisfiesIntent } from "./intent.ts";
+import { hasRequestedMemos, type Intent, satisfiesIntent } from "./intent.ts";
 import type { Journal } from "./journal.ts";
 import type { Planner } from "./planner.ts";
 import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
@@ -31,6 +32,7 @@ const MAX_REBUILDS = 10;
 const COLLISIONS_BEFORE_PROBE = 3;
 
 export interface SubmissionContext {
+  readonly account: AccountKeys;
   readonly network: PaymentAccess;
   readonly sync: AccountSync;
   readonly journal: Journal;
@@ -169,7 +171,7 @@ export class Submission {
   }
 
   async #start(signal: AbortSignal | undefined): Promise<string | undefined> {
-    const { journal, planner, sync } = this.#context;
+    const { account, journal, planner, sync } = this.#context;
     const { intent } = this;
     const stored = journal.open.get(this.id);
     if (this.#isResumed) {
@@ -181,6 +183,7 @@ export class Submission {
     const isUsable =
       intent !== undefined &&
       stored?.state.kind === "prepared" &&
+      hasRequestedMemos(stored, intent, account) &&
       satisfiesIntent(stored, intent, sync.source.outputs, (input) => planner.isReserved(input, this.id));
     if (intent !== undefined && !isPending && !isUsable) return this.#draft("started", signal);
     this.record = await journal.apply(this.id, {

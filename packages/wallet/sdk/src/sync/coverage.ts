@@ -13,3 +13,9 @@ export type Coverage =
   | { readonly kind: "fogOnly" }
   /** A recovery scan has covered blocks `firstBlock` to `blockCount - 1`. Other blocks are covered by Fog only. */
   | { readonly kind: "recovered"; readonly firstBlock: BlockIndex; readonly blockCount: BlockCount };
+
+/** Returns whether the wallet has found every output that the account received up to and including a block. */
+export function coversAllBlocksThrough(coverage: Coverage, blockIndex: BlockIndex): boolean {
+  if (coverage.kind !== "recovered") return coverage.kind === "allBlocks";
+  return coverage.firstBlock === 0n && blockIndex < coverage.blockCount;
+}

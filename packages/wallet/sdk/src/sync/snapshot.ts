@@ -105,7 +105,10 @@ export class Snapshot {
     return this.#options.activity(this.outputs, this.unverified, contacts);
   }
 
-  /** What was paid for payment requests, by their ids. Whether that is all that a request asks for is for the caller to judge. */
+  /**
+   * Returns the received payments that name a payment request, by request id. The payer chooses that id, so check each entry's
+   * token, amount and `subaddressIndex` against the request.
+   */
   paidRequests(): ReadonlyMap<bigint, readonly ActivityEntry[]> {
     const paid = new Map<bigint, ActivityEntry[]>();
     for (const entry of this.activity()) {

@@ -1,4 +1,4 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
+import { GIFT_CODE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import {
@@ -95,6 +95,8 @@ function statusOf(receipt: Receipt, txo: Txo, viewPrivateKey: Scalar): ReceiptSt
   );
   const checked = checkReceipt({ ...receipt, confirmation }, viewPrivateKey);
   if (!checked.valid) return "FailedAmountDecryption";
+  // The holder of any gift code of the account can take an output on the gift subaddress back.
+  if (txo.subaddressIndex === GIFT_CODE_SUBADDRESS) return "InvalidConfirmation";
   if (!receiptMatchesTxOut(receipt, txo.txOut)) {
     return { AmountMismatch: `Expected: ${checked.amount.value}, Got: ${txo.amount.value}` };
   }
