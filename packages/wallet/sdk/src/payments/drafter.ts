@@ -53,7 +53,8 @@ interface Job {
 export class Drafter {
   readonly #options: DrafterOptions;
   readonly #queue = new TaskQueue();
-  readonly #built = new Set<string>();
+  /** The id of the last attempt that this process built, by payment id. */
+  readonly #built = new Map<string, string>();
 
   constructor(options: DrafterOptions) {
     this.#options = options;
@@ -62,9 +63,13 @@ export class Drafter {
     });
   }
 
-  /** Returns whether this process has built a transaction for an open payment. */
-  hasBuilt(id: string): boolean {
-    return this.#built.has(id);
+  /**
+   * Marks an unsent transaction as exposed unless this process built it. The store may be a backup from before the payment was
+   * submitted, and no sync can prove otherwise. Call this before discarding or replacing a transaction.
+   */
+  async distrustIfInherited({ id, state: { kind }, attempts }: PaymentRecord): Promise<void> {
+    if ((kind !== "prepared" && kind !== "unsigned") || this.#built.get(id) === attempts.at(-1)?.id) return;
+    await this.#options.journal.apply(id, { type: "exported" });
   }
 
   /** Runs a task with up-to-date outputs and reservations, while no other task or payment selects inputs. */
@@ -181,11 +186,13 @@ export class Drafter {
     await journal.refresh((id) => journal.open.has(id));
     const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
     if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
+    await this.distrustIfInherited(journal.open.get(intent.id) ?? record);
     signal?.throwIfAborted();
     job.isStoring = true;
     const event = { ...request, terms: intent.terms, attempt, generation: choice?.skipped.length };
     const stored = await journal.apply(intent, event);
-    if (journal.open.get(intent.id)?.attempts.at(-1)?.id === attempt.id) this.#built.add(intent.id);
+    if (journal.open.get(intent.id)?.attempts.at(-1)?.id === attempt.id)
+      this.#built.set(intent.id, attempt.id);
     return { record: stored, network: plan.network };
   }
 

@@ -163,6 +163,8 @@ export class KeyEvidence {
     const [only] = legs;
     if (
       only?.role === "proceeds" &&
+      // That release always sent proceeds to the change subaddress.
+      (terms.changeSubaddress ?? CHANGE_SUBADDRESS) === CHANGE_SUBADDRESS &&
       only.amount.tokenId === amount.tokenId &&
       only.amount.value <= amount.value
     ) {

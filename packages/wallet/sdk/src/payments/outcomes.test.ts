@@ -1,4 +1,4 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import {
   type DeviceMemo,
@@ -8,15 +8,19 @@ import {
 } from "@mobilecoin-ts/transaction/offline";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
+import { isGift } from "../gifts/gift.ts";
+import type { ClaimOptions } from "../gifts/gifts.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
+import { legacyKey, outputTo } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { newAttempt } from "./attempt.ts";
 import { Journal } from "./journal.ts";
 import { PAYMENT } from "./journal-index.ts";
+import { idOfSpending } from "./terms.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -59,6 +63,32 @@ test.each(["prepare", "prepareUnsigned"] as const)(
     expect((await wallet.discard("order-1")).status).toEqual({ state: "abandoned" });
   },
 );
+
+test("replacing an inherited transaction does not make a discard final", async () => {
+  const store = memoryStore();
+  {
+    await using earlier = await walletOf(shop, ledger, store);
+    await earlier.prepare(invoice, key);
+  }
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.prepare(invoice, { ...key, memos: "none" });
+  expect((await wallet.discard("order-1")).status).toEqual({ state: "abandoned" });
+});
+
+test("a gift that release 9ddaf5b claimed is not reported as paid to a subaddress", async () => {
+  await using giver = await walletOf(shop, ledger);
+  const { code } = await giver.gifts.create(MOB, QUICKLY);
+  const { keyImage } = giver.snapshot.outputs.find(isGift)!;
+  const claimant = AccountKey.random();
+  const lockKey = legacyKey(claimant, idOfSpending("claimGift", keyImage), "change");
+  ledger.append([outputTo(claimant.subaddress(CHANGE_SUBADDRESS), MOB - FEE, lockKey)], [keyImage]);
+  const claim = async (options: ClaimOptions) => {
+    await using wallet = await walletOf(claimant, ledger);
+    return (await wallet.gifts.claim(code, options)).status.state;
+  };
+  await expect(claim({ subaddress: 7n })).rejects.toMatchObject({ code: "GiftUnavailable" });
+  expect(await claim({})).toBe("paid");
+});
 
 test("a snapshot reports lag once consensus has reported more blocks", async () => {
   lagBehindConsensus();

@@ -176,11 +176,7 @@ export class Pipeline {
 
   /** Discards a payment. Throws the errors of `Journal.apply`. */
   async discard(id: string): Promise<PaymentRecord> {
-    const { kind } = (await this.journal.read(id)).state;
-    if ((kind === "prepared" || kind === "unsigned") && !this.drafter.hasBuilt(id)) {
-      // The store may be a backup from before the payment was submitted, and no sync can prove otherwise.
-      await this.journal.apply(id, { type: "exported" });
-    }
+    await this.drafter.distrustIfInherited(await this.journal.read(id));
     return this.journal.apply(id, { type: "discarded" });
   }
 

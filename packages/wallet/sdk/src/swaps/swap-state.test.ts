@@ -47,18 +47,22 @@ test("cancelling an expired offer leaves a newer offer of the same output open",
   expect(await wallet.swaps.inspect(bytes)).toMatchObject({ state: "open" });
 });
 
-test("an offer is not taken if the block has its required output with another amount", async () => {
-  await using wallet = await walletOf(maker, ledger);
-  const { bytes } = await wallet.swaps.offer(MOB, price);
-  const offer = signedContingentInputCodec.decode(bytes);
-  const { maskedAmount } = ledger.newest;
-  ledger.append(
-    requiredOutputsOf(offer).map((txOut) => ({ ...txOut, maskedAmount })),
-    [sciKeyImage(offer)],
-  );
-  await using stranger = await walletOf(AccountKey.random(), ledger);
-  expect(await stranger.swaps.inspect(bytes)).toMatchObject({ state: "cancelled" });
-});
+test.each([{}, { partial: { minFill: 1n } }])(
+  "an offer with the options %o is not taken if the block has its outputs with other amounts",
+  async (options) => {
+    await using wallet = await walletOf(maker, ledger);
+    // Offering the whole output leaves no fixed change output to check.
+    const { bytes } = await wallet.swaps.offer(5n * MOB, price, options);
+    const offer = signedContingentInputCodec.decode(bytes);
+    const { maskedAmount } = ledger.newest;
+    ledger.append(
+      requiredOutputsOf(offer).map((txOut) => ({ ...txOut, maskedAmount })),
+      [sciKeyImage(offer)],
+    );
+    await using stranger = await walletOf(AccountKey.random(), ledger);
+    expect(await stranger.swaps.inspect(bytes)).toMatchObject({ state: "cancelled" });
+  },
+);
 
 test("an offer is not expired before the wallet has synced all blocks that could take it", async () => {
   await using wallet = await walletOf(maker, ledger);

@@ -1,9 +1,10 @@
-import { equalBytes } from "@mobilecoin-ts/crypto";
 import {
-  maskedAmountEquals,
   type SignedContingentInput,
   sciKeyImage,
+  TransactionError,
+  type TxOut,
   txOutEquals,
+  verifyInputRules,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
@@ -12,7 +13,6 @@ import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**
  * Returns an offer's state. It is `taken` only if the block that spent its input contains the outputs that it requires.
- * For a partial offer, that does not show how much was paid, so a payee should check its own balance.
  *
  * @throws SdkError `InvalidOffer` if the offer belongs to another ledger or block version, or can never be taken;
  * `FogUnavailable` if the wallet is too far behind to tell.
@@ -48,18 +48,28 @@ export async function offerStateOf(
   if (spentIn !== undefined) {
     if (tombstoneBlock !== undefined && tombstoneBlock <= spentIn) return "expired";
     const contents = await ledger.contentsOf(spentIn);
-    for (const txOut of required) {
-      const found = await contents(txOut.publicKey);
-      if (found === undefined || !equalBytes(found.targetKey, txOut.targetKey)) return "cancelled";
-      // The taker chooses the amounts of a partial fill.
-      const isExact = txIn.inputRules?.requiredOutputs.includes(txOut) === true;
-      if (isExact && !maskedAmountEquals(found.maskedAmount, txOut.maskedAmount)) return "cancelled";
-    }
-    return "taken";
+    const found = await Promise.all(required.map(({ publicKey }) => contents(publicKey)));
+    return satisfiesRules(
+      offer,
+      found.filter((txOut) => txOut !== undefined),
+    )
+      ? "taken"
+      : "cancelled";
   }
   if (tombstoneBlock !== undefined && tombstoneBlock <= blockCount) return "expired";
   if (isBlocked) throw invalidOffer("the ledger already contains one of the outputs that it requires");
   if (offer.blockVersion === blockVersion) return "open";
   requireSynced();
   throw invalidOffer("the network's block version has changed since it was made; ask for a new offer");
+}
+
+/** Returns whether these outputs pay what the offer requires, by the same rules that consensus applies. */
+function satisfiesRules({ txIn: { inputRules } }: SignedContingentInput, outputs: readonly TxOut[]): boolean {
+  try {
+    if (inputRules !== undefined) verifyInputRules(inputRules, { outputs, tombstoneBlock: 0n });
+    return true;
+  } catch (error) {
+    if (error instanceof TransactionError) return false;
+    throw error;
+  }
 }

@@ -35,7 +35,10 @@ export interface OfferOptions {
 /** What has become of an offer. */
 export type SwapStatus =
   | {
-      /** `cancelled` means that the offered output was spent in any other way, for example by a payment from another device. */
+      /**
+       * `cancelled` means that the offered output was spent in any other way, for example by a payment from another device.
+       * A partial offer is `taken` after any fill of at least `minFill`; `terms` describes the offer, not the amount that was paid.
+       */
       readonly state: "open" | "taken" | "cancelled" | "expired";
       readonly terms: SwapTerms;
     }
