@@ -87,7 +87,7 @@ export class Pipeline {
   /** Builds and stores a transaction without proposing it. Returns the stored payment if it needs no new transaction. */
   async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
     if (unsigned === undefined) this.#requireSigner();
-    const known = await this.#known(intent);
+    const known = await this.#known(intent, undefined);
     requireSameTerms(
       { ...known, terms: this.tracker.find(intent.id)?.intent?.terms ?? known.terms },
       intent.terms,
@@ -111,7 +111,7 @@ export class Pipeline {
   async pay(intent: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
     this.#requireSigner();
     for (;;) {
-      const known = await this.#known(intent);
+      const known = await this.#known(intent, waiting.signal);
       if (known.state.kind === "paid") return known;
       await this.reload();
       const submission = this.tracker.submission(intent.id, intent);
@@ -217,9 +217,11 @@ export class Pipeline {
     }
   }
 
-  /** @throws SdkError `IdempotencyKeyReused`. */
-  async #known(payment: NamedTerms): Promise<PaymentRecord> {
+  /** @throws SdkError `IdempotencyKeyReused`, `StoredState`. */
+  async #known(payment: NamedTerms, signal: AbortSignal | undefined): Promise<PaymentRecord> {
     const record = await this.journal.findOrNew(payment);
+    // The stored record may be returned without a sync.
+    if (record.state.kind !== "new") await this.#options.sync.checkLedger(signal);
     requireSameTerms(record, payment.terms);
     return record;
   }

@@ -5,6 +5,7 @@ import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import { FEE, MOB, QUICKLY } from "../testing/people.ts";
 import { type OpenWalletOptions, openWallet } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import { Wallet } from "../wallet/wallet.ts";
@@ -144,3 +145,38 @@ test("subaddresses beyond the Fog limit that a ledger wallet issued are left to 
   expect((await wallet.sync()).balance().total).toBe(1n);
   expect((await wallet.recover()).balance().total).toBe(3n);
 }, 60_000);
+
+test.each<Mode>(["Fog", "a ledger"])("a store cannot be used with another ledger, over %s", async (mode) => {
+  const pay = (wallet: OpenWallet) =>
+    wallet.pay({ to: wallet.address, amount: 1n }, { idempotencyKey: "rent" });
+  const first = network;
+  first.fund(AccountKey.random().defaultSubaddress, Array(30).fill(1n));
+  first.fund(account.defaultSubaddress, [MOB]);
+  await session(mode, async (wallet) => (await pay(wallet)).confirmed(QUICKLY));
+
+  network = await MemoryFogNetwork.create();
+  for (let block = 0; block < 9; block++) network.fund(AccountKey.random().defaultSubaddress, [1n]);
+  {
+    await using wallet = await open(mode);
+    await expect(wallet.sync()).rejects.toMatchObject({ code: "StoredState" });
+    await expect(pay(wallet)).rejects.toMatchObject({ code: "StoredState" });
+  }
+  network = first;
+  expect((await session(mode)).balance().total).toBe(MOB - FEE);
+});
+
+test("key images that one view-only wallet accepted survive another on the same store", async () => {
+  network.fund(account.defaultSubaddress, [7n]);
+  await using signer = await open("a ledger", { store: memoryStore() });
+  const viewOnly = { account: parseViewKeys(signer.viewKeysFile()) };
+  {
+    await using watcher = await open("a ledger", viewOnly);
+    await watcher.sync();
+    const accept = async (wallet: OpenWallet) =>
+      wallet.acceptKeyImages(signer.answerSignerRequest((await wallet.keyImageRequest())!));
+    await session("a ledger", accept, viewOnly);
+    network.append([]);
+    await watcher.sync();
+  }
+  expect((await session("a ledger", undefined, viewOnly)).balance().total).toBe(7n);
+});

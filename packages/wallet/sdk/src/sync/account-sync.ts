@@ -5,6 +5,7 @@ import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { ACCOUNT_STATE, recordIdOf, saveIssued } from "./account-records.ts";
 import type { AccountSource, SyncOptions } from "./account-source.ts";
+import type { LedgerBinding } from "./ledger-binding.ts";
 import { recoveryIsBehind } from "./recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
 import { coversMore } from "./stored-state.ts";
@@ -18,6 +19,7 @@ export interface AccountSyncOptions {
   readonly signer: TransactionSigner | undefined;
   /** The synced state is not saved if this is undefined. */
   readonly records: WalletRecords | undefined;
+  readonly binding?: LedgerBinding;
   readonly clock: Clock;
 }
 
@@ -66,12 +68,13 @@ export class AccountSync {
   sync(options: SyncOptions = {}): Promise<void> {
     const sync = this.#syncs.run(async () => {
       options.signal?.throwIfAborted();
-      const { source, clock } = this.#options;
+      const { source, binding, clock } = this.#options;
       const { known } = source.heights;
       const { blockCount, revision } = source.outputs;
       const onProgress = this.#savingProgress(options);
       try {
-        await source.sync({ ...options, onProgress });
+        const fetch = () => source.sync({ ...options, onProgress });
+        await (binding?.guard(fetch, options.signal) ?? fetch());
         await this.#fetchKeyImages(options.signal);
       } finally {
         // An interrupted sync keeps the blocks that it has already read.
@@ -93,6 +96,7 @@ export class AccountSync {
   recover(options: SyncOptions = {}): Promise<void> {
     const { source } = this;
     return this.#recoveries.run(async () => {
+      await this.#options.binding?.check(options.signal);
       const scanned = await source.recover?.({ ...options, onProgress: this.#savingProgress(options, true) });
       if (scanned === undefined) return this.sync(options);
       await this.sync({ ...options, onProgress: () => {} });
@@ -100,6 +104,17 @@ export class AccountSync {
       await this.save();
       const { coverage } = source.outputs;
       if ((coverage.kind === "recovered" ? coverage.blockCount : 0n) < scanned) throw recoveryIsBehind();
+    });
+  }
+
+  /**
+   * Checks that the store belongs to the network's ledger, unless the network is unreachable.
+   *
+   * @throws SdkError `StoredState`.
+   */
+  async checkLedger(signal?: AbortSignal): Promise<void> {
+    await this.#options.binding?.check(signal).catch((error: unknown) => {
+      if (error instanceof SdkError && error.code === "StoredState") throw error;
     });
   }
 

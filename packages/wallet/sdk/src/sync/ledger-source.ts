@@ -1,6 +1,5 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { abortable } from "@mobilecoin-ts/runtime";
-import { SdkError } from "../error.ts";
 import { missingBlock } from "../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../network/ledger-access.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
@@ -8,6 +7,7 @@ import { InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
 import { ThreadChecker } from "../scan/thread-checker.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
+import { otherLedger } from "./ledger-binding.ts";
 import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
@@ -58,14 +58,12 @@ export class LedgerSource implements AccountSource {
     }
   }
 
-  /** What is stored may be of a network that was begun anew since. */
+  /** Checks a state that has no `LedgerBinding`, such as the result of `Wallet.store()`. */
   async #requireSameLedger(): Promise<void> {
     if (this.#isLedgerChecked) return;
     if (this.outputs.blockCount > 0n) {
       for await (const first of this.#ledger.blocks(0n, 1n)) {
-        if (!this.outputs.isOfOtherThan(first)) continue;
-        const text = "what is stored of the account was read from another ledger; open the wallet without it";
-        throw new SdkError("StoredState", text);
+        if (this.outputs.isOfOtherThan(first)) throw otherLedger();
       }
     }
     this.#isLedgerChecked = true;

@@ -37,6 +37,8 @@ export interface StoredState extends StoredOutputs {
   readonly subaddresses: readonly IndexRange[];
   /** Outputs whose key images are unknown because the spend key is elsewhere. */
   readonly unverified: readonly SubaddressTxOut[];
+  /** The number of key images that signers have supplied. The network cannot restore them. */
+  readonly verifiedCount: bigint;
   /** The key images of the blocks since the first unclaimed or unverified output. */
   readonly keyImages: readonly LoggedBlock[];
   /** The state of the Fog client; undefined for a wallet that reads blocks. */
@@ -53,7 +55,7 @@ export const EMPTY_STATE: StoredState = {
   ...{ blockCount: 0n, txOutCount: 0n, firstBlock: undefined, firstPublicKey: new Uint8Array(0) },
   ...{ subaddresses: [], outputs: [], unclaimed: [], unverified: [], keyImages: [], tokenIds: [] },
   ...{ history: NO_HISTORY, changeKeys: { keys: [], withUnusedMemo: 0 } },
-  ...{ fog: undefined, recoveredBlockCount: 0n, scannedBlockCount: 0n, recovery: [] },
+  ...{ fog: undefined, recoveredBlockCount: 0n, scannedBlockCount: 0n, recovery: [], verifiedCount: 0n },
 };
 
 /** Versions below 16 belong to wallets over Fog. Version 1 is the Fog client's own format, without this envelope. */
@@ -73,6 +75,7 @@ interface Head
     | "tokenIds"
     | "recoveredBlockCount"
     | "scannedBlockCount"
+    | "verifiedCount"
   > {
   readonly version: number;
   /** The short hash of the default address without Fog, 16 bytes. It identifies the account. */
@@ -120,6 +123,7 @@ const headFields: FieldsOf<Head> = {
   fog: f.bytes(16),
   recoveredBlockCount: f.uint64(17),
   scannedBlockCount: f.uint64(20),
+  verifiedCount: f.uint64(21),
 };
 
 const output = f.message(1, outputCodec);
@@ -167,7 +171,7 @@ export function decodeRanges(bytes: Uint8Array | undefined): readonly IndexRange
   return bytes === undefined ? [] : rangesCodec.decode(bytes).subaddresses.map(exclusive);
 }
 
-/** Returns true if a stored state covers more blocks than the state in `pieces`, and must not be replaced by it. */
+/** Returns true if a stored state covers more blocks or has more key images than the state in `pieces`, and must not be replaced by it. */
 export function coversMore(stored: Uint8Array, pieces: readonly ContentPiece[]): boolean {
   const own = headCodec.decode(pieces[0]!.encode());
   if (versionCodec.decode(stored).version !== own.version) return false;
@@ -177,8 +181,19 @@ export function coversMore(stored: Uint8Array, pieces: readonly ContentPiece[]):
 }
 
 /** Returns the measures of a state's coverage, most significant first. */
-function rankOf({ firstBlock = 1n << 64n, recoveredBlockCount, scannedBlockCount }: Head): bigint[] {
-  return [BigInt(recoveredBlockCount > 0n), -firstBlock, recoveredBlockCount, scannedBlockCount];
+function rankOf({
+  firstBlock = 1n << 64n,
+  recoveredBlockCount,
+  scannedBlockCount,
+  verifiedCount,
+}: Head): bigint[] {
+  return [
+    BigInt(recoveredBlockCount > 0n),
+    -firstBlock,
+    recoveredBlockCount,
+    scannedBlockCount,
+    verifiedCount,
+  ];
 }
 
 function encodeLists(lists: Partial<Lists>): Uint8Array {

@@ -50,6 +50,7 @@ export class WalletState extends OwnedOutputs {
   readonly #firstBlock: bigint;
   #blockCount: BlockCount;
   #txOutCount: bigint;
+  #verifiedCount: bigint;
   /** Public key of the ledger's first output, 32 bytes, by which ledgers are told apart; empty where it was not read. */
   #firstPublicKey: Uint8Array;
 
@@ -85,6 +86,7 @@ export class WalletState extends OwnedOutputs {
     this.#keyImages = new KeyImageLog(known.keyImages);
     this.#blockCount = known.blockCount;
     this.#txOutCount = known.txOutCount;
+    this.#verifiedCount = known.verifiedCount;
     this.#firstPublicKey = known.firstPublicKey;
     this.#firstBlock = startOf(known, start);
     for (const output of known.unclaimed) this.#putAside(output);
@@ -134,6 +136,7 @@ export class WalletState extends OwnedOutputs {
       firstPublicKey: this.#firstPublicKey,
       subaddresses: this.#subaddresses.ranges,
       unverified: this.#unverified.found,
+      verifiedCount: this.#verifiedCount,
       keyImages: this.#keyImages.blocks,
     });
   }
@@ -214,6 +217,7 @@ export class WalletState extends OwnedOutputs {
   /** Takes the key images of unverified outputs, by which those are spent that were spent before. */
   override verify(keyImages: readonly SyncedTxo[]): void {
     const verified = this.#unverified.take(keyImages, (keyImage) => this.find(keyImage) !== undefined);
+    this.#verifiedCount += BigInt(verified.length);
     this.#putLate(verified.map(({ found, ...own }) => readTxOut(found, own)));
   }
 

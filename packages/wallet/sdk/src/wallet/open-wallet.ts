@@ -20,7 +20,7 @@ export interface OpenWalletOptions {
   readonly account: WalletAccount;
   /** A network as data, such as `mainnet`, or a connection that the caller made and closes. */
   readonly network: Network | FogAccess | LedgerAccess;
-  /** Where the wallet keeps what it knows and its payments; they end with the program unless given. The caller closes it. */
+  /** Holds the synced state and the payments of one network. Defaults to a store in memory. The caller closes it. */
   readonly store?: Store;
   /** How to connect to a network that is given as data. */
   readonly connect?: ConnectOptions;
@@ -32,7 +32,10 @@ export interface OpenWalletOptions {
    * only `recover` uses it. If it is earlier than the stored one, scanning starts over.
    */
   readonly firstBlock?: bigint;
-  /** Whether what the account owns is learnt from the network anew, whatever is stored of it. Its payments are kept. */
+  /**
+   * Discards the stored sync state, rescans, and binds the store to the current ledger. Stored payments are kept, so do not use this
+   * option to move a store to another network.
+   */
   readonly readsAnew?: boolean;
   /** Blocks that a payment may take before it expires. */
   readonly tombstoneDistance?: bigint;

@@ -40,6 +40,7 @@ import { proveReserve } from "../swaps/reserve-proof.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
 import { AccountSync } from "../sync/account-sync.ts";
+import { LedgerBinding } from "../sync/ledger-binding.ts";
 import type { AccountOutput } from "../sync/owned-outputs.ts";
 import { type Snapshot, takeSnapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
@@ -54,6 +55,8 @@ export interface OpenedWalletOptions {
   readonly access: PaymentAccess;
   readonly source: AccountSource;
   readonly records: WalletRecords;
+  /** Whether the stored sync state was discarded. Payments and issued subaddresses are kept. */
+  readonly readsAnew?: boolean | undefined;
   readonly events: EventHub;
   readonly random: RandomBytes;
   readonly clock: Clock;
@@ -118,7 +121,8 @@ export class OpenWallet implements AsyncDisposable {
   constructor(options: OpenedWalletOptions) {
     const { account, signer, access, source, records, events, random, clock } = options;
     this.#options = options;
-    this.#sync = new AccountSync({ signer, source, records, clock });
+    const binding = new LedgerBinding(records, access, options.readsAnew === true);
+    this.#sync = new AccountSync({ signer, source, records, binding, clock });
     this.#sync.subscribe((event) => {
       if (event.type === "changed") this.#publishSnapshot();
       else events.emit({ type: "unreachable", error: event.error });

@@ -10,8 +10,6 @@ export interface RestoreOptions
   extends Omit<OpenedWalletOptions, "access" | "source" | "damaged">,
     Omit<SourceOptions, "stored" | "issued"> {
   readonly access: FogAccess | LedgerAccess;
-  /** Discards the synced state. Payments and issued subaddresses are kept. */
-  readonly readsAnew?: boolean | undefined;
   /** The kinds of records that were found damaged. Restoring adds to this set. */
   readonly damaged: Set<string>;
 }
