@@ -1,4 +1,10 @@
-import { CHANGE_SUBADDRESS, encodePrintable, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
+import {
+  burnAddress,
+  CHANGE_SUBADDRESS,
+  encodePrintable,
+  GIFT_CODE_SUBADDRESS,
+} from "@mobilecoin-ts/account";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { Amount, ReviewedOutput, TxPrefix } from "@mobilecoin-ts/transaction";
 import { tableLines } from "./terminal.ts";
@@ -40,8 +46,12 @@ export function describeSignRequest(outputs: readonly ReviewedOutput[], prefix: 
 
 function destination(output: ReviewedOutput): string {
   if (output.kind === "undisclosed") return "to an UNKNOWN recipient";
-  if (output.kind === "address")
-    return `to ${encodePrintable({ kind: "publicAddress", address: output.address })}`;
+  if (output.kind === "address") {
+    const { address, redemption } = output;
+    const isBurn = equalBytes(address.spendPublicKey, burnAddress().spendPublicKey);
+    const memo = redemption === undefined ? "" : ` with redemption memo ${bytesToHex(redemption)}`;
+    return `to ${encodePrintable({ kind: "publicAddress", address })}${isBurn ? " (BURN address)" : ""}${memo}`;
+  }
   if (output.subaddress === CHANGE_SUBADDRESS) return "as change";
   return output.subaddress === GIFT_CODE_SUBADDRESS
     ? "at the gift code subaddress"

@@ -1,4 +1,5 @@
 import { writeFileSync } from "node:fs";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import {
@@ -8,6 +9,7 @@ import {
   reviewSignRequest,
   type SignerSecrets,
   signerAccount,
+  signerAccountId,
   signerAccountInfo,
   signerSecretsFile,
   signTransaction,
@@ -23,7 +25,10 @@ import { describeSignRequest } from "./describe-sign-request.ts";
 import { requireFreeOutput, writeOutput } from "./output-file.ts";
 import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-requests.ts";
 
-/** What the commands of the offline signer are given. */
+/** How many account indices are tried to explain a request for another account. */
+const SIBLING_ACCOUNTS = 20;
+
+/** The options that the offline signer's commands share. */
 export interface SignerOptions {
   readonly secretFile: string;
   readonly account: string;
@@ -53,14 +58,36 @@ export function writeAccountInfo(options: SignerOptions): void {
   write(accountInfoFile.format(signerAccountInfo(readSecrets(options), accountIndex(options))));
 }
 
-export function writeKeyImages(options: SignerRequestOptions): void {
+export function writeKeyImages({ terminal }: CommandContext, options: SignerRequestOptions): void {
   const write = resultWriter(
     options,
     (json) => isResponseWith(json, ["synced_txos"]) || txoSyncResponseFile.parse(json) !== undefined,
   );
   const account = accountOf(options);
   const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
+  if (!equalBytes(request.accountId, signerAccountId(account.defaultSubaddress))) {
+    rejectIfSibling(request.accountId, options);
+    // The id of an account with Fog also depends on its Fog settings, which the signer does not know.
+    terminal.err.write(
+      `Warning: the request is for account ${bytesToHex(request.accountId)}, which is either a Fog account or not this signer's. ` +
+        "Key images from the wrong account make spent funds look unspent. Check --secret-file and --account before you import them.\n",
+    );
+  }
   write(formatResponse(syncTxos(account, request)));
+}
+
+/** @throws CliError if the id belongs to one of the first accounts of the same recovery phrase. */
+function rejectIfSibling(accountId: Uint8Array, options: SignerOptions): void {
+  const secrets = readSecrets(options);
+  for (let index = 0; index < SIBLING_ACCOUNTS; index++) {
+    if (!equalBytes(accountId, signerAccountId(signerAccount(secrets, index).defaultSubaddress))) continue;
+    throw new CliError(
+      `the request is for account ${index} of this recovery phrase, not for account ${options.account}`,
+      {
+        advice: `run the command again with --account ${index}`,
+      },
+    );
+  }
 }
 
 /**

@@ -94,6 +94,15 @@ test("a sync request yields the request that imports the key images", async () =
   expect(await balance()).toMatchObject({ unverified: "0", spent: `${4n * MOB}` });
 });
 
+test("a sync request for another account index is rejected", async () => {
+  const request = await call("create_view_only_account_sync_request", { account_id: accountId });
+  writeFileSync(path("request"), JSON.stringify(request));
+  const files = ["--input", path("request"), "--output", path("wrong")];
+  await expect(signer("-a", path("secrets"), "sync-txos", "--account", "1", ...files)).rejects.toThrow(
+    "the request is for account 0 of this recovery phrase",
+  );
+});
+
 test("a result is signed into params, and a bare proposal into a bare proposal", async () => {
   await expectPaid(await call("submit_transaction", await carry("sign-tx", (await build(MOB)).result)));
   // This transaction is abandoned, and must not lock its input.

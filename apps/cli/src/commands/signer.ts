@@ -52,7 +52,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "--input <file>",
       "request of a view-only wallet, or the result of create_view_only_account_sync_request, .json",
     )
-    .action(async (options: SignerRequestOptions) => (await files()).writeKeyImages(options));
+    .action(async (options: SignerRequestOptions) => (await files()).writeKeyImages(context, options));
 
   withSecrets(signer.command("sign-tx"))
     .description("show the recipients, amounts and fee of a view-only wallet's transaction, then sign it")

@@ -32,6 +32,7 @@ export {
   txSummaryUnblindingDataCodec,
 } from "../builder/unsigned-tx-codec.ts";
 export { LocalRingSigner, type RingSigner } from "../tx/ring-signer.ts";
+export { signerAccountId } from "./account-id.ts";
 export {
   createSignerSecrets,
   importSignerSecrets,

@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
+import { Point, type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import {
   OutputVerifier,
   requireCommitment,
@@ -17,11 +17,14 @@ import { verifyTxSummary } from "../builder/tx-summary-verifier.ts";
 import { type TxOutSummaryUnblindingData, txSummaryUnblindingData } from "../builder/unblinding-data.ts";
 import { knownBlockVersion, outputSecretsOf } from "../builder/unsigned-tx.ts";
 import { TransactionError } from "../error.ts";
+import { memoTypeOf } from "../memos/memo.ts";
+import { decryptMemo } from "../memos/memo-encryption.ts";
 import { makeSigningData } from "../tx/ring-ct-sign.ts";
 import { extendedMessageDigest } from "../tx/signing-digest.ts";
 import { txPrefixHash } from "../tx/tx.ts";
 import { summarizeTx } from "../tx/tx-summary.ts";
 import type { Amount } from "../tx-out/amount.ts";
+import type { TxOut } from "../tx-out/tx-out.ts";
 import { signableRings } from "./offline-signer.ts";
 import type { OutputDisclosure, TxSignRequest } from "./signer-messages.ts";
 
@@ -39,7 +42,12 @@ export type ReviewedOutput = { readonly amount: Amount } & (
        */
       readonly isUnusual?: true;
     }
-  | { readonly kind: "address"; readonly address: PublicAddress }
+  | {
+      readonly kind: "address";
+      readonly address: PublicAddress;
+      /** The 64 bytes of a burn redemption memo, which determine who is credited for the burn. */
+      readonly redemption?: Uint8Array;
+    }
   /** The output is not known to be the account's, and the request does not prove a recipient. */
   | { readonly kind: "undisclosed" }
 );
@@ -65,10 +73,9 @@ export function reviewSignRequest(
   const outputs = request.txPrefix.outputs.map((txOut, index) => {
     const data = disclosed[index]!;
     const { value, tokenId } = data.unmaskedAmount;
-    return {
-      amount: { value, tokenId },
-      ...verifier.verify({ ...txOut, associatedToInputRules: false }, data),
-    };
+    const verified = verifier.verify({ ...txOut, associatedToInputRules: false }, data);
+    const redemption = verified.kind === "address" ? redemptionOf(txOut, data) : undefined;
+    return { amount: { value, tokenId }, ...verified, ...(redemption && { redemption }) };
   });
   const scanned = [CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS, ...subaddresses];
   const received = outputs.filter((output) => output.kind === "own");
@@ -78,6 +85,17 @@ export function reviewSignRequest(
     if (output.subaddress < SCANNED_SUBADDRESSES || scanned.includes(output.subaddress)) return output;
     return sumLike(output, received) > sumLike(output, spent) ? { ...output, isUnusual: true } : output;
   });
+}
+
+/** Returns the data of an output's burn redemption memo, if it has one. The unblinding data must have been verified. */
+function redemptionOf(
+  { eMemo }: TxOut,
+  { address, txPrivateKey }: TxOutSummaryUnblindingData,
+): Uint8Array | undefined {
+  if (address === undefined || txPrivateKey === undefined) return undefined;
+  const payload = decryptMemo(eMemo, Point.decode(address.viewPublicKey).multiply(txPrivateKey).encode());
+  const isBurn = ((payload[0]! << 8) | payload[1]!) === memoTypeOf("burnRedemption");
+  return isBurn ? payload.subarray(2) : undefined;
 }
 
 interface SubaddressAmount {

@@ -1,5 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { keyImagesOf, type Tx, type TxPrefix, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
+import type { Landmark } from "../sync/ledger-binding.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import { otherOutput, type RecordedOutput } from "./outputs.ts";
 import type { PreparedPayment } from "./prepared-payment.ts";
@@ -56,4 +57,16 @@ export function prefixOf(built: BuiltTransaction): TxPrefix {
 export function spentKeyImages(built: BuiltTransaction, outputs: OwnedOutputs): readonly Uint8Array[] {
   if ("tx" in built) return keyImagesOf(built.tx.signature);
   return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);
+}
+
+/** Returns the first ring member of a stored transaction. Requesting it again reveals nothing about which member is real. */
+export function ringMemberOf(
+  payments: Iterable<{ readonly attempts: readonly Attempt[] }>,
+): Landmark | undefined {
+  for (const { attempts } of payments) {
+    const input = attempts[0] && prefixOf(attempts[0].built).inputs[0];
+    const [txOut, proof] = [input?.ring[0], input?.proofs[0]];
+    if (txOut !== undefined && proof !== undefined) return { index: proof.index, publicKey: txOut.publicKey };
+  }
+  return undefined;
 }

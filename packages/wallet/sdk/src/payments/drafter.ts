@@ -1,5 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
+import { txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
@@ -170,7 +171,7 @@ export class Drafter {
   /** Returns undefined if another process reserved one of the inputs while the transaction was being built. */
   async #store(job: Job, record: PaymentRecord, choice: LockChoice | undefined): Promise<Draft | undefined> {
     const { intent, request, signal } = job;
-    const { journal, planner } = this.#options;
+    const { journal, planner, sync } = this.#options;
     const unsigned = request.type === "prepared" ? request.unsigned : undefined;
     const fixed = this.#inputsToRespend(record, choice);
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
@@ -183,6 +184,8 @@ export class Drafter {
         ? newAttempt(await this.#sign(plan, payment, signal), outputs, !isLocal(this.#options.signer))
         : newAttempt(payment, outputs);
 
+    // After a crash, the wallet has to find the change even if the payment is no longer open.
+    if (intent.terms.changeSubaddress !== undefined) await sync.saveIssued();
     await journal.refresh((id) => journal.open.has(id));
     const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
     if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
@@ -218,6 +221,12 @@ export class Drafter {
     const { signer } = this.#options;
     if (signer === undefined) throw signerNeeded();
     const tx = await abortable(signer.sign(payment.unsigned, { signal }), signal);
+    if (!isLocal(signer) && !equalBytes(txPrefixHash(tx.prefix), txPrefixHash(payment.unsigned.txPrefix))) {
+      throw new SdkError(
+        "ForeignAnswer",
+        "the signer returned a different transaction than the requested one; it was not submitted",
+      );
+    }
     return signedPayment(payment, tx, plan.network);
   }
 }

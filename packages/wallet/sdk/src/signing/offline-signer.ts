@@ -37,6 +37,8 @@ export type SignerRequest =
        * the owner cannot find them without the index. Show them as a warning before signing.
        */
       readonly unusualOutputs: readonly { readonly subaddress: bigint; readonly amount: Amount }[];
+      /** The outputs that have a burn redemption memo. Show its 64 bytes before signing, because they determine who is credited. */
+      readonly redemptions?: readonly { readonly amount: Amount; readonly redemption: Uint8Array }[];
     };
 
 type Parsed =
@@ -76,15 +78,21 @@ export function readSignerRequest(keys: AccountKeys, file: string): SignerReques
   const account = requireSpendKey(keys);
   const parsed = parse(keys, file);
   if (parsed.kind === "keyImages") return { kind: "keyImages", outputs: parsed.request.txos.length };
-  return reading(() => ({
-    kind: "payment",
-    report: reportOfRequest(account, parsed.request),
-    unusualOutputs: reviewSignRequest(account, parsed.request).flatMap((output) =>
+  return reading(() => {
+    const report = reportOfRequest(account, parsed.request);
+    const outputs = reviewSignRequest(account, parsed.request);
+    const unusualOutputs = outputs.flatMap((output) =>
       output.kind === "own" && output.isUnusual
         ? [{ subaddress: output.subaddress, amount: output.amount }]
         : [],
-    ),
-  }));
+    );
+    const redemptions = outputs.flatMap((output) =>
+      output.kind === "address" && output.redemption
+        ? [{ amount: output.amount, redemption: output.redemption }]
+        : [],
+    );
+    return { kind: "payment", report, unusualOutputs, ...(redemptions.length > 0 && { redemptions }) };
+  });
 }
 
 /** As `OpenWallet.answerSignerRequest`. */

@@ -1,10 +1,10 @@
-import { publicAddressDigestible } from "@mobilecoin-ts/account";
-import { digest32, equalBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TransactionError, txPrefixHash } from "@mobilecoin-ts/transaction";
 import {
   acceptSignedTx,
   acceptSyncedTxos,
   type SyncedTxo,
+  signerAccountId,
   txoSyncRequestFile,
   txoSyncResponseFile,
   txSignRequest,
@@ -35,7 +35,9 @@ export function readKeyImages(keys: AccountKeys, outputs: OwnedOutputs, file: st
     const answer = txoSyncResponseFile.parse(file);
     const asked = answer.txos.filter(({ txOutPublicKey }) => outputs.received(txOutPublicKey) !== undefined);
     const txos = asked.map(({ txOutPublicKey }) => ({ txOutPublicKey, subaddress: 0n }));
-    return acceptSyncedTxos({ accountId: accountIdOf(keys), txos }, answer);
+    const accepted = acceptSyncedTxos({ accountId: accountIdOf(keys), txos }, answer);
+    requireKnownKeyImages(accepted, outputs);
+    return accepted;
   });
 }
 
@@ -94,15 +96,15 @@ export function readSignedPayment(
   });
 }
 
-/** A signature proves its key images; those that were told before are believed, as nobody can check them. */
+/** Rejects key images that contradict stored ones. Only a signature proves a key image, so either response may be the wrong one. */
 function requireKnownKeyImages(signed: readonly SyncedTxo[], outputs: OwnedOutputs): void {
   for (const { txOutPublicKey, keyImage } of signed) {
     const known = outputs.findByPublicKey(txOutPublicKey);
     if (known === undefined || equalBytes(known.keyImage, keyImage)) continue;
     throw new SdkError(
       "ForeignAnswer",
-      "the wallet was given key images of another account than the one that signed, so its balance is wrong: open it with an empty " +
-        "store and ask for them again",
+      "the response contradicts key images that the wallet accepted earlier, so one of them came from another account's signer and the " +
+        "balance may be wrong; open the wallet with readsAnew or an empty store, and request the key images again",
     );
   }
 }
@@ -120,5 +122,5 @@ function reading<T>(read: () => T): T {
 
 /** The name that full-service has for an account, 32 bytes. Its signers for devices look whether it is theirs. */
 export function accountIdOf(keys: AccountKeys): Uint8Array {
-  return digest32("account_data", publicAddressDigestible, viewKeyOf(keys).defaultSubaddress);
+  return signerAccountId(viewKeyOf(keys).defaultSubaddress);
 }

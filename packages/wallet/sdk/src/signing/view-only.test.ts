@@ -1,4 +1,4 @@
-import { AccountKey, generateMnemonic, shortAddressHash } from "@mobilecoin-ts/account";
+import { AccountKey, burnAddress, generateMnemonic, shortAddressHash } from "@mobilecoin-ts/account";
 import {
   accountInfoFile,
   deviceMemoMac,
@@ -132,6 +132,17 @@ describe("a signer within reach", () => {
     expect(wallet.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
   });
 
+  test("cannot answer one request with the transaction of another", async () => {
+    const signer = reachable();
+    const { sign } = signer;
+    let first: ReturnType<typeof sign> | undefined;
+    signer.sign = (...request) => (first ??= sign(...request));
+    await using wallet = await open({ signer });
+    await wallet.prepare(toBob);
+    await expect(wallet.pay({ ...toBob, amount: 2n * MOB })).rejects.toMatchObject({ code: "ForeignAnswer" });
+    expect(ledger.proposed).toEqual([]);
+  });
+
   test("may be away: then the wallet still sees what comes, and says why it does not pay", async () => {
     const signer = reachable();
     const { keyImages } = signer;
@@ -177,6 +188,24 @@ describe("a signer out of reach", () => {
     const { total, unverified } = (await third.sync()).balance();
     expect([total, unverified]).toEqual([3n * MOB, 2n * MOB - FEE]);
     expect(third.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  });
+
+  test("cannot contradict key images that the wallet has accepted", async () => {
+    await using wallet = await open();
+    const request = (await wallet.keyImageRequest())!;
+    await wallet.acceptKeyImages(answerKeyImages(request, bob));
+    await expect(wallet.acceptKeyImages(answerKeyImages(request))).rejects.toThrow("contradicts key images");
+  });
+
+  test("shows the redemption memo of a burn", async () => {
+    await using wallet = await open();
+    await wallet.acceptKeyImages(answerKeyImages((await wallet.keyImageRequest())!));
+    const redemption = new Uint8Array(64).fill(7);
+    const burn = await wallet.prepareUnsigned({ to: burnAddress(), amount: MOB }, { memos: { redemption } });
+    await using signer = await walletOf(alice, ledger);
+    expect(signer.readSignerRequest(await burn.signingRequest())).toMatchObject({
+      redemptions: [{ amount: { value: MOB, tokenId: 0n }, redemption }],
+    });
   });
 
   test("can replace a pending transaction after a fee increase, and only one of the two can land", async () => {

@@ -3,10 +3,11 @@ import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transacti
 import { beforeEach, describe, expect, test } from "vitest";
 import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { FEE, MOB, QUICKLY } from "../testing/people.ts";
-import { type OpenWalletOptions, openWallet } from "../wallet/open-wallet.ts";
+import { type OpenWalletOptions, openWallet, storeSecretOf } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import { Wallet } from "../wallet/wallet.ts";
 
@@ -179,4 +180,27 @@ test("key images that one view-only wallet accepted survive another on the same 
     await watcher.sync();
   }
   expect((await session("a ledger", undefined, viewOnly)).balance().total).toBe(7n);
+});
+
+test("an open payment identifies the ledger of a store that has no binding", async () => {
+  network.fund(AccountKey.random().defaultSubaddress, Array(30).fill(1n));
+  network.fund(account.defaultSubaddress, [MOB]);
+  await session("Fog", (wallet) => wallet.prepare({ to: wallet.address, amount: 1n }));
+  await new SealedStore({ store, secret: storeSecretOf(account) }).update("ledger", "", () => undefined);
+
+  network = await MemoryFogNetwork.create();
+  network.fund(AccountKey.random().defaultSubaddress, Array(40).fill(1n));
+  await expect(session("Fog")).rejects.toMatchObject({ code: "StoredState" });
+});
+
+test("change on another subaddress is found after a crash, and by a tab that was already open", async () => {
+  network.fund(AccountKey.random().defaultSubaddress, Array(30).fill(1n));
+  network.fund(account.defaultSubaddress, [MOB]);
+  await using tab = await open("Fog");
+  await using payer = await open("Fog");
+  await payer.sync();
+  await (await payer.pay({ to: payer.address, amount: 1n }, { changeTo: 7n })).confirmed(QUICKLY);
+  // The payer has not been closed, so it has not saved its state since.
+  expect((await session("Fog")).balance().total).toBe(MOB - FEE);
+  expect((await tab.sync()).balance().total).toBe(MOB - FEE);
 });

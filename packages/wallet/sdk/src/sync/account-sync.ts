@@ -3,7 +3,7 @@ import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { ACCOUNT_STATE, recordIdOf, saveIssued } from "./account-records.ts";
+import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "./account-records.ts";
 import type { AccountSource, SyncOptions } from "./account-source.ts";
 import type { LedgerBinding } from "./ledger-binding.ts";
 import { recoveryIsBehind } from "./recovery-scan.ts";
@@ -12,6 +12,9 @@ import { coversMore } from "./stored-state.ts";
 
 /** The minimum time between automatic saves of the synced state, in milliseconds. */
 const SAVE_INTERVAL_MS = 10_000;
+
+/** The number of subaddresses that every source accepts in one call. */
+const TRACKING_STEP = 1000n;
 
 export interface AccountSyncOptions {
   readonly source: AccountSource;
@@ -157,6 +160,36 @@ export class AccountSync {
     this.#savedAt = Number.NEGATIVE_INFINITY;
   }
 
+  /** Stores the subaddresses that callers have asked to track. */
+  async saveIssued(): Promise<void> {
+    const { source, records } = this.#options;
+    if (records === undefined) return;
+    this.#savedIssued = await saveIssued(
+      records,
+      this.#recordId,
+      source.outputs.issued.list,
+      this.#savedIssued,
+    );
+  }
+
+  /** Tracks the subaddresses that other processes on this store have issued. */
+  async reloadIssued(): Promise<void> {
+    const { source, records } = this.#options;
+    if (records === undefined) return;
+    const stored = await loadIssued(records, this.#recordId);
+    const { revision } = source.outputs;
+    for (const { from, to } of stored.flatMap((range) => source.outputs.issued.add(range))) {
+      for (let start = from; start < to; start += TRACKING_STEP) {
+        source.lookAt({ from: start, to: start + TRACKING_STEP < to ? start + TRACKING_STEP : to });
+      }
+    }
+    if (source.outputs.revision !== revision) this.markChanged();
+  }
+
+  get #recordId(): string {
+    return recordIdOf(this.source.recover !== undefined);
+  }
+
   /** Requests missing key images from the signer. A signer failure does not fail the sync. */
   async #fetchKeyImages(signal: AbortSignal | undefined): Promise<void> {
     this.#signerFailure = undefined;
@@ -192,8 +225,8 @@ export class AccountSync {
   async #save(): Promise<void> {
     const { source, records, clock } = this.#options;
     if (records === undefined) return;
-    const id = recordIdOf(source.recover !== undefined);
-    this.#savedIssued = await saveIssued(records, id, source.outputs.issued.list, this.#savedIssued);
+    const id = this.#recordId;
+    await this.saveIssued();
     if (this.#isSaved) return;
     const pieces = source.storedPieces?.();
     const state = pieces === undefined ? source.store() : undefined;

@@ -7,18 +7,28 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 /** The kind of the record that holds the public key of the ledger's first output. */
 const LEDGER = "ledger";
 
+/** An output that identifies a ledger. */
+export interface Landmark {
+  readonly index: bigint;
+  readonly publicKey: Uint8Array;
+}
+
+interface LedgerBindingOptions {
+  readonly records: WalletRecords;
+  readonly network: PaymentAccess;
+  /** Whether to replace the stored binding instead of checking it. */
+  readonly rebinds: boolean;
+  /** Returns an output that an open payment refers to. It protects the payments of release 9ddaf5b, which stored no binding. */
+  readonly landmark: () => Landmark | undefined;
+}
+
 /** Ties a store to the ledger with which it first synced. Its balances and payment statuses are false on any other. */
 export class LedgerBinding {
-  readonly #records: WalletRecords;
-  readonly #network: PaymentAccess;
-  readonly #rebinds: boolean;
+  readonly #options: LedgerBindingOptions;
   #isBound = false;
 
-  /** @param rebinds Whether to replace the stored binding instead of checking it. */
-  constructor(records: WalletRecords, network: PaymentAccess, rebinds: boolean) {
-    this.#records = records;
-    this.#network = network;
-    this.#rebinds = rebinds;
+  constructor(options: LedgerBindingOptions) {
+    this.#options = options;
   }
 
   /**
@@ -27,38 +37,42 @@ export class LedgerBinding {
    * @throws SdkError `StoredState` if the network has another ledger; the errors of the network and the store.
    */
   async check(signal: AbortSignal | undefined): Promise<void> {
-    if (this.#isBound || this.#rebinds) return;
-    const stored = await this.#records.get(LEDGER, "");
-    if (stored === undefined) return;
-    if (!equalBytes(stored, await this.#firstPublicKey(signal))) throw otherLedger();
-    this.#isBound = true;
+    const { records, rebinds, landmark } = this.#options;
+    if (this.#isBound || rebinds) return;
+    const stored = await records.get(LEDGER, "");
+    const known = stored === undefined ? landmark() : { index: 0n, publicKey: stored };
+    if (known === undefined) return;
+    if (!equalBytes(known.publicKey, await this.#publicKeyAt(known.index, signal))) throw otherLedger();
+    this.#isBound = stored !== undefined;
   }
 
   /** Runs a sync after `check`, and binds the store if the sync succeeds. If binding fails, the next call repeats it. */
   async guard(sync: () => Promise<void>, signal: AbortSignal | undefined): Promise<void> {
     await this.check(signal);
     if (this.#isBound) return sync();
-    const requested = this.#firstPublicKey(signal).catch(() => undefined);
+    const requested = this.#publicKeyAt(0n, signal).catch(() => undefined);
     await sync();
     const publicKey = await requested;
     if (publicKey === undefined) return;
-    const stored = await this.#records
-      .update(LEDGER, "", (current) => (this.#rebinds ? publicKey : (current ?? publicKey)))
+    const { records, rebinds } = this.#options;
+    const stored = await records
+      .update(LEDGER, "", (current) => (rebinds ? publicKey : (current ?? publicKey)))
       .catch(() => undefined);
     this.#isBound = stored !== undefined && equalBytes(stored, publicKey);
   }
 
-  async #firstPublicKey(signal: AbortSignal | undefined): Promise<Uint8Array> {
+  async #publicKeyAt(index: bigint, signal: AbortSignal | undefined): Promise<Uint8Array> {
+    const { network } = this.#options;
     let cause: unknown;
     try {
-      const [first] = await abortable(this.#network.provenTxOuts([0n], { signal }), signal);
-      if (first !== undefined) return first.txOut.publicKey;
+      const [found] = await abortable(network.provenTxOuts([index], { signal }), signal);
+      if (found !== undefined) return found.txOut.publicKey;
     } catch (error) {
-      // A local ledger that is still being downloaded has no output yet, and rejects the index.
-      if (error instanceof SdkError || signal?.aborted || !("blocks" in this.#network)) throw error;
+      // A local ledger that is still being downloaded rejects the index.
+      if (error instanceof SdkError || signal?.aborted || !("blocks" in network)) throw error;
       cause = error;
     }
-    throw new SdkError("NodeUnavailable", "cannot read the ledger's first output; retry shortly", {
+    throw new SdkError("NodeUnavailable", `the ledger does not have output ${index} yet; retry shortly`, {
       retryable: true,
       cause,
     });

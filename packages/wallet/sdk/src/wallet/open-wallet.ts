@@ -115,7 +115,7 @@ function watched(options: ConnectOptions = {}, events: EventHub): ConnectOptions
   };
 }
 
-/** What a wallet's store is encrypted under, 32 bytes: whoever has the account's view key can read it. */
-function storeSecretOf({ viewPrivateKey }: AccountKeys): Uint8Array {
+/** Returns the 32-byte secret that encrypts a wallet's store. Any holder of the account's view key can derive it. */
+export function storeSecretOf({ viewPrivateKey }: AccountKeys): Uint8Array {
   return hkdfSha512({ salt: "mobilecoin-ts wallet store", key: viewPrivateKey.toBytes(), length: 32 });
 }

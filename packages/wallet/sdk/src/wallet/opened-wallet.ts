@@ -6,7 +6,7 @@ import { SdkError } from "../error.ts";
 import { Gifts } from "../gifts/gifts.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { idempotencyKeyOf } from "../payments/arguments.ts";
-import { preparedPaymentOf } from "../payments/attempt.ts";
+import { preparedPaymentOf, ringMemberOf } from "../payments/attempt.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
 import { type MergeGoal, type MergeStep, mergeSteps } from "../payments/merge.ts";
@@ -121,7 +121,10 @@ export class OpenWallet implements AsyncDisposable {
   constructor(options: OpenedWalletOptions) {
     const { account, signer, access, source, records, events, random, clock } = options;
     this.#options = options;
-    const binding = new LedgerBinding(records, access, options.readsAnew === true);
+    const binding = new LedgerBinding({
+      ...{ records, network: access, rebinds: options.readsAnew === true },
+      landmark: () => ringMemberOf(this.#pipeline.journal.open.values()),
+    });
     this.#sync = new AccountSync({ signer, source, records, binding, clock });
     this.#sync.subscribe((event) => {
       if (event.type === "changed") this.#publishSnapshot();
@@ -217,8 +220,7 @@ export class OpenWallet implements AsyncDisposable {
    * `Balance.unverified` has the amount that may be spent.
    */
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
-    // Other processes on this store may have reserved or released outputs. An unreadable store must not stop the sync.
-    await Promise.all([this.#pipeline.reload(), this.#earmarks.refresh()]).catch(() => {});
+    await this.#reload();
     await this.catchUp(options);
     return this.snapshot;
   }
@@ -256,7 +258,7 @@ export class OpenWallet implements AsyncDisposable {
     return eventStream(
       {
         ...{ events, clock, closing: this.#pipeline.tracker.closing },
-        sync: (how) => this.#pipeline.sync(how),
+        sync: (how) => this.#reload().then(() => this.#pipeline.sync(how)),
         firstEvent: () => (this.blockCount > 0n ? { type: "snapshot", snapshot: this.snapshot } : undefined),
       },
       options,
@@ -519,6 +521,13 @@ export class OpenWallet implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** Loads the payments, offers and subaddresses of other processes on this store. An unreadable store must not stop a sync. */
+  async #reload(): Promise<void> {
+    await Promise.all([this.#pipeline.reload(), this.#earmarks.refresh(), this.#sync.reloadIssued()]).catch(
+      () => {},
+    );
   }
 
   get #openRecords(): readonly PaymentRecord[] {

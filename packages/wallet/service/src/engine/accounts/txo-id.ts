@@ -1,6 +1,6 @@
-import { type PublicAddress, publicAddressDigestible } from "@mobilecoin-ts/account";
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, digest32 } from "@mobilecoin-ts/crypto";
-import { type TxOut, txOutDigestible } from "@mobilecoin-ts/transaction";
+import { signerAccountId, type TxOut, txOutDigestible } from "@mobilecoin-ts/transaction";
 
 /** The id that full-service has for an output, in hex. */
 export function txoIdOf(txOut: TxOut): string {
@@ -9,5 +9,5 @@ export function txoIdOf(txOut: TxOut): string {
 
 /** The id that full-service has for an account, in hex. */
 export function accountIdOf(mainAddress: PublicAddress): string {
-  return bytesToHex(digest32("account_data", publicAddressDigestible, mainAddress));
+  return bytesToHex(signerAccountId(mainAddress));
 }

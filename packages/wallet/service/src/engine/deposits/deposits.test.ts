@@ -42,7 +42,8 @@ test("deposits come in the order of the ledger, each once, over restarts and whe
     await engine.importAccount({ accountKey: exchange }, { nextSubaddressIndex: 4n }),
     await engine.importAccount({ accountKey: other }),
   ];
-  await inStep(engine, network);
+  // The feed does not wait for an account whose import is still in progress.
+  await synced(engine, network);
   network.fund(exchange.subaddress(3n), [1n, 2n]);
   network.fund(other.defaultSubaddress, [3n]);
   network.fund(exchange.subaddress(2n), [4n]);
