@@ -5,6 +5,7 @@ import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
+import type { PayOptions } from "./payee.ts";
 
 const alice = AccountKey.random();
 const bob = AccountKey.random();
@@ -111,6 +112,16 @@ test.each(["pay", "prepare"] as const)(
     expect([...(await payee.sync()).paidRequests().keys()]).toEqual([2n]);
   },
 );
+
+test("prepare replaces a prepared transaction if the fee or the change subaddress differs", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  const prepare = (options: PayOptions) =>
+    wallet.prepare({ to: bob.defaultSubaddress, amount: MOB }, { idempotencyKey: "invoice", ...options });
+  await prepare({ fee: MOB });
+  expect((await prepare({ fee: FEE })).fee).toBe(FEE);
+  await (await wallet.submit(await prepare({ changeTo: 8n }))).confirmed(QUICKLY);
+  expect((await wallet.sync()).balancesBySubaddress().has(8n)).toBe(true);
+});
 
 test("a watcher is told what the wallet has, and each change", async () => {
   const sums = new Map<string, bigint>();

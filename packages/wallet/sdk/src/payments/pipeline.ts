@@ -92,9 +92,9 @@ export class Pipeline {
       { ...known, terms: this.tracker.find(intent.id)?.intent?.terms ?? known.terms },
       intent.terms,
     );
-    const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
-    if (isUnsent) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
     const isOutdated = await this.#isOutdated(known, intent, unsigned !== undefined);
+    const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
+    if (isUnsent && !isOutdated) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
     const outdatedId = isOutdated ? known.attempts.at(-1)?.id : undefined;
     if (!needsTransaction(known, outdatedId)) return known;
     await this.resume();
@@ -230,9 +230,15 @@ export class Pipeline {
   async #isOutdated(record: PaymentRecord, intent: Intent, isUnsigned: boolean): Promise<boolean> {
     const { account, network } = this.#options;
     const { kind } = record.state;
-    if (kind === "prepared" || kind === "unsigned") return !hasRequestedMemos(record, intent, account);
-    // No submission can rebuild a transaction that was signed offline.
     const { built, isSignedOffline } = record.attempts.at(-1) ?? {};
+    if (kind === "prepared" || kind === "unsigned") {
+      return (
+        (intent.fee !== undefined && intent.fee !== built?.fee) ||
+        intent.terms.changeSubaddress !== record.terms.changeSubaddress ||
+        !hasRequestedMemos(record, intent, account)
+      );
+    }
+    // No submission can rebuild a transaction that was signed offline.
     if (kind !== "pending" || !isUnsigned || !isSignedOffline || !built || !("tx" in built)) return false;
     return hasOutdatedFees(built, await network.networkState());
   }

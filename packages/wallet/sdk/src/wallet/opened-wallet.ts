@@ -123,7 +123,10 @@ export class OpenWallet implements AsyncDisposable {
     this.#options = options;
     const binding = new LedgerBinding({
       ...{ records, network: access, rebinds: options.readsAnew === true },
-      landmark: () => ringMemberOf(this.#pipeline.journal.open.values()),
+      landmark: () =>
+        ringMemberOf(
+          [...this.#pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),
+        ),
     });
     this.#sync = new AccountSync({ signer, source, records, binding, clock });
     this.#sync.subscribe((event) => {
@@ -313,7 +316,7 @@ export class OpenWallet implements AsyncDisposable {
    * @throws SdkError The errors of `sync`.
    */
   verifyReceipt(receipt: Uint8Array): Promise<ReceiptStatus> {
-    return verifyReceipt(this.#core, receipt);
+    return verifyReceipt({ ...this.#core, sync: () => this.#reload().then(this.#core.sync) }, receipt);
   }
 
   /**
@@ -332,7 +335,10 @@ export class OpenWallet implements AsyncDisposable {
     return requestPayment((index) => this.addressAt(index), this.#options.random, options);
   }
 
-  /** Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. Throws like `pay`. */
+  /**
+   * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with the same key
+   * returns the stored transaction, unless it requests a different fee, change subaddress or memo. Throws like `pay`.
+   */
   async prepare(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Payment> {
     return this.#withSigner(this.#pipeline.prepare(this.#intentOf(to, options)));
   }
