@@ -136,11 +136,16 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ["engine/deposits/deposit-feed.ts", "if (this.#known.has(publicKey)) continue;", ""],
   ),
   // An account that is imported again continues from the state that it left behind.
-  mutation("reimport-misses-deposits", "wrongFeed", [
-    "engine/opened-engine.ts",
-    "options.nextSubaddressIndex, !isNew)",
-    "options.nextSubaddressIndex, false)",
-  ]),
+  mutation(
+    "reimport-misses-deposits",
+    "wrongFeed",
+    [
+      "engine/opened-engine.ts",
+      "options.nextSubaddressIndex, !isNew)",
+      "options.nextSubaddressIndex, false)",
+    ],
+    ["../../sdk/src/sync/wallet-state.ts", "start < startOf(decoded, start)", "false"],
+  ),
   // A cursor is only valid in a feed that has the same order.
   mutation("restore-breaks-cursor", "wrongFeed", [
     FEED_ORDER,
