@@ -1,9 +1,19 @@
-/** Runs tasks one at a time, in the order they came; a failed one does not hold up the next. */
+const IDLE = Promise.resolve();
+
+/** Runs tasks one at a time, in the order in which they were queued. A failed task does not block the next one. */
 export class TaskQueue {
-  #last: Promise<unknown> = Promise.resolve();
+  #last: Promise<unknown> = IDLE;
 
   run<T>(task: () => Promise<T>): Promise<T> {
-    const result = this.#last.then(task, task);
+    const runTask = async () => {
+      try {
+        return await task();
+      } finally {
+        // An idle queue must not retain its last result, which can be as large as a whole transaction.
+        if (this.#last === result) this.#last = IDLE;
+      }
+    };
+    const result: Promise<T> = this.#last.then(runTask, runTask);
     this.#last = result;
     return result;
   }
