@@ -16,6 +16,25 @@ async function read(ledger: MemoryLedger, state = new WalletState(account)): Pro
 const received = (state: WalletState) => state.outputs.map(({ subaddressIndex }) => subaddressIndex);
 
 describe("what an account owns", () => {
+  test("is retained in one buffer per output, which holds nothing else", async () => {
+    const ledger = new MemoryLedger();
+    ledger.fund(account.subaddress(0n), [1n]);
+    const { txOut, blockIndex } = (await read(ledger)).outputs[0]!;
+    const { commitment, maskedTokenId } = txOut.maskedAmount!;
+    const fields = [
+      commitment,
+      maskedTokenId,
+      txOut.targetKey,
+      txOut.publicKey,
+      txOut.eFogHint,
+      txOut.eMemo!,
+    ];
+    expect(new Set(fields.map(({ buffer }) => buffer)).size).toBe(1);
+    expect(commitment.buffer.byteLength).toBe(fields.reduce((sum, { length }) => sum + length, 0));
+    const [block] = await Array.fromAsync(ledger.blocks(blockIndex, blockIndex + 1n));
+    expect(block?.outputs).toContainEqual(txOut);
+  });
+
   test("is found on the first hundred subaddresses, and on the hundred after each that was paid", async () => {
     const ledger = new MemoryLedger();
     for (const index of [99n, 199n, 300n]) ledger.fund(account.subaddress(index), [index]);

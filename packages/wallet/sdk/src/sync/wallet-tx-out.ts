@@ -12,6 +12,7 @@ import {
   type TxOut,
   type UnmaskedAmount,
 } from "@mobilecoin-ts/transaction";
+import { compactTxOut } from "./compact-tx-out.ts";
 
 /** An output that belongs to the wallet's account. */
 export interface WalletTxOut {
@@ -68,7 +69,13 @@ export function readTxOut(
 /** What an output tells without its key image. */
 export function openTxOut({ sharedSecret, ...found }: FoundTxOut, subaddressIndex: bigint): UnverifiedTxOut {
   const memoPayload = decryptMemo(found.txOut.eMemo, sharedSecret);
-  return { ...found, subaddressIndex, memo: readMemo(memoPayload, subaddressIndex), memoPayload };
+  return {
+    ...found,
+    txOut: compactTxOut(found.txOut),
+    subaddressIndex,
+    memo: readMemo(memoPayload, subaddressIndex),
+    memoPayload,
+  };
 }
 
 /** The memo in clear. One that anyone could have forged onto this subaddress is not told at all. */
