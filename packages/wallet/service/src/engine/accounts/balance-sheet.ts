@@ -35,13 +35,16 @@ export class BalanceSheet {
 
   /** Returns the balances by token id. `fees` holds the transaction fee of each token; a missing fee counts as 0. */
   balances(fees: ReadonlyMap<bigint, bigint>, tokenIds = this.tokenIds): ReadonlyMap<bigint, TokenBalance> {
-    return new Map(
-      tokenIds.map((tokenId) => {
-        const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
-        const payable = spendable.largest(MAX_INPUTS) - (fees.get(tokenId) ?? 0n);
-        return [tokenId, { ...sums, maxSpendable: payable > 0n ? payable : 0n }];
-      }),
-    );
+    const balances = new Map<bigint, TokenBalance>();
+    for (const tokenId of tokenIds) {
+      const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
+      const { unverified, unspent, pending, spent, secreted, orphaned } = sums;
+      const payable = spendable.largest(MAX_INPUTS) - (fees.get(tokenId) ?? 0n);
+      const maxSpendable = payable > 0n ? payable : 0n;
+      // Listing the fields is faster than spreading `sums`.
+      balances.set(tokenId, { unverified, unspent, pending, spent, secreted, orphaned, maxSpendable });
+    }
+    return balances;
   }
 
   #sumsOf(tokenId: bigint): TokenSums {

@@ -32,10 +32,13 @@ const RECEIVED_SET = /^([1-9]\d{0,14})\.([0-9a-f]{32})$/;
 const LEGACY_MARK = /^(\d{1,15})-([0-9a-f]{16})$/;
 const WITH_DETOUR = /^([^~]+)~([^~]+)~(\d{1,15})$/;
 
+const weightBytes = new DataView(new ArrayBuffer(16));
+
 /** Returns a deposit's term in a digest: the first 16 bytes of its public key. */
 export function weightOf({ publicKey }: DepositRecord): bigint {
-  const view = new DataView(publicKey.buffer, publicKey.byteOffset, 16);
-  return (view.getBigUint64(0) << 64n) | view.getBigUint64(8);
+  // Reading `publicKey.buffer` would make V8 move each small array into a separate native allocation.
+  for (let i = 0; i < 16; i++) weightBytes.setUint8(i, publicKey[i]!);
+  return (weightBytes.getBigUint64(0) << 64n) | weightBytes.getBigUint64(8);
 }
 
 /** Reduces a sum or difference of weights to a digest. */
