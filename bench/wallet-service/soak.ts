@@ -30,9 +30,19 @@ export interface MemorySample {
   readonly external: number;
   /** In MB. It includes the pages of the memory-mapped ledger and store that the service has read. */
   readonly resident: number;
+  /** In MB: the part of `resident` that is not backed by files. Only Linux reports this separately. */
+  readonly anonymous: number;
+  /** In MB: the memory that V8 has committed for the heap, including its unused part. */
+  readonly committed: number;
 }
 
-const usage = z.object({ heapUsed: z.number(), external: z.number(), rss: z.number() });
+const usage = z.object({
+  heapUsed: z.number(),
+  external: z.number(),
+  rss: z.number(),
+  heapTotal: z.number(),
+  fileBacked: z.number(),
+});
 const withLog = z.object({ transaction_log: z.object({ id: z.string(), status: z.string() }) });
 const feedPage = z.object({ deposits: z.array(z.object({ cursor: z.string() })) });
 
@@ -116,7 +126,7 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
   const durationMs = minutes * 60_000;
   const sample = async () => {
     child.send("measure");
-    const { heapUsed, external, rss } = usage.parse(await nextMessage());
+    const { heapUsed, heapTotal, external, rss, fileBacked } = usage.parse(await nextMessage());
     const seconds = Math.round((performance.now() - start) / 1_000);
     onSample({
       seconds,
@@ -124,6 +134,8 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
       heap: megabytes(heapUsed),
       external: megabytes(external),
       resident: megabytes(rss),
+      anonymous: megabytes(rss - fileBacked),
+      committed: megabytes(heapTotal),
     });
   };
   const repeat = async (intervalMs: number, task: () => Promise<void>) => {
