@@ -326,6 +326,24 @@ describe("after a restore, a daily limit", () => {
     await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
   });
 
+  test.each(["before the backup", "after it, and the operator submits it again"])(
+    "counts a transaction that was built %s",
+    async (when) => {
+      const store = memoryStore();
+      const original = await openService(store);
+      const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
+      const early = await copyOf(store);
+      const { tx, log, outputs: payees } = await original.account.build(order(4n * MOB));
+      const backup = when === "before the backup" ? await copyOf(store) : early;
+      await original.paid((await (await original.accountOf(secret)).submit(log.id)).id);
+      await original.close();
+
+      const restored = await openService(backup);
+      await submitTransaction(restored.engine, { tx: tx!, payees });
+      await expect((await restored.accountOf(secret)).pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
+    },
+  );
+
   test("does not mistake a deposit in the block of a withdrawal for its change", async () => {
     const store = memoryStore();
     const original = await openService(store);
@@ -354,6 +372,22 @@ test("a log is corrected after a restore even if the ledger is unreadable at fir
   onTestFinished(() => block.mockRestore());
   await (await openService(backup)).paid(log.id);
   expect(block).toHaveBeenCalledTimes(2);
+});
+
+test("a log that is failed in a backup succeeds if a later retry paid it", async () => {
+  const store = memoryStore();
+  const original = await openService(store);
+  const withdrawal = order(MOB, { idempotencyKey: "1" });
+  const { log } = await original.account.build({ ...withdrawal, tombstoneBlock: 3n });
+  network.append([]);
+  await eventually(() => expect(original.engine.transactionLog(log.id).status).toBe("failed"));
+  const backup = await copyOf(store);
+  await original.paid((await original.account.pay(withdrawal)).id);
+  await original.close();
+
+  const restored = await openService(backup);
+  await restored.paid(log.id);
+  expect(await restored.account.submit(log.id)).toMatchObject({ status: "succeeded" });
 });
 
 test("a retry is checked against the key's current settings", async () => {

@@ -10,7 +10,7 @@ export interface BlockRange {
 }
 
 /**
- * Returns what an account spent in a range of blocks without a transaction log, by token. Blocks from before the UTC day of
+ * Returns what an account spent in a range of blocks without having submitted it through this store, by token. Blocks from before the UTC day of
  * `now` add nothing. Returns undefined if there is no such spending on any day.
  */
 export function unloggedSpending(
@@ -23,10 +23,9 @@ export function unloggedSpending(
     .txos({ status: "spent" })
     .filter(({ spentBlockIndex = to }) => from <= spentBlockIndex && spentBlockIndex < to);
   if (inRange.length === 0) return undefined;
-  // A log explains its inputs only if it landed. Otherwise a later payment may have spent them.
   const landed = engine
     .transactionLogs({ accountId: account.id })
-    .filter((log) => log.inputs.length > 0 && hasLanded(engine, log));
+    .filter((log) => log.inputs.length > 0 && wasChargedAndLanded(engine, log));
   const logged = new Set(
     landed.flatMap(({ outputs, change }) => [...outputs, ...change]).map(({ txoId }) => txoId),
   );
@@ -47,11 +46,18 @@ export function unloggedSpending(
   return [...totals].map(([tokenId, value]) => ({ tokenId, value }));
 }
 
-function hasLanded(engine: WalletEngine, { status, outputs, change }: TransactionLog): boolean {
-  if (status === "succeeded" || status === "failed") return status === "succeeded";
-  return [...outputs, ...change].some(
-    ({ txoId }) => engine.txo({ id: txoId }).receivedBlockIndex !== undefined,
-  );
+/**
+ * Returns whether a log explains its inputs. It must have landed, or a later payment may have spent them. This store must also have
+ * submitted it before then, or the key that did submit it has not been charged.
+ */
+function wasChargedAndLanded(engine: WalletEngine, log: TransactionLog): boolean {
+  const { status, outputs, change, submittedBlockIndex, finalizedBlockIndex } = log;
+  if (status === "failed" || submittedBlockIndex === undefined || log.isSubmittedElsewhere) return false;
+  const blocks =
+    status === "succeeded"
+      ? [finalizedBlockIndex]
+      : [...outputs, ...change].map(({ txoId }) => engine.txo({ id: txoId }).receivedBlockIndex);
+  return blocks.some((landedIn) => landedIn !== undefined && submittedBlockIndex <= landedIn);
 }
 
 /**

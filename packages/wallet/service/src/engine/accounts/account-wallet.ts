@@ -57,6 +57,8 @@ export class AccountWallet {
   readonly #comments = new Map<string, string>();
   /** The payments whose logs are out of date because the ledger or the journal could not be read. */
   readonly #outdated = new Set<string>();
+  /** Whether a transaction that this store did not submit may have landed since the failed logs were last checked. */
+  #hasUnexplainedSpend = true;
   /** The public keys, in hex, of the paid outputs that have been counted. Several logs can share an output. */
   readonly #secreted = new Set<string>();
 
@@ -71,6 +73,7 @@ export class AccountWallet {
         const previous = this.txos.find(found.output.txOut.publicKey)?.found;
         const { txo, isNew } = this.txos.put(found);
         this.deposits.note(txo, previous);
+        this.#hasUnexplainedSpend ||= txo.spentIn !== undefined && txo.heldBy === undefined;
         if (isNew) context.onTxo(txo);
       },
       payment: (payment, built) => {
@@ -114,6 +117,7 @@ export class AccountWallet {
       const lookups = this.#lookups;
       this.#settledCount = await this.wallet.catchUp({ signal: this.#closing.signal });
       this.#needsSync = this.#lookups !== lookups;
+      if (this.#hasUnexplainedSpend) await this.#recheckFailures();
       for (const id of [...this.#outdated]) await this.#relog(id).catch(this.#context.onFailure);
     });
   }
@@ -127,9 +131,11 @@ export class AccountWallet {
       const known = logs.ofPayment(this.owner.id, payment.id);
       const read = async () => {
         const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
-        const isLost = payment.purpose === "adopted" && log.status === "failed" && known !== undefined;
+        const isLost = log.status === "failed" && known !== undefined;
         const finalizedBlockIndex = isLost ? await paidOtherwiseIn(ledger, known) : undefined;
-        return finalizedBlockIndex === undefined ? log : { ...log, status: "succeeded", finalizedBlockIndex };
+        if (finalizedBlockIndex === undefined) return log;
+        // The transaction that landed has its own inputs and change.
+        return { ...log, status: "succeeded", finalizedBlockIndex, inputs: [], change: [] };
       };
       const now = await read().catch((error: unknown) => {
         this.#outdated.add(payment.id);
@@ -143,12 +149,15 @@ export class AccountWallet {
       const { id, inputs, outputs, change } = isKnown && !isBuiltHere ? known : now;
       // One that had failed is paid again.
       const submittedBefore = known?.status === "failed" ? undefined : known?.submittedBlockIndex;
+      const isSubmittedElsewhere =
+        now.status === "succeeded" && (submittedBefore === undefined || known?.isSubmittedElsewhere === true);
       const log: LogRecord = {
         ...now,
         ...{ id, inputs, outputs, change },
         submittedBlockIndex:
           submittedBefore ?? (isSubmitted ? (now.finalizedBlockIndex ?? blockCount) : undefined),
         comment: this.#comments.get(payment.id) ?? known?.comment ?? "",
+        ...(isSubmittedElsewhere && { isSubmittedElsewhere }),
       };
       if (known?.status !== "succeeded") this.#count(log);
       await logs.put(log);
@@ -194,6 +203,21 @@ export class AccountWallet {
     const find = () => this.#context.logs.ofPayment(this.owner.id, payment.id);
     if (find() === undefined || this.#outdated.has(payment.id)) await this.#relog(payment.id);
     return find()!;
+  }
+
+  /** Marks failed logs as outdated if their payees were paid after all, by a retry that followed this store's backup. */
+  async #recheckFailures(): Promise<void> {
+    const { logs, ledger } = this.#context;
+    this.#hasUnexplainedSpend = false;
+    try {
+      for (const log of logs.all) {
+        if (log.accountId !== this.owner.id || log.status !== "failed") continue;
+        if ((await paidOtherwiseIn(ledger, log)) !== undefined) this.#outdated.add(log.idempotencyKey);
+      }
+    } catch (error) {
+      this.#hasUnexplainedSpend = this.#needsSync = true;
+      throw error;
+    }
   }
 
   /** Rewrites a payment's log from the journal. */

@@ -20,6 +20,8 @@ export interface LogRecord {
   /** Milliseconds since the Unix epoch. */
   readonly createdAt: bigint;
   readonly comment: string;
+  /** See `TransactionLog.isSubmittedElsewhere`. */
+  readonly isSubmittedElsewhere?: boolean | undefined;
 }
 
 interface LogInput {
@@ -62,4 +64,5 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   finalizedBlockIndex: f.uint64(12, { optional: true }),
   createdAt: f.uint64(13),
   comment: f.string(14),
+  isSubmittedElsewhere: f.bool(15, { optional: true }),
 });

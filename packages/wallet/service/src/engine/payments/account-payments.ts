@@ -70,10 +70,16 @@ export class AccountPayments {
     if (status === "failed") {
       throw new WalletServiceError(
         "TransactionFailed",
-        "this transaction can no longer enter the ledger, and it paid nothing; build a new one",
+        "this transaction can no longer enter the ledger, and it paid nothing; build a new one with the same idempotency_key, if it had one",
         { data: { id: logId } },
       );
     }
+    // The SDK's record is void if a transaction that this store does not have paid the same outputs.
+    if (
+      status === "succeeded" &&
+      (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"
+    )
+      return shown();
     const log = await this.#logged(idempotencyKey, comment, (wallet) =>
       wallet.submit(idempotencyKey, signal && { signal }),
     );

@@ -99,7 +99,7 @@ export type TransactionStatus = "built" | "signed" | "pending" | "succeeded" | "
 export interface TransactionLog {
   readonly id: string;
   readonly accountId: string;
-  /** `failed` is final: the transaction can never be in the ledger, and the money may be paid again. */
+  /** `failed` means that the transaction can never land. Retry with the same idempotency key. */
   readonly status: TransactionStatus;
   readonly idempotencyKey: string;
   readonly inputs: readonly LoggedTxo[];
@@ -115,6 +115,8 @@ export interface TransactionLog {
   /** Milliseconds since the Unix epoch. */
   readonly createdAt: number;
   readonly comment: string;
+  /** Set if the transaction landed without having been pending in this store, for example because the store is an older backup. */
+  readonly isSubmittedElsewhere?: boolean | undefined;
 }
 
 export interface LoggedTxo {

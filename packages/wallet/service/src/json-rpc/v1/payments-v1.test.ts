@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { Answer } from "../../testing/api-client.ts";
-import { FEE, MOB } from "../../testing/test-engine.ts";
+import { FEE, MOB, synced } from "../../testing/test-engine.ts";
 import { openV1Wallet } from "../../testing/v1-wallet.ts";
 
 test("an idempotency key pays once, and is never ignored", async () => {
@@ -42,6 +42,15 @@ test("an output is split into equal outputs at an assigned address", async () =>
   expect(await wallet.unspent(address.public_address)).toBe(3n * MOB);
   expect(await wallet.unspent(owner)).toBe(13n * MOB - FEE);
   expect((await client.call("get_txo", { txo_id: larger })).txo.spent_block_index).toBeNull();
+
+  // Splitting an output on its own address brings that address no new funds.
+  const deposits = () => wallet.engine.deposits().filter(({ subaddressIndex }) => subaddressIndex === 2n);
+  await expect.poll(deposits).toHaveLength(3);
+  const again = { ...split, txo_id: deposits()[0]?.txoId, output_values: ["1", "2"] };
+  await client.call("submit_transaction", await client.call("build_split_txo_transaction", again));
+  expect(await wallet.unspent(address.public_address)).toBe(2n * MOB + 3n);
+  await synced(wallet.engine, wallet.ledger);
+  expect(deposits()).toHaveLength(3);
 });
 
 test("a proposal from another service is submitted, and logged if its account is here", async () => {

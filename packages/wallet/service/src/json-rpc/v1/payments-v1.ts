@@ -1,4 +1,4 @@
-import { DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { ServiceOrder, WalletEngine } from "../../engine/engine.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
@@ -87,7 +87,7 @@ export const paymentMethodsV1 = [
     },
     result: proposal,
     async run({ engine }, { txoId, outputValues, destinationSubaddressIndex, ...terms }) {
-      const { accountId, amount } = engine.txo({ id: txoId });
+      const { accountId, amount, subaddressIndex = DEFAULT_SUBADDRESS } = engine.txo({ id: txoId });
       if (accountId === undefined) {
         throw new RpcError("InvalidParams", `Txo ${txoId} is not spendable by any account of this service`);
       }
@@ -99,7 +99,15 @@ export const paymentMethodsV1 = [
       }
       const { address: to } = engine.account(accountId).assignedAddress(destinationSubaddressIndex);
       const payees = outputValues.map((value) => ({ to, amount: inMob(value) }));
-      return build(await orderOfV1(engine, { ...terms, accountId, inputTxoIds: [txoId] }, payees));
+      const { account, order } = await orderOfV1(
+        engine,
+        { ...terms, accountId, inputTxoIds: [txoId] },
+        payees,
+      );
+      // The sender memo decides whether the new outputs are deposits. They are not if they stay on the same address.
+      const senderSubaddress =
+        subaddressIndex < FIRST_RESERVED_SUBADDRESS ? subaddressIndex : DEFAULT_SUBADDRESS;
+      return build({ account, order: { ...order, memo: { kind: "history", senderSubaddress } } });
     },
   }),
   method("build_and_submit_transaction", {
