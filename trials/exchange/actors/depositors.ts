@@ -21,7 +21,7 @@ import type { FuzzRandom } from "../../fuzz/random.ts";
 import { anything } from "../world/api-client.ts";
 import { addressOf, b58, HOT, OUTSIDE, UNIT } from "../world/parties.ts";
 import type { Location } from "../world/records.ts";
-import type { World } from "../world/world.ts";
+import { NotYet, type World } from "../world/world.ts";
 
 /** `forgedChange` is a change memo, which any payer can write. */
 export type MemoStyle = "sender" | "none" | "forgedChange";
@@ -80,7 +80,7 @@ export async function depositGift(world: World, random: FuzzRandom, customer: nu
     const status = await api.rpc("v1", "check_gift_code_status", gift, giftStatus);
     if (status === "GiftCodeClaimed") return true;
     if (status === "GiftCodeAvailable") await api.rpc("v1", "claim_gift_code", claim, anything);
-    return undefined;
+    return new NotYet(status);
   });
   world.count("giftsClaimed");
 }

@@ -82,16 +82,19 @@ export class World {
   /** Repeats a request until it succeeds and returns something other than undefined or `NotYet`. @throws Stuck if that takes too long */
   async until<T>(goal: string, request: () => Promise<T | NotYet | undefined>): Promise<T> {
     const deadline = this.clock.now() + MAX_WAIT_MS;
-    let lastResponse = "none";
+    const responses = new Map<string, number>();
     for (let attempts = 0; attempts < MIN_ATTEMPTS || this.clock.now() < deadline; attempts++) {
       const result = await attempt(request());
+      let response = "not yet";
       if (result instanceof ApiError) {
         this.count("retries");
-        if (result.code !== "NoResponse") lastResponse = result.message;
-      } else if (result instanceof NotYet) lastResponse = result.reason;
+        response = result.message;
+      } else if (result instanceof NotYet) response = result.reason;
       else if (result !== undefined) return result;
+      responses.set(response, (responses.get(response) ?? 0) + 1);
       await this.clock.sleep(RETRY_MS);
     }
-    throw new Stuck(`timed out waiting for ${goal}; last response: ${lastResponse}`);
+    const summary = [...responses].map(([response, count]) => `${count} × ${response}`).join("; ");
+    throw new Stuck(`timed out waiting for ${goal}; responses: ${summary}`);
   }
 }
