@@ -113,7 +113,11 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     isTracked: (index) => account.isTracked(index),
     rename: (name) => account.rename(name),
     requireSpendSubaddress: (isRequired) => account.requireSpendSubaddress(isRequired),
-    resync: () => account.resync(),
+    async resync() {
+      if (account.kind === "viewOnly")
+        requireUnrestricted(key, "rescan a view-only account, which discards its key images");
+      await account.resync();
+    },
     assignAddress: (comment) => account.assignAddress(comment),
     lookAt: (...args) => account.lookAt(...args),
     addressAt: (index) => account.addressAt(index),

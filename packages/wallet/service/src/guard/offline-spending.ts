@@ -59,12 +59,12 @@ export class OfflineSpending implements Disposable {
   static async open(options: Options): Promise<OfflineSpending> {
     const { engine, hasLimits } = options;
     const spending = new OfflineSpending(options);
-    if (hasLimits) {
-      // Stores of release 9ddaf5b have no checkpoint.
-      const lastPayment = engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex;
-      spending.#openFrom = (await spending.#checkpoint.get()) ?? lastPayment ?? 0n;
-      spending.#gaps = (await spending.#storedGaps.get()) ?? [];
-    }
+    // Stores of release 9ddaf5b have no checkpoint. Gaps are recorded even without limits, because a restore can lose a key's limit.
+    const fallback = hasLimits
+      ? (engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex ?? 0n)
+      : undefined;
+    spending.#openFrom = (await spending.#checkpoint.get()) ?? fallback;
+    spending.#gaps = (await spending.#storedGaps.get()) ?? [];
     spending.#unwatch = engine.watch((event) => {
       // A failure is reported to the next payment that has a limit, which repeats the work.
       if (event.type === "blocks") spending.#advance(event.blockCount).catch(() => {});

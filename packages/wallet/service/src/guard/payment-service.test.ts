@@ -297,6 +297,15 @@ describe("a restricted key", () => {
     await expect(account.pay(order(MOB, { changeSubaddress: 1n }))).resolves.toBeDefined();
   });
 
+  test("cannot discard a view-only account's key images by a rescan", async () => {
+    const service = await openService();
+    const { id } = await service.engine.importAccount({
+      viewAccountKey: AccountKey.random().viewAccountKey(),
+    });
+    const engine = await service.engineOf(await service.newKey({ dailyLimits: limit(MOB) }));
+    await expect(engine.account(id).resync()).rejects.toMatchObject({ code: "Forbidden" });
+  });
+
   test("cannot hide a payment under the id of a gift claim", async () => {
     const account = await (await openService()).restricted({ dailyLimits: limit(5n * MOB) });
     const hidden = order(MOB, { idempotencyKey: `claimGift ${"0".repeat(64)}` });
@@ -343,6 +352,18 @@ describe("after a restore, a daily limit", () => {
       await expect((await restored.accountOf(secret)).pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
     },
   );
+
+  test("that was set after the backup counts what was spent since", async () => {
+    const store = memoryStore();
+    const original = await openService(store);
+    await original.paid((await original.account.pay(order(1n))).id);
+    const backup = await copyOf(store);
+    await original.paid((await original.account.pay(order(4n * MOB))).id);
+    await original.close();
+
+    const account = await (await openService(backup)).restricted({ dailyLimits: limit(5n * MOB) });
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
+  });
 
   test("does not mistake a deposit in the block of a withdrawal for its change", async () => {
     const store = memoryStore();
