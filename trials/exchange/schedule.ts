@@ -188,6 +188,7 @@ export class Schedule {
     await this.operator.syncKeyImages();
     await world.clock.sleep(3_000);
     await world.until("the end of the feed", async () => (await this.#feed.read()) || undefined);
+    await this.#feed.checkComplete();
     await this.#feed.readUncertain();
   }
 

@@ -54,13 +54,22 @@ export class FeedReader {
     }
   }
 
+  /** Reports every credited deposit that the feed no longer lists. */
+  async checkComplete(): Promise<void> {
+    const listed = new Set((await this.#readAll("/deposits", "")).map(({ public_key }) => public_key));
+    for (const publicKey of this.#world.records.deposits.keys()) {
+      if (!listed.has(publicKey))
+        this.#world.report("wrongFeed", `credited deposit ${publicKey} is no longer listed`);
+    }
+  }
+
   /** Records the outputs that the service cannot classify. */
   async readUncertain(): Promise<void> {
     for (const deposit of await this.#readAll("/deposits/uncertain", ""))
       this.#world.records.uncertain.add(deposit.public_key);
   }
 
-  /** Recovers from a rejected cursor. That is a violation unless the documented reason applies: too many gaps. */
+  /** Recovers from a rejected cursor. That is a violation unless the feed lacks credited deposits or has too many gaps. */
   async #redeliver(): Promise<void> {
     const world = this.#world;
     const cursor = this.#cursor;
@@ -73,13 +82,10 @@ export class FeedReader {
     // Without any credited deposit in the response, the cursor was resumed after all.
     if (credited.length > 0) {
       world.count("redeliveries");
-      if (gaps <= MAX_RESUMABLE_GAPS) {
-        const lost = world.records.deposits.size - credited.length;
-        world.report(
-          "wrongFeed",
-          `cursor ${cursor} with ${gaps} gaps was not resumed; the feed lacks ${lost} credited deposits`,
-        );
-      }
+      // A restored service lacks deposits until the operator has repaired it. `checkComplete` verifies that they return.
+      const isComplete = credited.length === world.records.deposits.size;
+      if (isComplete && gaps <= MAX_RESUMABLE_GAPS)
+        world.report("wrongFeed", `cursor ${cursor} with ${gaps} gaps was not resumed`);
     }
     for (const deposit of fresh) this.#credit(deposit);
     this.#cursor = feed.at(-1)?.cursor ?? cursor;

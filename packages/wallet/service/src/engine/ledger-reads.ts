@@ -33,6 +33,8 @@ export interface LedgerBlock {
 
 /** Questions to the ledger. Over Fog, its servers learn what is asked for. */
 export interface LedgerReads {
+  /** Set if there is no ledger, so that `block` and `blockOfTxOut` throw `BlockNotFound`. */
+  readonly isOverFog?: boolean;
   /** @throws WalletServiceError `BlockNotFound` */
   block(index: BlockIndex): Promise<LedgerBlock>;
   /** Which block holds the output with this public key (32 bytes). */

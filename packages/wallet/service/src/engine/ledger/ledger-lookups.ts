@@ -1,16 +1,31 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { type LedgerAccess, OutputLookup, type PaymentAccess, type ProvenTxOut } from "@mobilecoin-ts/sdk";
+import { LruMap } from "@mobilecoin-ts/runtime";
+import {
+  type LedgerAccess,
+  OutputLookup,
+  type PaymentAccess,
+  type ProvenTxOut,
+  SdkError,
+} from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../error.ts";
 import type { LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
 import { chooseOutputs } from "./choose-outputs.ts";
 
-/** Answers from the ledger that wallets read, or from what the network tells of it. */
+const CACHED_RANGES = 1024;
+
+interface OutputRange {
+  readonly first: bigint;
+  readonly end: bigint;
+}
+
+/** Looks up blocks and outputs in the local ledger if there is one, and otherwise on the network. */
 export class LedgerLookups implements LedgerReads {
   readonly #network: PaymentAccess | LedgerAccess;
   readonly #store: LedgerStore | undefined;
   readonly #outputs: OutputLookup;
+  readonly #ranges = new LruMap<OutputRange>(CACHED_RANGES);
   readonly #watcher: SignatureSource | undefined;
 
   /** @param store the ledger itself, where that is one's own */
@@ -21,11 +36,15 @@ export class LedgerLookups implements LedgerReads {
     this.#outputs = new OutputLookup(network);
   }
 
+  get isOverFog(): boolean {
+    return !("blocks" in this.#network);
+  }
+
   async block(index: BlockIndex): Promise<LedgerBlock> {
     const { blockCount } = await this.#heights();
     const network = this.#network;
     if (index < 0n || index >= blockCount) throw noBlock(index, `the ledger has ${blockCount} blocks`);
-    if (!("blocks" in network)) throw noBlock(index, "Fog does not tell blocks; keep a ledger of your own");
+    if (!("blocks" in network)) throw noBlocksOverFog(index);
     for await (const block of network.blocks(index, index + 1n)) {
       const data = this.#store?.blockData(index);
       const own = data?.signature && { sourceUrl: "", archiveFilename: "", signature: data.signature };
@@ -43,14 +62,29 @@ export class LedgerLookups implements LedgerReads {
     const txOutIndex = await this.#outputs.txOutIndex(publicKey);
     if (txOutIndex === undefined) return undefined;
     if (this.#store !== undefined) return this.#store.blockIndexOfTxOut(txOutIndex);
-    let low = 0n;
-    let high = (await this.#heights()).blockCount - 1n;
-    while (low < high) {
-      const middle = (low + high + 1n) / 2n;
-      if ((await this.block(middle)).firstTxOutIndex <= txOutIndex) low = middle;
-      else high = middle - 1n;
+    // The output is usually recent, so the search starts at the newest block and takes growing steps back.
+    let [low, high] = [0n, (await this.#heights()).blockCount];
+    for (let step = 1n; low < high; step *= 2n) {
+      const middle = high - step > (low + high) / 2n ? high - step : (low + high) / 2n;
+      const { first, end } = await this.#outputRangeOf(middle);
+      if (txOutIndex < first) high = middle;
+      else if (txOutIndex < end) return middle;
+      else low = middle + 1n;
     }
-    return low;
+    throw lagging();
+  }
+
+  /** Returns the global indices of a block's outputs. They are cached, so that a retry continues an interrupted search. */
+  async #outputRangeOf(index: BlockIndex): Promise<OutputRange> {
+    const cached = this.#ranges.get(String(index));
+    if (cached !== undefined) return cached;
+    if (!("blocks" in this.#network)) throw noBlocksOverFog(index);
+    for await (const { firstTxOutIndex: first, outputs } of this.#network.blocks(index, index + 1n)) {
+      const range = { first, end: first + BigInt(outputs.length) };
+      this.#ranges.set(String(index), range);
+      return range;
+    }
+    throw lagging();
   }
 
   spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
@@ -83,6 +117,16 @@ export function notInLedger(publicKey: Uint8Array): WalletServiceError {
   return new WalletServiceError("TxoNotFound", "the ledger has no output with this public key", {
     data: { id: bytesToHex(publicKey), searched: "ledger" },
   });
+}
+
+function lagging(): SdkError {
+  return new SdkError("NodeUnavailable", "the node does not have the output's block yet; retry shortly", {
+    retryable: true,
+  });
+}
+
+function noBlocksOverFog(index: bigint): WalletServiceError {
+  return noBlock(index, "this service uses Fog and has no ledger; run it with a local ledger");
 }
 
 function noBlock(index: bigint, reason: string): WalletServiceError {
