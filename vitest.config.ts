@@ -8,7 +8,7 @@ const NETWORKS = [
   "integration/{apps,operators}/*.test.ts",
   "apps/cli/src/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
-  "trials/{fog-payments,hostile-requests}.test.ts",
+  "simulations/{fog-payments,hostile-requests}.test.ts",
 ];
 
 // Bounds are there to end what hangs, not to measure: a busy machine may take ten times as long as an idle one.
@@ -66,7 +66,7 @@ export default defineConfig({
             "apps/*/src/**/*.test.ts",
             "scripts/**/*.test.ts",
             "bench/**/*.test.ts",
-            "trials/**/*.test.ts",
+            "simulations/**/*.test.ts",
             "conformance/**/*.test.ts",
             "integration/**/*.test.ts",
           ],

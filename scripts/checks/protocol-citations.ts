@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
 const CITATION = /\b(0[1-7]) (?:sections? |§ ?)((?:\d+(?:\.\d+)*)(?:(?:, | and | to )[1-9]\d*(?:\.\d+)*)*)/g;
-const FOLDERS = ["apps", "bench", "conformance", "docs", "integration", "packages", "scripts", "trials"];
+const FOLDERS = ["apps", "bench", "conformance", "docs", "integration", "packages", "scripts", "simulations"];
 const LEFT_OUT = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
 
 /** The sections that a text cites, as `part section` ("04 2.11"), each as often as it is. */

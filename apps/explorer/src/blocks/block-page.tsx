@@ -1,7 +1,7 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import { LinkButton, number, Page } from "@mobilecoin-ts/ui";
-import { Answered } from "../parts/answered.tsx";
-import { fieldAddress } from "../parts/field-place.ts";
+import { Answered } from "../components/answered.tsx";
+import { fieldAddress } from "../components/field-place.ts";
 import { useAnswer } from "../source/explorer.ts";
 import { BlockView } from "./block-view.tsx";
 import { markedField } from "./marked-field.ts";

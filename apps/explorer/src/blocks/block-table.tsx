@@ -1,7 +1,7 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Link, number, Table, When } from "@mobilecoin-ts/ui";
-import { fieldAddress } from "../parts/field-place.ts";
-import { ShortCode } from "../parts/short-code.tsx";
+import { fieldAddress } from "../components/field-place.ts";
+import { ShortCode } from "../components/short-code.tsx";
 import { words } from "./words.ts";
 import "./block-table.css";
 

@@ -1,9 +1,9 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Code, exactTime, Link, LinkButton, number, Section, Table } from "@mobilecoin-ts/ui";
-import { Fact, Facts, FactsContext } from "../parts/facts.tsx";
-import { fieldAddress } from "../parts/field-place.ts";
-import { FirstOnes } from "../parts/first-ones.tsx";
-import { ShortCode } from "../parts/short-code.tsx";
+import { Fact, Facts, FactsContext } from "../components/facts.tsx";
+import { fieldAddress } from "../components/field-place.ts";
+import { FirstOnes } from "../components/first-ones.tsx";
+import { ShortCode } from "../components/short-code.tsx";
 import { useExplorer } from "../source/explorer.ts";
 import { TokenAmount } from "../tokens/token-amount.tsx";
 import { type Verification, VerificationLine } from "../verification/verification.tsx";

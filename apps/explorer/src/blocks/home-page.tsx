@@ -4,10 +4,10 @@ import { Button, Empty, Link, Notice, number, Page, Section, When } from "@mobil
 import { useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { HiddenInShort } from "../about/hidden.tsx";
-import { Answered } from "../parts/answered.tsx";
-import { fieldAddress } from "../parts/field-place.ts";
-import { MoreButton } from "../parts/more-button.tsx";
-import { useReading } from "../parts/use-reading.ts";
+import { Answered } from "../components/answered.tsx";
+import { fieldAddress } from "../components/field-place.ts";
+import { MoreButton } from "../components/more-button.tsx";
+import { useReading } from "../components/use-reading.ts";
 import { useAnswer, useExplorer } from "../source/explorer.ts";
 import { NewestBlocks, ROWS_AT_FIRST } from "../source/newest-blocks.ts";
 import { BlockTable } from "./block-table.tsx";

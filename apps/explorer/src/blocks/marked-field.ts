@@ -1,5 +1,5 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { fieldAt } from "../parts/field-place.ts";
+import { fieldAt } from "../components/field-place.ts";
 
 const KEY_DIGITS = 64;
 

@@ -1,6 +1,6 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { number, Table, When } from "@mobilecoin-ts/ui";
-import { ShortCode } from "../parts/short-code.tsx";
+import { ShortCode } from "../components/short-code.tsx";
 import { nodeNumbers } from "./quorum.ts";
 import { words } from "./words.ts";
 

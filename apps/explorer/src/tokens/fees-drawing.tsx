@@ -1,6 +1,6 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { amount, number, Table, type Token } from "@mobilecoin-ts/ui";
-import { StepsDrawing } from "../parts/steps-drawing.tsx";
+import { StepsDrawing } from "../components/steps-drawing.tsx";
 import { useToken } from "./token-amount.tsx";
 import { words } from "./words.ts";
 

@@ -1,10 +1,10 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { amount, Link, number, Page, Section, Table, type Token, When } from "@mobilecoin-ts/ui";
-import { Answered } from "../parts/answered.tsx";
-import { Fact, Facts } from "../parts/facts.tsx";
-import { fieldAddress } from "../parts/field-place.ts";
-import { StepsDrawing } from "../parts/steps-drawing.tsx";
+import { Answered } from "../components/answered.tsx";
+import { Fact, Facts } from "../components/facts.tsx";
+import { fieldAddress } from "../components/field-place.ts";
+import { StepsDrawing } from "../components/steps-drawing.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { tokenTitle } from "./known-tokens.ts";
 import { Signers } from "./signers.tsx";

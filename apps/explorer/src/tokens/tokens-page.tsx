@@ -1,7 +1,7 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Empty, Link, number, Page, Section, Table } from "@mobilecoin-ts/ui";
-import { Answered } from "../parts/answered.tsx";
+import { Answered } from "../components/answered.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { FeesDrawing } from "./fees-drawing.tsx";
 import { tokenNamed, tokenTitle } from "./known-tokens.ts";

@@ -1,7 +1,7 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { exactTime, Link, number, Table } from "@mobilecoin-ts/ui";
-import { fieldAddress } from "../parts/field-place.ts";
-import { StepsDrawing } from "../parts/steps-drawing.tsx";
+import { fieldAddress } from "../components/field-place.ts";
+import { StepsDrawing } from "../components/steps-drawing.tsx";
 import { words } from "./words.ts";
 
 export interface VersionsDrawingProps extends Api.BlockVersions {

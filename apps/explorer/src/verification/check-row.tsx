@@ -1,6 +1,6 @@
 import { Code, Icon, type IconName, number } from "@mobilecoin-ts/ui";
 import { lastTitle } from "../blocks/field-title.ts";
-import { Fact, Facts } from "../parts/facts.tsx";
+import { Fact, Facts } from "../components/facts.tsx";
 import type { Check, EvidenceCheck, MetadataCheck, Outcome, SignatureCheck } from "../verify/report.ts";
 import { Compared } from "./compared.tsx";
 import { words } from "./words.ts";

@@ -1,6 +1,5 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@mobilecoin-ts/service";
-import { blockSummary } from "./answers/blocks.ts";
 import { ExplorerError } from "./error.ts";
 import { type EvidenceSource, ledgerEvidence } from "./evidence/evidence-source.ts";
 import type { ExplorerContext } from "./explorer-context.ts";
@@ -11,6 +10,7 @@ import { extendIndex, extendSigners, isOfChain, type LedgerReader, subjectOf } f
 import { lesser } from "./lesser.ts";
 import { HeardNodes } from "./network/heard-nodes.ts";
 import type { KnownNode } from "./network/known-node.ts";
+import { blockSummary } from "./responses/blocks.ts";
 import { soon } from "./soon.ts";
 
 export interface ExplorerOptions {

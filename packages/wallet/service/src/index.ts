@@ -1,14 +1,18 @@
+export {
+  backUpWalletService,
+  changeWalletServicePassphrase,
+  restoreWalletService,
+} from "./backup/maintenance.ts";
 export type * from "./engine/engine.ts";
 export { WalletServiceError, type WalletServiceErrorCode } from "./engine/error.ts";
 export type { LedgerBlock, LedgerReads } from "./engine/ledger-reads.ts";
 export { type EngineOptions, openEngine } from "./engine/open-engine.ts";
 export { isWebhookGenuine } from "./feed/webhooks/signature.ts";
 export { type JsonRpcOptions, startJsonRpc } from "./json-rpc/start-json-rpc.ts";
-export {
-  backUpWalletService,
-  changeWalletServicePassphrase,
-  restoreWalletService,
-} from "./keeping/keep.ts";
+export type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./migration/foreign-wallet.ts";
+export { readFullService } from "./migration/full-service/read-full-service.ts";
+export { readMobilecoind } from "./migration/mobilecoind/read-mobilecoind.ts";
+export { takeOver } from "./migration/take-over.ts";
 export { EngineLock, type EngineLockOptions } from "./mobilecoind/engine-lock.ts";
 export { type MobilecoindJsonOptions, startMobilecoindJson } from "./mobilecoind/json/gateway.ts";
 export { Mobilecoind, type MobilecoindOptions } from "./mobilecoind/mobilecoind.ts";
@@ -26,7 +30,3 @@ export {
   type WalletService,
   type WalletServiceOptions,
 } from "./run/start-wallet-service.ts";
-export type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./takeover/foreign-wallet.ts";
-export { readFullService } from "./takeover/full-service/read-full-service.ts";
-export { readMobilecoind } from "./takeover/mobilecoind/read-mobilecoind.ts";
-export { takeOver } from "./takeover/take-over.ts";

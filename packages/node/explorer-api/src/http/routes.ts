@@ -1,14 +1,14 @@
 import { encodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import type { ZodMiniType } from "zod/mini";
-import { archivedBlock, blockAnswer } from "../answers/block.ts";
-import { blockSummary, isComplete, pageBefore } from "../answers/blocks.ts";
-import { blockVersions, chainSeries } from "../answers/chain-series.ts";
-import { networkAnswer, signedBlocks } from "../answers/network.ts";
-import { search } from "../answers/search.ts";
-import { statusAnswer } from "../answers/status.ts";
-import { tokenAnswer, tokenHistory, tokenList, tokenSeries } from "../answers/tokens.ts";
 import type { ResponseOf } from "../api-types.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
+import { archivedBlock, blockAnswer } from "../responses/block.ts";
+import { blockSummary, isComplete, pageBefore } from "../responses/blocks.ts";
+import { blockVersions, chainSeries } from "../responses/chain-series.ts";
+import { networkAnswer, signedBlocks } from "../responses/network.ts";
+import { search } from "../responses/search.ts";
+import { statusAnswer } from "../responses/status.ts";
+import { tokenAnswer, tokenHistory, tokenList, tokenSeries } from "../responses/tokens.ts";
 import { integer, type Parameters, readParameters, text, u64, type ValuesOf } from "./parameters.ts";
 import * as responses from "./response-schemas.ts";
 

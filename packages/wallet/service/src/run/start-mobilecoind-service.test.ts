@@ -42,7 +42,7 @@ test("a new database is open until it gets a password", async () => {
 });
 
 test("a database of the reference's mobilecoind is not passed over, nor taken twice", async () => {
-  const fixture = join(import.meta.dirname, "../takeover/testing/mobilecoind.mdb.gz");
+  const fixture = join(import.meta.dirname, "../migration/testing/mobilecoind.mdb.gz");
   writeFileSync(join(folder, "data.mdb"), gunzipSync(readFileSync(fixture)));
   {
     await using before = await start();

@@ -4,16 +4,16 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { type ListenAddress, type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { storeFolderOf, takeFolder } from "../backup/service-directory.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
-import { storeFolderOf, takeFolder } from "../keeping/service-folder.ts";
+import { readMobilecoind } from "../migration/mobilecoind/read-mobilecoind.ts";
+import { takeOver } from "../migration/take-over.ts";
 import { EngineLock } from "../mobilecoind/engine-lock.ts";
 import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind.ts";
 import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
-import { readMobilecoind } from "../takeover/mobilecoind/read-mobilecoind.ts";
-import { takeOver } from "../takeover/take-over.ts";
 
 /** A database of the reference's mobilecoind, and the sign that it was taken over. */
 const FOREIGN_FILE = "data.mdb";

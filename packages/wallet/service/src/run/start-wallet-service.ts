@@ -1,9 +1,9 @@
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { storeFolderOf, takeFolder, waitForFolder } from "../backup/service-directory.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
-import { storeFolderOf, takeFolder, waitForFolder } from "../keeping/service-folder.ts";
-import type { ForeignWallet } from "../takeover/foreign-wallet.ts";
-import { takeOver } from "../takeover/take-over.ts";
+import type { ForeignWallet } from "../migration/foreign-wallet.ts";
+import { takeOver } from "../migration/take-over.ts";
 import { type ServeOptions, serveEngine } from "./serve-engine.ts";
 
 export interface WalletServiceOptions

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { SHOT_KINDS } from "./hostile/attacks/index.ts";
 import { hostileRequests } from "./hostile/run.ts";
-import { SHOT_KINDS } from "./hostile/shots/index.ts";
 import { hostileWalletService, PROBE_KINDS } from "./hostile/wallet-service/run.ts";
 
 test("a node withstands hostile requests while a wallet pays", async () => {

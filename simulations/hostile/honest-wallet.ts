@@ -21,9 +21,9 @@ import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { mutateProtobuf } from "../fuzz/protobuf-mutation.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
+import type { Overheard } from "./attacks/shot.ts";
 import { framed, type Pipeline } from "./pipeline.ts";
 import { bytesField } from "./proto-fields.ts";
-import type { Overheard } from "./shots/shot.ts";
 
 const REMEMBERED = 64;
 const PAUSE_MS = 200;

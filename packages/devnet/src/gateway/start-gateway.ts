@@ -6,7 +6,7 @@ import { portOf } from "../fog/service-urls.ts";
 import { NetworkAccess } from "../network-access.ts";
 import type { NetworkPlan } from "../network-plan.ts";
 import { markOwnCall } from "../node-faults.ts";
-import { ExplorerDoor } from "./explorer-door.ts";
+import { ExplorerDoor } from "./explorer-routes.ts";
 import { Faucet } from "./faucet.ts";
 import { servedNetwork } from "./served-network.ts";
 import { waitForFog } from "./wait-for-fog.ts";
@@ -44,7 +44,7 @@ export async function openDoor(
   const faucet = new Faucet(plan, ledger, seen);
   const explorer = parts.use(new ExplorerDoor(plan, ledger, status));
   // Loaded here so that nodes and commands that only use a network do not wait for Hono and zod.
-  const { openAppDoor } = await import("./app-door.ts");
+  const { openAppDoor } = await import("./app-gateway.ts");
   const { FaucetRequests } = await import("./faucet-requests.ts");
   parts.use(
     await openAppDoor({

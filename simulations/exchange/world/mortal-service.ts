@@ -4,7 +4,7 @@ import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
 import type { Clock } from "@mobilecoin-ts/sdk";
 import { openEngine } from "@mobilecoin-ts/wallet-service";
-import { waitForFolder } from "../../../packages/wallet/service/src/keeping/service-folder.ts";
+import { waitForFolder } from "../../../packages/wallet/service/src/backup/service-directory.ts";
 import { serveEngine } from "../../../packages/wallet/service/src/run/serve-engine.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { bareSigner } from "../../wallet/bare-signer.ts";

@@ -2,9 +2,9 @@ import { type DescMessage, type DescMethod, ScalarType } from "@bufbuild/protobu
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { mutateProtobuf, repeatedField } from "../../fuzz/protobuf-mutation.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
+import { ADMIN, ascii, EMPTY, GRPC, grpc, HEALTH } from "../attacks/requests.ts";
 import { framed } from "../pipeline.ts";
 import { bytesField, varintField } from "../proto-fields.ts";
-import { ADMIN, ascii, EMPTY, GRPC, grpc, HEALTH } from "../shots/requests.ts";
 import { chunked, type HttpRequest } from "./http-exchange.ts";
 import { anyTarget, type Probe, type ProbeKind, webPageHeaders, wrongKey } from "./probe.ts";
 

@@ -14,10 +14,10 @@ type Switch = readonly [flag: string, variable: string | null, byDefault: string
 
 /** What the reference's programs can be told, by program and, where it has any, command. */
 const SWITCHES: Readonly<Record<string, Readonly<Record<string, readonly Switch[]>>>> = JSON.parse(
-  readFileSync(new URL("./switches.json", import.meta.url), "utf8"),
+  readFileSync(new URL("./flags.json", import.meta.url), "utf8"),
 );
 
-const PAGE = fileURLToPath(new URL("../../../../docs/operators/switches.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../../../docs/operators/flags.md", import.meta.url));
 const MARK = "<!-- What follows is made from the code: vitest run apps/cli/src/reference -u -->";
 
 const nowhere = new Writable({ write: (_, __, done) => done() });

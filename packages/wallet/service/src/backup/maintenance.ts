@@ -3,7 +3,7 @@ import { fillLmdbStore, lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/file
 import { WalletServiceError } from "../engine/error.ts";
 import { changePassphrase } from "../engine/store/keyring.ts";
 import { readBackupFile, writeBackupFile } from "./backup-file.ts";
-import { storeFolderOf, takeFolder } from "./service-folder.ts";
+import { storeFolderOf, takeFolder } from "./service-directory.ts";
 
 /**
  * Writes all that a service keeps into a file, as it is at one moment, while the service runs or not. The file is as encrypted as the

@@ -9,8 +9,8 @@ import {
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
 import { jsonApp, parseBody, readBody, reply } from "../json-api.ts";
-import { DOOR_PAGE_POLICY, doorPage, requestOfForm } from "./door-page.ts";
 import type { FaucetAnswer, FaucetRequests } from "./faucet-requests.ts";
+import { DOOR_PAGE_POLICY, doorPage, requestOfForm } from "./landing-page.ts";
 
 export interface AppDoorOptions {
   /** On the loopback interface. */

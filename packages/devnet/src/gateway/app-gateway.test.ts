@@ -5,7 +5,7 @@ import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePorts } from "../ports.ts";
-import { openAppDoor } from "./app-door.ts";
+import { openAppDoor } from "./app-gateway.ts";
 import type { FaucetPayment } from "./faucet.ts";
 import { FaucetRequests } from "./faucet-requests.ts";
 

@@ -7,8 +7,8 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { startWalletService } from "../run/start-wallet-service.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
-import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./keep.ts";
-import { storeFolderOf } from "./service-folder.ts";
+import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./maintenance.ts";
+import { storeFolderOf } from "./service-directory.ts";
 
 const exchange = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];

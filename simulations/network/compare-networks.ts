@@ -42,7 +42,7 @@ export async function compareNetworks(options: CompareOptions): Promise<Compared
   const { sizes, runs, revision, loneOnly, log } = options;
   const other = otherCommit(revision);
   const ledger = await prepareLedger(RUN_PAYMENTS, log);
-  const theirRun = { node: other.node, file: `${other.lend("trials/network")}/network-run.ts` };
+  const theirRun = { node: other.node, file: `${other.lend("simulations/network")}/network-run.ts` };
   const measured = sizes.map((nodes) => ({ nodes, ours: [] as RunFigures[], theirs: [] as RunFigures[] }));
   for (let run = 1; run <= runs; run++) {
     for (const { nodes, ours, theirs } of measured) {
