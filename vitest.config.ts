@@ -1,13 +1,18 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** Whole networks, and a browser: programs that mostly wait for each other. */
+/** Tests that start a devnet in their own process. */
 const NETWORKS = [
-  "integration/installed-package.test.ts",
-  "integration/{browser,cli,consensus-node,consensus-results,fog-balance,fog-wallet,ledger-readers,minting,released-data,released-wallets}.test.ts",
+  "integration/{consensus-results,fog-wallet,minting,released-data,released-wallets}.test.ts",
+  "packages/devnet/src/{devnet*,fog/*}.test.ts",
+];
+
+/** Tests that build and install the package, drive a browser, or run many processes. `npm run test:e2e` runs them. */
+const END_TO_END = [
+  "integration/{browser,cli,consensus-node,fog-balance,installed-package,ledger-readers,ledger-sync-kill,readme-examples}.test.ts",
   "integration/{apps,operators}/*.test.ts",
-  "apps/cli/src/demo/*.test.ts",
-  "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
+  "apps/cli/src/**/demo/*.test.ts",
+  "packages/devnet/src/kit/*.test.ts",
   "simulations/{fog-payments,hostile-requests}.test.ts",
 ];
 
@@ -70,7 +75,7 @@ export default defineConfig({
             "conformance/**/*.test.ts",
             "integration/**/*.test.ts",
           ],
-          exclude: [...NETWORKS, ...FRESH_MODULES],
+          exclude: [...NETWORKS, ...END_TO_END, ...FRESH_MODULES],
         },
       },
       {
@@ -81,17 +86,10 @@ export default defineConfig({
           include: FRESH_MODULES,
         },
       },
-      // These come last.
-      {
-        test: {
-          ...common,
-          name: "networks",
-          include: NETWORKS,
-          sequence: { groupOrder: 1 },
-          // They leave processors idle while they wait for each other.
-          maxWorkers: "150%",
-        },
-      },
+      // These run last, with more workers than cores, because their processes often wait for each other.
+      ...Object.entries({ networks: NETWORKS, "end to end": END_TO_END }).map(([name, include]) => ({
+        test: { ...common, name, include, sequence: { groupOrder: 1 }, maxWorkers: "150%" },
+      })),
     ],
   },
 });

@@ -16,6 +16,7 @@ const entries = {
   devnet: ["apps/cli/src/main.ts", "devnet"],
   mobilecoin: ["apps/cli/src/main.ts"],
   test: ["scripts/test.ts"],
+  "test:e2e": ["scripts/test.ts", "--e2e"],
   "test:conformance": ["scripts/test.ts", "--conformance"],
   bench: ["bench/main.ts"],
   fuzz: ["simulations/fuzz/main.ts"],

@@ -1,8 +1,9 @@
 /**
- * `npm test`: type check, lint, unused code, layering, imports of enclaves, then every unit, property, conformance and integration test.
- * `npm test -- FILE... -t NAME`: only the files whose path holds one of the texts, and in them the tests whose name
- * matches the pattern. `npm run test:conformance` (`--conformance`): only the reference's vectors. What failed, and why, is said once
- * more at the end; the last line is the plain count.
+ * Runs checks and tests, repeats the failures, and ends with a line of counts.
+ *
+ * - `npm test` runs the static checks and all tests except the end-to-end ones.
+ * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.
+ * - `npm run test:e2e` runs the end-to-end tests, and `npm run test:conformance` runs the reference's vectors.
  */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, rmSync } from "node:fs";
@@ -18,6 +19,7 @@ const { values: options, positionals: filters } = parseArgs({
   allowPositionals: true,
   options: {
     conformance: { type: "boolean", default: false },
+    e2e: { type: "boolean", default: false },
     testNamePattern: { type: "string", short: "t" },
   },
 });
@@ -27,11 +29,14 @@ const isWhole = filters.length === 0 && options.testNamePattern === undefined;
 /** Lines of a failed check that are said again at the end. */
 const MAX_REPEATED_LINES = 40;
 
+/** The name of a project in vitest.config.ts. */
+const END_TO_END = "end to end";
+
 let passed = 0;
 const skipped: string[] = [];
 const failures: Failure[] = [];
 
-if (!conformanceOnly && isWhole) {
+if (!conformanceOnly && !options.e2e && isWhole) {
   check("type check", () => tool("typescript/bin/tsc", ["-p", "."]));
   check("lint and format", () => tool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
   check("unused code", () => tool("knip/bin/knip.js", []));
@@ -77,9 +82,10 @@ function runTests(only: readonly string[]): void {
   mkdirSync(join(root, ".state"), { recursive: true });
   rmSync(path, { force: true });
   const main = fileURLToPath(new URL("./test-run/main.ts", import.meta.url));
+  const project = options.e2e ? END_TO_END : isWhole ? `!${END_TO_END}` : "*";
   const { status, signal } = spawnSync(
     process.execPath,
-    [main, path, options.testNamePattern ?? "", ...only],
+    [main, path, project, options.testNamePattern ?? "", ...only],
     {
       cwd: root,
       stdio: "inherit",

@@ -1,4 +1,4 @@
-// Runs tests and reports to a file: REPORT NAME-PATTERN [FILTER...]; an empty pattern is every name. A process of its own, because a test can end the one it runs in.
+// Runs tests and reports to a file: REPORT PROJECT NAME-PATTERN [FILTER...]; an empty pattern is every name. A process of its own, because a test can end the one it runs in.
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { type Reporter, type SerializedError, startVitest } from "vitest/node";
@@ -6,7 +6,7 @@ import { type Failure, tell } from "./report.ts";
 
 const MAX_REASON_LINES = 25;
 
-const [report = "", testNamePattern = "", ...filters] = process.argv.slice(2);
+const [report = "", project = "*", testNamePattern = "", ...filters] = process.argv.slice(2);
 
 function reasonOf(error: SerializedError & { readonly diff?: string }): string {
   const frame = error.stacks?.[0];
@@ -62,6 +62,7 @@ const reporter: Reporter = {
 const vitest = await startVitest(filters, {
   run: true,
   watch: false,
+  project: [project],
   reporters: ["default", reporter],
   ...(testNamePattern === "" ? {} : { testNamePattern }),
 });
