@@ -54,6 +54,8 @@ interface Instance {
 export class MortalService {
   /** Undefined while no instance is running. */
   endpoints: Endpoints | undefined;
+  /** The time of the last crash on the simulated clock, in milliseconds. */
+  crashedAt = 0;
   readonly #options: Options;
   readonly #processes = new Set<MortalProcess>();
   readonly #closing: Promise<void>[] = [];
@@ -100,6 +102,7 @@ export class MortalService {
   async #crash(): Promise<void> {
     this.#current?.process.dieIn(this.#options.random.below(MAX_STEPS_BEFORE_CRASH));
     await this.#current?.ended;
+    this.crashedAt = this.#options.clock.now();
   }
 
   #launch(): Instance {

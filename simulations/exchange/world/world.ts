@@ -81,9 +81,11 @@ export class World {
 
   /** Repeats a request until it succeeds and returns something other than undefined or `NotYet`. @throws Stuck if that takes too long */
   async until<T>(goal: string, request: () => Promise<T | NotYet | undefined>): Promise<T> {
-    const deadline = this.clock.now() + MAX_WAIT_MS;
+    const startedAt = this.clock.now();
+    // Frequent crashes can starve any one request, so the time limit starts after the last crash.
+    const deadline = () => Math.max(startedAt, this.service.crashedAt) + MAX_WAIT_MS;
     const responses = new Map<string, number>();
-    for (let attempts = 0; attempts < MIN_ATTEMPTS || this.clock.now() < deadline; attempts++) {
+    for (let attempts = 0; attempts < MIN_ATTEMPTS || this.clock.now() < deadline(); attempts++) {
       const result = await attempt(request());
       let response = "not yet";
       if (result instanceof ApiError) {
