@@ -2,7 +2,7 @@ import { isAbsolute } from "node:path";
 import { pathToFileURL } from "node:url";
 import { userPath } from "./user-path.ts";
 
-/** The URL of an archive as a user names it: a folder, by its path or a `file:` URL, or the URL of a server or a store. */
+/** Converts an archive location to a URL. Accepts a directory path, a `file:` URL, or an HTTP or S3 URL. */
 export function archiveUrl(text: string): string {
   const place = userPath(text);
   return isAbsolute(place) ? pathToFileURL(`${place}/`).href : place;

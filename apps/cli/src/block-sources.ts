@@ -12,22 +12,22 @@ import { archiveUrl } from "./archive-url.ts";
 import { readNodeUri } from "./consensus-node.ts";
 
 export interface BlockSourcesOptions {
-  /** URIs of consensus nodes. */
+  /** The URIs of the consensus nodes. */
   readonly peers: readonly string[];
-  /** Folders and URLs of archives. */
+  /** The archive directories and URLs. */
   readonly archives: readonly string[];
-  /** As JSON; all nodes have to agree unless given. */
+  /** The quorum set as JSON. By default, all nodes must agree. */
   readonly quorumSet?: string | undefined;
 }
 
-/** What a ledger is followed by: nodes that say which blocks there are, and archives with their contents. */
+/** The sources for syncing a ledger: nodes report which blocks exist, and archives supply their contents. */
 export interface BlockSources extends Disposable {
   readonly network: NetworkStateTracker;
   readonly peers: readonly PolledBlockSource[];
   readonly archives: readonly ContentsSource[];
 }
 
-/** @throws CliError for a URI that is none */
+/** Opens connections to the nodes and archives. @throws CliError if a URI is invalid */
 export function openBlockSources({ peers, archives, quorumSet }: BlockSourcesOptions): BlockSources {
   const uris = peers.map(readNodeUri);
   const names = uris.map(({ responderId }) => responderId);
@@ -36,7 +36,7 @@ export function openBlockSources({ peers, archives, quorumSet }: BlockSourcesOpt
   return {
     network,
     peers: transports.map((transport, i) => grpcBlockSource(names[i]!, transport)),
-    // What fails is asked again by the synchronisation, after the others.
+    // The sync loop retries a failed archive itself, after trying the other archives.
     archives: archives.map((place) => archiveSource(archiveUrl(place), { attempts: 1 })),
     [Symbol.dispose]() {
       for (const transport of transports) transport.close();

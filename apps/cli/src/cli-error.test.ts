@@ -3,7 +3,7 @@ import { CliError, describeFailure, exitCodeOf } from "./cli-error.ts";
 
 const lines = (...text: readonly string[]) => text.join("\n");
 
-test("a failure is told with its causes, each once, and the advice", () => {
+test("prints a failure with each cause once, followed by the advice", () => {
   const root = Object.assign(new Error("connection refused"), { code: "ECONNREFUSED" });
   const middle = new Error("no answer: connection refused", { cause: root });
   const failure = new CliError("the node cannot be asked", {
@@ -19,7 +19,7 @@ test("a failure is told with its causes, each once, and the advice", () => {
   expect([failure, root].map(exitCodeOf)).toEqual([3, 1]);
 });
 
-test("what failed first comes before what failed while closing", () => {
+test("prints the original failure before cleanup failures", () => {
   const first = new CliError("no block 7", { advice: "name another one", exitCode: 2 });
   const closing = new SuppressedError(
     new Error("disk full"),
@@ -30,15 +30,15 @@ test("what failed first comes before what failed while closing", () => {
   expect(describeFailure(both)).toBe(
     lines(
       "error: no block 7",
-      "  then, while closing: disk full",
-      "  then, while closing: socket gone",
+      "  then, during cleanup: disk full",
+      "  then, during cleanup: socket gone",
       "  name another one",
     ),
   );
   expect(exitCodeOf(both)).toBe(2);
 });
 
-test("several failures at a time are all told, and what they share once", () => {
+test("prints every error of an aggregate, and a shared cause only once", () => {
   const cause = new Error("the disk is full");
   const errors = ["a", "b"].map((name) => new Error(`${name} is not written`, { cause }));
   expect(describeFailure(new AggregateError(errors, "two files are missing"))).toBe(
@@ -49,14 +49,14 @@ test("several failures at a time are all told, and what they share once", () => 
       "  - b is not written",
     ),
   );
-  // As attempts at a connection fail.
+  // Failed connection attempts are reported in this form.
   const attempts = new AggregateError([new Error("connect ::1"), new Error("connect 127.0.0.1")]);
   expect(describeFailure(new Error("no connection", { cause: attempts }))).toBe(
     lines("error: no connection", "  because: connect ::1", "  because: connect 127.0.0.1"),
   );
 });
 
-test("causes that lead back to themselves, and endless lists, come to an end", () => {
+test("stops at circular causes and truncates long lists", () => {
   const error = new Error("round");
   error.cause = new Error("and round", { cause: error });
   expect(describeFailure(error)).toBe(lines("error: round", "  because: and round"));

@@ -1,4 +1,4 @@
-/** A failure a person meets at the command line: what happened, and what to do about it. */
+/** An error for a command-line user, with a description of the problem and advice on how to fix it. */
 export class CliError extends Error {
   readonly advice: string | undefined;
   readonly exitCode: number;
@@ -14,10 +14,10 @@ export class CliError extends Error {
   }
 }
 
-/** More would hide the beginning, which tells most. */
+/** The line limit. More lines would scroll the first and most useful ones out of view. */
 const MAX_LINES = 24;
 
-/** Label of one of several failures. */
+/** The bullet for each error of an aggregate. */
 const ITEM = "- ";
 
 interface Line {
@@ -26,8 +26,8 @@ interface Line {
 }
 
 /**
- * Text for a person: what failed first, with its causes, once each; then what failed on the way out; then the advice.
- * What several failures at a time have in common is said once.
+ * Formats a failure for the user: the original error and its causes, then any cleanup errors, then the advice. A cause
+ * that several errors share is printed once.
  */
 export function describeFailure(failure: unknown): string {
   const first = firstFailure(failure);
@@ -40,13 +40,13 @@ export function describeFailure(failure: unknown): string {
   return shown.join("\n");
 }
 
-/** What the process ends with after a failure. */
+/** Returns the process exit code for a failure. */
 export function exitCodeOf(failure: unknown): number {
   const first = firstFailure(failure);
   return first instanceof CliError ? first.exitCode : 1;
 }
 
-/** Where closing something failed, too, the failure that led to the closing. */
+/** Returns the original failure, unwrapping any errors that were thrown during cleanup. */
 function firstFailure(failure: unknown): unknown {
   return failure instanceof SuppressedError ? firstFailure(failure.suppressed) : failure;
 }
@@ -56,11 +56,11 @@ function collect(failure: unknown, indent: number, label: string, lines: Line[],
   seen.add(failure);
   if (failure instanceof SuppressedError) {
     collect(failure.suppressed, indent, label, lines, seen);
-    collect(failure.error, 1, "then, while closing: ", lines, seen);
+    collect(failure.error, 1, "then, during cleanup: ", lines, seen);
     return;
   }
   const message = messageOf(failure);
-  // A message may tell its cause's already, for those who see nothing else of it.
+  // A message may already include its cause, for readers who see only the message.
   const isTold = message === "" || lines.some(({ text }) => text.includes(message));
   if (!isTold) lines.push({ indent, text: `${label}${message}${codeOf(failure, message)}` });
   if (failure instanceof AggregateError) {
@@ -75,7 +75,7 @@ function collect(failure: unknown, indent: number, label: string, lines: Line[],
 
 function messageOf(failure: unknown): string {
   if (!(failure instanceof Error)) return String(failure);
-  // Several attempts at a connection fail with a list and no message.
+  // When several connection attempts fail, Node throws an AggregateError with an empty message.
   if (failure.message !== "" || failure instanceof AggregateError) return failure.message;
   return failure.name;
 }

@@ -3,10 +3,16 @@ import { authToken } from "@mobilecoin-ts/wire";
 import { CliError } from "./cli-error.ts";
 import { printLine, type Terminal } from "./terminal.ts";
 
-/** Prints the user name and password of a client, good from now on (04 section 2.9.3). @param secret the servers', in hex */
+/**
+ * Prints a client's username and password, valid from the current time (04 section 2.9.3).
+ *
+ * @param secret The servers' shared secret, in hex.
+ */
 export function printClientToken(terminal: Terminal, secret: string, username: string): void {
   if (!/^[0-9a-f]{64}$/i.test(secret)) {
-    throw new CliError("the secret is not 64 hex digits", { advice: "make one with: openssl rand -hex 32" });
+    throw new CliError("the secret must be 64 hex digits", {
+      advice: "generate one with: openssl rand -hex 32",
+    });
   }
   const password = authToken(hexToBytes(secret), username, BigInt(Math.floor(Date.now() / 1000)));
   printLine(terminal, `Username: ${username}`);
@@ -14,7 +20,7 @@ export function printClientToken(terminal: Terminal, secret: string, username: s
   printLine(terminal, `Password (percent-encoded): ${percentEncoded(password)}`);
 }
 
-/** Everything but letters and digits. */
+/** Percent-encodes every character except letters and digits. */
 function percentEncoded(text: string): string {
   return Buffer.from(text)
     .toString("latin1")

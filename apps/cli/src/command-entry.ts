@@ -1,11 +1,11 @@
 import type { Command } from "commander";
 import type { CommandContext } from "./command-context.ts";
 
-/** A command of the program, whose code is loaded when it is called. */
+/** A top-level command whose code is loaded on demand. */
 export interface CommandEntry {
   readonly name: string;
-  /** One line for the list of commands. */
+  /** The one-line description in the command list. */
   readonly summary: string;
-  /** Loads the command's code, which takes longer than all else, and adds it to the program. */
+  /** Loads the command's code, which dominates startup time, and adds the command to the program. */
   readonly add: (program: Command, context: CommandContext) => Promise<void>;
 }

@@ -3,7 +3,7 @@ import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { expect, it } from "vitest";
 import { openNode } from "./consensus-node.ts";
 
-it("openNode calls a node over gRPC, with chain id and the credentials of the URI", async () => {
+it("openNode calls a node over gRPC with the chain id and the URI's credentials", async () => {
   const headers: (string | null)[] = [];
   await using server = await startServer({
     listen: { host: "127.0.0.1", port: 0 },
@@ -26,13 +26,13 @@ it("openNode calls a node over gRPC, with chain id and the credentials of the UR
   expect(`${node.uri}`).not.toContain("secret");
 });
 
-it("openNode refuses what is no address of a node, without repeating it", () => {
+it("openNode rejects an invalid node URI without echoing it", () => {
   expect(() => openNode("mcp://ann:secret@node.test", "")).toThrow(
     expect.objectContaining({ name: "CliError", message: expect.not.stringContaining("secret") }),
   );
 });
 
-it("a node that is not there is told apart from one that refuses", async () => {
+it("distinguishes an unreachable node from one that rejects the request", async () => {
   await using node = openNode("insecure-mc://127.0.0.1:1", "");
   await expect(node.client.lastBlockInfo()).rejects.toMatchObject({ code: "NodeUnavailable" });
 });

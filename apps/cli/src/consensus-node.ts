@@ -3,18 +3,18 @@ import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri, WireError } from "@mobilecoin-ts/wire";
 import { CliError } from "./cli-error.ts";
 
-/** A connection to one consensus node, for as long as it is used. */
+/** A disposable connection to one consensus node. */
 export interface NodeConnection extends AsyncDisposable {
   readonly uri: ServiceUri;
   readonly client: Pick<ConsensusNodeClient, "lastBlockInfo" | "propose">;
 }
 
-/** Opens connections; commands take it as an argument so that they can be tested without a network. */
+/** Opens a node connection. Commands take this as a parameter so that tests can run without a network. */
 export type OpenNode = (uri: string, chainId: string) => NodeConnection;
 
 /**
- * Connects when the first call is made. User name and password of the URI go along as credentials, and the chain id
- * where it is not empty.
+ * Opens a connection that is established on the first call. Sends the URI's username and password as credentials, and
+ * the chain id if it is not empty.
  */
 export const openNode: OpenNode = (text, chainId) => {
   const uri = readNodeUri(text);
@@ -28,16 +28,16 @@ export const openNode: OpenNode = (text, chainId) => {
   };
 };
 
-/** @throws CliError */
+/** Parses the client URI of a consensus node. @throws CliError if it is invalid */
 export function readNodeUri(text: string): ServiceUri {
   try {
     return new ServiceUri("consensusClient", text);
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    // The text may hold a password.
-    throw new CliError("the address of the consensus node cannot be read", {
+    // Do not echo the URI, because it may contain a password.
+    throw new CliError("invalid consensus node URI", {
       cause,
-      advice: "it looks like mc://node.example:443/ or, without TLS, insecure-mc://localhost:3223/",
+      advice: "expected a URI such as mc://node.example:443/ or, without TLS, insecure-mc://localhost:3223/",
     });
   }
 }

@@ -12,9 +12,9 @@ export interface WaitOptions {
   readonly period: number;
 }
 
-const NOTHING_CHANGED = "the tool only reads: nothing was changed";
+const NOTHING_CHANGED = "nothing was changed: this tool is read-only";
 
-/** What `mobilecoin consensus-tool …` does. */
+/** Implements the `mobilecoin consensus-tool` subcommands. */
 export class ConsensusTool {
   readonly #terminal: Terminal;
   readonly #open: OpenNode;
@@ -29,7 +29,7 @@ export class ConsensusTool {
       for (const { uri, client } of nodes) {
         const info = await client.lastBlockInfo(signal).catch((cause: unknown) => {
           signal.throwIfAborted();
-          throw new CliError(`${uri} does not tell its status`, { cause });
+          throw new CliError(`cannot get the status of ${uri}`, { cause });
         });
         printLine(this.#terminal, `${uri}: ${formatStatus(info)}`);
       }
@@ -92,12 +92,15 @@ function printScpLog(terminal: Terminal, folder: string, slot: bigint | undefine
       printLine(terminal, `  ${time.toISOString()}  ${describeScpEvent(event)}`);
     }
   } catch (cause) {
-    throw new CliError(`${folder} holds no log of ${slot === undefined ? "consensus" : `slot ${slot}`}`, {
-      cause,
-      advice: "a node writes one when it is started with --scp-debug-dump",
-    });
+    throw new CliError(
+      `${folder} contains no consensus log${slot === undefined ? "" : ` for slot ${slot}`}`,
+      {
+        cause,
+        advice: "a node writes this log when it is started with --scp-debug-dump",
+      },
+    );
   }
-  if (printed === undefined) printLine(terminal, "Nothing was written down yet.");
+  if (printed === undefined) printLine(terminal, "The log is empty.");
 }
 
 function nodeUris(uris: readonly string[]): string[] {
@@ -106,8 +109,8 @@ function nodeUris(uris: readonly string[]): string[] {
     .map((uri) => uri.trim())
     .filter((uri) => uri !== "");
   if (present.length > 0) return present;
-  throw new CliError("no consensus node is named", {
-    advice: "name one, such as insecure-mc://localhost:3200, or set MC_PEER",
+  throw new CliError("no consensus node was specified", {
+    advice: "pass a URI such as insecure-mc://localhost:3200, or set MC_PEER",
   });
 }
 
@@ -117,7 +120,10 @@ function highestOf(indices: readonly bigint[]): bigint {
   return highest;
 }
 
-/** Undefined where a node did not answer: it may be starting. A node that refuses ends the wait. */
+/**
+ * Returns each node's last block index, or undefined if a node is unavailable and may still be starting. Throws on any
+ * other error.
+ */
 async function lastIndices(
   terminal: Terminal,
   nodes: readonly NodeConnection[],
@@ -138,7 +144,7 @@ async function lastIndices(
   return indices.length === nodes.length ? indices : undefined;
 }
 
-/** The reference's form: numbers with every digit. */
+/** Formats a status as the reference does, with integers at full precision. */
 function formatStatus({ index, minimumFees, networkBlockVersion }: LastBlockInfo): string {
   const fees = [...minimumFees].map(([tokenId, fee]) => `    "${tokenId}": ${fee}`);
   return [

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 
-/** A block for a person, and for JSON: bytes in hex. */
+/** Describes a block for display or JSON output, with bytes in hex. */
 export function describeBlock({
   block,
   contents,

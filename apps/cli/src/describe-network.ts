@@ -25,12 +25,16 @@ export interface DescribeOptions {
   readonly developmentRoot?: string;
 }
 
-/** Prints a network as wallets know it, from what its operators have. @throws CliError; SdkError where wallets would refuse it */
+/**
+ * Prints the network description that wallets use, built from the operators' files.
+ *
+ * @throws CliError; SdkError if wallets would reject the description
+ */
 export async function describeNetwork(terminal: Terminal, options: DescribeOptions): Promise<void> {
   const { fogReport, fogAuthority, trustedIdentities, developmentRoot } = options;
   if ((fogReport === undefined) !== (fogAuthority === undefined)) {
-    throw new CliError("addresses name Fog's report server together with its authority", {
-      advice: "give both --fog-report and --fog-authority, or neither",
+    throw new CliError("--fog-report and --fog-authority must be used together", {
+      advice: "pass both options or neither, because a Fog address needs the report server and its authority",
       exitCode: 2,
     });
   }
@@ -65,9 +69,9 @@ function fogOf(reportUrl: string, authority: string): FogOfAddresses {
     const key = new X509Certificate(pem).publicKey.export({ type: "spki", format: "der" });
     return { reportUrl, reportId: "", authoritySpki: new Uint8Array(key) };
   } catch (cause) {
-    throw new CliError(`${authority} is no certificate`, {
+    throw new CliError(`${authority} is not a certificate`, {
       cause,
-      advice: "give the root of the report server's chain, in PEM",
+      advice: "pass the root certificate of the report server's chain, in PEM",
     });
   }
 }

@@ -43,6 +43,6 @@ test.each<[ScpEvent, string]>([
     issued({ kind: "externalize", c: ballot, hn: 0xffff_ffff }),
     "issued  a:1  externalize  commit 2:{01010101}  up to any",
   ],
-])("an event is one line: %#", (event, line) => {
+])("describes an event in one line: %#", (event, line) => {
   expect(describeScpEvent(event)).toBe(line);
 });

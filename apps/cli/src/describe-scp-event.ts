@@ -4,13 +4,13 @@ import type { ScpEvent } from "@mobilecoin-ts/consensus/node";
 type Message = Extract<ScpEvent, { readonly message: unknown }>["message"]["message"];
 type Ballot = Extract<Message["topic"], { readonly kind: "commit" }>["b"];
 
-/** Values that are named; of others their number. */
+/** The number of values to list. Any further values are only counted. */
 const NAMED_VALUES = 3;
 const DIGITS = 8;
-/** The counter that stands for all. */
+/** The ballot counter that represents infinity. */
 const INFINITE = 0xffff_ffff;
 
-/** What went into consensus or came out of it, as one line for a person. */
+/** Describes a consensus input or output event in one line. */
 export function describeScpEvent(event: ScpEvent): string {
   switch (event.kind) {
     case "received":
@@ -24,12 +24,12 @@ export function describeScpEvent(event: ScpEvent): string {
   }
 }
 
-/** What a node says, without what happened to it. */
+/** Describes a consensus message without the event that it belongs to. */
 export function describeMessage({ sender, topic }: Message): string {
   return `${sender.responderId}  ${topic.kind}  ${describeTopic(topic)}`;
 }
 
-/** Names as in the protocol (04 section 2.3). */
+/** Describes a message topic, using the protocol's names (04 section 2.3). */
 function describeTopic(topic: Message["topic"]): string {
   const nominated = "x" in topic ? [`votes ${describe(topic.x)}`, `accepts ${describe(topic.y)}`] : [];
   switch (topic.kind) {
@@ -57,7 +57,10 @@ function describe(values: readonly ConsensusValue[]): string {
   return describeKeys(values.map(consensusValueKey));
 }
 
-/** Keys are a kind, a colon and hex digits. Mints all begin alike, and end with a signature. */
+/**
+ * Abbreviates value keys, which have the form `kind:hex`. Mint keys share a prefix, so they use their last digits, from
+ * the signature.
+ */
 function describeKeys(keys: readonly string[]): string {
   const named = keys.slice(0, NAMED_VALUES).map((key) => {
     const [kind = "", content = ""] = key.split(":");

@@ -16,20 +16,20 @@ function optionsOf(...words: string[]): Record<string, unknown> {
   return command.exitOverride().parse(words, { from: "user" }).opts();
 }
 
-describe("the environment", () => {
-  test("gives what is not said, lists with commas between", () => {
+describe("environment variables", () => {
+  test("supply omitted options, including comma-separated lists", () => {
     vi.stubEnv("MC_FILE", "a, b");
     vi.stubEnv("MC_KEEP", "1");
     expect(optionsOf()).toMatchObject({ file: ["a", "b"], keep: true });
     expect(optionsOf("--file", "c", "d,e")).toMatchObject({ file: ["c", "d", "e"] });
   });
 
-  test.each(["0", "false", "No"])("can say no: %s", (no) => {
+  test.each(["0", "false", "No"])("disable a boolean flag with %s", (no) => {
     vi.stubEnv("MC_KEEP", no);
     expect(optionsOf("--file", "a")).not.toHaveProperty("keep");
   });
 
-  test("has the log's filter under two names, of which RUST_LOG counts first", () => {
+  test("set the log filter, with RUST_LOG taking precedence over MC_LOG", () => {
     vi.stubEnv("RUST_LOG", undefined);
     vi.stubEnv("MC_LOG", undefined);
     expect(optionsOf("--file", "a")).toMatchObject({ log: "info" });
@@ -40,7 +40,7 @@ describe("the environment", () => {
   });
 });
 
-test("a file whose name has a comma is one", () => {
+test("does not split the name of an existing file that contains a comma", () => {
   const folder = mkdtempSync(join(tmpdir(), "list-"));
   const file = join(folder, "a,b");
   writeFileSync(file, "");

@@ -2,12 +2,12 @@ import { existsSync } from "node:fs";
 import { Argument, type Command, Option } from "commander";
 import { userPath } from "./user-path.ts";
 
-/** What a variable says that stands for an option without a value and means no. */
+/** The environment variable values that turn a boolean flag off. */
 const NO = /^(?:n|no|f|false|off|0|)$/i;
 
 /**
- * Lets the environment give those options of a new command that are then added to it or made by its `createOption`, by the
- * names that the reference's programs have for them.
+ * Binds a new command's options to the environment variables that the reference programs use. Applies to options that
+ * are later added with `option` or created with `createOption`.
  */
 export function withEnvironment(
   command: Command,
@@ -21,7 +21,7 @@ export function withEnvironment(
   return command;
 }
 
-/** Has variables say no for options without a value: the parser takes any text for a yes. */
+/** Lets environment variables turn boolean flags off. By default, commander treats any value as true. */
 export function letVariablesSayNo(command: Command): void {
   for (const option of command.options) {
     const isFlag = !option.required && !option.optional;
@@ -38,11 +38,11 @@ export function ignoreBlankVariables(command: Command, except: readonly string[]
   }
 }
 
-/** An argument that a variable can give too. */
+/** A positional argument that can also be set by an environment variable. */
 export class VariableArgument extends Argument {
   readonly envVar: string;
 
-  /** @param name with brackets as a command's own: `<blocks>` */
+  /** @param name The argument name with its brackets, such as `<blocks>`. */
   constructor(name: string, description: string, envVar: string) {
     const value = process.env[envVar];
     super(value === undefined ? name : name.replace(/<(.*)>/, "[$1]"), description);
@@ -52,8 +52,8 @@ export class VariableArgument extends Argument {
 }
 
 /**
- * Collects the values of an option that can be repeated, each of which may be several with commas between. A file or
- * folder whose name has a comma is one.
+ * Returns a parser for a repeatable option whose values may be comma-separated lists. The name of an existing file or
+ * directory is never split.
  */
 export function collectList(parse: (text: string) => string = (text) => text) {
   return (text: string, before: readonly string[] = []): readonly string[] => {
@@ -63,9 +63,9 @@ export function collectList(parse: (text: string) => string = (text) => text) {
   };
 }
 
-/** `--log`, which `RUST_LOG` or, where that is not set, `MC_LOG` can give too (04 section 2.15). */
+/** Returns `--log`, which falls back to `RUST_LOG` and then `MC_LOG` (04 section 2.15). */
 export function logOption(byDefault = "info"): Option {
-  return new Option("--log <filter>", "what is logged, such as info,mc_consensus=debug")
+  return new Option("--log <filter>", "log filter, such as info,mc_consensus=debug")
     .env(process.env.RUST_LOG === undefined ? "MC_LOG" : "RUST_LOG")
     .default(byDefault);
 }

@@ -4,7 +4,9 @@ import { CliError } from "./cli-error.ts";
 /** The exit status after Ctrl-C. */
 export const INTERRUPTED = 130;
 
-/** Ctrl-C stops the work where it can be stopped, so that nothing is left half done; a second one ends at once. */
+/**
+ * Runs `work` with a signal that Ctrl-C aborts, so that it can stop at a safe point. A second Ctrl-C exits immediately.
+ */
 export async function interruptible<T>(
   advice: string,
   work: (signal: AbortSignal) => Promise<T>,

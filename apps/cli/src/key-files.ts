@@ -10,21 +10,21 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "./cli-error.ts";
 import { userPath } from "./user-path.ts";
 
-/** An Ed25519 private key, 32 bytes, from a PEM file (PKCS#8). @throws CliError; DocumentError */
+/** Reads a 32-byte Ed25519 private key from a PKCS#8 PEM file. @throws CliError; DocumentError */
 export function readSigningKey(path: string): Uint8Array {
   const pem = readTextFile(path);
   try {
     return decodeEd25519PrivateDer(decodePem("PRIVATE KEY", pem));
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;
-    throw new CliError(`${path} holds no Ed25519 private key`, {
+    throw new CliError(`${path} does not contain an Ed25519 private key`, {
       cause,
-      advice: "give a PEM file, such as: openssl genpkey -algorithm ed25519 -out key.pem",
+      advice: "pass a PEM file, such as one from: openssl genpkey -algorithm ed25519 -out key.pem",
     });
   }
 }
 
-/** An Ed25519 public key, 32 bytes: 64 hex digits, or the path of a PEM file. @throws CliError; DocumentError */
+/** Reads a 32-byte Ed25519 public key from 64 hex digits or the path of a PEM file. @throws CliError; DocumentError */
 export function readPublicKey(text: string): Uint8Array {
   const isHex = /^[0-9a-fA-F]{64}$/.test(text);
   const pem = isHex ? "" : readTextFile(userPath(text));
@@ -35,9 +35,10 @@ export function readPublicKey(text: string): Uint8Array {
     return key;
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;
-    throw new CliError(`${text} is no Ed25519 public key`, {
+    throw new CliError(`${text} is not an Ed25519 public key`, {
       cause,
-      advice: "give 64 hex digits, or a PEM file, such as: openssl pkey -in key.pem -pubout -out key.pub.pem",
+      advice:
+        "pass 64 hex digits or a PEM file, such as one from: openssl pkey -in key.pem -pubout -out key.pub.pem",
     });
   }
 }

@@ -2,7 +2,7 @@ import { Writable } from "node:stream";
 import { expect, test } from "vitest";
 import { LivePage } from "./live-page.ts";
 
-test("a page replaces itself, and nothing of it wraps or scrolls", () => {
+test("redraws in place without wrapping or scrolling", () => {
   let written = "";
   const out = new Writable({
     write(chunk, _, done) {

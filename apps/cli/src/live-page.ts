@@ -2,10 +2,10 @@ import type { Writable } from "node:stream";
 
 const ESCAPE = "\u001b[";
 
-/** The screen as far as a page needs it. */
+/** The subset of a terminal stream that a live page needs. */
 export type Screen = Writable & { readonly columns?: number; readonly rows?: number };
 
-/** Lines at the end of a terminal that are written again and again; what stands above them stays. */
+/** A block of lines at the bottom of a terminal that is redrawn in place. Earlier output is preserved. */
 export class LivePage {
   readonly #screen: Screen;
   #height = 0;
@@ -14,12 +14,15 @@ export class LivePage {
     this.#screen = screen;
   }
 
-  /** Replaces what was shown last. What does not fit is cut off: a line that wraps or scrolls could not be replaced. */
+  /**
+   * Replaces the previous lines. Truncates them to fit the screen, because wrapped or scrolled lines could not be
+   * redrawn.
+   */
   show(lines: readonly string[]): void {
     const { columns = 80, rows = 24 } = this.#screen;
     const fitting = lines.slice(0, rows - 1).map((line) => line.slice(0, columns - 1));
     const up = this.#height === 0 ? "" : `${ESCAPE}${this.#height}A`;
-    // In one piece, or it flickers.
+    // Use a single write to avoid flicker.
     this.#screen.write(`${up}\r${ESCAPE}J${fitting.map((line) => `${line}\n`).join("")}`);
     this.#height = fitting.length;
   }

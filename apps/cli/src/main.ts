@@ -2,7 +2,7 @@
 import { describeFailure, exitCodeOf } from "./cli-error.ts";
 import { runWords } from "./program.ts";
 
-// Whoever reads our output may stop early (`| head`): that is no failure.
+// The reader of the output may close the pipe early, as in `| head`. That is not a failure.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   if (error.code === "EPIPE") process.exit(0);
   throw error;

@@ -29,12 +29,12 @@ export interface SignNetworkFileOptions {
   readonly overwrite?: boolean;
 }
 
-/** @param name `main`, `test` or the path of a file */
+/** Prints a network description. @param name `main`, `test` or the path of a file. */
 export function showNetwork(terminal: Terminal, name: string): void {
   terminal.out.write(formatNetwork(PUBLIC_NETWORKS.get(name) ?? readNetwork(terminal, userPath(name))));
 }
 
-/** A network's description, and who signed it where it is a signed one. */
+/** Reads a network description, along with its signers if it is signed. */
 export function readNetworkFile(path: string): Pick<SignedNetwork, "network"> & Partial<SignedNetwork> {
   const json = readTextFile(path);
   const document = parseJson(json, { name: path });
@@ -45,9 +45,9 @@ export function readNetworkFile(path: string): Pick<SignedNetwork, "network"> & 
 function readNetwork(terminal: Terminal, path: string): Network {
   const { network, expires, signers } = readNetworkFile(path);
   if (signers === undefined) return network;
-  const keys = signers.map(bytesToHex).join(", ") || "nobody";
-  // The network alone goes to standard output, to be changed and signed again.
-  terminal.err.write(`Signed by ${keys}; apps take it until ${expires}.\n`);
+  const keys = signers.map(bytesToHex).join(", ") || "no valid key";
+  // Only the description goes to standard output, so that it can be edited and signed again.
+  terminal.err.write(`Signed by ${keys}; apps accept it until ${expires}.\n`);
   return network;
 }
 
@@ -62,6 +62,6 @@ export function signNetworkFile(terminal: Terminal, options: SignNetworkFileOpti
   const network = parseNetwork(readTextFile(input), { name: input, strict: true });
   const privateKeys = signingKey.map(readSigningKey);
   writeOutput(output, signNetwork(network, { privateKeys, expires }), rule);
-  printLine(terminal, `The signed network is in ${output}. Apps pin the public key:`);
+  printLine(terminal, `The signed network is in ${output}. Pin the public key in your apps:`);
   for (const key of privateKeys) printLine(terminal, bytesToHex(ed25519PublicKey(key)));
 }

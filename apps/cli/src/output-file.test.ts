@@ -29,7 +29,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test("writes new files, empty ones and its own earlier results", () => {
+test("writes new files, and overwrites empty files and its own earlier output", () => {
   const rule: OutputRule = { isOwn: (content) => String(content) === "old" };
   writeOutput(path("new"), "result", rule);
   writeOutput(saved("empty", ""), "result", rule);
@@ -38,33 +38,33 @@ test("writes new files, empty ones and its own earlier results", () => {
   writeOutput("/dev/null", "result", rule);
 });
 
-test("an input is never written over, whatever its name and whatever is said", () => {
+test("never overwrites an input, under any name, even with --overwrite", () => {
   const secret = saved("secret", "precious");
   symlinkSync(secret, path("symlink"));
   linkSync(secret, path("hardlink"));
   for (const name of ["secret", "./x/../secret", "symlink", "hardlink"]) {
     const rule: OutputRule = { inputs: [undefined, secret], isOwn: () => true, overwrite: true };
-    expect(() => writeOutput(join(folder, name), "result", rule)).toThrow(/this command reads/);
+    expect(() => writeOutput(join(folder, name), "result", rule)).toThrow(/is an input of this command/);
   }
   expect(text("secret")).toBe("precious");
 });
 
-test("a file that the command did not make is written over only where that is said", () => {
+test("overwrites an unrelated file only with --overwrite", () => {
   const other = saved("other", "precious");
   const notOwn = () => {
     throw new Error("it does not parse");
   };
-  expect(() => writeOutput(other, "result", { isOwn: notOwn })).toThrow(/something else/);
+  expect(() => writeOutput(other, "result", { isOwn: notOwn })).toThrow(/is not earlier output/);
   expect(() => writeOutput(other, "result", { overwrite: undefined })).toThrow(
     expect.objectContaining({ advice: expect.stringContaining("--overwrite") }),
   );
   expect(text("other")).toBe("precious");
   writeOutput(other, "result", { overwrite: true });
   expect(text("other")).toBe("result");
-  expect(() => writeOutput(folder, "result", { overwrite: true })).toThrow(/is a folder/);
+  expect(() => writeOutput(folder, "result", { overwrite: true })).toThrow(/is a directory/);
 });
 
-test("a file that is written back keeps its links and its mode, and nothing else is left", () => {
+test("preserves links and permissions when updating a file, and leaves no temporary files", () => {
   writeFileSync(path("tokens"), "old", { mode: 0o640 });
   symlinkSync("tokens", path("link"));
   writeOutput(path("link"), "new", { inputs: [path("tokens")], updates: path("tokens") });

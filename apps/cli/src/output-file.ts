@@ -14,61 +14,61 @@ import { basename, dirname, join } from "node:path";
 import type { Command } from "commander";
 import { CliError } from "./cli-error.ts";
 
-/** Longer files are no earlier results of a command, and are not looked into. */
+/** Larger files cannot be earlier output of a command, so they are not inspected. */
 const MAX_RESULT_BYTES = 64n * 1024n * 1024n;
 
-/** What a command may write its result over. */
+/** The rule that decides which existing files a command may overwrite. */
 export interface OutputRule {
-  /** Files that the command reads, secrets among them: never written over, by whatever name. */
+  /** The files that the command reads, including secrets. They are never overwritten, under any name. */
   readonly inputs?: readonly (string | undefined)[];
-  /** The one input that the command may write back with its result in it. */
+  /** The one input that the command may update in place. */
   readonly updates?: string;
   /**
-   * Whether a file with this content is an earlier result of the command, with nothing in it that would be lost; where it
-   * throws, it is not.
+   * Returns whether the content is earlier output of the command that can be replaced without losing data. Throwing
+   * counts as false.
    */
   readonly isOwn?: (content: Uint8Array) => boolean;
-  /** The user's word that the file may be replaced, whatever it holds; there for commands with `--overwrite`. */
+  /** Whether the user allows replacing any file. Present only for commands that have `--overwrite`. */
   readonly overwrite?: boolean | undefined;
 }
 
-/** `--overwrite`, for commands that write their result to a file. */
+/** Adds `--overwrite` to a command that writes its result to a file. */
 export function addOverwriteOption(command: Command): Command {
   return command.option(
     "--overwrite",
-    "replace the file to write, whatever it holds (default: only an earlier result of this command)",
+    "replace the output file regardless of its contents (default: replace only earlier output of this command)",
   );
 }
 
 /**
- * The rule of every command that writes a file: what people have is not written over. A file that does not exist or is
- * empty, a pipe and `/dev/stdout` are always free. Commands ask before long work, too.
+ * Checks that writing to `path` would not destroy the user's data. Missing files, empty files, pipes and `/dev/stdout`
+ * are always allowed. Commands also call this before starting slow work.
  *
- * @throws CliError where the file holds anything else than the rule allows.
+ * @throws CliError if the file contains anything that the rule does not allow replacing.
  */
 export function requireFreeOutput(path: string, rule: OutputRule): void {
   const target = statOf(path);
   if (target === undefined || isStream(path, target)) return;
   if (target.isDirectory()) {
-    throw new CliError(`${path} is a folder`, { advice: "name a file to write; nothing was changed" });
+    throw new CliError(`${path} is a directory`, { advice: "specify an output file; nothing was changed" });
   }
   if (rule.updates !== undefined && isSameFile(target, rule.updates)) return;
   if (rule.inputs?.some((input) => input !== undefined && isSameFile(target, input))) {
-    throw new CliError(`${path} is a file that this command reads, and would be lost`, {
-      advice: "name another file to write; nothing was changed",
+    throw new CliError(`${path} is an input of this command and would be overwritten`, {
+      advice: "choose another output file; nothing was changed",
     });
   }
   if (rule.overwrite === true || target.size === 0n || isOwnResult(path, target, rule)) return;
-  const orSaySo = "overwrite" in rule ? ", or add --overwrite if nobody needs it" : "";
-  throw new CliError(`${path} exists and holds something else than an earlier result of this command`, {
-    advice: `name another file to write${orSaySo}; nothing was changed`,
+  const orSaySo = "overwrite" in rule ? ", or add --overwrite to replace it" : "";
+  throw new CliError(`${path} already exists and is not earlier output of this command`, {
+    advice: `choose another output file${orSaySo}; nothing was changed`,
   });
 }
 
 /**
- * Writes a result. A file that exists is replaced whole, by a new one that takes its name.
+ * Writes a command's result. An existing file is replaced atomically by renaming a new file over it.
  *
- * @throws CliError as `requireFreeOutput`, and where the file cannot be written.
+ * @throws CliError if `requireFreeOutput` rejects the path or the file cannot be written.
  */
 export function writeOutput(path: string, content: string | Uint8Array, rule: OutputRule): void {
   requireFreeOutput(path, rule);
@@ -77,9 +77,9 @@ export function writeOutput(path: string, content: string | Uint8Array, rule: Ou
     if (target === undefined || isStream(path, target)) writeFileSync(path, content);
     else replace(realpathSync(path), content, target);
   } catch (cause) {
-    throw new CliError(`${path} cannot be written`, {
+    throw new CliError(`cannot write ${path}`, {
       cause,
-      advice: "check the folder and your right to write there",
+      advice: "check that the directory exists and that you can write to it",
     });
   }
 }
@@ -95,7 +95,7 @@ function replace(path: string, content: string | Uint8Array, old: BigIntStats): 
   } catch (cause) {
     rmSync(next, { force: true });
     if (!isRefusalOfFolder(cause)) throw cause;
-    // A file that is mounted by itself, or is somebody else's, can only be written in its place.
+    // A bind-mounted file or one owned by another user can only be written in place.
     writeFileSync(path, content, { flush: true });
   }
 }
@@ -105,7 +105,7 @@ function isRefusalOfFolder(error: unknown): boolean {
   return code === "EACCES" || code === "EPERM" || code === "EBUSY" || code === "EROFS";
 }
 
-/** Undefined where there is nothing, or nothing that can be looked at: writing then says why. */
+/** Returns undefined if the path is missing or inaccessible. The write then reports the reason. */
 function statOf(path: string): BigIntStats | undefined {
   try {
     return statSync(path, { bigint: true });
@@ -114,13 +114,15 @@ function statOf(path: string): BigIntStats | undefined {
   }
 }
 
-/** What is written there goes elsewhere. Behind standard output there may be a regular file, which the shell has emptied. */
+/**
+ * Returns whether the path is a stream. Standard output counts even if the shell has redirected it to a regular file.
+ */
 function isStream(path: string, target: BigIntStats): boolean {
   if (/^\/(dev\/std(out|err)$|dev\/fd\/|proc\/[^/]+\/fd\/)/.test(path)) return true;
   return !target.isFile() && !target.isDirectory();
 }
 
-/** Links and, on some systems, letter case give one file many names. */
+/** Compares by inode, because links and case-insensitive file systems give one file many names. */
 function isSameFile(target: BigIntStats, path: string): boolean {
   const other = statOf(path);
   return other !== undefined && other.dev === target.dev && other.ino === target.ino;

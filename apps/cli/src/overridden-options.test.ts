@@ -24,7 +24,7 @@ function run(line: string): string {
   try {
     program.parse(line.split(" "), { from: "user" });
   } catch {
-    // Its text was written out.
+    // Commander has already printed the message.
   }
   return said;
 }
@@ -34,13 +34,13 @@ test.each([
   ["net status --folder a", "status"],
   ["net --folder a status", "status"],
   ["pay --amount 3 --amount 3 --key a --key b", "pay"],
-])("%s is done", (line, done) => {
+])("accepts %s", (line, done) => {
   expect(run(line)).toBe(done);
 });
 
 test.each([
-  ["pay --amount 3 --amount 4", /^error: option '--amount <n>' is given twice/],
-  ["net --nodes 3 status", /^error: option '--nodes <n>' is of 'net' and says nothing to 'status'\n$/],
-])("%s is refused", (line, reason) => {
+  ["pay --amount 3 --amount 4", /^error: option '--amount <n>' was passed twice/],
+  ["net --nodes 3 status", /^error: option '--nodes <n>' belongs to 'net' and does not apply to 'status'\n$/],
+])("rejects %s", (line, reason) => {
   expect(run(line)).toMatch(reason);
 });

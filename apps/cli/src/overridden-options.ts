@@ -1,8 +1,6 @@
 import { type Command, Option } from "commander";
 
-/**
- * Refuses options of a command that stand where one of its subcommands is called, which would silently pass them over.
- */
+/** Rejects a parent command's options if the subcommand being run would silently ignore them. */
 export function refuseStrayOptions(program: Command): void {
   program.hook("preAction", (_program, called) => {
     for (let above = called.parent; above !== null; above = above.parent) {
@@ -11,15 +9,15 @@ export function refuseStrayOptions(program: Command): void {
       );
       if (stray === undefined) continue;
       called.error(
-        `error: option '${stray.flags}' is of '${above.name()}' and says nothing to '${called.name()}'`,
+        `error: option '${stray.flags}' belongs to '${above.name()}' and does not apply to '${called.name()}'`,
       );
     }
   });
 }
 
-/** Lets options of a tool's commands stand before the command's name too, where the reference's scripts have them. */
+/** Allows subcommand options to appear before the subcommand name, where reference scripts put them. */
 export function takeOptionsBefore(tool: Command, ...flags: readonly string[]): void {
-  const before = flags.map((text) => new Option(text, "the same as behind the command").hideHelp());
+  const before = flags.map((text) => new Option(text, "equivalent to the subcommand's option").hideHelp());
   for (const option of before) tool.addOption(option);
   tool.hook("preSubcommand", (_tool, called) => {
     for (const { name, value } of before.map((option) => ({
@@ -35,8 +33,8 @@ export function takeOptionsBefore(tool: Command, ...flags: readonly string[]): v
 }
 
 /**
- * Refuses options that are given twice with different values, for commands that move money. Elsewhere the last one counts,
- * so that scripts can add to the options of others.
+ * Rejects options that are passed twice with different values, for commands that move money. In other commands the last
+ * value wins, so that scripts can override inherited options.
  */
 export function refuseRepeatedOptions(command: Command): Command {
   for (const option of command.options) {
@@ -44,7 +42,7 @@ export function refuseRepeatedOptions(command: Command): Command {
     let before: { readonly value: unknown } | undefined;
     command.on(`option:${option.name()}`, (value: unknown) => {
       if (before !== undefined && before.value !== value) {
-        command.error(`error: option '${option.flags}' is given twice, with different values`);
+        command.error(`error: option '${option.flags}' was passed twice with different values`);
       }
       before = { value };
     });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 
 const program = new URL("./program.ts", import.meta.url).href;
 
-/** Runs command lines in a process of their own; gives what was said, and the workspace packages that were loaded. */
+/** Runs command lines in a separate process, and returns the output and the workspace packages that were loaded. */
 function run(...lines: readonly string[]) {
   const script = `
     import { registerHooks } from "node:module";
@@ -24,7 +24,7 @@ function run(...lines: readonly string[]) {
   return { said: stdout, loaded: stderr };
 }
 
-test("help is given without loading what the commands do", () => {
+test("prints help without loading the command implementations", () => {
   const names = ["account", "send", "activity", "signer", "mint-client", "consensus-tool", "attest", "demo"];
   const { said, loaded } = run("--help", ...names.map((name) => `${name} --help`));
   expect(loaded).toBe("");
@@ -34,7 +34,7 @@ test("help is given without loading what the commands do", () => {
   }
 });
 
-test("every command has a page", () => {
+test("every command has a help page", () => {
   const pages = [
     "devnet",
     "account new",
@@ -52,6 +52,6 @@ test("every command has a page", () => {
   for (const words of pages) expect(said).toContain(`Usage: mobilecoin ${words}`);
 });
 
-test("a mistyped command is told the one that was probably meant", () => {
+test("suggests the closest command for a typo", () => {
   expect(run("acount").said).toMatch(/unknown command 'acount'\n\(Did you mean account\?\)/);
 });

@@ -10,16 +10,16 @@ import { readUserPaths } from "./user-path.ts";
 
 const VERSION = "0.1.0";
 
-/** In the order of the help text. */
+/** The commands in the order of the help text. */
 const COMMANDS: readonly CommandEntry[] = [
   {
     name: "devnet",
-    summary: "run a local network with funded accounts, and a prompt to pay from",
+    summary: "run a local network with funded accounts and an interactive prompt",
     add: async (...to) => (await import("./commands/devnet.ts")).addDevnetCommand(...to, runWords),
   },
   {
     name: "account",
-    summary: "make, import and look at accounts",
+    summary: "create, import and inspect accounts",
     add: async (...to) => (await import("./commands/account.ts")).addAccountCommands(...to),
   },
   {
@@ -29,7 +29,7 @@ const COMMANDS: readonly CommandEntry[] = [
   },
   {
     name: "activity",
-    summary: "show what an account received and paid",
+    summary: "show the payments that an account has sent and received",
     add: async (...to) => (await import("./commands/activity.ts")).addActivityCommand(...to),
   },
   {
@@ -39,58 +39,58 @@ const COMMANDS: readonly CommandEntry[] = [
   },
   {
     name: "ledger-distribution",
-    summary: "publish a ledger's blocks, as they come, to a folder or an S3-compatible store",
+    summary: "publish a ledger's blocks to a directory or an S3-compatible store",
     add: async (...to) =>
       (await import("./commands/ledger-distribution.ts")).addLedgerDistributionCommand(...to),
   },
   {
     name: "ledger-sync",
-    summary: "follow a network into a ledger folder, verifying everything",
+    summary: "keep a verified local copy of a network's ledger",
     add: async (...to) => (await import("./commands/ledger-sync.ts")).addLedgerSyncCommand(...to),
   },
   {
     name: "light-client",
-    summary: "verify blocks and outputs by the signatures of validators, without a ledger",
+    summary: "verify blocks and outputs against validator signatures, without a ledger",
     add: async (...to) => (await import("./commands/light-client.ts")).addLightClientCommands(...to),
   },
   {
     name: "watcher",
-    summary: "watch archives of nodes: that blocks agree and are signed by whom is trusted",
+    summary: "check that node archives agree and have trusted signatures",
     add: async (...to) => (await import("./commands/watcher.ts")).addWatcherCommands(...to),
   },
   {
     name: "explorer",
-    summary: "show a chain to everybody, as a web page and as JSON over HTTP",
+    summary: "serve a block explorer as a web page and a JSON API",
     add: async (...to) => (await import("./commands/explorer.ts")).addExplorerCommand(...to),
   },
   {
     name: "signer",
-    summary: "sign offline: keys stay on this machine, JSON files go back and forth",
+    summary: "sign transactions offline, using JSON files",
     add: async (...to) => (await import("./commands/signer.ts")).addSignerCommands(...to),
   },
   {
     name: "network",
-    summary: "make what a new network needs; show and sign networks as wallets know them",
+    summary: "set up a new network, and show or sign network descriptions",
     add: async (...to) => (await import("./commands/network.ts")).addNetworkCommands(...to),
   },
   {
     name: "mint-client",
-    summary: "make, sign and submit mint transactions and configurations; sign governors",
+    summary: "create, sign and submit mint transactions and configurations",
     add: async (...to) => (await import("./commands/mint-client.ts")).addMintClientCommands(...to),
   },
   {
     name: "consensus-tool",
-    summary: "ask consensus nodes for their last block, or wait for it",
+    summary: "query consensus nodes, wait for blocks, and inspect consensus logs",
     add: async (...to) => (await import("./commands/consensus-tool.ts")).addConsensusToolCommands(...to),
   },
   {
     name: "admin-http-gateway",
-    summary: "show a server's admin API as a web page",
+    summary: "serve a server's admin API as a web page",
     add: async (...to) => (await import("./commands/admin-gateway.ts")).addAdminGatewayCommand(...to),
   },
   {
     name: "enclave",
-    summary: "measure the enclaves of servers, and make their manifests for SGX hardware",
+    summary: "measure enclaves and generate manifests for SGX hardware",
     add: async (...to) => (await import("./commands/enclave.ts")).addEnclaveCommands(...to),
   },
   {
@@ -100,120 +100,119 @@ const COMMANDS: readonly CommandEntry[] = [
   },
   {
     name: "fog-ingest-server",
-    summary: "find in an enclave whom each output is for, for accounts with Fog",
+    summary: "run a Fog ingest server, which indexes outputs for their recipients",
     add: async (...to) => (await import("./commands/fog-ingest-server.ts")).addFogIngestServerCommand(...to),
   },
   {
     name: "fog-ingest-client",
-    summary: "steer a Fog ingest server",
+    summary: "control a Fog ingest server",
     add: async (...to) => (await import("./commands/fog-ingest-client.ts")).addFogIngestClientCommands(...to),
   },
   {
     name: "fog-overseer",
-    summary: "see to it that one Fog ingest server of a cluster is active",
+    summary: "keep one Fog ingest server in a cluster active",
     add: async (...to) => (await import("./commands/fog-overseer.ts")).addFogOverseerCommand(...to),
   },
   {
     name: "fog-report-server",
-    summary: "tell senders whose key the hints of payments to Fog are encrypted to",
+    summary: "publish the ingress key that senders encrypt Fog hints to",
     add: async (...to) => (await import("./commands/fog-report.ts")).addFogReportServerCommand(...to),
   },
   {
     name: "fog-report-cli",
-    summary: "ask for the key that hints of payments to Fog are encrypted to, and check it",
+    summary: "fetch and validate the ingress key from a report server",
     add: async (...to) => (await import("./commands/fog-report-cli.ts")).addFogReportCliCommand(...to),
   },
   {
     name: "fog-sql-recovery-db-migrations",
-    summary: "make the tables of Fog's recovery database",
+    summary: "create or migrate the tables of the Fog recovery database",
     add: async (...to) => (await import("./commands/recovery-database.ts")).addMigrationsCommand(...to),
   },
   {
     name: "fog-sql-recovery-db-cleanup",
-    summary: "have wallets forget egress keys of Fog that nobody uses",
+    summary: "decommission unused Fog egress keys",
     add: async (...to) => (await import("./commands/recovery-database.ts")).addCleanupCommand(...to),
   },
   {
     name: "fog-ledger",
-    summary: "tell wallets which key images are spent; outputs, proofs and blocks too",
+    summary: "run the Fog ledger server (router and key image store in one process)",
     add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerCommand(...to),
   },
   {
     name: "fog-ledger-router",
-    summary: "the same, with key images in several stores",
+    summary: "run a Fog ledger router in front of separate key image stores",
     add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerRouterCommand(...to),
   },
   {
     name: "key-image-store",
-    summary: "keep key images for a router",
+    summary: "run a key image store for a Fog ledger router",
     add: async (...to) => (await import("./commands/fog-ledger.ts")).addKeyImageStoreCommand(...to),
   },
   {
     name: "wallet-service",
-    summary: "run accounts for an exchange, a shop or a bot, as full-service and mobilecoind do",
+    summary: "run a wallet service with the full-service and mobilecoind APIs",
     add: async (...to) => (await import("./commands/wallet-service.ts")).addWalletServiceCommand(...to),
   },
   {
     name: "remote-wallet",
-    summary: "let a conformance test drive wallets over Fog",
+    summary: "serve Fog wallets to a conformance test",
     add: async (...to) => (await import("./commands/remote-wallet.ts")).addRemoteWalletCommand(...to),
   },
   {
     name: "fog-view",
-    summary: "let wallets find their outputs, in one process",
+    summary: "run the Fog view server (router and store in one process)",
     add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewCommand(...to),
   },
   {
     name: "fog-view-router",
-    summary: "let wallets find their outputs, in several stores",
+    summary: "run a Fog view router in front of separate stores",
     add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewRouterCommand(...to),
   },
   {
     name: "fog-view-store",
-    summary: "keep records of outputs for a router",
+    summary: "run a record store for a Fog view router",
     add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewStoreCommand(...to),
   },
   {
     name: "attest",
-    summary: "show and verify the evidence of enclaves",
+    summary: "inspect and verify enclave attestation evidence",
     add: async (...to) => (await import("./commands/attest.ts")).addAttestCommands(...to),
   },
   {
     name: "doctor",
-    summary: "say what is wrong with a server's configuration, or with running servers",
+    summary: "diagnose a server's configuration or running servers",
     add: async (...to) => (await import("./commands/doctor.ts")).addDoctorCommand(...to, buildProgram),
   },
   {
     name: "install-names",
-    summary:
-      "have scripts find this program by the names of the reference's: consensus-service, mobilecoind, …",
+    summary: "install launchers named after the reference programs, such as mobilecoind",
     add: async (...to) => (await import("./commands/install-names.ts")).addInstallNamesCommand(...to),
   },
   {
     name: "demo",
-    summary: "the whole story, unattended: verify real blocks, pay, attack, get refused",
+    summary: "run a narrated tour of real blocks, private payments and failed attacks",
     add: async (...to) => (await import("./commands/demo.ts")).addDemoCommand(...to),
   },
 ];
 
 /**
- * The `mobilecoin` command over a terminal; at the prompt of a running devnet, over its ledger. Of the command that the
- * words name, all is there; of the others, the line in the list.
+ * Builds the `mobilecoin` program. Only the command that `words` selects is fully loaded. The others get just their
+ * line in the command list.
  */
 export async function buildProgram(words: readonly string[], context: CommandContext): Promise<Command> {
   const program = new Command("mobilecoin")
     .description("MobileCoin in TypeScript: a local network, wallets, ledgers and offline signing")
     .version(VERSION)
-    // Options with long names would else be followed by lines that the terminal breaks anywhere.
+    // Wrap descriptions even next to long option names. Otherwise the terminal breaks lines mid-word.
     .configureHelp({ minWidthToWrap: 30 })
-    .showHelpAfterError("(add --help for what can be said)")
+    .showHelpAfterError("(add --help for usage)")
     .exitOverride()
     .configureOutput({
       writeOut: (text) => context.terminal.out.write(text),
       writeErr: (text) => context.terminal.err.write(text),
     });
   const named = words.find((word) => !word.startsWith("-") && word !== "help");
-  // Subcommands take their output and exit settings from the program they are added to.
+  // Subcommands inherit their output and exit settings from the program that they are added to.
   for (const { name, summary, add } of COMMANDS) {
     if (name === named) await add(program, context);
     else program.command(name).description(summary);
@@ -226,7 +225,10 @@ export async function buildProgram(words: readonly string[], context: CommandCon
   return program;
 }
 
-/** Runs one command line. Help and version are no failures; a usage error was already written out. */
+/**
+ * Runs one command line. Help and version output count as success. Usage errors are already printed and only set the
+ * exit code.
+ */
 export async function runWords(words: readonly string[], context: CommandContext): Promise<void> {
   try {
     using own = ownCommand(words);

@@ -1,8 +1,10 @@
-/** Shows how far long work has come: one line rewritten in place on a terminal, a line every few seconds elsewhere. */
+/**
+ * Shows the progress of slow work: one line that is redrawn on a terminal, or a new line every few seconds otherwise.
+ */
 export class Progress {
   readonly #stream: NodeJS.WriteStream;
   readonly #interval: number;
-  /** Work that is done in no time shows nothing. */
+  /** Starts at the current time, so that fast work prints nothing. */
   #shownAt = performance.now();
   #open = false;
 

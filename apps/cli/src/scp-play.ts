@@ -22,7 +22,7 @@ export interface PlayOptions {
 
 type ScpMessage = Message<ConsensusValue>;
 
-/** What a slot's log says, in its order. */
+/** The logged events of one slot, in order. */
 interface RecordedSlot {
   readonly index: bigint;
   readonly events: ScpEvent[];
@@ -31,8 +31,10 @@ interface RecordedSlot {
 const TIMERS: readonly TimerName[] = ["nomination", "ballot"];
 
 /**
- * Gives a fresh node, slot by slot, what another was given as it wrote down, and tells what it says (04 section 2.15). Returns whether every
- * slot ended with the values that were agreed on then. @throws CliError where the log does not do
+ * Replays a node's logged inputs into a fresh node, slot by slot, and prints the messages that it sends (04 section
+ * 2.15). Returns whether every slot externalized the logged values.
+ *
+ * @throws CliError if the log is missing or insufficient
  */
 export function playScpLog(options: PlayOptions, terminal: Terminal): boolean {
   const slots = readSlots(options.scpDebugDump);
@@ -46,9 +48,12 @@ export function playScpLog(options: PlayOptions, terminal: Terminal): boolean {
   const quorumSet =
     options.quorumSet === undefined ? recorded : withKeys(parseQuorumSet(options.quorumSet), messages);
   if (local === undefined || quorumSet === undefined) {
-    throw new CliError(`${options.scpDebugDump} does not say which node wrote it: it has said nothing yet`, {
-      advice: "give --node-id and --quorum-set, or play it when the node has taken part in a slot",
-    });
+    throw new CliError(
+      `cannot identify the node that wrote ${options.scpDebugDump}: it has not sent any messages yet`,
+      {
+        advice: "pass --node-id and --quorum-set, or replay the log after the node has taken part in a slot",
+      },
+    );
   }
   const rules = recordedRules(messages);
   let isSame = true;
@@ -71,16 +76,16 @@ function playSlot(node: ScpNode<ConsensusValue>, slot: RecordedSlot, terminal: T
     const effects = give(node, event, values);
     if (effects === undefined) continue;
     printLine(terminal, `  ${describeScpEvent(event)}`);
-    for (const message of effects.messages) printLine(terminal, `    says  ${describeMessage(message)}`);
+    for (const message of effects.messages) printLine(terminal, `    sends  ${describeMessage(message)}`);
     for (const end of effects.externalized) reached = end.values.map(consensusValueKey);
   }
   if (recorded === undefined) return true;
   const isSame = reached?.join() === recorded.join();
-  printLine(terminal, `  ends ${isSame ? "as it did then" : "otherwise than it did then"}`);
+  printLine(terminal, `  outcome ${isSame ? "matches the log" : "differs from the log"}`);
   return isSame;
 }
 
-/** Undefined for what the other node said itself. */
+/** Applies an input event to the node. Returns undefined for events that were outputs of the logged node. */
 function give(
   node: ScpNode<ConsensusValue>,
   event: ScpEvent,
@@ -90,7 +95,7 @@ function give(
     case "received":
       return node.handle([event.message.message]);
     case "proposed":
-      // A value that no message has ever named did not matter.
+      // A value that appears in no message did not affect the outcome.
       return node.propose(event.values.flatMap((key) => values.get(key) ?? []));
     case "timeout":
       return node.timeout(new Set(TIMERS.filter((timer) => event.timers.includes(timer))));
@@ -108,9 +113,9 @@ function readSlots(folder: string): readonly RecordedSlot[] {
       slots.at(-1)?.events.push(event);
     }
   } catch (cause) {
-    throw new CliError(`${folder} holds no log of consensus`, {
+    throw new CliError(`${folder} contains no consensus log`, {
       cause,
-      advice: "a node writes one when it is started with --scp-debug-dump",
+      advice: "a node writes this log when it is started with --scp-debug-dump",
     });
   }
   return slots;
@@ -130,7 +135,10 @@ function ballotsOf(topic: ScpMessage["topic"]): readonly (readonly ConsensusValu
   return [topic.kind === "externalize" ? topic.c.values : topic.b.values];
 }
 
-/** Values stand in ballots as they stood then: what orders them is in transactions, which the log does not have. */
+/**
+ * Returns rules that reuse the logged order of ballot values. The real order depends on the transactions, which the log
+ * omits.
+ */
 function recordedRules(messages: readonly ScpMessage[]): ValueRules<ConsensusValue> {
   const keyOf = (values: readonly ConsensusValue[]) => values.map(consensusValueKey).sort().join();
   const ballots = new Map(
@@ -147,12 +155,12 @@ function responderIdOf(text: string): string {
   return new ServiceUri("consensusPeer", text).responderId;
 }
 
-/** @throws CliError for a node that no message is from */
+/** Finds a node's id in the logged messages. @throws CliError if the node sent none */
 function nodeNamed(responderId: string, messages: readonly ScpMessage[]): NodeId {
   const sender = messages.find((message) => message.sender.responderId === responderId)?.sender;
   if (sender !== undefined) return sender;
-  throw new CliError(`the log has no message of ${responderId}`, {
-    advice: `it has those of ${[...new Set(messages.map((message) => message.sender.responderId))].join(", ")}`,
+  throw new CliError(`the log has no messages from ${responderId}`, {
+    advice: `it has messages from ${[...new Set(messages.map((message) => message.sender.responderId))].join(", ")}`,
   });
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { createSecrets, writeAccountInfo } from "./signer-files.ts";
 
-test("secrets are never written over, by whatever name and whatever is said", () => {
+test("never overwrites secrets, under any name, even with --overwrite", () => {
   const folder = mkdtempSync(join(tmpdir(), "signer-files-"));
   try {
     const secretFile = join(folder, "secrets.json");
@@ -14,8 +14,8 @@ test("secrets are never written over, by whatever name and whatever is said", ()
     const before = readFileSync(secretFile, "utf8");
     for (const output of [secretFile, link]) {
       const options = { secretFile, account: "0", output, overwrite: true };
-      expect(() => writeAccountInfo(options)).toThrow(/is a file that this command reads/);
-      expect(() => createSecrets(output)).toThrow(/cannot be written/);
+      expect(() => writeAccountInfo(options)).toThrow(/is an input of this command/);
+      expect(() => createSecrets(output)).toThrow(/cannot write/);
     }
     expect(readFileSync(secretFile, "utf8")).toBe(before);
   } finally {

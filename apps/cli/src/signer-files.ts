@@ -139,14 +139,14 @@ function accountOf(options: SignerOptions) {
 }
 
 function accountIndex({ account }: SignerOptions): number {
-  if (!/^\d{1,10}$/.test(account)) throw new CliError(`"${account}" is no account index`);
+  if (!/^\d{1,10}$/.test(account)) throw new CliError(`"${account}" is not a valid account index`);
   return Number(account);
 }
 
 function requireJson(path: string): void {
   if (/\.json$/i.test(path)) return;
   throw new CliError(`${path} does not end in .json`, {
-    advice: "the signer's files are JSON and are named so",
+    advice: "the signer's files are JSON and must have the .json extension",
   });
 }
 
@@ -159,7 +159,7 @@ function readSecrets({ secretFile }: SignerOptions): SignerSecrets {
   return signerSecretsFile.parse(readJsonFile(secretFile), { name: secretFile });
 }
 
-/** Refuses a file that is not free before anything is read. */
+/** Returns a function that writes the result. Rejects an output path that is in use before any input is read. */
 function resultWriter(
   { secretFile, output, overwrite, ...rest }: SignerOptions & { readonly input?: string },
   isResult: (json: string) => boolean,
@@ -174,7 +174,7 @@ function resultWriter(
   return (json) => writeOutput(output, json, rule);
 }
 
-/** Secrets are for their owner only, and never take the place of others. */
+/** Writes a secrets file that only its owner can read. Never overwrites an existing file. */
 function writeSecrets(path: string, make: () => SignerSecrets): void {
   requireJson(path);
   const secrets = make();
@@ -186,7 +186,7 @@ function writeSecrets(path: string, make: () => SignerSecrets): void {
   try {
     writeFileSync(path, text, { mode: 0o600, flag: "wx" });
   } catch (cause) {
-    throw new CliError(`${path} cannot be written`, {
+    throw new CliError(`cannot write ${path}`, {
       cause,
       advice: "an existing file is never overwritten",
     });

@@ -105,7 +105,7 @@ function jsonRpcRequest(method: string, params: Fields): Fields {
   return new Map(Object.entries({ jsonrpc: "2.0", id: 1, method, params }));
 }
 
-/** Returns a read-only shape for a protobuf message in hex. */
+/** Returns a read-only schema for a protobuf message in hex. */
 function protobuf<T>(decode: (bytes: Uint8Array) => T): Shape<T> {
   return {
     read(value) {

@@ -10,6 +10,6 @@ test.each([
   expect(splitWords(line)).toEqual(words);
 });
 
-test("refuses an open quotation mark", () => {
-  expect(() => splitWords('send "x')).toThrow("left open");
+test("rejects an unclosed quotation mark", () => {
+  expect(() => splitWords('send "x')).toThrow("unclosed quotation mark");
 });

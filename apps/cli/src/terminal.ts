@@ -1,6 +1,6 @@
 import type { Readable, Writable } from "node:stream";
 
-/** Where a command writes: results to `out`, everything else to `err`. */
+/** A command's streams: results go to `out`, and everything else to `err`. */
 export interface Terminal {
   readonly out: Writable;
   readonly err: Writable & { readonly isTTY?: boolean };
@@ -8,18 +8,18 @@ export interface Terminal {
   readonly input?: Readable & { readonly isTTY?: boolean };
 }
 
-/** One line of a result. */
+/** Prints one line of a result. */
 export function printLine(terminal: Terminal, line = ""): void {
   terminal.out.write(`${line}\n`);
 }
 
-/** A result for machines: one JSON object, u64 as decimal strings. */
+/** Prints a machine-readable result as one JSON value, with u64 values as decimal strings. */
 export function printJson(terminal: Terminal, value: unknown): void {
   const text = JSON.stringify(value, (_, field) => (typeof field === "bigint" ? field.toString() : field), 2);
   terminal.out.write(`${text}\n`);
 }
 
-/** Rows with their columns aligned. */
+/** Prints rows with aligned columns. */
 export function printTable(terminal: Terminal, rows: readonly (readonly string[])[]): void {
   for (const line of tableLines(rows)) printLine(terminal, line);
 }

@@ -15,23 +15,23 @@ test.each([
   ["a/~/b", join(process.cwd(), "a/~/b")],
   ["file:///srv/a%20b", "/srv/a b"],
   ["FILE:///srv/100%/a b#1?", "/srv/100%/a b#1?"],
-])("%s is a path of the user's own", (text, path) => {
+])("resolves %s as a local path", (text, path) => {
   expect(userPath(text)).toBe(path);
 });
 
-test("paths survive as URLs", () => {
+test("round-trips paths through file URLs", () => {
   const path = "/srv/a b/#1/50%25?/ü";
   expect(userPath(pathToFileURL(path).href)).toBe(path);
 });
 
-test("URLs of servers stay as they are", () => {
+test("leaves server URLs unchanged", () => {
   for (const url of ["https://archive.example/a?b#c", "s3://bucket/a%20b", "mc://node.example/"]) {
     expect(userPath(url)).toBe(url);
   }
   expect(() => userPath("file://elsewhere/a")).toThrow(/host/);
 });
 
-test("a command's files and folders are read so, and nothing else", () => {
+test("resolves only the options and arguments that are paths", () => {
   const seen: unknown[] = [];
   const program = new Command();
   program

@@ -6,15 +6,15 @@ import type { Command } from "commander";
 const FILE_URL = /^file:\/\//i;
 const URL_OF_SERVER = /^(?!file:)[a-z][a-z0-9+.-]+:\/\//i;
 
-/** What help texts call values that are files or folders; an archive may be a URL, evidence a node's URI. */
+/** The placeholder names that mark a value as a path. An archive may also be a URL, and evidence may be a node URI. */
 const NAMES_OF_PATHS = /^(path|file|folder|ledger|archive|evidence)s?$/;
 
 /**
- * The absolute path of a file or folder as a user names it: from the folder that the command was started in, with a
- * leading `~` as shells leave it in `--option=~/file`, or as a `file:` URL. Every other character is part of the name,
- * `#`, `%` and `?` too. A URL of a server stays as it is.
+ * Resolves a user-supplied location to an absolute path. Accepts paths relative to the working directory, a leading `~`
+ * (which shells do not expand in `--option=~/file`), and `file:` URLs. All other characters are literal, including `#`,
+ * `%` and `?`. Server URLs are returned unchanged.
  *
- * @throws TypeError for a `file:` URL that names another machine.
+ * @throws TypeError if a `file:` URL refers to another host.
  */
 export function userPath(text: string): string {
   if (URL_OF_SERVER.test(text)) return text;
@@ -22,7 +22,7 @@ export function userPath(text: string): string {
   return /^~(?=$|\/)/.test(text) ? join(homedir(), text.slice(1)) : resolve(text);
 }
 
-/** Files have no query and no fragment: whoever types `?`, `#` or a lone `%` means the character. */
+/** Escapes `?`, `#` and any unpaired `%`. Files have no query or fragment, so the user means these literally. */
 function plainFileUrl(text: string): string {
   return text
     .replace(/%(?![0-9a-f]{2})/gi, "%25")
@@ -31,8 +31,8 @@ function plainFileUrl(text: string): string {
 }
 
 /**
- * Gives a command and those below it `userPath` for all options and arguments that their help calls `<file>`, `<folder>`
- * and the like, unless they have a parser of their own.
+ * Applies `userPath` to every option and argument with a placeholder such as `<file>` or `<folder>`, in a command and
+ * its subcommands. Options and arguments with a custom parser are skipped.
  */
 export function readUserPaths(command: Command): void {
   for (const argument of command.registeredArguments) {
@@ -49,7 +49,7 @@ export function readUserPaths(command: Command): void {
   for (const inner of command.commands) readUserPaths(inner);
 }
 
-/** The first value takes the place of the default. */
+/** Returns a parser that collects paths. The first value replaces the default. */
 function collectPaths(byDefault: unknown) {
   return (text: string, before: readonly string[] | undefined): readonly string[] => [
     ...(before === undefined || before === byDefault ? [] : before),

@@ -6,12 +6,12 @@ import { SERVICES, type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../cli-error.ts";
 import { interruptible } from "../interruptible.ts";
 
-/** Services whose sessions are asked for through `attest.AttestedApi`. */
+/** The services that establish sessions through `attest.AttestedApi`. */
 const ATTESTED: readonly ServiceKind[] = ["consensusClient"];
 
 const TIMEOUT_MS = 30_000;
 
-/** Asks a running node for a session, and judges what it shows. */
+/** Opens an attested session with a running node and returns its verified evidence. */
 export async function attestEndpoint(text: string, verify: EvidenceVerifier): Promise<VerifiedEvidence> {
   const uri = parseUri(text);
   using transport = grpcTransport(uri);
@@ -19,7 +19,7 @@ export async function attestEndpoint(text: string, verify: EvidenceVerifier): Pr
   return await interruptible("nothing was changed", (signal) => connection.attest(signal));
 }
 
-/** What a running node shows of its enclave, believing none of it. */
+/** Fetches the attestation evidence of a running node without verifying it. */
 export async function showEndpoint(text: string): Promise<AttestationEvidence> {
   const uri = parseUri(text);
   using transport = grpcTransport(uri, { timeoutMs: TIMEOUT_MS });
@@ -30,16 +30,16 @@ function parseUri(text: string): ServiceUri {
   const scheme = text.slice(0, text.indexOf("://")).replace(/^insecure-/, "");
   const kind = ATTESTED.find((candidate) => SERVICES[candidate].scheme === scheme);
   if (kind === undefined) {
-    throw new CliError(`${text} names no service that is attested this way`, {
-      advice: "give the URI of a consensus node: mc://host:port/ or insecure-mc://host:port/",
+    throw new CliError(`${text} is not the URI of a service that this command can attest`, {
+      advice: "pass the URI of a consensus node: mc://host:port/ or insecure-mc://host:port/",
     });
   }
   try {
     return new ServiceUri(kind, text);
   } catch (cause) {
-    throw new CliError(`${text} is no URI of a node`, {
+    throw new CliError(`${text} is not a valid node URI`, {
       cause,
-      advice: "such URIs look like mc://host:443/",
+      advice: "expected a URI such as mc://host:443/",
     });
   }
 }

@@ -24,7 +24,7 @@ export interface VerifyOptions {
   readonly at?: string;
 }
 
-/** What `mobilecoin attest inspect` does. */
+/** Implements `mobilecoin attest inspect`. */
 export async function inspectEvidence(
   terminal: Terminal,
   source: string,
@@ -34,7 +34,7 @@ export async function inspectEvidence(
   print(terminal, describeEvidence(evidence), options);
 }
 
-/** What `mobilecoin attest verify` does. */
+/** Implements `mobilecoin attest verify`. */
 export async function verifyEvidence(
   terminal: Terminal,
   source: string,
@@ -57,10 +57,10 @@ async function verifySource(source: string, options: VerifyOptions): Promise<Ver
     return verify(evidence, keyOf(evidence));
   } catch (cause) {
     if (cause instanceof CliError) throw cause;
-    throw new CliError(`${source} did not prove to be a trusted enclave`, {
+    throw new CliError(`could not verify ${source} as a trusted enclave`, {
       cause,
       advice:
-        "the reason is above: the measurement, its advisories, the root or the time differ from what is trusted",
+        "see the cause above, and check the trusted measurement, advisories, root and verification time",
     });
   }
 }
@@ -69,11 +69,11 @@ function isUri(source: string): boolean {
   return source.includes("://");
 }
 
-/** A file has no handshake to compare with: what it says of its key is taken. */
+/** Returns the session key that the evidence itself claims, because a file has no handshake to compare it with. */
 function keyOf(evidence: AttestationEvidence): Uint8Array {
   if (evidence.case === "dcapEvidence") return evidence.value.reportData?.key ?? new Uint8Array(0);
-  throw new CliError("a report of the older kind names no key of its own", {
-    advice: "it is verified in a session: give the node's URI",
+  throw new CliError("a legacy (EPID) report does not include a separate session key", {
+    advice: "it can only be verified in a session: pass the node's URI",
   });
 }
 
@@ -98,9 +98,9 @@ async function evidenceFrom(file: string): Promise<AttestationEvidence> {
   try {
     return await readAttestationEvidence(file);
   } catch (cause) {
-    throw new CliError(`${file} cannot be read as evidence`, {
+    throw new CliError(`cannot read attestation evidence from ${file}`, {
       cause,
-      advice: "a file of evidence is a DcapEvidence or VerificationReport message, as bytes or in hex",
+      advice: "expected a DcapEvidence or VerificationReport message, in binary or hex",
     });
   }
 }
@@ -109,7 +109,9 @@ function identitiesOf(options: VerifyOptions): readonly TrustedIdentity[] {
   const { identities: file, enclave, mrEnclave, hardeningAdvisories = [], configAdvisories = [] } = options;
   if (mrEnclave !== undefined) {
     if (!/^[0-9a-fA-F]{64}$/.test(mrEnclave)) {
-      throw new CliError(`"${mrEnclave}" is no measurement`, { advice: "MRENCLAVE is 64 hex digits" });
+      throw new CliError(`"${mrEnclave}" is not a valid measurement`, {
+        advice: "MRENCLAVE must be 64 hex digits",
+      });
     }
     return [
       {
@@ -121,8 +123,8 @@ function identitiesOf(options: VerifyOptions): readonly TrustedIdentity[] {
     ];
   }
   if (file === undefined) {
-    throw new CliError("nobody to trust was named", {
-      advice: "give --identities <file>, or --mr-enclave <hex> with the advisories it mitigates",
+    throw new CliError("no trusted enclave identity was specified", {
+      advice: "pass --identities <file>, or --mr-enclave <hex> with the advisories that it mitigates",
     });
   }
   return readIdentities(file, enclave);
@@ -131,7 +133,7 @@ function identitiesOf(options: VerifyOptions): readonly TrustedIdentity[] {
 function timeOf(text: string | undefined): Date {
   const time = text === undefined ? new Date() : new Date(text);
   if (Number.isNaN(time.getTime())) {
-    throw new CliError(`"${text}" is no time`, { advice: "write it as in 2026-11-21T08:00:00Z" });
+    throw new CliError(`"${text}" is not a valid time`, { advice: "use the format 2026-11-21T08:00:00Z" });
   }
   return time;
 }

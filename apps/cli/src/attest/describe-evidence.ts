@@ -14,15 +14,15 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 
-/** Rows for a person; a list stands under one name. */
+/** Labeled rows for display. A list value is shown under a single label. */
 export type Description = Record<string, string | number | readonly string[]>;
 
-/** What evidence says, of which nothing is believed. */
+/** Describes the claims in the evidence without verifying them. */
 export function describeEvidence(evidence: AttestationEvidence): Description {
   return evidence.case === "dcapEvidence" ? describeDcap(evidence.value) : describeReport(evidence.value);
 }
 
-/** What was found true. */
+/** Describes evidence that has passed verification. */
 export function describeVerified(verified: VerifiedEvidence): Description {
   const { identity, reportBody, reportData, trust, tcbStatus, advisories } = verified;
   const trusted =
@@ -32,8 +32,8 @@ export function describeVerified(verified: VerifiedEvidence): Description {
   return {
     verdict:
       trust === "intel"
-        ? "a trusted enclave on Intel's hardware"
-        : "a simulated enclave of the development root",
+        ? "a trusted enclave on Intel hardware"
+        : "a simulated enclave under the development root",
     trusted,
     ...describeBody(reportBody),
     "session key": bytesToHex(reportData.key),
@@ -46,7 +46,7 @@ export function describeVerified(verified: VerifiedEvidence): Description {
 function describeDcap(evidence: DcapEvidence): Description {
   const { quote: bytes, collateral, reportData } = evidence;
   if (bytes === undefined || collateral === undefined || reportData === undefined) {
-    throw new TypeError("evidence was read as complete");
+    throw new TypeError("incomplete DCAP evidence passed validation");
   }
   const quote = parseQuote(bytes);
   const chain = certificatesOf(quote);
@@ -69,7 +69,7 @@ function describeDcap(evidence: DcapEvidence): Description {
 
 function describeReport(report: VerificationReport): Description {
   return {
-    evidence: "report of Intel's attestation service (EPID)",
+    evidence: "Intel Attestation Service report (EPID)",
     chain: report.chain.map((der) => describeCertificate(new X509Certificate(der))),
     report: report.httpBody,
   };
@@ -81,7 +81,7 @@ function describeBody(body: ReportBody): Description {
     mrSigner: bytesToHex(body.mrSigner),
     product: body.isvProdId,
     "security version": body.isvSvn,
-    debug: isDebug(body) ? "yes: it can be looked into" : "no",
+    debug: isDebug(body) ? "yes: the host can inspect its memory" : "no",
     "report data": bytesToHex(body.reportData),
   };
 }
@@ -100,13 +100,15 @@ function describeCertificate({ subject, validFrom, validTo }: X509Certificate): 
   return `${subject.replaceAll("\n", ", ")} (${validFrom} to ${validTo})`;
 }
 
-/** From when to when a signed statement holds; it was not verified, so nothing of it is relied on. */
+/**
+ * Returns the validity period of a signed statement. The statement is unverified, so the result is for display only.
+ */
 function datesOf(signed: string, member: string): string {
   let parsed: unknown;
   try {
     parsed = JSON.parse(signed);
   } catch {
-    return "unreadable: no JSON";
+    return "unreadable: invalid JSON";
   }
   const value = memberOf(parsed, member);
   return `${String(memberOf(value, "issueDate"))} to ${String(memberOf(value, "nextUpdate"))}`;
@@ -117,11 +119,11 @@ function memberOf(value: unknown, name: string): unknown {
 }
 
 /**
- * What the platform's status would be for someone who trusts this measurement, every advisory, and the very root that
- * the quote carries: that judges the evidence's form, and nothing else.
+ * Returns the platform status as seen by a client that trusts this measurement, every advisory, and the root that the
+ * quote itself carries. This checks only that the evidence is well formed.
  */
 function statusUnder(evidence: DcapEvidence, quote: Quote, last: X509Certificate | undefined): string {
-  if (last === undefined) return "unknown: the quote has no chain";
+  if (last === undefined) return "unknown: the quote has no certificate chain";
   const root: AttestationRoot = { der: Uint8Array.from(last.raw), kind: "development" };
   const advisories = evidence.collateral?.tcbInfo.match(/INTEL-[A-Z]+-\d+/g) ?? [];
   const identity = {
@@ -138,7 +140,7 @@ function statusUnder(evidence: DcapEvidence, quote: Quote, last: X509Certificate
       crlPolicy: "reference",
     });
     const list = found.length === 0 ? "" : ` (${found.join(", ")})`;
-    return `${tcbStatus}${list}, if the root of its chain is believed`;
+    return `${tcbStatus}${list}, if the root of its chain is trusted`;
   } catch (error) {
     return `none: ${reasonOf(error)}`;
   }

@@ -14,44 +14,50 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../cli-error.ts";
 import { userPath } from "../user-path.ts";
 
-/** Whom to believe about enclaves: a root in PEM or DER, or Intel's. @throws CliError */
+/** Reads an attestation root in PEM or DER format. Defaults to Intel's root. @throws CliError */
 export async function readRoot(file: string | undefined): Promise<AttestationRoot> {
   if (file === undefined) return INTEL_SGX_ROOT;
   try {
     return await readAttestationRoot(file);
   } catch (cause) {
-    throw new CliError(`${file} cannot be read as a root of trust`, {
+    throw new CliError(`cannot read a root of trust from ${file}`, {
       cause,
-      advice: "a root is one certificate in PEM or DER; devnets keep theirs in development-root.pem",
+      advice:
+        "expected one certificate in PEM or DER format; a devnet stores its root in development-root.pem",
     });
   }
 }
 
-/** Those of an enclave in a file of trusted identities. @throws CliError */
+/** Reads the identities of one enclave from a trusted identities file. @throws CliError */
 export function readIdentities(file: string, enclave: string): readonly TrustedIdentity[] {
   try {
     return parseTrustedIdentities(readTextFile(file), { name: file }).forEnclave(enclave);
   } catch (cause) {
-    throw new CliError(`${file} cannot be read as trusted identities`, {
+    throw new CliError(`cannot read trusted identities from ${file}`, {
       cause,
-      advice: 'such a file is JSON: {"<release>": {"consensus": {"MRENCLAVE": "<64 hex digits>", ...}}}',
+      advice: 'expected JSON such as {"<release>": {"consensus": {"MRENCLAVE": "<64 hex digits>", ...}}}',
     });
   }
 }
 
 export interface TrustOptions {
   readonly release: string;
-  /** Whether later versions by the same signer are trusted too. */
+  /** Whether to also trust later versions from the same signer. */
   readonly signer: boolean;
 }
 
-/** A file of trusted identities. @param enclaves each as `name=file` with its SIGSTRUCT @throws CliError */
+/**
+ * Returns the contents of a trusted identities file.
+ *
+ * @param enclaves One `name=file` entry per enclave, where the file is its SIGSTRUCT.
+ * @throws CliError
+ */
 export function trustedFile(enclaves: readonly string[], { release, signer }: TrustOptions): string {
   const identities = enclaves.map((text): [string, TrustedIdentity] => {
     const [, name, file] = /^([\w-]+)=(.+)$/.exec(text) ?? [];
     if (name === undefined || file === undefined) {
-      throw new CliError(`${text} names no enclave and its file`, {
-        advice: "write it as consensus=consensus.css",
+      throw new CliError(`expected an enclave name and a file, got ${text}`, {
+        advice: "use the format consensus=consensus.css",
         exitCode: 2,
       });
     }
@@ -65,7 +71,12 @@ export function trustedFile(enclaves: readonly string[], { release, signer }: Tr
   return formatTrustedIdentities({ releases: new Map([[release, new Map(identities)]]) });
 }
 
-/** Every enclave of the signer and product that a SIGSTRUCT (`.css`) states, from its version on. @throws CliError */
+/**
+ * Reads a SIGSTRUCT (`.css`) and returns an identity that matches every enclave with its signer and product, at its
+ * version or later.
+ *
+ * @throws CliError
+ */
 export function readSignerIdentity(file: string): TrustedIdentity {
   return readSigStruct(file).identity;
 }
@@ -86,9 +97,9 @@ function readSigStruct(file: string): { readonly mrEnclave: Uint8Array; readonly
     };
   } catch (cause) {
     if (!(cause instanceof AttestationError || (cause instanceof Error && "code" in cause))) throw cause;
-    throw new CliError(`${file} does not state an enclave`, {
+    throw new CliError(`cannot read an enclave identity from ${file}`, {
       cause,
-      advice: "give the enclave's SIGSTRUCT, a .css file of 1808 bytes",
+      advice: "pass the enclave's SIGSTRUCT, a .css file of 1808 bytes",
     });
   }
 }

@@ -8,25 +8,29 @@ import type {
 } from "../wallet/account-tool.ts";
 import { addDataDirOption, addFogOptions, addJsonOption, examples } from "./shared-options.ts";
 
-/** `mobilecoin account …` */
+/** Adds `mobilecoin account` and its subcommands. */
 export function addAccountCommands(program: Command, context: CommandContext): void {
   const load = async () => new (await import("../wallet/account-tool.ts")).AccountTool(context);
-  const account = program.command("account").description("make, import and look at accounts");
+  const account = program.command("account").description("create, import and inspect accounts");
 
   addDataDirOption(account.command("new <name>"))
-    .description("make an account from a new phrase, shown once")
+    .description("create an account with a new recovery phrase, which is shown only once")
     .addHelpText("after", examples("mobilecoin account new alice"))
     .action(async (name: string, options: AccountOptions) => (await load()).make(name, options));
 
   addDataDirOption(account.command("import <name>"))
     .description(
-      "import an account from its phrase, which is asked for (or read from standard input), or from a key file",
+      "import an account from its recovery phrase (prompted for, or read from standard input) or from a key file",
     )
     .option(
       "--file <path>",
-      "a key file, as this program, the reference's tools and other wallets write them, or a file with the phrase",
+      "key file written by this program, the reference tools or another wallet, or a file that contains the recovery phrase",
     )
-    .option("--index <n>", "account of the phrase (default: the file's, or 0)", parseAccountIndex)
+    .option(
+      "--index <n>",
+      "account index within the recovery phrase (default: the file's index, or 0)",
+      parseAccountIndex,
+    )
     .addHelpText(
       "after",
       examples(
@@ -38,11 +42,11 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .action(async (name: string, options: ImportOptions) => (await load()).import(name, options));
 
   addJsonOption(addDataDirOption(account.command("list")))
-    .description("list the accounts of the data folder")
+    .description("list the accounts in the data directory")
     .action(async (options: AccountOptions) => (await load()).list(options));
 
   addSubaddressOption(addJsonOption(addDataDirOption(account.command("address <name>"))))
-    .description("show the address code to be paid at")
+    .description("show the address at which the account receives payments")
     .addHelpText(
       "after",
       examples("mobilecoin account address alice", "mobilecoin account address alice --subaddress 5"),
@@ -50,7 +54,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .action(async (name: string, options: SubaddressOptions) => (await load()).address(name, options));
 
   addSubaddressOption(addFogOptions(addJsonOption(addDataDirOption(account.command("balance <name>")))))
-    .description("show what an account holds on all its subaddresses, found by its view key")
+    .description("show an account's balance across all subaddresses, scanning with its view key")
     .addHelpText(
       "after",
       examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
@@ -58,12 +62,12 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .action(async (name: string, options: SubaddressOptions) => (await load()).balance(name, options));
 
   addFogOptions(addJsonOption(addDataDirOption(account.command("subaddresses <name>"))))
-    .description("list an account's subaddresses with what each received and holds")
+    .description("list an account's subaddresses with the amount received and the balance of each")
     .addHelpText("after", examples("mobilecoin account subaddresses alice"))
     .action(async (name: string, options: WalletOptions) => (await load()).subaddresses(name, options));
 
   addJsonOption(addDataDirOption(account.command("new-subaddress <name> [for]")))
-    .description("make an account's next subaddress, such as one for each customer, and give it a name")
+    .description("create and name an account's next subaddress, for example one per customer")
     .addHelpText(
       "after",
       examples("mobilecoin account new-subaddress alice", "mobilecoin account new-subaddress alice shop"),
@@ -74,12 +78,12 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 }
 
 function addSubaddressOption(command: Command): Command {
-  return command.option("--subaddress <which>", "one of its subaddresses, by number or name");
+  return command.option("--subaddress <which>", "subaddress index or name");
 }
 
 function parseAccountIndex(text: string): number {
   if (!/^\d{1,10}$/.test(text) || Number(text) > 0xffff_ffff) {
-    throw new InvalidArgumentError("Give a whole number, 0 unless you know better.");
+    throw new InvalidArgumentError("Expected a whole number. Most accounts use index 0.");
   }
   return Number(text);
 }

@@ -9,10 +9,10 @@ import {
   type SharedOptions,
 } from "./shared-options.ts";
 
-/** `mobilecoin activity` */
+/** Adds `mobilecoin activity`. */
 export function addActivityCommand(program: Command, context: CommandContext): void {
   addFogOptions(addJsonOption(addDataDirOption(program.command("activity <account>"))))
-    .description("show what an account received and paid, as the ledger tells it")
+    .description("show the payments that an account has sent and received, according to the ledger")
     .addHelpText("after", examples("mobilecoin activity alice"))
     .action(async (account: string, options: SharedOptions & FogOptions) =>
       (await import("../wallet/show-activity.ts")).showActivity(context, account, options),

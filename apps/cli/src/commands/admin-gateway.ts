@@ -8,11 +8,11 @@ interface GatewayOptions {
   readonly adminUri: string;
 }
 
-/** `mobilecoin admin-http-gateway`: a server's admin API as a web page (04 section 2.9.4). */
+/** Adds `mobilecoin admin-http-gateway`, which serves a server's admin API as a web page (04 section 2.9.4). */
 export function addAdminGatewayCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("admin-http-gateway")
-    .description("show a server's admin API as a web page, with its metrics and log filter")
+    .description("serve a server's admin API as a web page, including its metrics and log filter")
     .addOption(
       new Option("--listen-host <host>", "address to listen on").env("MC_LISTEN_HOST").default("127.0.0.1"),
     )
@@ -41,13 +41,13 @@ export function addAdminGatewayCommand(program: Command, { terminal }: CommandCo
       await gracefulRun(async (keep) => {
         const transport = keep(grpcTransport(uri));
         const gateway = keep(await startAdminHttpGateway({ transport, host, port }));
-        printLine(terminal, `Admin page of ${uri} at ${gateway.url} (Ctrl-C ends)`);
+        printLine(terminal, `Admin page for ${uri} at ${gateway.url} (Ctrl-C to stop)`);
       });
     });
 }
 
 function parsePort(text: string): number {
   if (!/^\d{1,5}$/.test(text) || Number(text) > 65535)
-    throw new InvalidArgumentError("give a port of 0 to 65535");
+    throw new InvalidArgumentError("expected a port from 0 to 65535");
   return Number(text);
 }

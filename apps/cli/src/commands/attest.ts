@@ -3,13 +3,13 @@ import type { VerifyOptions } from "../attest/attest-tool.ts";
 import type { CommandContext } from "../command-context.ts";
 import { addJsonOption, examples, type SharedOptions } from "./shared-options.ts";
 
-/** `mobilecoin attest …`: what enclaves show about themselves, and whether it holds. */
+/** Adds `mobilecoin attest`, which inspects and verifies attestation evidence. */
 export function addAttestCommands(program: Command, { terminal }: CommandContext): void {
   const load = () => import("../attest/attest-tool.ts");
-  const attest = program.command("attest").description("show and verify the evidence of enclaves");
+  const attest = program.command("attest").description("inspect and verify enclave attestation evidence");
 
   addJsonOption(attest.command("inspect <evidence>"))
-    .description("show what evidence says, a file or a running node's, believing none of it")
+    .description("show the evidence from a file or a running node without verifying it")
     .addHelpText(
       "after",
       examples(
@@ -22,11 +22,13 @@ export function addAttestCommands(program: Command, { terminal }: CommandContext
     );
 
   addJsonOption(attest.command("verify <evidence>"))
-    .description("verify evidence: a file, or a running node's, which is asked for a session")
-    .option("--identities <file>", "trusted identities, JSON")
-    .option("--enclave <name>", "enclave of that file", "consensus")
+    .description(
+      "verify the evidence from a file, or open a session with a running node and verify its evidence",
+    )
+    .option("--identities <file>", "JSON file of trusted identities")
+    .option("--enclave <name>", "enclave to look up in the identities file", "consensus")
     .addOption(
-      new Option("--mr-enclave <hex>", "trusted measurement, in place of a file").conflicts([
+      new Option("--mr-enclave <hex>", "measurement to trust, instead of an identities file").conflicts([
         "identities",
         "enclave",
       ]),
@@ -34,17 +36,18 @@ export function addAttestCommands(program: Command, { terminal }: CommandContext
     .addOption(
       new Option(
         "--hardening-advisories <ids...>",
-        "advisories that the measurement mitigates in software",
+        "advisories that the enclave mitigates in software",
       ).conflicts("identities"),
     )
     .addOption(
-      new Option("--config-advisories <ids...>", "advisories that its configuration mitigates").conflicts(
-        "identities",
-      ),
+      new Option(
+        "--config-advisories <ids...>",
+        "advisories that the enclave's configuration mitigates",
+      ).conflicts("identities"),
     )
-    .option("--root <file>", "root to trust in place of Intel's, PEM or DER: development only")
-    .option("--allow-debug", "accept enclaves that can be looked into: development only")
-    .option("--at <time>", "time to judge at, as in 2026-11-21T08:00:00Z (default: now)")
+    .option("--root <file>", "root certificate to trust instead of Intel's, in PEM or DER (development only)")
+    .option("--allow-debug", "accept debug enclaves, whose memory the host can inspect (development only)")
+    .option("--at <time>", "verification time, such as 2026-11-21T08:00:00Z (default: now)")
     .addHelpText(
       "after",
       examples(

@@ -5,7 +5,7 @@ import { type Command, Option } from "commander";
 import { CliError } from "../cli-error.ts";
 import { uriOf } from "./service-options.ts";
 
-/** Where Fog's servers read the ledger (06 section 2.10). */
+/** The options that select where Fog servers read the ledger from (06 section 2.10). */
 export interface BlockSourceOptions {
   readonly ledgerDb?: string;
   readonly watcherDb?: string;
@@ -17,25 +17,31 @@ export function addBlockSourceOptions(command: Command): Command {
     .addOption(
       new Option(
         "--ledger-db <folder>",
-        "the ledger; another program may be appending to it (see: mobilecoin ledger-sync --help)",
+        "ledger directory; another process may be appending to it (see: mobilecoin ledger-sync --help)",
       ).env("MC_LEDGER_DB"),
     )
     .addOption(
       new Option(
         "--watcher-db <folder>",
-        "says when blocks were made (see: mobilecoin watcher --help); without it the ledger's own signatures do",
+        "watcher database that supplies block timestamps (default: use the ledger's own signatures; see: mobilecoin watcher --help)",
       ).env("MC_WATCHER_DB"),
     )
     .addOption(
-      new Option("--mobilecoind-uri <uri>", "a mobilecoind, in place of both")
+      new Option(
+        "--mobilecoind-uri <uri>",
+        "read blocks from this mobilecoind instead of --ledger-db and --watcher-db",
+      )
         .env("MC_MOBILECOIND_URI")
         .argParser(uriOf("mobilecoind")),
     );
 }
 
 /**
- * @param metrics are told of a ledger
- * @throws CliError unless exactly one source is named; LedgerError, LedgerSyncError where a folder holds none
+ * Opens the block source that the options select.
+ *
+ * @param metrics The registry that receives the ledger metrics.
+ * @throws CliError unless exactly one source is specified; LedgerError or LedgerSyncError if a directory contains no
+ * database
  */
 export function openBlockSource(options: BlockSourceOptions, metrics: MetricsRegistry): BlockProvider {
   const { ledgerDb: ledgerFolder, watcherDb: watcherFolder, mobilecoindUri } = options;
@@ -49,7 +55,10 @@ export function openBlockSource(options: BlockSourceOptions, metrics: MetricsReg
       ...(watcherFolder === undefined ? {} : { watcherFolder }),
     });
   }
-  throw new CliError("invalid configuration: blocks come either from a ledger folder or from a mobilecoind", {
-    advice: "give --ledger-db (and --watcher-db), or --mobilecoind-uri alone",
-  });
+  throw new CliError(
+    "invalid configuration: specify exactly one block source, a ledger directory or a mobilecoind",
+    {
+      advice: "pass --ledger-db (optionally with --watcher-db), or only --mobilecoind-uri",
+    },
+  );
 }

@@ -20,7 +20,7 @@ const GRAMINE = { "enclave-mode": "gramine", "development-root": undefined, "sea
 
 type Changes = Readonly<Record<string, string | undefined>>;
 
-/** What the command says about why it does not start. */
+/** Runs the command and returns the error that prevents it from starting. */
 async function refusalOf(changed: Changes): Promise<string> {
   const at = (name: string) => join(folder, name);
   const options = {
@@ -57,30 +57,30 @@ async function refusalOf(changed: Changes): Promise<string> {
   } catch (error) {
     return said + describeFailure(error);
   }
-  throw new Error("the node was started");
+  throw new Error("the node started unexpectedly");
 }
 
 test.each<[string, Changes, RegExp]>([
   ["a simulated enclave in a public network", { "chain-id": "main" }, /development root/],
-  ["a network file that is missing", { network: "/nowhere/network.toml" }, /cannot be read/],
-  ["a key that is none, without repeating it", { "msg-signer-key": "SECRETVALUE" }, /private Ed25519 key/],
-  ["a secret that is none, without repeating it", { "client-auth-token-secret": "SECRETVALUE" }, /64 hex/],
-  ["an origin that is nowhere", { "origin-block-path": "/nowhere" }, /no folder/],
+  ["a missing network file", { network: "/nowhere/network.toml" }, /cannot be read/],
+  ["an invalid key, without echoing it", { "msg-signer-key": "SECRETVALUE" }, /private Ed25519 key/],
+  ["an invalid secret, without echoing it", { "client-auth-token-secret": "SECRETVALUE" }, /64 hex/],
+  ["a missing origin ledger", { "origin-block-path": "/nowhere" }, /no folder/],
   [
-    "pages that are no origin",
+    "an invalid CORS origin",
     { "cors-origins": "https://a.example, b.example" },
-    /"b.example" is no origin/,
+    /"b.example" is not a valid origin/,
   ],
-  ["a block version there is not", { "block-version": "5" }, /0 to 4/],
-  ["gramine without a manifest", GRAMINE, /needs --gramine-manifest/],
-  ["a manifest that nobody signed", { ...GRAMINE, "gramine-manifest": "none" }, /none\.manifest\.sgx/],
+  ["an unknown block version", { "block-version": "5" }, /0 to 4/],
+  ["gramine without a manifest", GRAMINE, /requires --gramine-manifest/],
+  ["an unsigned manifest", { ...GRAMINE, "gramine-manifest": "none" }, /none\.manifest\.sgx/],
   [
-    "a manifest for a simulation",
+    "a manifest with a simulated enclave",
     { "gramine-manifest": "none" },
     /--gramine-manifest .* --enclave-mode process/,
   ],
   [
-    "a simulation's keys on hardware",
+    "simulation keys with a hardware enclave",
     { "enclave-mode": "gramine" },
     /--development-root .* --enclave-mode gramine/,
   ],
@@ -90,7 +90,7 @@ test.each<[string, Changes, RegExp]>([
   expect(refusal).not.toContain("SECRETVALUE");
 });
 
-test("warns of names in its files that mean nothing, and goes on", async () => {
+test("warns about unknown keys in its configuration files and continues", async () => {
   const tokens = join(folder, "tokens.json");
   writeFileSync(tokens, '\uFEFF{ "tokens": [{ "token_id": 0, "minimum_fees": 1000000 }] }');
   const said = await refusalOf({ tokens, "origin-block-path": "/nowhere" });

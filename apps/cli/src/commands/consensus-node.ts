@@ -48,7 +48,7 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly chainId: string;
   readonly peerResponderId: string;
   readonly clientResponderId: string;
-  /** Not parsed by the command line, whose errors quote what was given. */
+  /** Validated separately, because the argument parser's errors would echo the key. */
   readonly msgSignerKey: string;
   readonly network: string;
   readonly peerListenUri: ServiceUri;
@@ -66,75 +66,94 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly log: string;
 }
 
-/** `mobilecoin consensus-node`: one validator, from files in the reference's formats (04 section 2.15). */
+/** Adds `mobilecoin consensus-node`, which runs one validator from files in the reference formats (04 section 2.15). */
 export function addConsensusNodeCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("consensus-node")
     .description(
-      "run a consensus node; its enclave is simulated, or under Gramine on SGX (not run on hardware so far)",
+      "run a consensus node with a simulated enclave, or on SGX under Gramine (not yet tested on hardware)",
     )
-    .addOption(required("--chain-id <id>", "name of the network", "MC_CHAIN_ID"))
-    .addOption(required("--peer-responder-id <host:port>", "as peers dial this node", "MC_PEER_RESPONDER_ID"))
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
     .addOption(
-      required("--client-responder-id <host:port>", "as clients dial this node", "MC_CLIENT_RESPONDER_ID"),
+      required(
+        "--peer-responder-id <host:port>",
+        "address that peers use to reach this node",
+        "MC_PEER_RESPONDER_ID",
+      ),
+    )
+    .addOption(
+      required(
+        "--client-responder-id <host:port>",
+        "address that clients use to reach this node",
+        "MC_CLIENT_RESPONDER_ID",
+      ),
     )
     .addOption(
       required(
         "--msg-signer-key <base64>",
-        "private key that signs consensus messages: base64 of its DER form, as openssl genpkey -algorithm ed25519 -outform DER makes it",
+        "private key that signs consensus messages, as base64-encoded DER (generate it with openssl genpkey -algorithm ed25519 -outform DER)",
         "MC_MSG_SIGNER_KEY",
       ),
     )
-    .addOption(required("--network <file>", "peers and quorum set, .toml or .json", "MC_NETWORK"))
     .addOption(
-      new Option("--peer-listen-uri <uri>", "where to listen for peers")
+      required("--network <file>", ".toml or .json file with the peers and the quorum set", "MC_NETWORK"),
+    )
+    .addOption(
+      new Option("--peer-listen-uri <uri>", "URI to listen on for peers")
         .env("MC_PEER_LISTEN_URI")
         .argParser(uriOf("consensusPeer"))
         .default(uriOf("consensusPeer")("insecure-mcp://0.0.0.0:8080/"), "insecure-mcp://0.0.0.0:8080/"),
     )
     .addOption(
-      new Option("--client-listen-uri <uri>", "where to listen for clients")
+      new Option("--client-listen-uri <uri>", "URI to listen on for clients")
         .env("MC_CLIENT_LISTEN_URI")
         .argParser(uriOf("consensusClient"))
         .default(uriOf("consensusClient")("insecure-mc://0.0.0.0:3223/"), "insecure-mc://0.0.0.0:3223/"),
     )
     .addOption(adminOption())
-    .addOption(required("--ledger-path <folder>", "the node's ledger", "MC_LEDGER_PATH"))
+    .addOption(required("--ledger-path <folder>", "directory of the node's ledger", "MC_LEDGER_PATH"))
     .addOption(
       new Option(
         "--origin-block-path <folder>",
-        "ledger or archive folder that a ledger without blocks begins as a copy of, the whole of it",
+        "if the ledger is empty, initialize it with a full copy of this ledger or archive directory",
       ).env("MC_ORIGIN_BLOCK_PATH"),
     )
     .addOption(
       new Option(
         "--scp-debug-dump <folder>",
-        "where to write all consensus messages; print them with: mobilecoin consensus-tool scp-log",
+        "log all consensus messages to this directory (print them with: mobilecoin consensus-tool scp-log)",
       ).env("MC_SCP_DEBUG_DUMP"),
     )
     .addOption(
       required(
         "--sealed-block-signing-key <file>",
-        "where the enclave's sealed signing key is kept",
+        "file that stores the enclave's sealed block signing key",
         "MC_SEALED_BLOCK_SIGNING_KEY",
       ),
     );
   addTokenOptions(command)
-    .addOption(new Option("--tokens <file>", "tokens.json; token 0 alone unless given").env("MC_TOKENS"))
     .addOption(
-      new Option("--block-version <n>", "version of the blocks that are formed, 0 to 4")
+      new Option("--tokens <file>", "token configuration file, tokens.json (default: token 0 only)").env(
+        "MC_TOKENS",
+      ),
+    )
+    .addOption(
+      new Option("--block-version <n>", "version of the blocks that the node creates, 0 to 4")
         .env("MC_BLOCK_VERSION")
         .default(0)
         .argParser(parseWholeNumber(0, 4)),
     )
     .addOption(
-      new Option("--client-tracking-capacity <n>", "client sessions that are told apart")
+      new Option("--client-tracking-capacity <n>", "maximum number of client sessions to track")
         .env("MC_CLIENT_TRACKING_CAPACITY")
         .default(10_000)
         .argParser(parseWholeNumber(1, MOST)),
     )
     .addOption(
-      new Option("--minting-trust-root <hex>", "public key that signs governors, where not the default")
+      new Option(
+        "--minting-trust-root <hex>",
+        "public key that signs the governor list, if it differs from the default",
+      )
         .env("MC_MINTING_TRUST_ROOT")
         .argParser(parseKey),
     )
@@ -144,7 +163,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--enclave-workers <n>",
-        "threads for validation besides the enclave's own; one for each processor but one unless given, 8 at most (gramine: none)",
+        "extra enclave threads for validation (default: the number of cores minus one, at most 8; none with gramine)",
       )
         .env("MC_ENCLAVE_WORKERS")
         .argParser(parseWholeNumber(0, MAX_WORKERS)),
@@ -182,7 +201,7 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
       : parseTokensConfig(readTextFile(options.tokens), reading(options.tokens));
   const failed = new AbortController();
   const onFatal = (error: unknown): void => {
-    logger.fatal({ err: error }, "the node cannot go on");
+    logger.fatal({ err: error }, "fatal error, stopping the node");
     process.exitCode = 1;
     failed.abort();
   };
@@ -221,10 +240,10 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
     );
     if (network.broadcastPeers.length > 0) compileEarly();
     say(
-      `Consensus node ${peerResponderId}: clients at ${options.clientListenUri.href}, peers at ${options.peerListenUri.href} (Ctrl-C ends)`,
+      `Consensus node ${peerResponderId}: clients at ${options.clientListenUri.href}, peers at ${options.peerListenUri.href} (Ctrl-C to stop)`,
     );
   };
-  // Whoever ends a node that is still starting has what they want.
+  // Ignore startup errors if the operator has already asked the node to stop.
   const unlessStopped = (stop: AbortSignal) => (error: unknown) => {
     if (!stop.aborted) throw error;
   };
@@ -234,7 +253,7 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
   });
 }
 
-/** A ledger without blocks begins as a copy of another one. */
+/** Initializes an empty ledger with a copy of another ledger. */
 async function takeOrigin(
   ledger: string,
   origin: string,
@@ -247,10 +266,10 @@ async function takeOrigin(
     onProgress: ({ blockIndex }) => progress.show(`block ${blockIndex} copied from ${origin}`),
   });
   progress.done();
-  if (isCopied) say(`The ledger begins as a copy of ${origin}.`);
+  if (isCopied) say(`Initialized the ledger with a copy of ${origin}.`);
 }
 
-/** `config` and `network` of the admin service's information (04 section 2.9.4). */
+/** Returns the `config` and `network` fields that the admin service reports (04 section 2.9.4). */
 function describeConfig(
   options: NodeOptions,
   publicKey: Uint8Array,
@@ -276,19 +295,22 @@ function describeConfig(
   };
 }
 
-/** The private key (32 bytes) of `--msg-signer-key`. @throws CliError that tells nothing of it */
+/** Parses `--msg-signer-key` and returns the 32-byte private key. @throws CliError, which never reveals the key */
 export function parseSignerKey(text: string): Uint8Array {
   try {
     return decodeEd25519PrivateDer(new Uint8Array(Buffer.from(text, "base64")));
   } catch {
-    // Neither the value nor the cause is told: both may hold most of a key.
-    throw new CliError("the message signer key is not base64 of a private Ed25519 key in DER (48 bytes)", {
-      advice: "make one with: openssl genpkey -algorithm ed25519 -outform DER | openssl base64 -A",
-    });
+    // Omit both the value and the cause, because either may contain most of a key.
+    throw new CliError(
+      "the message signer key must be a base64-encoded private Ed25519 key in DER format (48 bytes)",
+      {
+        advice: "generate one with: openssl genpkey -algorithm ed25519 -outform DER | openssl base64 -A",
+      },
+    );
   }
 }
 
 function parseKey(text: string): Uint8Array {
-  if (!/^[0-9a-fA-F]{64}$/.test(text)) throw new InvalidArgumentError("give 64 hex digits");
+  if (!/^[0-9a-fA-F]{64}$/.test(text)) throw new InvalidArgumentError("expected 64 hex digits");
   return hexToBytes(text);
 }

@@ -8,7 +8,7 @@ import { addConsensusToolCommands } from "./consensus-tool.ts";
 
 const [A, B] = ["insecure-mc://localhost:3200/", "insecure-mc://localhost:3201/"] as const;
 
-/** What each node answers, call by call; the last answer stays. */
+/** The successive responses of each node. The last response repeats. */
 let answers: Map<string, (bigint | ConsensusError)[]>;
 let calls: number;
 let out: string;
@@ -24,7 +24,7 @@ const open: OpenNode = (text) => {
         calls += 1;
         const list = answers.get(uri.href) ?? [];
         const answer = list.length > 1 ? list.shift() : list[0];
-        if (answer === undefined) throw new Error(`nobody answers for ${uri.href}`);
+        if (answer === undefined) throw new Error(`no mock response for ${uri.href}`);
         if (typeof answer !== "bigint") throw answer;
         return {
           index: answer,
@@ -35,7 +35,7 @@ const open: OpenNode = (text) => {
           networkBlockVersion: 4,
         };
       },
-      propose: () => Promise.reject(new Error("the tool only reads")),
+      propose: () => Promise.reject(new Error("the tool must not submit transactions")),
     },
     [Symbol.asyncDispose]: async () => {},
   };
@@ -76,7 +76,7 @@ afterEach(() => {
 });
 
 describe("mobilecoin consensus-tool", () => {
-  it("status prints where each node is", async () => {
+  it("status prints each node's last block", async () => {
     answers = new Map([
       [A, [10n]],
       [B, [11n]],
@@ -87,15 +87,15 @@ describe("mobilecoin consensus-tool", () => {
     expect(out).toBe(`${A}: {\n  "block_index": 10,\n${fees}\n${B}: {\n  "block_index": 11,\n${fees}\n`);
   });
 
-  it("takes the nodes from MC_PEER, and needs one", async () => {
-    await expect(run("status")).rejects.toThrow("no consensus node is named");
+  it("reads the nodes from MC_PEER and requires at least one", async () => {
+    await expect(run("status")).rejects.toThrow("no consensus node was specified");
     answers = new Map([[A, [10n]]]);
     process.env.MC_PEER = ` ${A} ,`;
     await run("status");
     expect(out).toContain(A);
   });
 
-  it("wait-for-block waits for the slowest, and for nodes that do not answer yet", async () => {
+  it("wait-for-block waits for the slowest node and for nodes that are still unavailable", async () => {
     const starting = new ConsensusError("NodeUnavailable", "the node does not answer now");
     answers = new Map([
       [A, [12n]],
@@ -106,13 +106,13 @@ describe("mobilecoin consensus-tool", () => {
     expect(err).toBe(`${B}: the node does not answer now\n`);
   });
 
-  it("does not wait for a node that refuses", async () => {
+  it("does not wait for a node that rejects the request", async () => {
     answers = new Map([[A, [new ConsensusError("NodeRefused", "no")]]]);
     await expect(run("wait-for-block", A, "--index", "1", "--period", "0")).rejects.toMatchObject({
       code: "NodeRefused",
     });
     await expect(run("status", A)).rejects.toMatchObject({
-      message: `${A} does not tell its status`,
+      message: `cannot get the status of ${A}`,
       cause: { code: "NodeRefused" },
     });
   });
@@ -128,14 +128,14 @@ describe("mobilecoin consensus-tool", () => {
     expect(calls).toBe(10);
   });
 
-  it("wait-for-quiet goes on until a block after the one named", async () => {
+  it("wait-for-quiet keeps waiting until there is a block after --beyond-block", async () => {
     answers = new Map([[A, [5n, 5n, 5n, 6n]]]);
     await run("wait-for-quiet", A, "--period", "0", "--beyond-block", "5");
     expect(out).toBe("6\n");
     expect(calls).toBe(5);
   });
 
-  it("refuses indices and periods that are none", async () => {
+  it("rejects invalid indices and periods", async () => {
     for (const words of [
       ["--index", "x"],
       ["--index", "1", "--period", "-1"],

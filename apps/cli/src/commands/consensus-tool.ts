@@ -8,7 +8,7 @@ import { examples, parseBlockIndex, parseSeconds } from "./shared-options.ts";
 
 const ENVIRONMENT = { "--index": "MC_INDEX", "--period": "MC_PERIOD", "--beyond-block": "MC_BEYOND_BLOCK" };
 
-/** `mobilecoin consensus-tool …`: where the nodes of a network are (04 section 2.16). */
+/** Adds `mobilecoin consensus-tool`, which reports the progress of consensus nodes (04 section 2.16). */
 export function addConsensusToolCommands(
   program: Command,
   { terminal }: CommandContext,
@@ -18,7 +18,7 @@ export function addConsensusToolCommands(
   const tool = program
     .command("consensus-tool")
     .description(
-      "ask consensus nodes for their last block, or wait for it; print what one wrote down of consensus",
+      "query consensus nodes for their last block, wait for a block, or inspect a node's consensus log",
     )
     .addHelpText(
       "after",
@@ -36,26 +36,26 @@ export function addConsensusToolCommands(
     .action(async (uris: readonly string[]) => (await load()).status(uris));
 
   add("wait-for-block")
-    .description("wait until every node has a block")
-    .requiredOption("--index <n>", "index of the block", parseBlockIndex)
+    .description("wait until every node has the specified block")
+    .requiredOption("--index <n>", "block index to wait for", parseBlockIndex)
     .option("--period <seconds>", "seconds between polls", parseSeconds, 1)
     .action(async (uris: readonly string[], options: WaitOptions & { readonly index: bigint }) =>
       (await load()).waitForBlock(uris, options),
     );
 
   add("wait-for-quiet")
-    .description("wait until no node has a new block from one poll to the next; print the last block index")
+    .description("wait until no node adds a block between two polls, then print the last block index")
     .option("--period <seconds>", "seconds between polls", parseSeconds, 40)
-    .option("--beyond-block <n>", "wait for a block after this one, too", parseBlockIndex)
+    .option("--beyond-block <n>", "also wait until there is a block after this index", parseBlockIndex)
     .action(async (uris: readonly string[], options: WaitOptions & { readonly beyondBlock?: bigint }) =>
       (await load()).waitForQuiet(uris, options),
     );
 
   tool
     .command("scp-log")
-    .description("print what a node wrote down of consensus with --scp-debug-dump")
-    .argument("<folder>", "the folder that the node was given")
-    .option("--slot <n>", "one slot only; the block of that index", parseBlockIndex)
+    .description("print the consensus log that a node wrote with --scp-debug-dump")
+    .argument("<folder>", "the node's --scp-debug-dump directory")
+    .option("--slot <n>", "print only the slot for this block index", parseBlockIndex)
     .addHelpText("after", examples("mobilecoin consensus-tool scp-log scp-dump --slot 12"))
     .action(async (folder: string, { slot }: { readonly slot?: bigint }) =>
       (await load()).printScpLog(folder, slot),
@@ -67,11 +67,14 @@ export function addConsensusToolCommands(
     "--scp-debug-dump": "MC_SCP_DEBUG_DUMP",
   })
     .description(
-      "play consensus again from what a node wrote down, and print what it would say; status 1 where a slot ends otherwise than it did",
+      "replay a node's consensus log and print the messages it would send; exits with status 1 if a slot's outcome differs from the log",
     )
-    .option("--node-id <uri>", "another node of the log to be, mcp://… (default: the one that wrote it)")
-    .option("--quorum-set <json>", "whom it relies on, as for ledger-sync (default: as it did)")
-    .requiredOption("--scp-debug-dump <folder>", "the folder that the node was given")
+    .option(
+      "--node-id <uri>",
+      "replay as another node from the log, mcp://… (default: the node that wrote the log)",
+    )
+    .option("--quorum-set <json>", "quorum set in the format of ledger-sync (default: the logged quorum set)")
+    .requiredOption("--scp-debug-dump <folder>", "the node's --scp-debug-dump directory")
     .addHelpText("after", examples("mobilecoin consensus-tool scp-play --scp-debug-dump scp-dump"))
     .action(async (options: PlayOptions) => {
       const { playScpLog } = await import("../scp-play.ts");

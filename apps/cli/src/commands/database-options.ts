@@ -4,7 +4,7 @@ import type { Command } from "commander";
 import { numberOptions } from "./server-options.ts";
 import { required } from "./service-options.ts";
 
-/** Where Fog's recovery database is (06 section 2.11.4). */
+/** The connection options for the Fog recovery database (06 section 2.11.4). */
 export interface DatabaseOptions {
   readonly databaseUrl: string;
   readonly postgresIdleTimeout: number;
@@ -21,14 +21,14 @@ export function addDatabaseOptions(command: Command): Command {
     .addOption(
       required(
         "--database-url <url>",
-        "PostgreSQL server with the recovery database: postgres://user:password@host/name",
+        "PostgreSQL URL of the recovery database: postgres://user:password@host/name",
         "DATABASE_URL",
       ),
     )
     .addOption(
       number(
         "--postgres-idle-timeout <s>",
-        "until an unused connection is closed",
+        "seconds before an idle connection is closed",
         "MC_POSTGRES_IDLE_TIMEOUT",
         60,
       ),
@@ -36,7 +36,7 @@ export function addDatabaseOptions(command: Command): Command {
     .addOption(
       number(
         "--postgres-max-lifetime <s>",
-        "until any connection is replaced",
+        "maximum lifetime of a connection, in seconds",
         "MC_POSTGRES_MAX_LIFETIME",
         120,
       ),
@@ -44,17 +44,34 @@ export function addDatabaseOptions(command: Command): Command {
     .addOption(
       number(
         "--postgres-connection-timeout <s>",
-        "that connecting may take",
+        "connection timeout, in seconds",
         "MC_POSTGRES_CONNECTION_TIMEOUT",
         5,
       ),
     )
-    .addOption(number("--postgres-max-connections <n>", "at a time", "MC_POSTGRES_MAX_CONNECTIONS", 1))
     .addOption(
-      number("--postgres-retry-count <n>", "tries after a lost connection", "MC_POSTGRES_RETRY_COUNT", 3),
+      number(
+        "--postgres-max-connections <n>",
+        "maximum number of open connections",
+        "MC_POSTGRES_MAX_CONNECTIONS",
+        1,
+      ),
     )
     .addOption(
-      number("--postgres-retry-millis <ms>", "before the first of them", "MC_POSTGRES_RETRY_MILLIS", 20),
+      number(
+        "--postgres-retry-count <n>",
+        "number of retries after a lost connection",
+        "MC_POSTGRES_RETRY_COUNT",
+        3,
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-retry-millis <ms>",
+        "delay before the first retry, in milliseconds",
+        "MC_POSTGRES_RETRY_MILLIS",
+        20,
+      ),
     );
 }
 
@@ -67,6 +84,6 @@ export function recoveryDatabase(options: DatabaseOptions, logger: Logger): Reco
     maxConnections: options.postgresMaxConnections,
     retryCount: options.postgresRetryCount,
     retryMillis: options.postgresRetryMillis,
-    onIdleError: (error) => logger.warn({ err: error }, "a connection to the recovery database ended"),
+    onIdleError: (error) => logger.warn({ err: error }, "lost a connection to the recovery database"),
   });
 }

@@ -3,11 +3,13 @@ import type { CommandContext } from "../command-context.ts";
 import { printLine } from "../terminal.ts";
 import { examples } from "./shared-options.ts";
 
-/** `mobilecoin demo` */
+/** Adds `mobilecoin demo`. */
 export function addDemoCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("demo")
-    .description("the whole story, unattended: verify real blocks, pay privately, attack, get refused")
+    .description(
+      "run an unattended tour: verify real blocks, send private payments, and watch nodes reject attacks",
+    )
     .option("--archive <files...>", "archive files of real blocks to verify, in chain order")
     .addHelpText("after", examples("mobilecoin demo", "mobilecoin demo --archive 0000000000000001.pb"))
     .action(async ({ archive = [] }: { readonly archive?: readonly string[] }) => {

@@ -18,18 +18,18 @@ interface StatusOptions extends SharedOptions {
   readonly watch?: boolean;
 }
 
-/** `mobilecoin devnet status` and what can be done to a network that runs. */
+/** Adds `mobilecoin devnet status` and the subcommands that control a running network. */
 export function addDevnetControlCommands(devnet: Command, context: CommandContext): void {
   const { terminal } = context;
-  /** An option that parent and child both have is the parent's where it stands before the child's name. */
+  /** Merges in the parent's options, because a shared option belongs to the parent if it precedes the subcommand. */
   const optionsOf = <Options extends SharedOptions>(command: Command) => {
     const options = command.optsWithGlobals<Options>();
     return { ...options, dataDir: dataDirFor(context, options.dataDir) };
   };
 
   addJsonOption(addDataDirOption(devnet.command("status")))
-    .description("show how the nodes of the running network are")
-    .addOption(new Option("--watch", "keep showing it until Ctrl-C").conflicts("json"))
+    .description("show the status of each node in the running network")
+    .addOption(new Option("--watch", "refresh continuously until Ctrl-C").conflicts("json"))
     .addHelpText("after", `${STATUS_COLUMNS}${examples("mobilecoin devnet status --watch")}`)
     .action(async (_options: StatusOptions, command: Command) => {
       const { dataDir, watch, json } = optionsOf<StatusOptions>(command);
@@ -49,12 +49,12 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
           return undefined;
         }
       };
-      await interruptible("the network goes on", (signal) =>
+      await interruptible("the network is still running", (signal) =>
         showStatus(
           terminal,
           statusNow,
           AbortSignal.any([signal, stopped.signal]),
-          "Ctrl-C leaves; the network goes on.",
+          "Press Ctrl-C to exit. The network keeps running.",
         ),
       );
       if (stopped.signal.aborted) printLine(terminal, "The network has stopped.");
@@ -77,42 +77,43 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
   const one =
     (command: "stop-node" | "kill-node" | "start-node") =>
     ([node = ""]: string[]): NetworkCommand => ({ command, node });
-  add("stop-node <node>", "stop a node in good order", one("stop-node"), ([node]) => `${node} has stopped.`);
+  add("stop-node <node>", "stop a node gracefully", one("stop-node"), ([node]) => `${node} has stopped.`);
   add(
     "kill-node <node>",
-    "end a node without warning (by SIGKILL where nodes have processes of their own)",
+    "kill a node abruptly (with SIGKILL if nodes run in separate processes)",
     one("kill-node"),
     ([node]) => `${node} was killed.`,
   );
-  add("start-node <node>", "start a node again", one("start-node"), ([node]) => `${node} is running.`);
+  add("start-node <node>", "start a node again", one("start-node"), ([node]) => `restart a stopped node`);
   add(
     "partition <nodes...>",
-    "cut nodes off from all others; among themselves they stay connected",
+    "disconnect these nodes from the rest of the network; they stay connected to each other",
     (nodes) => ({ command: "partition", nodes }),
-    (nodes) => `Cut off from the others: ${nodes.join(", ")}. Undo it with: mobilecoin devnet heal`,
+    (nodes) =>
+      `Partitioned from the other nodes: ${nodes.join(", ")}. To reconnect them, run: mobilecoin devnet heal`,
   );
   add(
     "fail-fog <fault>",
-    `break something about Fog: ${FOG_FAULTS.join(", ")}`,
+    `inject a Fog fault: ${FOG_FAULTS.join(", ")}`,
     ([fault]) => ({ command: "fail-fog", fault: faultOf(fault) }),
-    ([fault]) => `Fog has the fault ${fault}. Mend it with: mobilecoin devnet heal`,
+    ([fault]) => `Injected the Fog fault ${fault}. To clear it, run: mobilecoin devnet heal`,
   );
   add(
     "rotate-fog-key",
-    "have the hints of payments encrypted to another key from now on",
+    "rotate the ingress key that Fog hints are encrypted to",
     () => ({ command: "rotate-fog-key" }),
-    () => "Reports name the new key; blocks are scanned with both until the former has run out.",
+    () => "Reports now publish the new key. Blocks are scanned with both keys until the old one expires.",
   );
   add(
     "heal",
-    "connect all nodes again, and mend Fog",
+    "reconnect all nodes and clear Fog faults",
     () => ({ command: "heal" }),
-    () => "All nodes reach each other again.",
+    () => "All nodes are connected again.",
   );
 }
 
 function faultOf(text: string | undefined): FogFault {
   const fault = FOG_FAULTS.find((name) => name === text);
   if (fault !== undefined) return fault;
-  throw new CliError(`"${text}" is no fault of Fog`, { advice: `give one of: ${FOG_FAULTS.join(", ")}` });
+  throw new CliError(`unknown Fog fault "${text}"`, { advice: `expected one of: ${FOG_FAULTS.join(", ")}` });
 }

@@ -11,10 +11,12 @@ import type { Command } from "commander";
 import { CliError } from "../cli-error.ts";
 import { userPath } from "../user-path.ts";
 
-/** The word for the root that programs of the reference trust. */
+/** The `--simulation-root` value that selects the root trusted by the reference programs. */
 export const REFERENCE_ROOT = "reference";
 
-/** What the simulated enclaves of a local network show, so that programs which trust something else already connect. */
+/**
+ * The identity that a devnet's simulated enclaves present, so that clients with built-in trust settings can connect.
+ */
 export interface SimulationOptions {
   readonly simulationRoot?: string;
   readonly enclaveCss?: string;
@@ -24,15 +26,17 @@ export function addSimulationOptions(command: Command): Command {
   return command
     .option(
       "--simulation-root <root>",
-      `root that its enclaves attest under from now on: ${REFERENCE_ROOT}, which programs of the reference trust that are built with SGX_MODE=SW, or a PEM file with certificate and key (default: one of its own)`,
+      `attestation root for the enclaves from now on: "${REFERENCE_ROOT}" (trusted by reference programs built with SGX_MODE=SW) or a PEM file with a certificate and key (default: a generated root)`,
     )
     .option(
       "--enclave-css <file>",
-      "SIGSTRUCT of the enclave that its own claim to be from now on, for programs of the reference that are built already and trust that one (default: what they are)",
+      "SIGSTRUCT that the enclaves present from now on, for prebuilt reference programs that trust it (default: their real measurement)",
     );
 }
 
-/** @throws CliError; AttestationError for a file that is no root with its key */
+/**
+ * Reads the simulation settings. @throws CliError; AttestationError if the file is not a root certificate with its key
+ */
 export function simulationOf({
   simulationRoot,
   enclaveCss,
@@ -45,12 +49,12 @@ export function simulationOf({
 
 function rootOf(text: string): DevelopmentAuthority {
   if (text !== REFERENCE_ROOT) return readDevelopmentAuthority(userPath(text));
-  // The same variable as in the reference's build.
+  // The reference build reads the same variable.
   const { MC_SEED: seed } = process.env;
   if (seed === undefined) return referenceSimulationAuthority({ now: new Date() });
   if (!/^[0-9a-fA-F]{64}$/.test(seed)) {
-    throw new CliError("MC_SEED is not 64 hex digits", {
-      advice: "set it as the programs of the reference were built with, or not at all",
+    throw new CliError("MC_SEED must be 64 hex digits", {
+      advice: "set it to the value that the reference programs were built with, or unset it",
     });
   }
   return referenceSimulationAuthority({ now: new Date(), seed: hexToBytes(seed) });
@@ -62,9 +66,9 @@ function readSigStruct(file: string): Uint8Array {
     parseSigStruct(bytes);
     return bytes;
   } catch (cause) {
-    throw new CliError(`${file} is no SIGSTRUCT of an enclave`, {
+    throw new CliError(`${file} is not an enclave SIGSTRUCT`, {
       cause,
-      advice: "name the .css file that the programs were built with (CONSENSUS_ENCLAVE_CSS)",
+      advice: "pass the .css file that the programs were built with (CONSENSUS_ENCLAVE_CSS)",
     });
   }
 }

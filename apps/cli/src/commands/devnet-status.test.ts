@@ -22,7 +22,7 @@ const node = (name: string, changed: Partial<DevnetNodeStatus> = {}): DevnetNode
 });
 const stopped = { running: false, blockCount: undefined };
 
-test("a network's nodes are shown in a table", () => {
+test("shows the nodes of a network in a table", () => {
   const silent = node("node3", { blockCount: undefined });
   const behind = node("node1", { blockCount: 4n, behind: true, lastSlot: undefined });
   expect(statusLines([node("node0"), behind, node("node2", stopped), silent])).toEqual([
@@ -30,26 +30,26 @@ test("a network's nodes are shown in a table", () => {
     "node0  in sync      12     5fd6ac61d8db  1/1    2        12         prepare",
     "node1  catching up  3      5fd6ac61d8db  1/1    2        none       prepare",
     "node2  stopped",
-    "node3  no answer",
+    "node3  no response",
     "1 of 3 running nodes have block 12.",
   ]);
 });
 
 test.each<[string, DevnetNodeStatus[], string[]]>([
-  ["none runs", [node("a", stopped)], ["No node is running."]],
-  ["none answers", [node("a", { blockCount: undefined })], ["No running node answers."]],
+  ["no node is running", [node("a", stopped)], ["No node is running."]],
+  ["no node responds", [node("a", { blockCount: undefined })], ["No running node is responding."]],
   ["all agree", [node("a"), node("b")], ["All 2 running nodes have block 12."]],
-  ["one runs", [node("a"), node("b", stopped)], ["The one running node has block 12."]],
-  ["blocks differ", [node("a"), node("b", { lastBlockId: "00" })], ["FORK: nodes have different blocks 12."]],
+  ["one node is running", [node("a"), node("b", stopped)], ["The only running node has block 12."]],
+  ["blocks differ", [node("a"), node("b", { lastBlockId: "00" })], ["FORK: the nodes disagree on block 12."]],
   [
-    "one is cut off, and no quorum is left",
+    "one node is partitioned and there is no quorum",
     [node("a", { hasQuorum: false }), node("b", { hasQuorum: false, cutOff: true })],
     [
       "All 2 running nodes have block 12.",
-      "No node has a quorum: payments wait until more nodes run and reach each other.",
-      "Cut off from the others: b (undo it with: mobilecoin devnet heal)",
+      "No node has a quorum. Payments will wait until more nodes are running and connected.",
+      "Partitioned from the other nodes: b (to reconnect, run: mobilecoin devnet heal)",
     ],
   ],
-])("below it stands what to make of it: %s", (_, nodes, summary) => {
+])("prints a summary below the table when %s", (_, nodes, summary) => {
   expect(statusLines(nodes).slice(nodes.length + 1)).toEqual(summary);
 });

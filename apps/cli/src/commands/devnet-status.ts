@@ -3,25 +3,25 @@ import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { LivePage } from "../live-page.ts";
 import { type Terminal, tableLines } from "../terminal.ts";
 
-/** How often a page is written again, milliseconds. */
+/** The refresh interval, in milliseconds. */
 const REFRESH_MS = 1000;
 
 const HEADER = ["node", "state", "block", "block id", "peers", "mempool", "last slot", "now"];
 
-/** What the columns mean, for a help text. */
+/** The column legend for the help text. */
 export const STATUS_COLUMNS = `
 Columns:
-  block      index of the last block in its ledger, and the beginning of its id
-  peers      nodes that it reaches, of those that it dials
-  mempool    transactions that wait for a block
-  last slot  the last block that it took part in agreeing on, since it started
-  now        how far the next block is: idle, nominate, prepare, commit, externalize
+  block      index of the last block in the node's ledger, and the start of its id
+  peers      reachable peers out of configured peers
+  mempool    transactions waiting for a block
+  last slot  last block for which the node took part in consensus since it started
+  now        consensus phase of the next block: idle, nominate, prepare, commit, externalize
 `;
 
 const ID_DIGITS = 12;
 const MAX_NOTICES = 5;
 
-/** How the nodes of a network are: a table, and what to make of it. */
+/** Returns the status table for a network's nodes, followed by a summary. */
 export function statusLines(nodes: readonly DevnetNodeStatus[]): string[] {
   return [...tableLines([HEADER, ...nodes.map(rowOf)]), ...summaryOf(nodes)];
 }
@@ -29,7 +29,7 @@ export function statusLines(nodes: readonly DevnetNodeStatus[]): string[] {
 function rowOf(node: DevnetNodeStatus): string[] {
   const { name, running, blockCount, lastBlockId = "", pendingValues = 0, lastSlot, phase = "" } = node;
   if (!running) return [name, "stopped"];
-  if (blockCount === undefined) return [name, "no answer"];
+  if (blockCount === undefined) return [name, "no response"];
   return [
     name,
     node.behind === true ? "catching up" : node.hasQuorum ? "in sync" : "no quorum",
@@ -50,34 +50,36 @@ function summaryOf(nodes: readonly DevnetNodeStatus[]): string[] {
     agreementOf(running),
     ...(running.some(({ hasQuorum }) => hasQuorum)
       ? []
-      : ["No node has a quorum: payments wait until more nodes run and reach each other."]),
+      : ["No node has a quorum. Payments will wait until more nodes are running and connected."]),
     ...(cutOff.length === 0
       ? []
-      : [`Cut off from the others: ${cutOff.join(", ")} (undo it with: mobilecoin devnet heal)`]),
+      : [
+          `Partitioned from the other nodes: ${cutOff.join(", ")} (to reconnect, run: mobilecoin devnet heal)`,
+        ]),
   ];
 }
 
-/** Whether all nodes that run tell the same. */
+/** Describes whether the running nodes agree on the last block. */
 function agreementOf(running: readonly DevnetNodeStatus[]): string {
   const highest = running.reduce((most, { blockCount = 0n }) => (blockCount > most ? blockCount : most), 0n);
-  if (highest === 0n) return "No running node answers.";
+  if (highest === 0n) return "No running node is responding.";
   const leading = running.filter(({ blockCount }) => blockCount === highest);
   const block = `block ${highest - 1n}`;
   if (new Set(leading.map(({ lastBlockId }) => lastBlockId)).size > 1) {
-    return `FORK: nodes have different blocks ${highest - 1n}.`;
+    return `FORK: the nodes disagree on block ${highest - 1n}.`;
   }
-  if (running.length === 1) return `The one running node has ${block}.`;
+  if (running.length === 1) return `The only running node has ${block}.`;
   return leading.length === running.length
     ? `All ${running.length} running nodes have ${block}.`
     : `${leading.length} of ${running.length} running nodes have ${block}.`;
 }
 
 /**
- * Shows how the nodes are, again every second, until the signal; a list below another where there is no terminal.
+ * Shows the node status every second until the signal aborts. Redraws in place on a terminal, and appends otherwise.
  *
- * @param status undefined where there is nothing to tell any more
- * @param footer what a person at the terminal can do
- * @param notices shown below, the latest last
+ * @param status Returns the current status, or undefined to stop.
+ * @param footer The usage hint shown on a terminal.
+ * @param notices The messages shown below the table, oldest first.
  */
 export async function showStatus(
   { out }: Terminal,

@@ -20,7 +20,7 @@ describe("mobilecoin devnet --fresh", () => {
     ["--nodes", "77"],
     ["--simulation-root", "no-such-file.pem"],
     ["--enclave-css", "no-such-file.css"],
-  ])("deletes nothing where %s %s cannot be started", async (...words) => {
+  ])("deletes nothing if %s %s is invalid", async (...words) => {
     const sink = new Writable({ write: (_chunk, _encoding, done) => done() });
     const run = runWords(["devnet", "--fresh", "--no-prompt", "--data-dir", folder, ...words], {
       terminal: { out: sink, err: sink },

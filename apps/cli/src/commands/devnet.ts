@@ -52,37 +52,38 @@ interface DevnetCommandOptions extends SharedOptions, SimulationOptions {
   readonly prompt: boolean;
 }
 
-/** The web wallet and the explorer, as the set-up has built them (scripts/apps/make-pages.ts). */
+/** The directory of the prebuilt web wallet and explorer (see scripts/apps/make-pages.ts). */
 const WEB_APPS = fileURLToPath(new URL("../generated/pages", import.meta.url));
 
-/** Runs one command line of the prompt. */
+/** Runs one command entered at the prompt. */
 export type RunLine = (words: readonly string[], context: CommandContext) => Promise<void>;
 
-/** `mobilecoin devnet` and what can be done to a network that runs. */
+/** Adds `mobilecoin devnet` and the subcommands that control a running network. */
 export function addDevnetCommand(program: Command, context: CommandContext, runLine: RunLine): void {
   const devnetCommand = addSimulationOptions(addDataDirOption(program.command("devnet")))
-    .description(
-      "run a local network: validators with simulated enclaves, funded accounts, and a prompt to pay from",
-    )
-    .option("--nodes <n>", "number of validators, all connected to all (default: 3)")
-    .option("--topology <name>", `how they are connected: ${TOPOLOGIES.join(", ")}, denseN`)
+    .description("run a local network with simulated enclaves, funded accounts and an interactive prompt")
+    .option("--nodes <n>", "number of validators, fully connected (default: 3)")
+    .option("--topology <name>", `network topology: ${TOPOLOGIES.join(", ")}, denseN`)
     .option(
       "--block-version <n>",
-      `version of its blocks, 0 to ${MAX_BLOCK_VERSION}; a higher one upgrades a network that exists (default: its own, or ${DEVNET_BLOCK_VERSION})`,
+      `block version, 0 to ${MAX_BLOCK_VERSION}; a higher version upgrades an existing network (default: the network's current version, or ${DEVNET_BLOCK_VERSION})`,
       parseBlockVersion,
     )
-    .option("--processes", "a process for each node, with its log in its folder (default: all in this one)")
-    .option("--no-fog", "without Fog, the services by which phones find their payments")
-    .option("--no-wallet-service", "without a wallet service, which comes with Fog")
+    .option(
+      "--processes",
+      "run each node in its own process, logging to its directory (default: one process for all nodes)",
+    )
+    .option("--no-fog", "do not run Fog, the services that let mobile wallets find their payments")
+    .option("--no-wallet-service", "do not run the wallet service, which otherwise starts with Fog")
     .option(
       "--database <url>",
-      "PostgreSQL server for Fog's records, postgres://… (default: kept in the data folder)",
+      "PostgreSQL URL for the Fog database, postgres://… (default: store it in the data directory)",
     )
     .option(
       "--fresh",
-      "start over: deletes the network of the data folder (accounts and files of your own are kept)",
+      "delete the network in the data directory and start over (keeps accounts and your own files)",
     )
-    .option("--no-prompt", "no prompt: show how the nodes are until Ctrl-C")
+    .option("--no-prompt", "show the node status until Ctrl-C instead of a prompt")
     .addHelpText(
       "after",
       `${examples(
@@ -92,26 +93,26 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
         "mobilecoin devnet kill-node node1",
       )}
 At the prompt, type any command without "mobilecoin": send --from devnet-0 --to alice --amount 12.5
-Other terminals use the same commands in full; they find the running network by the data folder.
+Other terminals can run the full commands, which find the running network through the data directory.
 `,
     )
     .action(async (options: DevnetCommandOptions) => {
       if (context.running !== undefined)
-        throw new CliError("the local network is running already: this is its prompt");
+        throw new CliError("the local network is already running: you are at its prompt");
       const dataDir = dataDirFor(context, options.dataDir);
-      // What cannot be started as it is wanted is refused before anything is deleted.
+      // Validate the options before deleting anything.
       const topology = topologyOption(options);
       const simulation = simulationOf(options);
       if (options.fresh === true) {
         const kept = await removeNetwork(dataDir);
         removeWalletStores(dataDir);
         if (kept.length > 0) {
-          printLine(context.terminal, `Kept what no network made: ${kept.join(", ")}`);
+          printLine(context.terminal, `Kept files that the network did not create: ${kept.join(", ")}`);
         }
       }
       const started = performance.now();
       const reopened = hasNetworkPlan(dataDir);
-      /** For the page that shows how the nodes are, which would write over them. */
+      /** Messages for the live status view, which would overwrite them if they were printed directly. */
       const notices: string[] = [];
       await using devnet = await Devnet.start(dataDir, {
         ...(topology === undefined ? {} : { topology }),
@@ -139,22 +140,24 @@ Other terminals use the same commands in full; they find the running network by 
       const inner = { ...context, running: { dataDir, ledger: devnet.ledger } };
       if (options.prompt) await serve(inner, runLine);
       else await untilInterrupted(context.terminal, devnet, notices);
-      printLine(context.terminal, "The network has stopped; its ledgers stay in the data folder.");
+      printLine(context.terminal, "The network has stopped. Its ledgers remain in the data directory.");
     });
   addDevnetControlCommands(devnetCommand, context);
 }
 
-/** @throws CliError; DevnetError `UnknownTopology` */
+/** Returns the topology that the options select. @throws CliError; DevnetError `UnknownTopology` */
 function topologyOption({ nodes, topology }: DevnetCommandOptions): string | undefined {
   if (nodes === undefined) {
     if (topology !== undefined) topologyOf(topology);
     return topology;
   }
   if (topology !== undefined) {
-    throw new CliError("--nodes and --topology are two ways to say the same", { advice: "give one of them" });
+    throw new CliError("--nodes and --topology cannot be used together", { advice: "pass only one of them" });
   }
   if (!/^[1-9]\d?$/.test(nodes)) {
-    throw new CliError(`"${nodes}" is no number of nodes`, { advice: "give a number from 1 to 25" });
+    throw new CliError(`"${nodes}" is not a valid number of nodes`, {
+      advice: "expected a number from 1 to 25",
+    });
   }
   const name = nodes === "1" ? "single" : `dense${nodes}`;
   topologyOf(name);
@@ -163,7 +166,7 @@ function topologyOption({ nodes, topology }: DevnetCommandOptions): string | und
 
 function parseBlockVersion(text: string): BlockVersion {
   if (!/^\d$/.test(text) || Number(text) > MAX_BLOCK_VERSION) {
-    throw new InvalidArgumentError(`It is none of 0 to ${MAX_BLOCK_VERSION}.`);
+    throw new InvalidArgumentError(`Expected a block version from 0 to ${MAX_BLOCK_VERSION}.`);
   }
   return blockVersion(Number(text));
 }
@@ -182,7 +185,7 @@ async function introduce(
   const validators = nodes.length === 1 ? "1 validator" : `${nodes.length} validators (${topology})`;
   printLine(
     terminal,
-    `Local MobileCoin network ${reopened ? "reopened" : "made"} in ${seconds} s: ${validators}, ${blocks}.`,
+    `Local MobileCoin network ${reopened ? "reopened" : "created"} in ${seconds} s: ${validators}, ${blocks}.`,
   );
   printTable(terminal, [
     ["node", "clients", "peers", "admin"],
@@ -196,32 +199,35 @@ async function introduce(
   const { services } = devnet.plan;
   if (devnet.fog !== undefined && services !== undefined) {
     const { fogReport, fogView, fogLedger, fogIngest, app, faucet, walletService } = services;
-    printLine(terminal, "Fog, by which phones find their payments:");
+    printLine(terminal, "Fog services, which let mobile wallets find their payments:");
     printTable(
       terminal,
       Object.entries({ fogReport, fogView, fogLedger, fogIngest }).map(([name, url]) => [`  ${name}`, url]),
     );
-    printLine(terminal, `For apps: ${app}/network.json describes this network, ${faucet} gives money`);
+    printLine(
+      terminal,
+      `For apps: ${app}/network.json describes this network, ${faucet} provides test funds`,
+    );
     if (walletService !== undefined) {
       printLine(
         terminal,
-        `For exchanges and shops: a wallet service at ${walletService}/wallet/v2, which has devnet-2`,
+        `For exchanges and shops: a wallet service at ${walletService}/wallet/v2, with the account devnet-2`,
       );
     }
   }
   printLine(
     terminal,
-    `Data folder: ${devnet.dataDir} (addresses and keys in ${join(devnet.dataDir, "network.json")})`,
+    `Data directory: ${devnet.dataDir} (addresses and keys in ${join(devnet.dataDir, "network.json")})`,
   );
   if (simulationRoot === REFERENCE_ROOT) {
     const css = sigStructFile(devnet.dataDir);
     printLine(
       terminal,
-      `Programs of the reference connect when they are built with: SGX_MODE=SW CONSENSUS_ENCLAVE_CSS='${css}'`,
+      `To connect reference programs, build them with: SGX_MODE=SW CONSENSUS_ENCLAVE_CSS='${css}'`,
     );
   }
   printLine(terminal);
-  printLine(terminal, "Funded accounts, from a test phrase that everyone knows (never use it elsewhere):");
+  printLine(terminal, "Funded accounts, from a public test recovery phrase (never use it elsewhere):");
   printLine(terminal, `  ${DEVNET_TEST_PHRASE}`);
   const accounts = Array.from(
     { length: DEVNET_ACCOUNT_COUNT },
@@ -252,12 +258,12 @@ async function introduce(
   }
 }
 
-/** Reads commands until the input ends, `exit`, or Ctrl-C. */
+/** Runs the prompt until end of input, `exit`, or Ctrl-C. */
 async function serve(context: CommandContext, runLine: RunLine): Promise<void> {
   const isTerminal = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
   let isBusy = false;
-  // Ctrl-C at the terminal comes to the prompt first, and is for the command that runs, if one does.
+  // The prompt receives Ctrl-C first. Forward it to the running command, if there is one.
   lines.on("SIGINT", () => {
     if (isBusy) process.emit("SIGINT");
     else lines.close();
@@ -268,7 +274,7 @@ async function serve(context: CommandContext, runLine: RunLine): Promise<void> {
   if (isTerminal) {
     printLine(
       context.terminal,
-      'Try: send --from devnet-0 --to devnet-1 --amount 12.5   ("help" shows all, "devnet status" the nodes, "exit" leaves)',
+      'Try: send --from devnet-0 --to devnet-1 --amount 12.5   ("help" lists commands, "devnet status" shows nodes, "exit" quits)',
     );
     lines.setPrompt("mobilecoin> ");
     lines.prompt();
@@ -281,7 +287,7 @@ async function serve(context: CommandContext, runLine: RunLine): Promise<void> {
         isBusy = true;
         if (words.length > 0) await runLine(words, context);
       } catch (failure) {
-        // A failed command does not end the network; without a terminal the caller must hear of it.
+        // A failed command does not stop the network. Without a terminal, report it through the exit code.
         context.terminal.err.write(`${describeFailure(failure)}\n`);
         if (!isTerminal) process.exitCode = 1;
       } finally {
@@ -302,9 +308,15 @@ async function untilInterrupted(
   const stopped = new AbortController();
   using _ = onStopSignal(() => stopped.abort());
   if (process.stdout.isTTY === true) {
-    await showStatus(terminal, () => devnet.status(), stopped.signal, "Ctrl-C stops the network.", notices);
+    await showStatus(
+      terminal,
+      () => devnet.status(),
+      stopped.signal,
+      "Press Ctrl-C to stop the network.",
+      notices,
+    );
   } else {
-    printLine(terminal, "Running; Ctrl-C stops it.");
+    printLine(terminal, "Running. Press Ctrl-C to stop.");
     await new Promise<void>((resolve) => stopped.signal.addEventListener("abort", () => resolve()));
   }
 }

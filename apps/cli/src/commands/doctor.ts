@@ -8,26 +8,24 @@ import { ownCommand } from "../reference/programs.ts";
 import { uriOf } from "./service-options.ts";
 import { addJsonOption, examples } from "./shared-options.ts";
 
-/** Exit status where something is wrong: neither success nor a failure of the command. */
+/** The exit status when problems are found, distinct from both success and a failure of the command itself. */
 const PROBLEMS_FOUND = 3;
 
 const URI = /^[a-z][a-z0-9-]*:\/\//;
 const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
 
-/** The program with all options of the command that some words name. */
+/** Builds the program with the full definition of the command that the arguments select. */
 export type BuildProgram = (words: readonly string[], context: CommandContext) => Promise<Command>;
 
-/** `mobilecoin doctor`: what is wrong with a server's configuration, or with running servers, and what to do. */
+/** Adds `mobilecoin doctor`, which diagnoses a server's configuration or running servers and suggests fixes. */
 export function addDoctorCommand(program: Command, context: CommandContext, build: BuildProgram): void {
   addJsonOption(
     program
       .command("doctor")
-      .description(
-        "say what is wrong with a server's configuration, or with running servers, and what to do about it",
-      )
+      .description("diagnose a server's configuration or running servers, and suggest fixes")
       .argument(
         "<words...>",
-        "the server's command with its flags, as it would be started; or addresses of running servers",
+        "the server's command and flags, exactly as you would start it, or the URIs of running servers",
       )
       .allowUnknownOption(),
   )
@@ -38,9 +36,9 @@ export function addDoctorCommand(program: Command, context: CommandContext, buil
         "mobilecoin doctor mc://node1.example/ mc://node2.example/ mc://node3.example/ --chain-id main",
         "mobilecoin doctor insecure-mca://localhost:9090/ --json",
       )}
-Nothing is started, and no file changed. Variables count as they do for the server.
-Nodes whose addresses are given together are compared: rules, enclaves, blocks.
-Exit status: 0 where no problem is found, ${PROBLEMS_FOUND} where one is.
+The doctor starts nothing and changes no files. It reads the same environment variables as the server.
+If you pass several nodes, it compares their consensus rules, enclaves and blocks.
+Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
 `,
     )
     .action(async (words: readonly string[], { json = false }: { readonly json?: boolean }) => {
@@ -62,7 +60,7 @@ async function checkAddresses(findings: Findings, words: readonly string[]): Pro
       ...before,
       uriOf(...KINDS)(text),
     ])
-    .option("--chain-id <id>", "the network that they should belong to", process.env.MC_CHAIN_ID);
+    .option("--chain-id <id>", "expected chain id of the servers", process.env.MC_CHAIN_ID);
   await command.parseAsync([...words], { from: "user" });
   await checkServers(findings, command.processedArgs[0], command.opts().chainId);
 }
@@ -74,7 +72,7 @@ async function checkConfiguration(
 ): Promise<void> {
   const server = commandOf(program, words);
   const mandatory = server.options.filter((option) => option.mandatory);
-  // What is missing is told with all else that is wrong.
+  // Report missing options together with all other problems.
   for (const option of mandatory) option.mandatory = false;
   server.configureOutput({ writeErr: () => {}, outputError: () => {} }).showHelpAfterError(false);
   server.action(() => {});
@@ -96,7 +94,7 @@ async function checkConfiguration(
   await checkNode(findings, server.opts());
 }
 
-/** The command that some words begin with, such as `watcher serve`. */
+/** Returns the command that the arguments start with, such as `watcher serve`. */
 function commandOf(program: Command, words: readonly string[]): Command {
   let command = program;
   for (const word of words) {
@@ -104,14 +102,14 @@ function commandOf(program: Command, words: readonly string[]): Command {
     if (inner === undefined) break;
     command = inner;
   }
-  // A server may have commands of its own beside.
+  // A server command may also have subcommands.
   const isServer = command.options.some(({ long }) => long === "--log");
   if (isServer || (command !== program && command.commands.length === 0 && command.options.length > 0)) {
     return command;
   }
-  throw new CliError("no server is named", {
+  throw new CliError("no server was specified", {
     advice:
-      "give its command, such as: mobilecoin doctor consensus-node ...; or the address of a running one",
+      "pass a server command, such as: mobilecoin doctor consensus-node ..., or the URI of a running server",
     exitCode: 2,
   });
 }

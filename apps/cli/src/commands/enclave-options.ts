@@ -8,13 +8,13 @@ import { type Command, Option } from "commander";
 import { CliError } from "../cli-error.ts";
 import { userPath } from "../user-path.ts";
 
-/** Intel's own service for collateral; the list of its root lies elsewhere. */
+/** Intel's collateral service. The revocation list for its root is hosted separately. */
 const INTEL_PCS = {
   url: "https://api.trustedservices.intel.com",
   rootCrlUrl: "https://certificates.trustedservices.intel.com/IntelSGXRootCA.der",
 };
 
-/** Options that mean nothing to enclaves of the other kind. */
+/** The options that apply to only one kind of enclave. */
 const SIMULATION_OPTIONS = { developmentRoot: "--development-root", sealFolder: "--seal-folder" } as const;
 const GRAMINE_OPTIONS = {
   gramineManifest: "--gramine-manifest",
@@ -22,10 +22,10 @@ const GRAMINE_OPTIONS = {
   pccsCa: "--pccs-ca",
 } as const;
 
-/** Has the folders of simulated enclaves that no option names. */
+/** The variable that names the default parent directory for the state of simulated enclaves. */
 const SIMULATION_FOLDER = "MC_SIMULATION_DIR";
 
-/** How a server's enclave runs. */
+/** The options that control how a server's enclave runs. */
 export interface EnclaveOptions {
   readonly enclaveMode: EnclaveSite["kind"];
   readonly developmentRoot?: string;
@@ -40,7 +40,7 @@ export function addEnclaveOptions(command: Command): Command {
     .addOption(
       new Option(
         "--enclave-mode <mode>",
-        "simulated in a thread or a process, or on SGX hardware by gramine-sgx",
+        "simulate the enclave in a worker thread or a process, or run it on SGX hardware with gramine-sgx",
       )
         .env("MC_ENCLAVE_MODE")
         .choices(["worker", "process", "gramine"])
@@ -49,40 +49,40 @@ export function addEnclaveOptions(command: Command): Command {
     .addOption(
       new Option(
         "--development-root <folder>",
-        "simulated enclaves: development authority that makes their evidence; made there the first time",
+        "simulated enclaves: directory of the development authority that signs their evidence (created on first use)",
       ).env("MC_DEVELOPMENT_ROOT"),
     )
     .addOption(
       new Option(
         "--seal-folder <folder>",
-        "simulated enclaves: where the key that stands in for the processor's sealing key is kept",
+        "simulated enclaves: directory for the key that replaces the CPU's sealing key",
       ).env("MC_SEAL_FOLDER"),
     )
     .addOption(
       new Option(
         "--gramine-manifest <name>",
-        "gramine: the signed manifest, without .manifest.sgx (see: mobilecoin enclave manifest --help)",
+        "gramine: name of the signed manifest, without .manifest.sgx (see: mobilecoin enclave manifest --help)",
       ).env("MC_GRAMINE_MANIFEST"),
     )
     .addOption(
       new Option(
         "--pccs-url <url>",
-        "gramine: a PCCS that gives collateral for quotes; Intel's service unless given",
+        "gramine: PCCS that provides collateral for quotes (default: Intel's service)",
       ).env("MC_PCCS_URL"),
     )
     .addOption(
       new Option(
         "--pccs-ca <file>",
-        "gramine: PEM of the authority that signed the PCCS's certificate, if its own",
+        "gramine: PEM file of the private CA that signed the PCCS certificate, if any",
       ).env("MC_PCCS_CA"),
     );
 }
 
 /**
- * What the options say, before anything is started.
+ * Validates the enclave options and returns the enclave configuration, without starting anything.
  *
- * @throws CliError where an option of the mode is missing, or one of another mode is there; AttestationError `InvalidTrust` for a simulated enclave in a
- * public network
+ * @throws CliError if a required option is missing or an option belongs to another mode; AttestationError
+ * `InvalidTrust` for a simulated enclave on a public network
  */
 export async function enclaveSite(options: EnclaveOptions, chainId: string): Promise<EnclaveSite> {
   const { enclaveMode: kind, developmentRoot, sealFolder, gramineManifest, pccsUrl, pccsCa } = options;
@@ -91,8 +91,8 @@ export async function enclaveSite(options: EnclaveOptions, chainId: string): Pro
     const name = required(gramineManifest, "--gramine-manifest", kind);
     const file = `${name}.manifest.sgx`;
     if (!existsSync(file)) {
-      throw new CliError(`there is no signed manifest ${file}`, {
-        advice: "make one with: mobilecoin enclave manifest, gramine-manifest and gramine-sgx-sign",
+      throw new CliError(`signed manifest ${file} not found`, {
+        advice: "create it with: mobilecoin enclave manifest, gramine-manifest and gramine-sgx-sign",
       });
     }
     return {
@@ -101,7 +101,7 @@ export async function enclaveSite(options: EnclaveOptions, chainId: string): Pro
       collateral: collateralService(pccsUrl, pccsCa),
     };
   }
-  // Before anything is made: nothing simulated belongs to the public networks.
+  // Reject simulated enclaves on public networks before creating any files.
   requireRootForChain({ der: new Uint8Array(0), kind: "development" }, chainId);
   const folder = process.env[SIMULATION_FOLDER];
   const within = (name: string) => (folder === undefined ? undefined : join(userPath(folder), name));
@@ -116,22 +116,22 @@ export async function enclaveSite(options: EnclaveOptions, chainId: string): Pro
 function collateralService(url: string | undefined, caFile: string | undefined) {
   if (url !== undefined) return { url, ...(caFile === undefined ? {} : { ca: readTextFile(caFile) }) };
   if (caFile === undefined) return INTEL_PCS;
-  throw new CliError("--pccs-ca is for the service of --pccs-url, which is missing");
+  throw new CliError("--pccs-ca requires --pccs-url");
 }
 
-/** Whoever gives them believes to run another kind of enclave. */
+/** Rejects options for another enclave mode, which suggest that the operator expects a different kind of enclave. */
 function refuseOptionsOf(
   others: Readonly<Partial<Record<keyof EnclaveOptions, string>>>,
   options: EnclaveOptions,
 ): void {
   const stray = Object.entries(others).find(([name]) => name in options);
   if (stray === undefined) return;
-  throw new CliError(`${stray[1]} says nothing to an enclave with --enclave-mode ${options.enclaveMode}`, {
-    advice: "leave it out, or give the other --enclave-mode; nothing was started",
+  throw new CliError(`${stray[1]} does not apply to --enclave-mode ${options.enclaveMode}`, {
+    advice: "remove the option or change --enclave-mode; nothing was started",
   });
 }
 
 function required(value: string | undefined, option: string, mode: string): string {
   if (value !== undefined) return value;
-  throw new CliError(`an enclave with --enclave-mode ${mode} needs ${option}`);
+  throw new CliError(`--enclave-mode ${mode} requires ${option}`);
 }

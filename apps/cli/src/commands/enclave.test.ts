@@ -53,7 +53,7 @@ describe("mobilecoin enclave", () => {
     ["fog-ledger", 2],
     ["fog-view", 3],
     ["fog-ingest", 4],
-  ])("measures the enclave of %s", async (name, productId) => {
+  ])("measures the %s enclave", async (name, productId) => {
     await run("measure", "--json", "--program", name);
     const { mrEnclave, ...measured } = JSON.parse(out);
     expect(measured.productId).toBe(productId);
@@ -62,7 +62,7 @@ describe("mobilecoin enclave", () => {
     expect(JSON.parse(out).mrEnclave).not.toBe(mrEnclave);
   });
 
-  it("writes what it measured in the form that programs of the reference read, over nothing else", async () => {
+  it("writes the measurement as a SIGSTRUCT and does not overwrite unrelated files", async () => {
     const css = join(folder, "consensus-enclave.css");
     await run("measure", "--json", "--css", css);
     const { mrEnclave, mrSigner, securityVersion } = JSON.parse(out);
@@ -72,11 +72,11 @@ describe("mobilecoin enclave", () => {
     await run("measure", "--css", css);
     const another = readFileSync(css).fill(1, 128, 512);
     writeFileSync(css, another);
-    await expect(run("measure", "--css", css)).rejects.toThrow("holds something else");
+    await expect(run("measure", "--css", css)).rejects.toThrow("is not earlier output");
     expect(readFileSync(css)).toEqual(another);
   });
 
-  it("prints a manifest that names the bundle by its hash", async () => {
+  it("prints a manifest that pins the bundle by its hash", async () => {
     await run("measure", "--json");
     const { bundleSha256, bundleFile } = JSON.parse(out);
     out = "";
@@ -92,7 +92,7 @@ describe("mobilecoin enclave", () => {
     ["--workers", "many"],
     ["--size-gib", "1"],
     ["--size-gib", "3"],
-  ])("refuses %s %s", async (...words) => {
+  ])("rejects %s %s", async (...words) => {
     await expect(run("manifest", ...words)).rejects.toThrow();
     expect(out).toBe("");
   });

@@ -16,22 +16,22 @@ import { addJsonOption, examples, parseWholeNumber } from "./shared-options.ts";
 
 const GIB = 2n ** 30n;
 
-/** From the manifest to a running server. */
+/** The steps from a manifest to a running server. */
 const NEXT_STEPS = `
-Then, on the machine that signs:
+Then, on the signing machine:
   $ gramine-manifest consensus.manifest.template consensus.manifest
   $ gramine-sgx-sign --manifest consensus.manifest --output consensus.manifest.sgx
-and on the server's:
+and on the server:
   $ mobilecoin consensus-node ... --enclave-mode gramine --gramine-manifest consensus
 `;
 
-/** A trusted program of this project, as far as it is measured. */
+/** The parts of an enclave program that are needed to measure it. */
 interface MeasuredProgram {
   bundle(folder?: string): Promise<EnclaveBundle>;
   identity(folder?: string): Promise<SimulatedEnclaveIdentity>;
 }
 
-/** By the names of their servers; loaded when asked for, since all of a server comes with each. */
+/** The enclave programs by server name. They load on demand because each one imports its entire server. */
 const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
   consensus: async () => (await import("@mobilecoin-ts/consensus/enclave")).consensusProgram,
   "fog-ingest": async () => (await import("@mobilecoin-ts/fog-ingest")).ingestEnclaveProgram,
@@ -40,12 +40,14 @@ const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
 };
 
 function programOption(): Option {
-  return new Option("--program <name>", "whose enclave").choices(Object.keys(PROGRAMS)).default("consensus");
+  return new Option("server whose enclave to use", "whose enclave")
+    .choices(Object.keys(PROGRAMS))
+    .default("consensus");
 }
 
 function programNamed(name: string): Promise<MeasuredProgram> {
   const load = PROGRAMS[name];
-  if (load === undefined) throw new Error(`there is no enclave ${name}`);
+  if (load === undefined) throw new Error(`unknown enclave ${name}`);
   return load();
 }
 
@@ -68,27 +70,27 @@ interface ManifestOptions {
   readonly edmm: boolean;
 }
 
-/** `mobilecoin enclave`: what the trusted program of a server is measured as, and how hardware runs it. */
+/** Adds `mobilecoin enclave`, which measures a server's enclave and prepares it for SGX hardware. */
 export function addEnclaveCommands(program: Command, { terminal }: CommandContext): void {
   const enclave = program
     .command("enclave")
-    .description("the enclaves of servers: their measurements, and manifests for SGX hardware");
+    .description("measure server enclaves and generate manifests for SGX hardware");
 
   const measure = enclave
     .command("measure")
-    .description("print what clients of a simulated enclave have to trust")
+    .description("print the measurement that clients of a simulated enclave must trust")
     .addOption(programOption())
-    .option("--bundle-folder <folder>", "where to keep the bundle; among temporary files by default")
+    .option("--bundle-folder <folder>", "directory for the bundle (default: a temporary directory)")
     .option(
       "--css <file>",
-      "also write it as a SIGSTRUCT, the form in which programs of the reference read it",
+      "also write the measurement as a SIGSTRUCT, the format that the reference programs read",
     )
     .addHelpText(
       "after",
       `
-Programs of the reference trust the simulated enclave when they are built with
-SGX_MODE=SW and CONSENSUS_ENCLAVE_CSS naming the file of --css.
-On hardware the processor measures more than the bundle: sign the manifest and
+Reference programs trust the simulated enclave if they are built with SGX_MODE=SW
+and with CONSENSUS_ENCLAVE_CSS set to the --css file.
+On hardware, the CPU measures more than the bundle. Sign the manifest and
 read its MRENCLAVE with gramine-sgx-sigstruct-view.
 ${examples(
   "mobilecoin enclave measure",
@@ -125,10 +127,10 @@ ${examples(
 
   enclave
     .command("trust")
-    .description("print what clients and watchers trust, as JSON, from the SIGSTRUCTs of enclaves")
-    .argument("<enclaves...>", "name and file of each, such as consensus=consensus.css")
-    .option("--release <name>", "what these enclaves are of", "v1")
-    .option("--signer", "trust all of the same signer, from these versions on, too", false)
+    .description("generate a trusted identities file (JSON) for clients and watchers from enclave SIGSTRUCTs")
+    .argument("<enclaves...>", "name and file of each enclave, such as consensus=consensus.css")
+    .option("--release <name>", "name of the release that the enclaves belong to", "v1")
+    .option("--signer", "trust every enclave from the same signer, at these versions or later", false)
     .addHelpText(
       "after",
       examples(
@@ -143,26 +145,26 @@ ${examples(
 
   enclave
     .command("manifest")
-    .description("print a Gramine manifest that runs an enclave on SGX (not run on hardware so far)")
+    .description("print a Gramine manifest that runs an enclave on SGX (not yet tested on hardware)")
     .addOption(programOption())
     .option(
       "--bundle-folder <folder>",
-      "where to put the bundle that the manifest names; NAME-enclave unless given",
+      "directory for the bundle that the manifest refers to (default: NAME-enclave)",
     )
-    .option("--node <file>", "the Node binary of the machine", "/usr/bin/node")
+    .option("--node <file>", "path of the Node binary on the server", "/usr/bin/node")
     .addOption(
-      new Option("--workers <number>", "threads for validation")
+      new Option("--workers <number>", "number of validation threads")
         .default(0)
         .argParser(parseWholeNumber(0, 256)),
     )
     .addOption(
-      new Option("--size-gib <number>", "size of the enclave, a power of two")
+      new Option("--size-gib <number>", "enclave size in GiB, a power of two")
         .default(4)
         .argParser(parseWholeNumber(2, 1024)),
     )
-    .option("--node-flag <flag>", "a flag for Node or V8; can be given again", collect, [])
-    .option("--debug", "make a debug enclave, which clients refuse", false)
-    .option("--edmm", "add memory as it is needed, where Linux and processor can", false)
+    .option("--node-flag <flag>", "flag to pass to Node or V8; may be repeated", collect, [])
+    .option("--debug", "build a debug enclave, which clients reject", false)
+    .option("--edmm", "allocate memory on demand if the kernel and CPU support it", false)
     .addHelpText(
       "after",
       examples(
@@ -193,7 +195,7 @@ ${examples(
     });
 }
 
-/** Whether a file states an earlier version of the simulated enclave. */
+/** Returns whether a file is the SIGSTRUCT of some version of the simulated enclave. */
 function isOwnSigStruct(content: Uint8Array): boolean {
   return equalBytes(parseSigStruct(content).mrSigner, simulatedMeasurement(new Uint8Array(32), 0).mrSigner);
 }

@@ -10,7 +10,7 @@ import { runWords } from "../program.ts";
 const folder = mkdtempSync(join(tmpdir(), "explorer-command-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** What the command says about why it does not start. */
+/** Runs the command and returns the error that prevents it from starting. */
 async function refusalOf(words: readonly string[]): Promise<string> {
   let said = "";
   const sink = new Writable({
@@ -29,12 +29,12 @@ async function refusalOf(words: readonly string[]): Promise<string> {
   return said;
 }
 
-test("says what is missing, and repeats no key", async () => {
+test("reports what is missing and never echoes a key", async () => {
   await LedgerStore.open(join(folder, "empty"), { create: true }).close();
   const ledger = ["--ledger-db", join(folder, "empty")];
   expect(await refusalOf([])).toContain("--ledger-db");
   expect(await refusalOf([...ledger, "--peer", "https://node.example/"])).toContain("scheme");
-  expect(await refusalOf([...ledger, "--pages", folder])).toContain("no web page");
+  expect(await refusalOf([...ledger, "--pages", folder])).toContain("does not contain a web page");
   expect(await refusalOf(["--ledger-db", join(folder, "nowhere")])).toContain("there is no ledger");
   expect(await refusalOf(ledger)).toContain("no blocks yet");
   const refusal = await refusalOf([...ledger, "--fee-view-key", "SECRET"]);

@@ -34,7 +34,7 @@ interface ExplorerOptions {
   readonly txSourceUrl: readonly string[];
   readonly peer: readonly ServiceUri[];
   readonly chainId?: string;
-  /** Not parsed by the command line, whose errors quote what was given. */
+  /** Validated separately, because the argument parser's errors would echo the key. */
   readonly feeViewKey?: string;
   readonly pages?: string;
   readonly listenHost: string;
@@ -44,13 +44,13 @@ interface ExplorerOptions {
   readonly log: string;
 }
 
-/** Made together with the other web apps. */
+/** The explorer's web page, which is built together with the other web apps. */
 const PAGES = fileURLToPath(new URL("../generated/pages/explorer", import.meta.url));
 
-/** Chains whose fee recipient has published no view key. */
+/** The chains whose fee recipient has not published a view key. */
 const HIDDEN_FEES = ["main", "test"];
 
-/** `mobilecoin explorer`: the block explorer, and its API for everybody else. */
+/** Adds `mobilecoin explorer`, which serves the block explorer and its public API. */
 export function addExplorerCommand(program: Command, { terminal }: CommandContext): void {
   const command = withEnvironment(program.command("explorer"), {
     "--ledger-db": "MC_LEDGER_DB",
@@ -67,38 +67,41 @@ export function addExplorerCommand(program: Command, { terminal }: CommandContex
   });
   command
     .description(
-      "show a chain to everybody: blocks, outputs, signatures, tokens and nodes, as a web page and as JSON over HTTP",
+      "serve a public block explorer for blocks, outputs, signatures, tokens and nodes, as a web page and a JSON API",
     )
-    .requiredOption("--ledger-db <folder>", "the ledger to show; a node or ledger-sync may be writing to it")
+    .requiredOption("--ledger-db <folder>", "ledger directory; a node or ledger-sync may be writing to it")
     .option(
       "--index-db <folder>",
-      "the explorer's own index, made anew where it is missing",
+      "directory of the explorer's index, which is rebuilt if missing",
       "explorer-index",
     )
-    .option("--watcher-db <folder>", "a watcher's database, for signatures and broken rules by archive")
+    .option(
+      "--watcher-db <folder>",
+      "watcher database that supplies each archive's signatures and rule violations",
+    )
     .option(
       "--tx-source-url <archive...>",
-      "archives to read signatures and evidence from, where no watcher does; may be repeated",
+      "archive to read signatures and evidence from if no watcher covers it; may be repeated",
       collectList(userPath),
       [],
     )
     .option(
       "--peer <uri...>",
-      "consensus nodes to ask how they are: mc:// as wallets call them, mca:// as operators do, who learn quorum sets too; may be repeated",
+      "consensus node to poll for status: a client URI (mc://), or an admin URI (mca://), which also reveals quorum sets; may be repeated",
       collectUris,
       [],
     )
-    .option("--chain-id <id>", "name of the network, which nodes want to hear: main, test")
+    .option("--chain-id <id>", "chain id to send to the nodes, such as main or test")
     .option(
       "--fee-view-key <hex>",
-      "view private key of whom fees are paid to (default: the published one of networks other than main and test)",
+      "view private key of the fee recipient (default: the published development key, except on main and test)",
     )
-    .option("--pages <folder>", "the explorer's web page, as built (default: the one that came with this)")
+    .option("--pages <folder>", "directory of the built explorer web page (default: the bundled page)")
     .option("--listen-host <host>", "address to listen on", "127.0.0.1")
     .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9080)
     .option(
       "--max-listeners <n>",
-      "who may listen to new blocks at a time",
+      "maximum number of concurrent subscribers to new blocks",
       parseWholeNumber(0, 100_000),
       1000,
     )
@@ -110,7 +113,7 @@ export function addExplorerCommand(program: Command, { terminal }: CommandContex
         "mobilecoin explorer --ledger-db devnet-data/nodes/node0/ledger --peer insecure-mc://localhost:3200",
         "mobilecoin explorer --chain-id main --ledger-db /srv/ledger --watcher-db /srv/watcher --listen-host 0.0.0.0",
       )}
-What can be asked is described at /api/v1/openapi.json. Operators find /health and /metrics on the same port.
+The API is described at /api/v1/openapi.json. The same port also serves /health and /metrics.
 `,
     )
     .action((options: ExplorerOptions) => run(options, terminal));
@@ -120,11 +123,11 @@ function collectUris(text: string, before: readonly ServiceUri[] = []): readonly
   return [...before, ...text.split(",").map((uri) => uriOf("consensusClient", "admin")(uri.trim()))];
 }
 
-/** Undefined where nobody outside can tell fees. */
+/** Returns the fee recipient's view key, or undefined if fees are not public. */
 function feeViewKeyOf({ feeViewKey: text, chainId = "" }: ExplorerOptions): Scalar | undefined {
   if (text === undefined) return HIDDEN_FEES.includes(chainId) ? undefined : DEVNET_FEE_VIEW_KEY;
   if (/^[0-9a-f]{64}$/i.test(text)) return Scalar.fromBytesModOrder(hexToBytes(text));
-  throw new CliError("the view key for fees is none", { advice: "give its 32 bytes as 64 hex digits" });
+  throw new CliError("invalid fee view key", { advice: "expected 32 bytes as 64 hex digits" });
 }
 
 async function run(options: ExplorerOptions, terminal: CommandContext["terminal"]): Promise<void> {
@@ -156,7 +159,7 @@ async function run(options: ExplorerOptions, terminal: CommandContext["terminal"
       const handlers = [explorer.handle, ...(pages === undefined ? [] : [staticFiles(pages)])];
       const server = keep(await startExplorerServer({ host, port, handlers, metrics, logger }));
       const what = pages === undefined ? "Explorer API" : "Explorer";
-      printLine(terminal, `${what} at ${server.url}${pages === undefined ? "api/v1/" : ""} (Ctrl-C ends)`);
+      printLine(terminal, `${what} at ${server.url}${pages === undefined ? "api/v1/" : ""} (Ctrl-C to stop)`);
       return undefined;
     },
   });
@@ -165,10 +168,12 @@ async function run(options: ExplorerOptions, terminal: CommandContext["terminal"
 function pagesOf({ pages }: ExplorerOptions): string | undefined {
   if (existsSync(join(pages ?? PAGES, "index.html"))) return pages ?? PAGES;
   if (pages === undefined) return undefined;
-  throw new CliError(`${pages} holds no web page`, { advice: "name the folder with the page's index.html" });
+  throw new CliError(`${pages} does not contain a web page`, {
+    advice: "pass the directory that contains index.html",
+  });
 }
 
-/** What others know of signatures: a watcher that runs elsewhere, or one that runs here. */
+/** Opens the sources of block signatures: an external watcher's database, a watcher in this process, or both. */
 function openSources(
   { watcherDb, txSourceUrl, indexDb }: ExplorerOptions,
   { keep, stop, logger: log, metrics }: Omit<Parameters<ServerRun["start"]>[0], "onFatal">,

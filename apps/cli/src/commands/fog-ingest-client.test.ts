@@ -20,7 +20,7 @@ const SUMMARY = {
 };
 
 let server: RunningServer;
-/** What was asked, and with what. */
+/** The recorded calls and their arguments. */
 let asked: [string, unknown][];
 
 beforeAll(async () => {
@@ -73,7 +73,7 @@ async function run(...words: string[]): Promise<string> {
   return said;
 }
 
-test("a server's state is printed as the reference prints it", async () => {
+test("prints a server's status in the reference format", async () => {
   const expected = `{
   "egress_pubkey": "${"ab".repeat(32)}",
   "ingest_invocation_id": 3,
@@ -91,7 +91,7 @@ test("a server's state is printed as the reference prints it", async () => {
   expect(await run("get-status", "--uri", server.uri.href)).toBe(expected);
 });
 
-test("arguments go to the server, and lists come back", async () => {
+test("passes arguments to the server and prints the lists that it returns", async () => {
   const at = ["--uri", server.uri.href];
   await run(...at, "set-peers", "igp://one:1/", "igp://two:2/");
   await run(...at, "set-pubkey-expiry-window", "100");
@@ -120,8 +120,8 @@ test("arguments go to the server, and lists come back", async () => {
   ]);
 });
 
-test("a refusal says why", async () => {
+test("includes the reason when the server rejects a request", async () => {
   const said = await run("--uri", server.uri.href, "--retry-seconds", "0", "new-keys");
   expect(said).toContain("the server is active");
-  expect(await run("get-status")).toContain("give --uri, or MC_URI");
+  expect(await run("get-status")).toContain("pass --uri or set MC_URI");
 });

@@ -22,12 +22,13 @@ interface RecordOptions extends ConnectionOptions {
   readonly includeRetired?: boolean;
 }
 
-/** Commands, options and output are the reference's (06 section 2.7.9). */
+/** Adds `mobilecoin fog-ingest-client`. Its commands, options and output match the reference (06 section 2.7.9). */
 export function addFogIngestClientCommands(program: Command, { terminal }: CommandContext): void {
-  // The reference's scripts name the server before the command, people rather behind it.
+  // Accept the server URI on either side of the subcommand: reference scripts put it before, and people tend to put it
+  // after.
   const tool = program
     .command("fog-ingest-client")
-    .description("steer a Fog ingest server: what it says comes as JSON")
+    .description("control a Fog ingest server and print its responses as JSON")
     .addOption(uriOption())
     .addOption(retryOption("-r, --retry-seconds <s>"))
     .addHelpText(
@@ -48,34 +49,38 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
     print(terminal, describeSummary(summary));
   };
 
-  add("get-status", "print what the server does, and its keys").action(
+  add("get-status", "print the server's status and public keys").action(
     (_: ConnectionOptions, command: Command) => summaryOf(command, (client) => client.status()),
   );
-  add("new-keys", "replace all keys of an idle server by new ones").action(
-    (_: ConnectionOptions, command: Command) => summaryOf(command, (client) => client.newKeys()),
+  add("new-keys", "replace all keys of an idle server").action((_: ConnectionOptions, command: Command) =>
+    summaryOf(command, (client) => client.newKeys()),
   );
-  add("set-peers", "replace the server's list of peers, which has to have the server itself")
-    .argument("[uris...]", "such as insecure-igp://ingest1:8090/")
+  add("set-peers", "replace the server's peer list, which must include the server itself")
+    .argument("[uris...]", "peer URIs, such as insecure-igp://ingest1:8090/")
     .action((uris: string[], _: ConnectionOptions, command: Command) =>
       summaryOf(command, (client) => client.setPeers(uris)),
     );
-  add("set-pubkey-expiry-window", "say for how many blocks reports are good; less only while idle")
+  add(
+    "set-pubkey-expiry-window",
+    "set how many blocks a report stays valid; the window can only be reduced while the server is idle",
+  )
     .addArgument(
       new VariableArgument("<blocks>", "number of blocks", "MC_PUBKEY_EXPIRY_WINDOW").argParser(parseBlocks),
     )
     .action((blocks: bigint, _: ConnectionOptions, command: Command) =>
       summaryOf(command, (client) => client.setPubkeyExpiryWindow(blocks)),
     );
-  add("activate", "have an idle server scan blocks; all of its peers have to answer").action(
+  add("activate", "start scanning blocks on an idle server; all of its peers must be reachable").action(
     (_: ConnectionOptions, command: Command) => summaryOf(command, (client) => client.activate()),
   );
-  add("retire", "end the reports for the server's key; once the last is over the server becomes idle").action(
-    (_: ConnectionOptions, command: Command) => summaryOf(command, (client) => client.retire()),
-  );
-  add("unretire", "take that back; a server that is idle already has to be activated").action(
+  add(
+    "retire",
+    "stop publishing reports for the server's key; the server becomes idle when the last report expires",
+  ).action((_: ConnectionOptions, command: Command) => summaryOf(command, (client) => client.retire()));
+  add("unretire", "undo retire; if the server is already idle, you must also activate it").action(
     (_: ConnectionOptions, command: Command) => summaryOf(command, (client) => client.unretire()),
   );
-  add("report-lost-ingress-key", "say that no server has a key any more; it cannot be taken back")
+  add("report-lost-ingress-key", "report that no server has this key anymore; this cannot be undone")
     .addOption(
       new Option("-k, --key <hex>", "the ingress public key, 64 hex digits")
         .env("MC_KEY")
@@ -85,7 +90,7 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
     .action(async ({ key }: { readonly key: Uint8Array }, command: Command) => {
       await steer(tool, command, (client) => client.reportLostIngressKey(key));
     });
-  add("get-missed-block-ranges", "print which blocks wallets were told to look through by themselves").action(
+  add("get-missed-block-ranges", "print the block ranges that wallets must scan themselves").action(
     async (_: ConnectionOptions, command: Command) => {
       const ranges = await steer(tool, command, (client) => client.missedBlockRanges());
       print(
@@ -94,23 +99,24 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
       );
     },
   );
-  add("sync-keys-from-remote", "give an idle server the ingress key of a peer")
-    .addArgument(new VariableArgument("<peer>", "such as insecure-igp://ingest1:8090/", "MC_PEER_URI"))
+  add("sync-keys-from-remote", "copy a peer's ingress key to an idle server")
+    .addArgument(
+      new VariableArgument("<peer>", "peer URI, such as insecure-igp://ingest1:8090/", "MC_PEER_URI"),
+    )
     .action((peer: string, _: ConnectionOptions, command: Command) =>
       summaryOf(command, (client) => client.syncKeysFromRemote(peer)),
     );
   add("get-ingress-public-key-records", "print the ingress keys of all servers")
     .addOption(
-      new Option(
-        "-s, --start-block-at-least <n>",
-        "only keys that are scanned with from this block on, or a later one",
-      )
+      new Option("-s, --start-block-at-least <n>", "list only keys whose start block is at least this index")
         .env("MC_START_BLOCK_AT_LEAST")
         .default(0n, "0")
         .argParser(parseBlockIndex),
     )
-    .addOption(new Option("-l, --include-lost", "also keys that were reported lost").env("MC_INCLUDE_LOST"))
-    .addOption(new Option("-r, --include-retired", "also retired keys").env("MC_INCLUDE_RETIRED"))
+    .addOption(
+      new Option("-l, --include-lost", "include keys that were reported lost").env("MC_INCLUDE_LOST"),
+    )
+    .addOption(new Option("include retired keys", "also retired keys").env("MC_INCLUDE_RETIRED"))
     .action(async (filter: RecordOptions, command: Command) => {
       const records = await steer(tool, command, (client) => client.ingressKeyRecords(filter));
       const described = records.map((record) =>
@@ -128,16 +134,19 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
 }
 
 function uriOption(): Option {
-  return new Option("--uri <uri>", "the server, such as insecure-fog-ingest://localhost:3226/").argParser(
-    uriOf("fogIngest"),
-  );
+  return new Option(
+    "--uri <uri>",
+    "URI of the ingest server, such as insecure-fog-ingest://localhost:3226/",
+  ).argParser(uriOf("fogIngest"));
 }
 
 function retryOption(flags: string): Option {
-  return new Option(flags, "for how long to try again what fails or is refused").argParser(parseSeconds);
+  return new Option(flags, "how long to retry failed or rejected requests, in seconds").argParser(
+    parseSeconds,
+  );
 }
 
-/** Calls the server that the options name, those of the tool or of the command. */
+/** Calls the server that is specified in the options of either the parent command or the subcommand. */
 async function steer<T>(
   tool: Command,
   command: Command,
@@ -145,15 +154,15 @@ async function steer<T>(
 ): Promise<T> {
   const { uri, retrySeconds = 10 }: ConnectionOptions = { ...command.opts(), ...tool.opts() };
   if (uri === undefined) {
-    throw new CliError("no ingest server is named", {
-      advice: "give --uri, or MC_URI: it looks like insecure-fog-ingest://localhost:3226/",
+    throw new CliError("no ingest server was specified", {
+      advice: "pass --uri or set MC_URI, for example to insecure-fog-ingest://localhost:3226/",
     });
   }
   using client = new IngestClient(uri, { retrySeconds });
   try {
     return await call(client);
   } catch (cause) {
-    throw new CliError(`the ingest server at ${uri} did not do it`, { cause });
+    throw new CliError(`the request to the ingest server at ${uri} failed`, { cause });
   }
 }
 
@@ -174,7 +183,7 @@ function describeSummary(summary: IngestSummary): Document {
   });
 }
 
-/** Names stand in the order of the alphabet, as in the reference's output. */
+/** Sorts the fields alphabetically to match the reference output. */
 function sorted(fields: Readonly<Record<string, Document>>): Document {
   return new Map(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -184,13 +193,13 @@ function hexOf(bytes: Uint8Array | undefined): string {
 }
 
 function parseKey(text: string): Uint8Array {
-  if (!/^[0-9a-fA-F]{64}$/.test(text)) throw new InvalidArgumentError("Give 64 hex digits.");
+  if (!/^[0-9a-fA-F]{64}$/.test(text)) throw new InvalidArgumentError("Expected 64 hex digits.");
   return hexToBytes(text);
 }
 
 function parseBlocks(text: string): bigint {
   if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n) {
-    throw new InvalidArgumentError("It is no number of blocks.");
+    throw new InvalidArgumentError("Expected a number of blocks.");
   }
   return BigInt(text);
 }

@@ -25,64 +25,69 @@ interface IngestServerOptions extends BlockSourceOptions, DatabaseOptions, Encla
   readonly peerCheckupPeriod: number;
   readonly watcherTimeout: number;
   readonly stateFile: string;
-  /** With underscores, as the reference has it. */
+  /** Spelled with underscores to match the reference flag. */
   readonly poll_interval_ms: number;
   readonly enclaveWorkers: number;
   readonly log: string;
 }
 
-/** Names of options and variables are the reference's (06 section 2.7.1). */
+/** Adds `mobilecoin fog-ingest-server`. Its option and variable names match the reference (06 section 2.7.1). */
 export function addFogIngestServerCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
   const command = program
     .command("fog-ingest-server")
     .description(
-      "find in an enclave whom each output is for, and store a record that only its recipient finds; begins when it is activated",
+      "run a Fog ingest server, whose enclave identifies each output's recipient and stores a record that only the recipient can find; idle until activated",
     )
     .addOption(
       required(
         "--local-node-id <host:port>",
-        "as peers name this server, in --peers too",
+        "address that peers use for this server, as listed in --peers",
         "MC_LOCAL_NODE_ID",
       ),
     )
     .addOption(
       required(
         "--client-listen-uri <uri>",
-        "where to listen for operators, who are not asked who they are",
+        "URI to listen on for operators (unauthenticated)",
         "MC_CLIENT_LISTEN_URI",
       ).argParser(uriOf("fogIngest")),
     )
     .addOption(
-      required("--peer-listen-uri <uri>", "where to listen for peers", "MC_PEER_LISTEN_URI").argParser(
+      required("--peer-listen-uri <uri>", "URI to listen on for peers", "MC_PEER_LISTEN_URI").argParser(
         uriOf("ingestPeer"),
       ),
     )
     .addOption(
       required(
         "--peers <uri...>",
-        "all servers of the cluster, this one included; with commas between, or repeated",
+        "all servers in the cluster, including this one; comma-separated or repeated",
         "MC_PEERS",
       ).argParser(collectPeers),
     )
     .addOption(
-      new Option("--admin-listen-uri <uri>", "where to listen for operators' tools; nowhere unless given")
+      new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
         .env("MC_ADMIN_LISTEN_URI")
         .argParser(uriOf("admin")),
     );
   addBlockSourceOptions(command)
     .addOption(
-      new Option("--fog-report-id <id>", "what users' addresses name the report by")
+      new Option("--fog-report-id <id>", "report id that appears in users' addresses")
         .env("MC_FOG_REPORT_ID")
         .default(""),
     )
     .addOption(
-      number("--user-capacity <n>", "outputs until the egress key is changed", "MC_USER_CAPACITY", 262_144),
+      number(
+        "--user-capacity <n>",
+        "number of outputs after which the egress key is rotated",
+        "MC_USER_CAPACITY",
+        262_144,
+      ),
     )
     .addOption(
       number(
         "--max-transactions <n>",
-        "outputs that the enclave gets at a time",
+        "maximum number of outputs per enclave call",
         "MC_MAX_TRANSACTIONS",
         100_000,
       ),
@@ -90,25 +95,42 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     .addOption(
       number(
         "--pubkey-expiry-window <n>",
-        "blocks for which a report is good",
+        "number of blocks for which a report stays valid",
         "MC_PUBKEY_EXPIRY_WINDOW",
         10,
       ),
     )
     .addOption(
-      seconds("--peer-checkup-period <s>", "between looks after peers", "MC_PEER_CHECKUP_PERIOD", 60),
+      seconds(
+        "seconds between peer health checks",
+        "between looks after peers",
+        "MC_PEER_CHECKUP_PERIOD",
+        60,
+      ),
     )
     .addOption(
-      seconds("--watcher-timeout <s>", "until the log tells of a late timestamp", "MC_WATCHER_TIMEOUT", 5),
+      seconds(
+        "--watcher-timeout <s>",
+        "seconds to wait for a block timestamp before logging a warning",
+        "MC_WATCHER_TIMEOUT",
+        5,
+      ),
     )
     .addOption(
-      new Option("--state-file <file>", "keeps the sealed ingress key, and what the server was doing")
+      new Option("--state-file <file>", "file that stores the sealed ingress key and the server's state")
         .env("MC_STATE_FILE")
         .default(userPath("~/.mc-fog-ingest-state"), "~/.mc-fog-ingest-state"),
     )
-    .addOption(number("--poll_interval_ms <ms>", "between looks for a new block", "MC_POLL_INTERVAL_MS", 250))
     .addOption(
-      new Option("--enclave-workers <n>", "threads for outputs besides the enclave's own")
+      number(
+        "--poll_interval_ms <ms>",
+        "milliseconds between checks for a new block",
+        "MC_POLL_INTERVAL_MS",
+        250,
+      ),
+    )
+    .addOption(
+      new Option("--enclave-workers <n>", "extra enclave threads for processing outputs")
         .default(0)
         .argParser(parseWholeNumber(0, 256)),
     )
@@ -182,7 +204,7 @@ async function run(options: IngestServerOptions, say: (line: string) => void): P
           signal: stop,
         }),
       );
-      say(`Fog ingest server ${localNodeId}: operators at ${server.clientUri.href} (Ctrl-C ends)`);
+      say(`Fog ingest server ${localNodeId}: operators at ${server.clientUri.href} (Ctrl-C to stop)`);
       return undefined;
     },
   });

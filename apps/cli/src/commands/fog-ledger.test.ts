@@ -14,7 +14,7 @@ const ROUTER = ["fog-ledger-router", "--client-listen-uri", "insecure-fog-ledger
 const STORE = ["key-image-store", "--client-listen-uri", "insecure-key-image-store://127.0.0.1:0/"];
 const SHARD = ["--shard-uris", "insecure-key-image-store://127.0.0.1:1/"];
 
-/** What a command says about why it does not start. */
+/** Runs a command and returns the error that prevents it from starting. */
 async function refusalOf(words: readonly string[]): Promise<string> {
   let said = "";
   const sink = new Writable({
@@ -37,17 +37,13 @@ async function refusalOf(words: readonly string[]): Promise<string> {
 test.each<[string, readonly string[], RegExp]>([
   ["a router without stores", [...ROUTER, ...LEDGER], /--shard-uris/],
   [
-    "another service's address",
+    "a URI for a different service",
     [...STORE, "--client-listen-uri", "insecure-fog-view://a/", ...LEDGER],
     /scheme/,
   ],
-  ["blocks that are none", [...STORE, ...LEDGER, "--sharding-strategy", "9-3"], /names no blocks/],
-  ["a map without room", [...STORE, ...LEDGER, "--omap-capacity", "0"], /whole number/],
-  [
-    "a secret that is none",
-    [...ROUTER, ...SHARD, ...LEDGER, "--client-auth-token-secret", "SECRET"],
-    /64 hex/,
-  ],
+  ["an empty block range", [...STORE, ...LEDGER, "--sharding-strategy", "9-3"], /names no blocks/],
+  ["a map capacity of zero", [...STORE, ...LEDGER, "--omap-capacity", "0"], /whole number/],
+  ["an invalid secret", [...ROUTER, ...SHARD, ...LEDGER, "--client-auth-token-secret", "SECRET"], /64 hex/],
 ])("refuses %s", async (_, words, reason) => {
   const refusal = await refusalOf(words);
   expect(refusal).toMatch(reason);

@@ -24,7 +24,7 @@ type LedgerOptions = RouterOrStoreOptions & BlockSourceOptions;
 
 interface MapOptions {
   readonly omapCapacity: number;
-  /** With underscores, as the reference has it. */
+  /** Spelled with underscores to match the reference flag. */
   readonly poll_interval_ms: number;
 }
 
@@ -36,12 +36,12 @@ interface RouterOptions extends LedgerOptions {
 const LOG_NAME = "mc_fog_ledger";
 const ENCLAVE = "--development-root attestation --seal-folder seal";
 
-/** `mobilecoin fog-ledger`: all of Fog's ledger services in one process (07 sections 2.8 to 2.10). */
+/** Adds `mobilecoin fog-ledger`, which runs all Fog ledger services in one process (07 sections 2.8 to 2.10). */
 export function addFogLedgerCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-ledger")
     .description(
-      "tell wallets which key images are spent, and give them outputs, proofs and blocks, in one process",
+      "run the Fog ledger services in one process: key image checks, outputs, membership proofs and blocks for wallets",
     );
   addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "fogLedger")
     .addHelpText(
@@ -68,20 +68,25 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
     );
 }
 
-/** `mobilecoin fog-ledger-router`: what wallets call, before key image stores of other processes (07 section 2.9.3). */
+/**
+ * Adds `mobilecoin fog-ledger-router`, which serves wallets from key image stores in other processes (07 section
+ * 2.9.3).
+ */
 export function addFogLedgerRouterCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-ledger-router")
-    .description("as fog-ledger, with key images in stores that are started with: mobilecoin key-image-store")
+    .description(
+      "run the Fog ledger services with key images in separate stores (see: mobilecoin key-image-store)",
+    )
     .addOption(
       required(
         "--shard-uris <list>",
-        "stores, with commas between; each tells its blocks unless it has all: insecure-key-image-store://host/?sharding_strategy=0-400000",
+        "comma-separated store URIs; add the block range if a store does not have all blocks: insecure-key-image-store://host/?sharding_strategy=0-400000",
         "MC_KEY_IMAGE_SHARD_URIS",
       ).argParser(collectList()),
     )
     .addOption(
-      new Option("--query-retries <n>", "how often a query is put to stores that do not answer it")
+      new Option("--query-retries <n>", "maximum number of attempts to query a store that does not respond")
         .default(3)
         .argParser(parseWholeNumber(1, MOST)),
     );
@@ -113,11 +118,11 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
     );
 }
 
-/** `mobilecoin key-image-store`: the key images of a range of blocks, for routers (07 section 2.9.2). */
+/** Adds `mobilecoin key-image-store`, which serves the key images of a block range to routers (07 section 2.9.2). */
 export function addKeyImageStoreCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("key-image-store")
-    .description("keep the key images of blocks, all or some, for: mobilecoin fog-ledger-router")
+    .description("store the key images of all blocks or a block range for mobilecoin fog-ledger-router")
     .addOption(shardingOption());
   addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "keyImageStore")
     .addHelpText(
@@ -149,13 +154,13 @@ export function addKeyImageStoreCommand(program: Command, { terminal }: CommandC
 function addMapOptions(command: Command): Command {
   return command
     .addOption(
-      new Option("--omap-capacity <n>", "key images that there is room for")
+      new Option("--omap-capacity <n>", "maximum number of key images in the oblivious map")
         .env("MC_OMAP_CAPACITY")
         .default(1_048_576)
         .argParser(parseWholeNumber(1, MOST)),
     )
     .addOption(
-      new Option("--poll_interval_ms <ms>", "until it is looked for new blocks again")
+      new Option("--poll_interval_ms <ms>", "milliseconds between checks for new blocks")
         .env("MC_POLL_INTERVAL_MS")
         .default(250)
         .argParser(parseWholeNumber(1, MOST)),

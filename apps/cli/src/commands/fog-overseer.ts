@@ -16,23 +16,20 @@ interface OverseerOptions extends DatabaseOptions {
   readonly log: string;
 }
 
-/** `mobilecoin fog-overseer`: keeps one ingest server of a cluster active (06 section 2.12). */
+/** Adds `mobilecoin fog-overseer`, which keeps one ingest server in a cluster active (06 section 2.12). */
 export function addFogOverseerCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-overseer")
     .description(
-      "see to it that one Fog ingest server of a cluster is active; does nothing until it is enabled: POST /enable",
+      "keep one Fog ingest server in a cluster active; does nothing until you enable it with POST /enable",
     )
     .addOption(
-      new Option(
-        "--overseer-listen-host <host>",
-        "where to listen for operators, who are not asked who they are",
-      )
+      new Option("--overseer-listen-host <host>", "address to listen on for operators (unauthenticated)")
         .env("MC_OVERSEER_LISTEN_HOST")
         .default("127.0.0.1"),
     )
     .addOption(
-      new Option("--overseer-listen-port <port>", "its port")
+      new Option("--overseer-listen-port <port>", "port to listen on for operators")
         .env("MC_OVERSEER_LISTEN_PORT")
         .default(4266)
         .argParser(parseWholeNumber(0, 65_535)),
@@ -40,7 +37,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
     .addOption(
       required(
         "--ingest-cluster-uris <uri...>",
-        "all servers of the cluster; with commas between, or repeated",
+        "all ingest servers in the cluster; comma-separated or repeated",
         "MC_INGEST_CLUSTER_URIS",
       ).argParser((text, before: readonly ServiceUri[] = []) => [
         ...before,
@@ -71,7 +68,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
           const overseer = keep(
             await startOverseer({ host, port, ingestClusterUris, database, logger, metrics }),
           );
-          printLine(terminal, `Fog overseer at ${overseer.url}, disabled (Ctrl-C ends)`);
+          printLine(terminal, `Fog overseer at ${overseer.url}, disabled (Ctrl-C to stop)`);
           return undefined;
         },
       });

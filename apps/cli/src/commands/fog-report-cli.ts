@@ -30,7 +30,7 @@ interface ReportCliOptions {
   readonly fogSpki?: string;
   readonly retrySeconds: number;
   readonly showExpiry?: boolean;
-  /** False with `--no-validate`. */
+  /** False if `--no-validate` is passed. */
   readonly validate: boolean;
   readonly identities?: string;
   readonly root?: string;
@@ -38,47 +38,54 @@ interface ReportCliOptions {
 
 const PAUSE_MS = 500;
 
-/** `mobilecoin fog-report-cli`: what a payment to an address would encrypt its hint to; options and output are the reference's. */
+/**
+ * Adds `mobilecoin fog-report-cli`, which prints the key that a payment to an address would encrypt its Fog hint to.
+ * Its options and output match the reference.
+ */
 export function addFogReportCliCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("fog-report-cli")
-    .description("ask a report server for the key that hints are encrypted to, and check it as senders do")
-    .addOption(required("--chain-id <id>", "name of the network", "MC_CHAIN_ID"))
+    .description("fetch the ingress key from a Fog report server and validate it as a sender would")
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
     .addOption(
-      new Option("-p, --public-address <file>", "address that is to be paid, a .pub file")
+      new Option("-p, --public-address <file>", ".pub file with the recipient's address")
         .env("MC_PUBLIC_ADDRESS")
         .conflicts(["fogUrl", "fogReportId", "fogSpki"]),
     )
     .addOption(
-      new Option("-u, --fog-url <uri>", "report server, where there is no address")
+      new Option("-u, --fog-url <uri>", "report server to query if no address is specified")
         .env("MC_FOG_URL")
         .argParser(uriOf("fogReport")),
     )
     .addOption(
-      new Option("-i, --fog-report-id <id>", "which of its reports (default: the one without id)").env(
+      new Option("-i, --fog-report-id <id>", "report to use (default: the report with an empty id)").env(
         "MC_FOG_REPORT_ID",
       ),
     )
     .addOption(
       new Option(
         "-s, --fog-spki <base64>",
-        "key that addresses vouch for: the root's SubjectPublicKeyInfo",
+        "Fog authority key that addresses sign, as the root's SubjectPublicKeyInfo",
       ).env("MC_FOG_SPKI"),
     )
     .addOption(
-      new Option("-r, --retry-seconds <s>", "how long to wait for a first report")
+      new Option("-r, --retry-seconds <s>", "how long to wait for the first report, in seconds")
         .env("MC_RETRY_SECONDS")
         .default(10)
         .argParser(parseSeconds),
     )
     .addOption(
-      new Option("-v, --show-expiry", "print JSON, with the block at which the key expires").env(
+      new Option("-v, --show-expiry", "print JSON that includes the block at which the key expires").env(
         "MC_SHOW_EXPIRY",
       ),
     )
-    .addOption(new Option("-n, --no-validate", "believe whatever the server says").env("MC_NO_VALIDATE"))
-    .option("--identities <file>", "ingest enclaves to trust: JSON")
-    .option("--root <file>", "root to trust in place of Intel's, PEM or DER: development only")
+    .addOption(
+      new Option("-n, --no-validate", "trust the server's response without validating it").env(
+        "MC_NO_VALIDATE",
+      ),
+    )
+    .option("--identities <file>", "JSON file of trusted ingest enclaves")
+    .option("--root <file>", "root certificate to trust instead of Intel's, in PEM or DER (development only)")
     .addHelpText(
       "after",
       examples(
@@ -93,11 +100,11 @@ async function show(options: ReportCliOptions, terminal: Terminal): Promise<void
   const address = addressOf(options);
   const url = address?.fogReportUrl ?? options.fogUrl?.href;
   if (url === undefined || url === "") {
-    throw new CliError("no report server is named", { advice: "give --public-address, or --fog-url" });
+    throw new CliError("no report server was specified", { advice: "pass --public-address or --fog-url" });
   }
   if (options.validate && address === undefined) {
-    throw new CliError("nobody vouches for the server's key", {
-      advice: "give --public-address or --fog-spki, or --no-validate to believe it",
+    throw new CliError("cannot validate the server's key without an address or a Fog authority", {
+      advice: "pass --public-address or --fog-spki, or skip validation with --no-validate",
     });
   }
   const list = await fetchReports(url, options);
@@ -105,7 +112,7 @@ async function show(options: ReportCliOptions, terminal: Terminal): Promise<void
     options.validate && address !== undefined
       ? await verified(address, list, options)
       : unverified(list, address?.fogReportId ?? options.fogReportId ?? "");
-  // Scripts take the key as it is, without a line end.
+  // Scripts use the output verbatim, so omit the trailing newline.
   terminal.out.write(
     options.showExpiry === true
       ? `{"pubkey":"${bytesToHex(key)}","pubkey_expiry":${expiry}}`
@@ -113,7 +120,7 @@ async function show(options: ReportCliOptions, terminal: Terminal): Promise<void
   );
 }
 
-/** The address in question, or one made up that has the same Fog. */
+/** Returns the specified address, or a random address that uses the specified Fog service. */
 function addressOf(options: ReportCliOptions): PublicAddress | undefined {
   const { publicAddress, fogUrl, fogSpki, fogReportId: reportId = "" } = options;
   if (publicAddress !== undefined) return readPubFile(publicAddress);
@@ -126,7 +133,7 @@ function readPubFile(file: string): PublicAddress {
   try {
     return parsePubFile(new Uint8Array(readFileSync(file)));
   } catch (cause) {
-    throw new CliError(`${file} cannot be read as an address`, { cause, advice: "give a .pub file" });
+    throw new CliError(`cannot read an address from ${file}`, { cause, advice: "pass a .pub file" });
   }
 }
 
@@ -141,15 +148,16 @@ async function fetchReports(
       (answer) => reportListCodec.decode(toBinary(ReportResponseSchema, answer)),
       (error: unknown) => {
         if (error instanceof ConnectError && error.code === Code.Unavailable) return undefined;
-        throw new CliError(`the report server at ${url} refuses`, { cause: error });
+        throw new CliError(`the report server at ${url} rejected the request`, { cause: error });
       },
     );
     if (list !== undefined && list.reports.length > 0) return list;
     if (performance.now() >= end) {
       throw new CliError(
-        list === undefined ? `the report server at ${url} does not answer` : `${url} has no report yet`,
+        list === undefined ? `the report server at ${url} is not responding` : `${url} has no report yet`,
         {
-          advice: "there is one as soon as an ingest server is active: mobilecoin fog-ingest-client activate",
+          advice:
+            "a report is published once an ingest server is active: mobilecoin fog-ingest-client activate",
         },
       );
     }
@@ -159,8 +167,8 @@ async function fetchReports(
 
 async function verified(address: PublicAddress, list: FogReportList, options: ReportCliOptions) {
   if (options.identities === undefined) {
-    throw new CliError("no enclave to trust was named", {
-      advice: "give --identities <file>, or --no-validate to believe whatever the server says",
+    throw new CliError("no trusted enclave identity was specified", {
+      advice: "pass --identities <file>, or skip validation with --no-validate",
     });
   }
   const resolver = new ReportResolver({
@@ -173,7 +181,7 @@ async function verified(address: PublicAddress, list: FogReportList, options: Re
     return { key: ingressPublicKey.encode(), expiry };
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
-    throw new CliError("senders would not use the key", { cause });
+    throw new CliError("the key failed validation, so senders would reject it", { cause });
   }
 }
 

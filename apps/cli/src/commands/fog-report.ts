@@ -13,18 +13,24 @@ interface ReportServerOptions extends ServerOptions, DatabaseOptions {
   readonly signingKey: string;
 }
 
-/** `mobilecoin fog-report-server`: tells senders whose key hints are encrypted to (07 section 2.3). */
+/** Adds `mobilecoin fog-report-server`, which publishes the key that senders encrypt Fog hints to (07 section 2.3). */
 export function addFogReportServerCommand(program: Command, { terminal }: CommandContext): void {
   const command = addServerOptions(program.command("fog-report-server"), "fogReport")
-    .description("tell senders, signed, which key the hints of payments to Fog's accounts are encrypted to")
+    .description("publish signed reports with the ingress key that senders encrypt Fog hints to")
     .addOption(
       required(
         "--signing-chain <file>",
-        "certificates in PEM: leaf, intermediates, the root that addresses vouch for",
+        "PEM certificate chain: the leaf, any intermediates, and the root that addresses sign",
         "MC_SIGNING_CHAIN",
       ),
     )
-    .addOption(required("--signing-key <file>", "the leaf's Ed25519 key: PKCS #8 in PEM", "MC_SIGNING_KEY"));
+    .addOption(
+      required(
+        "--signing-key <file>",
+        "Ed25519 key of the leaf certificate, as PKCS #8 PEM",
+        "MC_SIGNING_KEY",
+      ),
+    );
   addDatabaseOptions(command)
     .addHelpText(
       "after",
@@ -51,7 +57,7 @@ export function addFogReportServerCommand(program: Command, { terminal }: Comman
           const server = keep(
             await startReportServer({ listen, database, signer, chainId, logger, metrics, ...cors }),
           );
-          printLine(terminal, `Fog report server at ${server.uri.href} (Ctrl-C ends)`);
+          printLine(terminal, `Fog report server at ${server.uri.href} (Ctrl-C to stop)`);
         },
       });
     });

@@ -26,11 +26,13 @@ const LOG_NAME = "mc_fog_view";
 const DATABASE = "--database-url postgres://fog@localhost/recovery";
 const ENCLAVE = "--development-root attestation --seal-folder seal";
 
-/** `mobilecoin fog-view`: router and store in one process. */
+/** Adds `mobilecoin fog-view`, which runs the router and the store in one process. */
 export function addFogViewCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-view")
-    .description("let wallets find their outputs: Fog view in one process, with the records of all blocks");
+    .description(
+      "run the Fog view server, which lets wallets find their outputs (router and store for all blocks in one process)",
+    );
   addRouterOrStoreOptions(addRecordOptions(command), "fogView", "fogViewRouter")
     .addHelpText(
       "after",
@@ -52,15 +54,17 @@ export function addFogViewCommand(program: Command, { terminal }: CommandContext
     );
 }
 
-/** `mobilecoin fog-view-router`: what wallets call, before stores of other processes (06 section 2.17). */
+/** Adds `mobilecoin fog-view-router`, which serves wallets from stores in other processes (06 section 2.17). */
 export function addFogViewRouterCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-view-router")
-    .description("let wallets find their outputs, in stores that are started with: mobilecoin fog-view-store")
+    .description(
+      "run a Fog view router, which lets wallets find their outputs in separate stores (see: mobilecoin fog-view-store)",
+    )
     .addOption(
       required(
         "--shard-uris <list>",
-        "stores, with commas between; each tells its blocks unless it has all: insecure-fog-view-store://host/?sharding_strategy=0-400000",
+        "comma-separated store URIs; add the block range if a store does not have all blocks: insecure-fog-view-store://host/?sharding_strategy=0-400000",
         "MC_VIEW_SHARD_URIS",
       ).argParser(collectList()),
     );
@@ -86,11 +90,11 @@ export function addFogViewRouterCommand(program: Command, { terminal }: CommandC
     );
 }
 
-/** `mobilecoin fog-view-store`: the records of a range of blocks, for routers (06 section 2.14). */
+/** Adds `mobilecoin fog-view-store`, which serves the records of a block range to routers (06 section 2.14). */
 export function addFogViewStoreCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-view-store")
-    .description("keep the records of blocks, all or some, for: mobilecoin fog-view-router")
+    .description("store the records of all blocks or a block range for mobilecoin fog-view-router")
     .addOption(shardingOption());
   addRouterOrStoreOptions(addRecordOptions(command), "fogViewStore")
     .addHelpText(
@@ -122,11 +126,18 @@ export function addFogViewStoreCommand(program: Command, { terminal }: CommandCo
 function addRecordOptions(command: Command): Command {
   const number = numberOptions(1);
   return addDatabaseOptions(command)
-    .addOption(number("--omap-capacity <n>", "records that there is room for", "MC_OMAP_CAPACITY", 1_048_576))
+    .addOption(
+      number(
+        "--omap-capacity <n>",
+        "maximum number of records in the oblivious map",
+        "MC_OMAP_CAPACITY",
+        1_048_576,
+      ),
+    )
     .addOption(
       number(
         "--block-query-batch-size <n>",
-        "blocks read from the database at once",
+        "number of blocks to read per database query",
         "MC_BLOCK_QUERY_BATCH_SIZE",
         1000,
       ),
@@ -134,7 +145,7 @@ function addRecordOptions(command: Command): Command {
     .addOption(
       number(
         "--db-polling-interval-ms <ms>",
-        "until the database is looked at again",
+        "milliseconds between database polls",
         "MC_DB_POLLING_INTERVAL_MS",
         250,
       ),

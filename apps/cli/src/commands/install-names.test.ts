@@ -24,19 +24,19 @@ function run(command: string, ...words: readonly string[]) {
 const install = (...words: readonly string[]) =>
   run(process.execPath, main, "install-names", "--to", join(folder, "bin"), ...words);
 
-test("programs of the reference's names run this one, and leave others alone", () => {
-  expect(install()).toMatchObject({ status: 0, stdout: expect.stringContaining("programs are in") });
+test("installs launchers under the reference program names and leaves other files alone", () => {
+  expect(install()).toMatchObject({ status: 0, stdout: expect.stringContaining("launchers in") });
   expect(readdirSync(join(folder, "bin"))).toEqual(Object.keys(REFERENCE_PROGRAMS).sort());
   const decoder = join(folder, "bin", "mc-util-b58-decoder");
   expect(run(decoder, "no code")).toMatchObject({
     status: 1,
     stdout: expect.stringContaining("Failed decoding b58"),
-    stderr: "note: MC_SENTRY_DSN does nothing here: errors are reported to the log alone\n",
+    stderr: "note: MC_SENTRY_DSN has no effect: errors are only reported to the log\n",
   });
   writeFileSync(decoder, "somebody's");
   expect(install()).toMatchObject({
     status: 1,
-    stderr: expect.stringContaining("somebody else: mc-util-b58-decoder"),
+    stderr: expect.stringContaining("did not create: mc-util-b58-decoder"),
   });
   expect(install("--remove")).toMatchObject({ status: 0 });
   expect(readdirSync(join(folder, "bin"))).toEqual(["mc-util-b58-decoder"]);

@@ -7,7 +7,7 @@ import { REFERENCE_PROGRAMS } from "../reference/programs.ts";
 import { printLine, type Terminal } from "../terminal.ts";
 import { examples } from "./shared-options.ts";
 
-/** Stands in every file that the command makes, and tells it from those of others. */
+/** The marker in every file that this command creates, which distinguishes them from other files. */
 const MARK = "Made by: mobilecoin install-names";
 const IS_WINDOWS = process.platform === "win32";
 
@@ -16,23 +16,23 @@ interface InstallOptions {
   readonly remove: boolean;
 }
 
-/** `mobilecoin install-names`: small programs for scripts that call the reference's by name. */
+/** Adds `mobilecoin install-names`, which installs launchers for scripts that call the reference programs by name. */
 export function addInstallNamesCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("install-names")
     .description(
-      "put small programs into a folder that have the names of the reference's and run this one, for scripts that call those",
+      "install launchers that run this program under the names of the reference programs, for existing scripts",
     )
-    .argument("[names...]", "some of them, such as consensus-service (default: all)")
-    .requiredOption("--to <folder>", "the folder, such as /usr/local/bin; made where there is none")
-    .option("--remove", "take them away again", false)
+    .argument("[names...]", "programs to install, such as consensus-service (default: all)")
+    .requiredOption("--to <folder>", "target directory, such as /usr/local/bin; created if missing")
+    .option("--remove", "remove the launchers", false)
     .addHelpText(
       "after",
       `${examples(
         "mobilecoin install-names --to ~/.local/bin",
         "mobilecoin install-names --to ~/.local/bin --remove",
       )}
-Nothing is written over that the command did not make. Give it again when Node.js or this program has moved.
+This command only overwrites files that it created. Run it again after moving Node.js or this program.
 
 Names: ${Object.keys(REFERENCE_PROGRAMS).join(", ")}
 `,
@@ -43,8 +43,8 @@ Names: ${Object.keys(REFERENCE_PROGRAMS).join(", ")}
 function install(names: readonly string[], { to, remove }: InstallOptions, terminal: Terminal): void {
   const unknown = names.find((name) => !Object.hasOwn(REFERENCE_PROGRAMS, name));
   if (unknown !== undefined) {
-    throw new CliError(`the reference has no program "${unknown}"`, {
-      advice: "their names are told by: mobilecoin install-names --help",
+    throw new CliError(`unknown reference program "${unknown}"`, {
+      advice: "for the list of names, see: mobilecoin install-names --help",
       exitCode: 2,
     });
   }
@@ -57,13 +57,16 @@ function install(names: readonly string[], { to, remove }: InstallOptions, termi
   if (remove) {
     const own = found.filter((file) => !foreign.includes(file));
     for (const { path } of own) rmSync(path);
-    printLine(terminal, `${own.length} programs removed from ${to}.`);
+    printLine(terminal, `Removed ${own.length} launchers from ${to}.`);
     return;
   }
   if (foreign.length > 0) {
-    throw new CliError(`${to} has programs of somebody else: ${foreign.map(({ name }) => name).join(", ")}`, {
-      advice: "nothing was written: name another folder, or the programs that you want",
-    });
+    throw new CliError(
+      `${to} contains files that this command did not create: ${foreign.map(({ name }) => name).join(", ")}`,
+      {
+        advice: "nothing was written: choose another directory, or list only the programs that you need",
+      },
+    );
   }
   mkdirSync(to, { recursive: true });
   for (const { name, path } of files) {
@@ -72,21 +75,21 @@ function install(names: readonly string[], { to, remove }: InstallOptions, termi
   }
   printLine(
     terminal,
-    `${files.length} programs are in ${to}. Scripts find them where it comes first in PATH.`,
+    `Installed ${files.length} launchers in ${to}. Put it first in PATH so that scripts find them.`,
   );
 }
 
-/** Undefined where there is no such file. */
+/** Returns the file's contents, or undefined if it does not exist. */
 function contentOf(path: string): string | undefined {
   try {
     return readFileSync(path, "latin1");
   } catch (cause) {
     if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return undefined;
-    throw new CliError(`${path} cannot be looked into`, { cause, advice: "nothing was changed" });
+    throw new CliError(`cannot read ${path}`, { cause, advice: "nothing was changed" });
   }
 }
 
-/** Runs what runs now, from the installed package or from a clone, by this name. */
+/** Returns a script that runs the current program, whether installed or in a clone, under the specified name. */
 function launcher(name: string): string {
   const words = [process.execPath, realpathSync(process.argv[1] ?? ""), name];
   if (IS_WINDOWS) return `@rem ${MARK}\r\n@${words.map((word) => `"${word}"`).join(" ")} %*\r\n`;

@@ -16,7 +16,7 @@ import { printLine } from "../terminal.ts";
 import { adminOption } from "./server-options.ts";
 import { examples } from "./shared-options.ts";
 
-/** Those that S3 knows by name for files. */
+/** The canned ACLs that S3 supports for objects. */
 const ACCESS_LISTS = [
   "private",
   "public-read",
@@ -26,7 +26,10 @@ const ACCESS_LISTS = [
   "bucket-owner-read",
   "bucket-owner-full-control",
 ] as const;
-/** How long `--once` tries a store again that fails; without it, one that has answered is waited for. */
+/**
+ * How long `--once` retries a failing store. Without `--once`, a store that has responded before is retried
+ * indefinitely.
+ */
 const ONCE_PATIENCE_MS = 60_000;
 
 interface DistributionOptions {
@@ -41,38 +44,38 @@ interface DistributionOptions {
   readonly log: string;
 }
 
-/** `mobilecoin ledger-distribution`: publishes the blocks of a node's ledger as they come (03 section 2.8.2). */
+/** Adds `mobilecoin ledger-distribution`, which publishes a node's blocks as they are appended (03 section 2.8.2). */
 export function addLedgerDistributionCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("ledger-distribution"), {
     "--ledger-path": "MC_LEDGER_PATH",
     "--dest": "MC_DEST",
   })
-    .description("publish a ledger's blocks, as they come, to a folder or an S3-compatible store")
-    .requiredOption("--ledger-path <folder>", "the ledger; a node may be writing to it")
+    .description("continuously publish a ledger's blocks to a directory or an S3-compatible store")
+    .requiredOption("--ledger-path <folder>", "ledger directory; a node may be writing to it")
     .requiredOption(
       "--dest <archive>",
-      "a folder, or s3://bucket/prefix?region=…&endpoint=…; region and credentials are found as AWS's tools find them",
+      "directory or s3://bucket/prefix?region=…&endpoint=…; the region and credentials are resolved as in the AWS tools",
     )
     .addOption(
       new Option(
         "--acl <name>",
-        "access list for files in S3 (default: none, as new buckets take none; let a bucket policy say who may read)",
+        "canned ACL for S3 objects (default: none, because new buckets reject ACLs; grant read access with a bucket policy)",
       ).choices(ACCESS_LISTS),
     )
     .addOption(
       new Option(
         "--start-from <where>",
-        "zero: the origin; next: only blocks to come; last: as the state file says (default: after the last block published)",
+        "zero: the origin block; next: new blocks only; last: the position in the state file (default: after the last published block)",
       ).choices(["zero", "next", "last"]),
     )
-    .option("--state-file <file>", "keeps how far publishing got")
+    .option("--state-file <file>", "file that records publishing progress")
     .addOption(
-      new Option("--merge-buckets <sizes>", "sizes of merged files, in blocks, with commas between")
+      new Option("--merge-buckets <sizes>", "comma-separated sizes of the merged files, in blocks")
         .env("MC_MERGE_BUCKETS")
         .argParser(parseBuckets)
         .default(DEFAULT_MERGE_BUCKETS, DEFAULT_MERGE_BUCKETS.join()),
     )
-    .option("--once", "publish what is there and end", false)
+    .option("--once", "publish the existing blocks and exit", false)
     .addOption(adminOption("MC_DISTRIBUTION_ADMIN_LISTEN_URI"))
     .addOption(logOption())
     .addHelpText(
@@ -88,11 +91,11 @@ export function addLedgerDistributionCommand(program: Command, { terminal }: Com
 async function distribute(options: DistributionOptions, terminal: CommandContext["terminal"]): Promise<void> {
   const { startFrom, stateFile, acl, once } = options;
   if (startFrom === "last" && stateFile === undefined) {
-    throw new CliError("--start-from last needs --state-file", { exitCode: 2 });
+    throw new CliError("--start-from last requires --state-file", { exitCode: 2 });
   }
   const destination = archiveUrl(options.dest);
   if (acl !== undefined && !/^s3:/i.test(destination)) {
-    throw new CliError(`--acl is for files in S3, which ${options.dest} is not`, { exitCode: 2 });
+    throw new CliError(`--acl applies only to S3 destinations, got ${options.dest}`, { exitCode: 2 });
   }
   if (stateFile !== undefined) requireFreeOutput(stateFile, { isOwn: isStateFile });
   const logger = createLogger({ name: "mc_ledger_distribution", level: options.log });
@@ -117,9 +120,9 @@ async function distribute(options: DistributionOptions, terminal: CommandContext
     ...(stateFile === undefined ? {} : { stateFile }),
   });
   await using _admin = await listenForOperators(options, metrics, logger);
-  await interruptible("what was published stays; start again to go on", async (signal) => {
+  await interruptible("published blocks are kept; run the command again to resume", async (signal) => {
     if (!once) {
-      printLine(terminal, `Publishing ${options.ledgerPath} to ${options.dest} (Ctrl-C ends)`);
+      printLine(terminal, `Publishing ${options.ledgerPath} to ${options.dest} (Ctrl-C to stop)`);
       return publisher.run(signal);
     }
     const published = await publisher.publishNew(signal);
@@ -151,7 +154,7 @@ function isStateFile(content: Uint8Array): boolean {
 function parseBuckets(text: string): readonly bigint[] {
   const sizes = text.split(",").map((part) => part.trim());
   if (!sizes.every((size) => /^[0-9]{1,9}$/.test(size))) {
-    throw new InvalidArgumentError("give sizes in blocks with commas between, such as 100,1000,10000");
+    throw new InvalidArgumentError("expected comma-separated sizes in blocks, such as 100,1000,10000");
   }
   return sizes.map(BigInt);
 }

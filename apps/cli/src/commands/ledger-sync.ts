@@ -23,7 +23,9 @@ interface SyncOptions {
   readonly log: string;
 }
 
-/** `mobilecoin ledger-sync`: a verified copy of a network's ledger, kept in step (03 sections 2.11 and 2.12). */
+/**
+ * Adds `mobilecoin ledger-sync`, which keeps a verified copy of a network's ledger synced (03 sections 2.11 and 2.12).
+ */
 export function addLedgerSyncCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("ledger-sync"), {
     "--ledger-db": "MC_LEDGER_DB",
@@ -33,12 +35,9 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
     "--poll-interval": "MC_POLL_INTERVAL",
   })
     .description(
-      "follow a network into a ledger folder: nodes that make a quorum agree on the blocks, any archive gives their contents, and everything is verified",
+      "sync a local ledger with a network: accept blocks that a quorum of nodes agrees on, download them from any archive, and verify them",
     )
-    .requiredOption(
-      "--ledger-db <folder>",
-      "the ledger; made where there is none, gone on with where there is",
-    )
+    .requiredOption("--ledger-db <folder>", "ledger directory; created if missing, otherwise resumed")
     .requiredOption(
       "--peer <uri...>",
       "consensus node, such as mc://node1.example:443/; may be repeated",
@@ -46,15 +45,15 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
     )
     .requiredOption(
       "--tx-source-url <archive...>",
-      "archive with the contents of blocks (a folder, or an http:, https: or s3: URL); not trusted; may be repeated",
+      "untrusted archive to download blocks from (a directory, or an http:, https: or s3: URL); may be repeated",
       collectList(userPath),
     )
     .option(
       "--quorum-set <json>",
-      '{"threshold":n,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]} (default: all peers have to agree)',
+      '{"threshold":n,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]} (default: all peers must agree)',
     )
-    .option("--poll-interval <seconds>", "wait between polls while the ledger is in step", parseSeconds, 5)
-    .option("--once", "catch up with what there is and end", false)
+    .option("--poll-interval <seconds>", "seconds between polls once the ledger is synced", parseSeconds, 5)
+    .option("--once", "catch up with the network and exit", false)
     .addOption(logOption())
     .addHelpText(
       "after",
@@ -75,7 +74,7 @@ async function sync(options: SyncOptions, terminal: CommandContext["terminal"]):
   });
   await using store = LedgerStore.open(options.ledgerDb, { create: true });
   using progress = new Progress();
-  await interruptible("the blocks appended stay; run the same command again to go on", async (signal) => {
+  await interruptible("appended blocks are kept; run the same command again to resume", async (signal) => {
     const follow = {
       ...{ store, log, signal },
       ...{ network: sources.network, peers: sources.peers, archives: sources.archives },
@@ -93,13 +92,13 @@ async function sync(options: SyncOptions, terminal: CommandContext["terminal"]):
       const last = bytesToHex(store.latestBlock().id);
       printLine(
         terminal,
-        `${appended} blocks appended; the ledger has ${store.blockCount()}, the last is ${last}.`,
+        `${appended} blocks appended; the ledger has ${store.blockCount()}, and the last block id is ${last}.`,
       );
     } catch (cause) {
       signal.throwIfAborted();
-      throw new CliError("the ledger is not in step with the network", {
+      throw new CliError("could not sync the ledger with the network", {
         cause,
-        advice: `it has ${store.blockCount()} blocks, all verified; check the peers and archives that the log names, and run the same command again`,
+        advice: `the ledger has ${store.blockCount()} blocks, all verified; check the peers and archives named in the log, then run the same command again`,
       });
     }
   });

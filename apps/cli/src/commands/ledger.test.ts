@@ -11,7 +11,7 @@ import { describeFailure } from "../cli-error.ts";
 import { runWords } from "../program.ts";
 
 let folder: string;
-/** Names as people give them to folders. */
+/** A directory name with characters that are special in URLs. */
 const full = () => join(folder, "my archive #1 100%?");
 const gap = () => join(folder, "gap");
 
@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** What a command line says, or why it fails. */
+/** Runs a command and returns its output or its error message. */
 async function runLine(words: readonly string[]): Promise<string> {
   let out = "";
   const sink = new Writable({
@@ -47,7 +47,7 @@ async function runLine(words: readonly string[]): Promise<string> {
 
 const run = (...words: readonly string[]) => runLine(["ledger", ...words]);
 
-test("an archive is verified by its path and by its URL, whatever its name", async () => {
+test("verifies an archive by path and by URL, even if its name has special characters", async () => {
   const url = pathToFileURL(full()).href;
   for (const place of [full(), url, `file://${full()}`]) {
     expect(await run("verify", place)).toContain("Blocks 0 to 4 are valid");
@@ -56,13 +56,13 @@ test("an archive is verified by its path and by its URL, whatever its name", asy
 
 test.each([
   ["gap", /^error: blocks 2 to 3 are missing: .*gap\/ goes on with block 4/],
-  ["empty", /^error: .*empty holds neither a ledger nor an archive/],
-  ["typo", /^error: there is no file or folder .*typo/],
-])("verifying %s names what is missing", async (name, text) => {
+  ["empty", /^error: .*empty contains neither a ledger nor an archive/],
+  ["typo", /^error: no such file or directory: .*typo/],
+])("reports what is missing when verifying %s", async (name, text) => {
   expect(await run("verify", join(folder, name))).toMatch(text);
 });
 
-test("a gap ends an import, and a second archive fills it", async () => {
+test("stops an import at a gap, and fills the gap from a second archive", async () => {
   const made = join(folder, "made");
   expect(await run("import", made, gap())).toMatch(/stopped after 2 blocks\n.* blocks 2 to 3 are missing/);
   expect(await run("import", made, gap(), full())).toBe("3 blocks appended; the ledger has 5.\n");
@@ -70,7 +70,7 @@ test("a gap ends an import, and a second archive fills it", async () => {
   expect(await run("verify", made)).toContain("Blocks 0 to 4 are valid");
 });
 
-test("an import from nothing is refused and leaves nothing", async () => {
+test("rejects an import from a missing or empty archive without creating a ledger", async () => {
   expect(await run("import", join(folder, "none"), join(folder, "typo"))).toMatch(
     /there is no folder .*typo/,
   );
@@ -80,12 +80,12 @@ test("an import from nothing is refused and leaves nothing", async () => {
   expect(existsSync(join(folder, "none"))).toBe(false);
 });
 
-test("an empty ledger is no valid one", async () => {
+test("does not report an empty ledger as valid", async () => {
   await using _ = LedgerStore.open(join(folder, "fresh"), { create: true });
   expect(await run("verify", join(folder, "fresh"), "--json")).toMatch(/^error: there is no block to verify/);
 });
 
-test("an access list is for S3, and refused for a folder", async () => {
+test("rejects --acl for a directory destination", async () => {
   const words = [
     "--ledger-path",
     join(folder, "ledger"),
@@ -94,6 +94,6 @@ test("an access list is for S3, and refused for a folder", async () => {
     "--acl",
     "private",
   ];
-  expect(await runLine(["ledger-distribution", ...words])).toMatch(/^error: --acl is for files in S3/);
+  expect(await runLine(["ledger-distribution", ...words])).toMatch(/^error: --acl applies only to S3/);
   expect(existsSync(join(folder, "published"))).toBe(false);
 });

@@ -35,19 +35,19 @@ import {
   type SharedOptions,
 } from "./shared-options.ts";
 
-const GO_ON = "run the same command again to go on";
+const GO_ON = "run the same command again to resume";
 const MOST_THREADS = 256;
-/** How long a store that fails is tried again. */
+/** How long to retry a failing object store. */
 const STORE_PATIENCE_MS = 60_000;
 
-/** `mobilecoin ledger …` */
+/** Adds `mobilecoin ledger` and its subcommands. */
 export function addLedgerCommands(program: Command, context: CommandContext): void {
   const { terminal } = context;
   const ledger = program.command("ledger").description("verify, show, export and import ledgers");
 
   addJsonOption(addDataDirOption(ledger.command("verify [paths...]")))
     .description(
-      "verify a ledger folder, an archive (folder or URL), or archive files in chain order; names the first bad or missing block",
+      "verify a ledger directory, an archive (directory or URL), or archive files in chain order; reports the first invalid or missing block",
     )
     .addHelpText(
       "after",
@@ -61,13 +61,13 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     )
     .option(
       "--threads <n>",
-      "threads that verify a ledger folder (default: as many as there are processors)",
+      "number of threads for verifying a ledger directory (default: the number of cores)",
       parseWholeNumber(1, MOST_THREADS),
     )
     .action(async (paths: readonly string[], options: VerifyOptions) => {
       requireOnePlace(paths[0], options);
       using progress = new Progress();
-      const summary = await interruptible("run the same command to begin again", (signal) =>
+      const summary = await interruptible("run the same command to start over", (signal) =>
         verify(context, paths, options, signal, (line) => progress.show(line)),
       );
       progress.done();
@@ -81,14 +81,14 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       printLine(terminal, `  ${summary.txOuts} outputs, ${summary.keyImages} key images`);
       printLine(
         terminal,
-        `  ${summary.signatures} block signatures and ${summary.metadata} signed metadata hold`,
+        `  ${summary.signatures} block signatures and ${summary.metadata} metadata signatures are valid`,
       );
-      printLine(terminal, `  ${summary.rootElements} root elements agree with the recomputed tree`);
+      printLine(terminal, `  ${summary.rootElements} root elements match the recomputed Merkle tree`);
       printLine(terminal, `  last block id ${bytesToHex(summary.lastBlockId!)}`);
     });
 
   addJsonOption(addDataDirOption(ledger.command("show <block> [ledger]")))
-    .description('show a block, or "latest"')
+    .description('show a block by its index, or "latest"')
     .addHelpText(
       "after",
       examples("mobilecoin ledger show latest", "mobilecoin ledger show 3 path/to/ledger --json"),
@@ -107,11 +107,11 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
 
   addDataDirOption(ledger.command("export <archive> [ledger]"))
     .description(
-      "write a ledger's blocks to an archive, a folder or s3://bucket/prefix; goes on where an earlier export ended",
+      "export a ledger's blocks to an archive (a directory or s3://bucket/prefix), resuming any earlier export",
     )
     .option(
       "--merge-buckets <sizes>",
-      "sizes of merged files, in blocks, separated by commas",
+      "comma-separated sizes of the merged files, in blocks",
       "100,1000,10000",
     )
     .addHelpText("after", examples("mobilecoin ledger export ./archive"))
@@ -148,7 +148,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
   ledger
     .command("import <ledger> <archives...>")
     .description(
-      "append blocks from archive folders or URLs to a ledger, verifying each; goes on where the ledger ends",
+      "verify blocks from archive directories or URLs and append them after the ledger's last block",
     )
     .option("--blocks <n>", "stop when the ledger has this many blocks")
     .addHelpText(
@@ -162,7 +162,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       const blockCount = options.blocks === undefined ? undefined : readIndex(options.blocks);
       const fetcher = archiveFetcher(archives.map(archiveUrl));
       using progress = new Progress();
-      // Whoever mistypes an archive shall not find an empty ledger afterwards.
+      // Check the archives first, so that a typo does not leave an empty ledger behind.
       if (!isLedgerFolder(folder)) await interruptible(GO_ON, (signal) => requireOrigin(fetcher, signal));
       await using store = LedgerStore.open(folder, { create: true });
       const before = store.blockCount();
@@ -177,7 +177,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
         const count = store.blockCount();
         throw new CliError(`the import stopped after ${count - before} blocks`, {
           cause,
-          advice: `the ledger has ${count}, all verified; mend what is named or add another archive, and run the same command again`,
+          advice: `the ledger has ${count} blocks, all verified; fix the problem above or add another archive, then run the same command again`,
         });
       });
       progress.done();
@@ -187,32 +187,32 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
   ledger
     .command("convert <ledger> <folder>")
     .description(
-      "make a ledger of one that the reference's programs wrote, which stays as it is; end them first",
+      "create a ledger from one written by the reference programs, leaving the original unchanged; stop those programs first",
     )
     .addHelpText("after", examples("mobilecoin ledger convert /var/lib/consensus/ledger ./ledger"))
     .action(async (origin: string, folder: string) => {
-      printLine(terminal, `Converting ${origin}; of a long chain this takes minutes.`);
+      printLine(terminal, `Converting ${origin}. This takes several minutes for a long chain.`);
       const isMade = await interruptible(
-        "nothing was changed; run the same command to begin again",
+        "nothing was changed; run the same command to start over",
         (signal) => copyOriginLedger(folder, origin, { signal }),
       );
       if (!isMade) {
-        throw new CliError(`${folder} holds a ledger already`, {
-          advice: "name a folder that does not exist; nothing was changed",
+        throw new CliError(`${folder} already contains a ledger`, {
+          advice: "choose a directory that does not exist; nothing was changed",
         });
       }
       await using store = LedgerStore.open(folder, { readOnly: true });
       printLine(
         terminal,
-        `${folder} has all ${store.blockCount()} blocks; check them with: mobilecoin ledger verify ${folder}`,
+        `${folder} now has all ${store.blockCount()} blocks. Check them with: mobilecoin ledger verify ${folder}`,
       );
     });
 }
 
 function requireOnePlace(place: string | undefined, { dataDir }: SharedOptions): void {
   if (place === undefined || dataDir === undefined) return;
-  throw new CliError(`${place} and --data-dir ${dataDir} name two places to read from`, {
-    advice: "give one of them",
+  throw new CliError(`${place} and --data-dir ${dataDir} specify two different sources`, {
+    advice: "pass only one of them",
   });
 }
 
@@ -224,12 +224,12 @@ async function openLedger(
   return LedgerStore.open(folder ?? (await ownLedgerFolder(context, options)), { readOnly: true });
 }
 
-/** Of the local network. */
+/** Returns the ledger directory of the local network. */
 async function ownLedgerFolder(context: CommandContext, options: SharedOptions): Promise<string> {
   const dataDir = dataDirFor(context, options.dataDir);
   if (!hasNetworkPlan(dataDir)) {
     throw new CliError(`there is no ledger in ${dataDir}`, {
-      advice: "name a ledger folder, or make a local network with: mobilecoin devnet",
+      advice: "pass a ledger directory, or create a local network with: mobilecoin devnet",
     });
   }
   return newestLedgerFolder(dataDir);
@@ -246,8 +246,8 @@ async function blockAt(
     return store.blockData(which === "latest" ? store.latestBlock().index : readIndex(which));
   }
   if (which === "latest") {
-    throw new CliError("an archive does not say which block is its last", {
-      advice: "name the block by its index",
+    throw new CliError("an archive does not record its latest block", {
+      advice: "specify the block by its index",
     });
   }
   const data = await interruptible(GO_ON, (signal) =>
@@ -284,8 +284,8 @@ async function verify(
   if (first !== undefined && !isLedgerFolder(first)) {
     throw new CliError(
       existsSync(first)
-        ? `${first} holds neither a ledger nor an archive`
-        : `there is no file or folder ${first}`,
+        ? `${first} contains neither a ledger nor an archive`
+        : `no such file or directory: ${first}`,
       { advice: "check the path" },
     );
   }
@@ -296,7 +296,7 @@ async function verify(
   });
 }
 
-/** Rejects where there is no archive, or none that begins at the beginning. */
+/** Throws if the archives do not exist or do not start with the origin block. */
 async function requireOrigin(archives: ArchiveFetcher, signal: AbortSignal): Promise<void> {
   if ((await archives.block(0n, { signal })) === undefined) await archives.requireEnd(0n, { signal });
 }
@@ -305,7 +305,7 @@ function isLedgerFolder(path: string): boolean {
   return existsSync(join(path, "data.mdb"));
 }
 
-/** A URL, or a folder with the folders of an archive. */
+/** Returns whether a location is a URL or a directory with the layout of an archive. */
 function isArchive(place: string): boolean {
   if (!isAbsolute(place)) return true;
   const isFolder = statSync(place, { throwIfNoEntry: false })?.isDirectory() === true;
@@ -318,7 +318,9 @@ function isFile(path: string): boolean {
 
 function readIndex(text: string): bigint {
   if (!/^\d{1,20}$/.test(text.trim())) {
-    throw new CliError(`"${text}" is no number of blocks`, { advice: "give a whole number from 0 on" });
+    throw new CliError(`"${text}" is not a valid number of blocks`, {
+      advice: "expected a non-negative integer",
+    });
   }
   return BigInt(text);
 }

@@ -42,11 +42,13 @@ const ENVIRONMENT = {
   "--light-client-verifier-config": "MC_LIGHT_CLIENT_VERIFIER_CONFIG",
 };
 
-/** `mobilecoin light-client …`: believing blocks for the signatures of a quorum, without a ledger (03 section 2.15). */
+/**
+ * Adds `mobilecoin light-client`, which verifies blocks from a quorum's signatures, without a ledger (03 section 2.15).
+ */
 export function addLightClientCommands(program: Command, { terminal }: CommandContext): void {
   const lightClient = program
     .command("light-client")
-    .description("verify blocks and outputs by the signatures of a quorum of validators, without a ledger")
+    .description("verify blocks and outputs against the signatures of a validator quorum, without a ledger")
     .addHelpText(
       "after",
       examples(
@@ -64,20 +66,20 @@ export function addLightClientCommands(program: Command, { terminal }: CommandCo
 function addGenerateConfig(lightClient: Command, terminal: Terminal): void {
   addOverwriteOption(withEnvironment(lightClient.command("generate-config"), ENVIRONMENT))
     .description(
-      "ask nodes for their keys and write a configuration that trusts all of them together, from the last block on; compare the keys with those that the operators publish",
+      "fetch the nodes' keys and write a configuration that requires all of their signatures from the latest block on; compare the keys with those that the operators publish",
     )
     .requiredOption(
       "--node <uri...>",
       "consensus node, such as mc://node1.example:443/; may be repeated",
       collectList(),
     )
-    .option("--known-valid-block-id <hex...>", "id of a block that needs no signatures", parseBlockIds)
+    .option("--known-valid-block-id <hex...>", "id of a block to accept without signatures", parseBlockIds)
     .option(
       "--start-block <n>",
-      "first block that the nodes are trusted for (default: the last block there is)",
+      "first block for which the nodes are trusted (default: the latest block)",
       parseBlockIndex,
     )
-    .option("--out-file <file>", "where to write it; - is the terminal", outputPath, "-")
+    .option("--out-file <file>", "output file, or - for standard output", outputPath, "-")
     .addHelpText(
       "after",
       examples("mobilecoin light-client generate-config --node insecure-mc://localhost:3200/"),
@@ -109,17 +111,17 @@ type OutFileFormat = "archive-blocks-protobuf" | "json-block-data-bytes-array";
 
 function addFetchBlocks(lightClient: Command, terminal: Terminal): void {
   const command = addOverwriteOption(withEnvironment(lightClient.command("fetch-blocks"), ENVIRONMENT))
-    .description("write one block, as each of several archives has it, to a file")
-    .requiredOption("--out-file <file>", "where to write them; - is the terminal", outputPath)
+    .description("fetch one block from each of several archives and write the copies to a file")
+    .requiredOption("--out-file <file>", "output file, or - for standard output", outputPath)
     .addOption(
-      new Option("--out-file-format <format>", "protobuf, or a JSON list of lists of bytes")
+      new Option("--out-file-format <format>", "protobuf, or a JSON array of byte arrays")
         .env("MC_OUT_FILE_FORMAT")
         .choices(["archive-blocks-protobuf", "json-block-data-bytes-array"] satisfies OutFileFormat[])
         .makeOptionMandatory(),
     )
     .option(
       "--light-client-verifier-config <file>",
-      "validators; write nothing unless their signatures suffice",
+      "trusted validators; write the file only if their signatures verify the block",
     );
   addBlockOptions(command)
     .addHelpText(
@@ -153,13 +155,16 @@ function addFetchBlocks(lightClient: Command, terminal: Terminal): void {
         const verified = verifier === undefined ? "not verified against validators" : "verified";
         printLine(
           terminal,
-          `Block ${options.blockIndex} of ${list.length} archives written to ${outFile}, ${verified}.`,
+          `Block ${options.blockIndex} from ${list.length} archives written to ${outFile}, ${verified}.`,
         );
       },
     );
 }
 
-/** Whether a file holds one block as several archives have it; a file of an archive holds several blocks, or one alone. */
+/**
+ * Returns whether a file contains copies of one block. Archive files differ: they contain a range of blocks or a bare
+ * block.
+ */
 function isFetchedBlock(content: Uint8Array): boolean {
   const isJson = content[0] === "[".charCodeAt(0);
   const blocks: readonly BlockData[] = isJson
@@ -171,7 +176,7 @@ function isFetchedBlock(content: Uint8Array): boolean {
 function addVerifyBlock(lightClient: Command, terminal: Terminal): void {
   addVerifierOptions(
     withEnvironment(lightClient.command("verify-block"), ENVIRONMENT).description(
-      "verify that a quorum of validators signed for a block and that its contents are its own",
+      "verify that a quorum of validators signed a block and that the contents match its header",
     ),
   ).action(async (options: SourceOptions) => {
     const { data, signers } = await fetchAndVerify(options, terminal);
@@ -184,7 +189,7 @@ function addVerifyBlock(lightClient: Command, terminal: Terminal): void {
     );
     printLine(
       terminal,
-      `  signed for by ${signers.length === 0 ? "nobody: its id is known" : signers.join(", ")}`,
+      `  signed by ${signers.length === 0 ? "no validator: its id is configured as valid" : signers.join(", ")}`,
     );
   });
 }
@@ -192,25 +197,25 @@ function addVerifyBlock(lightClient: Command, terminal: Terminal): void {
 function addVerifyTxOut(lightClient: Command, terminal: Terminal): void {
   addVerifierOptions(
     withEnvironment(lightClient.command("verify-tx-out"), ENVIRONMENT)
-      .description("verify that an output stands in a block that a quorum of validators signed for")
+      .description("verify that an output is in a block signed by a quorum of validators")
       .requiredOption("--public-key <hex>", "public key of the output, 64 hex digits", parseKey),
   ).action(async (options: SourceOptions & { readonly publicKey: Uint8Array }) => {
     const { data, signers, verifier, blocks } = await fetchAndVerify(options, terminal);
     const wanted = bytesToHex(options.publicKey);
     const txOut = data.contents.outputs.find(({ publicKey }) => bytesToHex(publicKey) === wanted);
     if (txOut === undefined) {
-      throw new CliError(`block ${data.block.index} is valid, but holds no output with this public key`, {
-        advice: "check the key and the block index: an output stands in one block only",
+      throw new CliError(`block ${data.block.index} is valid, but contains no output with this public key`, {
+        advice: "check the key and the block index: each output appears in exactly one block",
       });
     }
     verifier.verifyTxOutsInBlock([txOut], data.block, data.contents, metadataOf(blocks));
     if (options.json) return printJson(terminal, { ...describe(data), signers, txOut: describeTxOut(txOut) });
-    printLine(terminal, `The output stands in block ${data.block.index}, which is valid.`);
+    printLine(terminal, `The output is in block ${data.block.index}, which is valid.`);
     for (const [name, value] of Object.entries(describeTxOut(txOut)))
       printLine(terminal, `  ${name} ${value}`);
     printLine(
       terminal,
-      `  signed for by ${signers.length === 0 ? "nobody: its id is known" : signers.join(", ")}`,
+      `  signed by ${signers.length === 0 ? "no validator: its id is configured as valid" : signers.join(", ")}`,
     );
   });
 }
@@ -231,17 +236,24 @@ function addRelay(lightClient: Command, terminal: Terminal): void {
     "--verifier-config": "MC_VERIFIER_CONFIG",
   })
     .description(
-      "print each block in which tokens were burnt, with the signatures that prove it, as a line of JSON: for bridges to other chains",
+      "for cross-chain bridges: print each block that burns tokens as a line of JSON, with the signatures that prove it",
     )
-    .option("--ledger-db <folder>", "the ledger; another program may be appending to it", "/tmp/ledgerdb")
-    .requiredOption("--watcher-db <folder>", "that of: mobilecoin watcher serve --store-block-data")
+    .option(
+      "--ledger-db <folder>",
+      "ledger directory; another process may be appending to it",
+      "/tmp/ledgerdb",
+    )
+    .requiredOption(
+      "--watcher-db <folder>",
+      "database written by: mobilecoin watcher serve --store-block-data",
+    )
     .addOption(
-      new Option("--start-block-index <n>", "first block to look at")
+      new Option("first block to scan", "first block to look at")
         .env("MC_START_BLOCK_INDEX")
         .default(1n, "1")
         .argParser(parseBlockIndex),
     )
-    .requiredOption("--verifier-config <file>", "the trusted validators, as generate-config writes them")
+    .requiredOption("--verifier-config <file>", "trusted validators, as written by generate-config")
     .addOption(adminOption())
     .addOption(logOption())
     .addHelpText(
@@ -283,7 +295,7 @@ function addRelay(lightClient: Command, terminal: Terminal): void {
     });
 }
 
-/** Bytes in base64, as protobuf's JSON has them. */
+/** Formats a relayed block for JSON output. Messages are base64-encoded, as in protobuf JSON. */
 function describeRelayed({ index, id, burnt, metadata }: RelayedBlock): object {
   const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString("base64");
   return {
@@ -294,7 +306,7 @@ function describeRelayed({ index, id, burnt, metadata }: RelayedBlock): object {
   };
 }
 
-/** A file, or `-`. */
+/** Parses an output path, or `-` for standard output. */
 function outputPath(text: string): string {
   return text === "-" ? text : userPath(text);
 }
@@ -304,7 +316,7 @@ function addBlockOptions(command: Command): Command {
     .requiredOption("--block-index <n>", "index of the block", parseBlockIndex)
     .requiredOption(
       "--tx-source-url <archive...>",
-      "archive (a folder, or an http:, https: or s3: URL); each node signs in its own; may be repeated",
+      "archive (a directory, or an http:, https: or s3: URL); each node's signature is in its own archive; may be repeated",
       collectList(userPath),
     );
 }
@@ -314,7 +326,7 @@ function addVerifierOptions(command: Command): Command {
     addBlockOptions(
       command.requiredOption(
         "--light-client-verifier-config <file>",
-        "the trusted validators, as generate-config writes them",
+        "trusted validators, as written by generate-config",
       ),
     ),
   ).addHelpText(
@@ -343,7 +355,7 @@ function describeTxOut({ publicKey, targetKey, maskedAmount }: TxOut): Readonly<
 }
 
 function parseKey(text: string): Uint8Array {
-  if (!/^[0-9a-f]{64}$/i.test(text)) throw new InvalidArgumentError("Give 64 hex digits.");
+  if (!/^[0-9a-f]{64}$/i.test(text)) throw new InvalidArgumentError("Expected 64 hex digits.");
   return hexToBytes(text);
 }
 

@@ -118,7 +118,7 @@ beforeEach(() => {
 });
 
 describe("mobilecoin mint-client", () => {
-  it("generate-and-submit-mint-tx mints to an address, signed by several", async () => {
+  it("generate-and-submit-mint-tx mints to an address with multiple signers", async () => {
     const keys = [signingKey(1), signingKey(2)];
     const out = await run("generate-and-submit-mint-tx", ...atNode, ...mint, "--signing-key", ...keys);
     const [transaction] = proposed;
@@ -137,7 +137,7 @@ describe("mobilecoin mint-client", () => {
     expect(closed).toBe(1);
   });
 
-  it("generate-and-submit-mint-config-tx takes its request from a file", async () => {
+  it("generate-and-submit-mint-config-tx reads its request from a file", async () => {
     const file = configFile({ tombstone_block: 150, nonce: "cd".repeat(64) });
     await run(
       "generate-and-submit-mint-config-tx",
@@ -152,7 +152,7 @@ describe("mobilecoin mint-client", () => {
     ]);
   });
 
-  it("takes a tombstone block of 0 for none", async () => {
+  it("treats a tombstone block of 0 as unset", async () => {
     const file = configFile({ tombstone_block: 0 });
     await run(
       "generate-and-submit-mint-config-tx",
@@ -165,7 +165,7 @@ describe("mobilecoin mint-client", () => {
     expect(proposed).toMatchObject([{ tx: { prefix: { tombstoneBlock: LAST_BLOCK + 20159n } } }]);
   });
 
-  it("takes an empty nonce for none, and what options say over what a file says", async () => {
+  it("treats an empty nonce as unset, and lets options override the file", async () => {
     const words = ["hash-mint-config-tx", "--mint-config-tx-file"];
     const drawn = await run(...words, configFile({ tombstone_block: 150, nonce: "" }));
     expect(drawn).toMatch(/^Nonce: [0-9a-f]{128}\n/);
@@ -177,7 +177,7 @@ describe("mobilecoin mint-client", () => {
     );
   });
 
-  it("takes keys and signatures with commas between, and bare signatures in PEM of any label", async () => {
+  it("accepts comma-separated keys and signatures, and bare PEM signatures with any label", async () => {
     const made = path("listed.json");
     const keys = [signingKey(1), write("key,2.pem", readFileSync(signingKey(2), "utf8"))];
     const generate = ["generate-mint-tx", ...mint, "--tombstone", "500", "--out", made];
@@ -191,7 +191,7 @@ describe("mobilecoin mint-client", () => {
     await run("check-sig", "--tx-file", made, "--public-key", ...publicKeys);
   });
 
-  it("finds in the environment what it is not told", async () => {
+  it("reads missing options from the environment", async () => {
     const [a, b] = [path("a-env.json"), path("b-env.json")];
     vi.stubEnv("MC_CONSENSUS_URI", NODE);
     vi.stubEnv("MC_CHAIN_ID", "local");
@@ -209,7 +209,7 @@ describe("mobilecoin mint-client", () => {
     ]);
   });
 
-  it("goes from hand to hand: generate, sign apart, submit together", async () => {
+  it("generates a transaction, signs it separately, and submits the merged signatures", async () => {
     const [a, b] = [path("a.json"), path("b.json")];
     const generated = await run(
       "generate-mint-tx",
@@ -241,7 +241,7 @@ describe("mobilecoin mint-client", () => {
     }
   });
 
-  it("generate-mint-config-tx takes its tombstone block from a node where it is told to", async () => {
+  it("generate-mint-config-tx gets its tombstone block from a node on request", async () => {
     const words = ["generate-mint-config-tx", "--mint-config-tx-file", configFile(), "--out", path("c.json")];
     await expect(run(...words)).rejects.toMatchObject({ code: "MissingTombstone" });
     await run(...words, "--tombstone-from-node", NODE);
@@ -251,7 +251,7 @@ describe("mobilecoin mint-client", () => {
     });
   });
 
-  it("hash-… prints the hash of what would be made, and asks no node for a tombstone block", async () => {
+  it("hash-… prints the transaction hash without querying a node for a tombstone block", async () => {
     const nonce = "ab".repeat(64);
     const generated = [...mint, "--nonce", nonce, "--tombstone", "500"];
     await run("generate-mint-tx", ...generated, "--out", path("d.json"));
@@ -293,7 +293,7 @@ describe("mobilecoin mint-client", () => {
     expect(verifyGovernorsSignature(governors, governorsSignature!, DEFAULT_MINTING_TRUST_ROOT)).toBe(true);
   });
 
-  it("sign-governors writes back the file it read, and over nothing else that it did not make", async () => {
+  it("sign-governors updates its input file and does not overwrite unrelated files", async () => {
     const content = (fee: number) =>
       JSON.stringify({
         tokens: [
@@ -310,14 +310,14 @@ describe("mobilecoin mint-client", () => {
     const copy = path("copy.json");
     await sign(copy);
     await sign(copy);
-    await expect(sign(key)).rejects.toThrow(/this command reads/);
+    await expect(sign(key)).rejects.toThrow(/is an input of this command/);
     expect(readFileSync(key, "utf8")).toContain("PRIVATE KEY");
     const other = write("other.json", content(2048));
-    await expect(sign(other)).rejects.toThrow(/something else/);
+    await expect(sign(other)).rejects.toThrow(/is not earlier output/);
     expect(readFileSync(other, "utf8")).toBe(content(2048));
   });
 
-  it("generate-mint-tx replaces its earlier results, and no signature that others made", async () => {
+  it("generate-mint-tx replaces its earlier output but preserves other signers' signatures", async () => {
     const out = path("collected.json");
     const generate = (...more: readonly string[]) =>
       run("generate-mint-tx", ...mint, "--tombstone", "500", "--out", out, ...more);
@@ -327,14 +327,14 @@ describe("mobilecoin mint-client", () => {
     await run("sign", "--tx-file", out, "--signing-key", signingKey(2));
     const collected = readFileSync(out, "utf8");
     for (const more of [[], ["--signing-key", signingKey(1)]]) {
-      await expect(generate(...more)).rejects.toThrow(/something else/);
+      await expect(generate(...more)).rejects.toThrow(/is not earlier output/);
     }
     expect(readFileSync(out, "utf8")).toBe(collected);
 
     const signed = write("signed-by-others.json", collected);
     await generate("--overwrite");
     const again = ["sign", "--tx-file", out, "--out", signed, "--signing-key", signingKey(1)];
-    await expect(run(...again)).rejects.toThrow(/something else/);
+    await expect(run(...again)).rejects.toThrow(/is not earlier output/);
     await expect(run(...again.slice(0, 4), out, "--signing-key", signingKey(1))).resolves.toContain("has 1");
   });
 
@@ -362,7 +362,7 @@ describe("mobilecoin mint-client", () => {
     expect(shown.signatures[0]).toMatch(/^[0-9a-f]{128}$/);
   });
 
-  it("check-sig tells who has signed, and fails unless all have", async () => {
+  it("check-sig reports which keys have signed, and fails unless all have", async () => {
     const file = path("f.json");
     await run(
       "generate-mint-tx",
@@ -381,14 +381,14 @@ describe("mobilecoin mint-client", () => {
       `signed by ${one}\nsigned by ${two}\n`,
     );
     expect(await run("check-sig", "--tx-file", file, "--public-key", one!)).toContain(
-      "by none of these keys: ",
+      "signature from an unknown key: ",
     );
     await expect(run("check-sig", "--tx-file", file, "--public-key", three!, one!)).rejects.toThrow(
       "1 of 2 keys have not signed",
     );
   });
 
-  it("exits with the number of the node's refusal, and says what to do", async () => {
+  it("exits with the node's result code and suggests a fix", async () => {
     answer = { kind: "refused", blockCount: 1n, code: 10, reason: "NoGovernors", detail: 1n };
     const words = ["generate-and-submit-mint-tx", ...atNode, ...mint, "--signing-key", signingKey(1)];
     await expect(run(...words)).rejects.toMatchObject({
@@ -410,7 +410,7 @@ describe("mobilecoin mint-client", () => {
     }
   });
 
-  it("submits nothing that nobody has signed, and no two transactions as one", async () => {
+  it("does not submit an unsigned transaction or merge different transactions", async () => {
     await expect(run("generate-and-submit-mint-tx", ...atNode, ...mint)).rejects.toMatchObject({
       code: "MissingSignature",
     });
@@ -430,11 +430,13 @@ describe("mobilecoin mint-client", () => {
     await expect(run("submit-mint-tx", ...atNode, "--tx-file", a, b)).rejects.toMatchObject({
       code: "DifferentTransactions",
     });
-    await expect(run("submit-mint-config-tx", ...atNode, "--tx-file", a)).rejects.toThrow("holds a mintTx");
+    await expect(run("submit-mint-config-tx", ...atNode, "--tx-file", a)).rejects.toThrow(
+      "contains a mintTx",
+    );
     expect(proposed).toEqual([]);
   });
 
-  it("mints to a recipient with Fog, with a hint for the enclave that is named", async () => {
+  it("mints to a Fog recipient with a hint for the specified enclave", async () => {
     const fog = await MemoryReports.create();
     const ingressKey = Scalar.fromBigInt(7n);
     fog.reports = [await fog.reportOf(Point.multiplyBase(ingressKey).encode(), 90n)];
@@ -456,12 +458,12 @@ describe("mobilecoin mint-client", () => {
     const other = simulatedSigStruct({ mrEnclave: new Uint8Array(32), productId: 9, securityVersion: 1 });
     await expect(run(...words, "--fog-ingest-enclave-css", write("other.css", other))).rejects.toMatchObject({
       name: "CliError",
-      message: "there is no Fog key for the recipient",
+      message: "cannot get a Fog ingress key for the recipient",
     });
     expect(proposed).toHaveLength(1);
   });
 
-  it("refuses recipients it cannot mint to", async () => {
+  it("rejects recipients that it cannot mint to", async () => {
     const fog = {
       ...address,
       fogReportUrl: "fog://fog.example",
@@ -483,19 +485,23 @@ describe("mobilecoin mint-client", () => {
       name: "CliError",
       message: expect.stringContaining("uses Fog"),
     });
-    await expect(run(...words, "--recipient", recipient.slice(1))).rejects.toThrow("no valid address code");
+    await expect(run(...words, "--recipient", recipient.slice(1))).rejects.toThrow(
+      "not a valid address code",
+    );
     expect(proposed).toEqual([]);
   });
 
-  it("refuses files and keys that are none, naming them", async () => {
+  it("rejects invalid files and keys by name", async () => {
     const bad = write("bad.pem", "no key");
     const words = ["generate-mint-tx", ...mint, "--tombstone", "5", "--out", path("i.json")];
-    await expect(run(...words, "--signing-key", bad)).rejects.toThrow(`${bad} holds no Ed25519 private key`);
+    await expect(run(...words, "--signing-key", bad)).rejects.toThrow(
+      `${bad} does not contain an Ed25519 private key`,
+    );
     await expect(run(...words, "--signing-key", path("missing.pem"))).rejects.toThrow("cannot be read");
-    await expect(run(...words, "--signature", bad)).rejects.toThrow(`${bad} cannot be used`);
-    await expect(run("dump", "--tx-file", bad)).rejects.toThrow(`${bad} cannot be used`);
+    await expect(run(...words, "--signature", bad)).rejects.toThrow(`cannot parse ${bad}`);
+    await expect(run("dump", "--tx-file", bad)).rejects.toThrow(`cannot parse ${bad}`);
     await expect(run("check-sig", "--tx-file", path("a.json"), "--public-key", bad)).rejects.toThrow(
-      "no Ed25519 public key",
+      "not an Ed25519 public key",
     );
     await expect(run("dump")).rejects.toMatchObject({
       exitCode: 1,

@@ -39,22 +39,22 @@ const ENVIRONMENT = {
   "--public-key": "MC_MINTING_PUBLIC_KEY",
 };
 
-/** Where a command has another name for an option's variable than the others. */
+/** Per-subcommand overrides of the environment variable names. */
 const OWN_VARIABLES: Readonly<Record<string, object>> = {
   "submit-mint-config-tx": { "--tx-file": "MC_MINTING_CONFIG_TX_FILES" },
   "submit-mint-tx": { "--tx-file": "MC_MINTING_TX_FILES" },
   "sign-governors": { "--signing-key": "MC_MINTING_SIGNING_KEY" },
   "check-sig": { "--signature": "MC_MINTING_SIGNATURE", "--hash": "MC_MINTING_HASH" },
-  // It changes the file that it signs, wherever others were generated to.
+  // `sign` updates its input file by default, regardless of the output variable for generated files.
   sign: { "--out": undefined },
 };
 
-/** `mobilecoin mint-client …`: who may mint, and minting (04 section 2.16). */
+/** Adds `mobilecoin mint-client`, which configures minters and mints tokens (04 section 2.16). */
 export function addMintClientCommands(program: Command, { terminal }: CommandContext, open?: OpenNode): void {
   const load = async () => new (await import("../mint/mint-tool.ts")).MintTool(terminal, open);
   const mint = program
     .command("mint-client")
-    .description("make, sign and submit mint transactions and mint configurations; sign governors")
+    .description("create, sign and submit mint transactions and mint configurations, and sign governor lists")
     .addHelpText(
       "after",
       examples(
@@ -67,7 +67,7 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
     withEnvironment(mint.command(name), { ...ENVIRONMENT, ...OWN_VARIABLES[name] });
 
   withNode(withSigning(withConfigFile(add("generate-and-submit-mint-config-tx"))))
-    .description("replace a token's mint configurations: make the transaction, sign it, give it to a node")
+    .description("create, sign and submit a transaction that replaces a token's mint configurations")
     .action(async (options: ConfigOptions & SigningOptions & NodeOptions) => {
       const tool = await load();
       await tool.generateAndSubmit(tool.configRequest(options), options);
@@ -81,18 +81,18 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
     });
 
   withConfigFile(add("hash-mint-config-tx"))
-    .description("print the nonce and the hash of a mint configuration, to be signed elsewhere")
+    .description("print the nonce and hash of a mint configuration for external signing")
     .action(async (options: ConfigOptions) => {
       const tool = await load();
       tool.printHash(tool.configRequest(options).make());
     });
 
   withNode(withTxFiles(add("submit-mint-config-tx")))
-    .description("give a mint configuration transaction to a node; signatures of several files come together")
+    .description("submit a mint configuration transaction, merging the signatures from all files")
     .action(async (options: SubmitOptions) => (await load()).submitFiles(options, "mintConfigTx"));
 
   withNode(withSigning(withFog(withMint(add("generate-and-submit-mint-tx")))))
-    .description("mint: make the transaction, sign it, give it to a node")
+    .description("create, sign and submit a mint transaction")
     .action(async (options: MintOptions & SigningOptions & NodeOptions) => {
       const tool = await load();
       await tool.generateAndSubmit(await tool.mintRequest(options), options);
@@ -106,33 +106,33 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
     });
 
   withMint(add("hash-mint-tx"))
-    .description("print the nonce and the hash of a mint transaction, to be signed elsewhere")
+    .description("print the nonce and hash of a mint transaction for external signing")
     .action(async (options: MintOptions) => {
       const tool = await load();
       tool.printHash((await tool.mintRequest(options)).make());
     });
 
   withNode(withTxFiles(add("submit-mint-tx")))
-    .description("give a mint transaction to a node; signatures of several files come together")
+    .description("submit a mint transaction, merging the signatures from all files")
     .action(async (options: SubmitOptions) => (await load()).submitFiles(options, "mintTx"));
 
   withTxFile(add("hash-tx-file"))
-    .description("print the hash that the signers of a transaction file sign")
+    .description("print the hash to sign for a transaction file")
     .action(async ({ txFile }: TxFileOptions) => (await load()).printFileHash(txFile));
 
   addOverwriteOption(
     add("sign-governors")
-      .description("sign the governors of a tokens.json with the private key of the minting trust root")
+      .description("sign the governors in tokens.json with the private key of the minting trust root")
       .requiredOption("--tokens <file>", "tokens.json")
       .requiredOption("--signing-key <file>", "private key of the trust root, PEM")
       .option(
         "--output-json <file>",
-        "write the tokens.json here, with the signature in it; it may be the file itself",
+        "write the signed tokens.json to this file, which may be the input file",
       ),
   ).action(async (options: GovernorsOptions) => (await load()).signGovernors(options));
 
   withTxFile(add("dump"))
-    .description("show a transaction file: what it says, its hash and its signatures, bytes in hex")
+    .description("show the contents, hash and signatures of a transaction file, with bytes in hex")
     .action(async ({ txFile }: TxFileOptions) => (await load()).dump(txFile));
 
   addOverwriteOption(
@@ -143,11 +143,14 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
 
   add("check-sig")
     .description(
-      "tell which of some keys have signed a transaction file, or whether one has made a signature of a hash; fails unless all have",
+      "check which keys have signed a transaction file, or verify one signature over a hash; fails unless every key has signed",
     )
     .option("--tx-file <file>", "transaction file, JSON")
-    .option("--hash <hex>", "what was signed, 64 hex digits, where there is no transaction file", readHash)
-    .option("--signature <signature>", "with --hash: 128 hex digits, PEM, or a file of these")
+    .option("--hash <hex>", "signed hash as 64 hex digits, instead of a transaction file", readHash)
+    .option(
+      "--signature <signature>",
+      "with --hash: the signature as 128 hex digits, PEM, or a file with either",
+    )
     .requiredOption("--public-key <key...>", "public keys: 64 hex digits or PEM files")
     .action(async (options: CheckOptions) => (await load()).check(options));
 }
@@ -161,11 +164,15 @@ function withConfigFile(command: Command): Command {
   );
 }
 
-/** Of a mint configuration they replace what its file says. */
+/** Adds `--nonce` and `--tombstone`. For a mint configuration, they override the values in its file. */
 function withNonceAndTombstone(command: Command): Command {
   return command
-    .option("--nonce <hex>", "128 hex digits, never used before (default: drawn)", readNonce)
-    .option("--tombstone <block>", "block index from which on the transaction is invalid", readU64);
+    .option("--nonce <hex>", "unique nonce, 128 hex digits (default: random)", readNonce)
+    .option(
+      "--tombstone <block>",
+      "index of the first block in which the transaction is no longer valid",
+      readU64,
+    );
 }
 
 function withMint(command: Command): Command {
@@ -174,7 +181,7 @@ function withMint(command: Command): Command {
       command
         .requiredOption("--recipient <code>", "address code of the recipient")
         .requiredOption("--token-id <n>", "token to mint", readU64)
-        .requiredOption("--amount <n>", "how much, in smallest units of the token", readU64),
+        .requiredOption("--amount <n>", "amount in the token's smallest unit", readU64),
     ),
   );
 }
@@ -183,11 +190,11 @@ function withFog(command: Command): Command {
   return command
     .option(
       "--fog-ingest-enclave-css <file>",
-      "for recipients with Fog: SIGSTRUCT of the enclave whose key their hint is encrypted to",
+      "for Fog recipients: SIGSTRUCT of the ingest enclave whose key encrypts the hint",
     )
     .option(
       "--attestation-root <file>",
-      "root to trust about that enclave in place of Intel's, PEM or DER: development only",
+      "root certificate to trust for that enclave instead of Intel's, in PEM or DER (development only)",
     );
 }
 
@@ -203,7 +210,7 @@ function withSigning(command: Command): Command {
       command
         .createOption(
           "--signature <signature...>",
-          "signatures made elsewhere: 128 hex digits, PEM, or files of these",
+          "external signatures: 128 hex digits, PEM, or files with either",
         )
         .argParser(collectList())
         .default([], "none"),
@@ -215,7 +222,7 @@ function withNode(command: Command): Command {
 }
 
 function withChainId(command: Command): Command {
-  return command.option("--chain-id <id>", "refuse nodes of any other network", "");
+  return command.option("--chain-id <id>", "reject nodes with a different chain id", "");
 }
 
 function withGenerating(command: Command): Command {
@@ -225,7 +232,7 @@ function withGenerating(command: Command): Command {
         .requiredOption("--out <file>", "transaction file to write, JSON")
         .option(
           "--tombstone-from-node <uri>",
-          "where no tombstone block is given, take it from a node's last block",
+          "if no tombstone block is specified, derive it from this node's last block",
         ),
     ),
   );
@@ -238,24 +245,24 @@ function withTxFile(command: Command): Command {
 function withTxFiles(command: Command): Command {
   return command.requiredOption(
     "--tx-file <file...>",
-    "transaction files, all of one transaction",
+    "files with signed copies of the same transaction",
     collectList(userPath),
   );
 }
 
 function readU64(text: string): bigint {
   if (!/^\d{1,20}$/.test(text) || BigInt(text) > 0xffff_ffff_ffff_ffffn) {
-    throw new InvalidArgumentError("It is no whole number of 0 to 2^64-1.");
+    throw new InvalidArgumentError("Expected a whole number from 0 to 2^64-1.");
   }
   return BigInt(text);
 }
 
 function readHash(text: string): string {
-  if (!/^[0-9a-f]{64}$/i.test(text)) throw new InvalidArgumentError("It is not 32 bytes in hex.");
+  if (!/^[0-9a-f]{64}$/i.test(text)) throw new InvalidArgumentError("Expected 32 bytes in hex.");
   return text;
 }
 
 function readNonce(text: string): string {
-  if (!/^[0-9a-f]{128}$/i.test(text)) throw new InvalidArgumentError("It is not 64 bytes in hex.");
+  if (!/^[0-9a-f]{128}$/i.test(text)) throw new InvalidArgumentError("Expected 64 bytes in hex.");
   return text;
 }

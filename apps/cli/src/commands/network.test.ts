@@ -31,7 +31,7 @@ async function run(...words: string[]): Promise<{ readonly out: string; readonly
   return written;
 }
 
-it("a network that is shown, changed and signed takes the place of an app's", async () => {
+it("replaces an app's network with one that was shown, edited and signed", async () => {
   const [input, key, output] = ["network.json", "key.pem", "signed.json"].map((name) => join(folder, name));
   const { out } = await run("show", "main");
   writeFileSync(input!, out.replace(mainnet.asOf, "2099-01-02"));
@@ -45,7 +45,7 @@ it("a network that is shown, changed and signed takes the place of an app's", as
 
   const shown = await run("show", output!);
   expect(parseNetwork(shown.out)).toEqual(updated);
-  expect(shown.err).toMatch(/^Signed by [0-9a-f]{64}; apps take it until 2099-12-31\.$/m);
+  expect(shown.err).toMatch(/^Signed by [0-9a-f]{64}; apps accept it until 2099-12-31\.$/m);
 
   writeFileSync(input!, out.replace('"fog_view"', '"fog_veiw"'));
   await expect(run(...sign, "--expires", "2099-12-31")).rejects.toThrow("is fog_veiw meant for it?");

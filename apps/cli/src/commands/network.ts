@@ -10,12 +10,12 @@ import { examples } from "./shared-options.ts";
 
 const MOB: Token = { id: 0n, symbol: "MOB", decimals: 12 };
 
-/** `mobilecoin network …`: new networks; networks as wallets know them, and their replacements. */
+/** Adds `mobilecoin network`, which sets up new networks and manages the network descriptions that wallets use. */
 export function addNetworkCommands(program: Command, { terminal }: CommandContext): void {
   const files = () => import("../network-files.ts");
   const network = program
     .command("network")
-    .description("make what a new network needs; show and sign networks as wallets know them")
+    .description("set up a new network, and show or sign network descriptions for wallets")
     .addHelpText(
       "after",
       examples(
@@ -29,24 +29,21 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
   addNewNetworkCommands(network, terminal);
 
   withEnvironment(network.command("describe"), { "--chain-id": "MC_CHAIN_ID" })
-    .description("print a new network as wallets know it, for the file that they are given")
-    .requiredOption("--name <name>", "of the network, for people")
-    .requiredOption("--chain-id <id>", "of the network, as its servers have it")
+    .description("print the description file that wallets need to connect to a new network")
+    .requiredOption("--name <name>", "display name of the network")
+    .requiredOption("--chain-id <id>", "chain id that the network's servers use")
     .requiredOption("--node <uri...>", "consensus nodes, such as mc://node1.example/")
-    .option("--fog-view <uri...>", "where Fog's accounts find their outputs", [])
-    .option("--fog-ledger <uri...>", "where they ask what is spent", [])
-    .option("--fog-report <uri>", "report server that new addresses name, such as fog://fog.example")
-    .option("--fog-authority <file>", "root of its certificates, PEM")
+    .option("--fog-view <uri...>", "Fog view servers, where Fog accounts find their outputs", [])
+    .option("--fog-ledger <uri...>", "Fog ledger servers, where Fog accounts check for spent outputs", [])
+    .option("--fog-report <uri>", "report server for new addresses, such as fog://fog.example")
+    .option("--fog-authority <file>", "root certificate of the report server, in PEM")
     .addOption(
-      new Option("--token <id:symbol:decimals...>", "tokens, as people write their amounts")
+      new Option("--token <id:symbol:decimals...>", "tokens with their display symbol and decimal places")
         .argParser(collectTokens)
         .default([MOB], "0:MOB:12"),
     )
-    .requiredOption(
-      "--trusted-identities <file>",
-      "enclaves that are trusted (see: mobilecoin enclave trust)",
-    )
-    .option("--development-root <file>", "simulated enclaves: root of their evidence, PEM")
+    .requiredOption("--trusted-identities <file>", "trusted identities file (see: mobilecoin enclave trust)")
+    .option("--development-root <file>", "simulated enclaves: root certificate of their evidence, in PEM")
     .addHelpText(
       "after",
       examples(
@@ -59,28 +56,36 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
 
   network
     .command("show")
-    .description("print endpoints, tokens and trusted enclaves as JSON; of a signed file also who signed it")
-    .argument("<network>", "main, test or a file, signed or not")
+    .description(
+      "print a network's endpoints, tokens and trusted enclaves as JSON, and the signers of a signed file",
+    )
+    .argument("<network>", "main, test, or a signed or unsigned description file")
     .action(async (name: string) => (await files()).showNetwork(terminal, name));
 
   addOverwriteOption(
     network
       .command("sign")
       .description(
-        "sign a network, so that apps that have pinned the key take it for an older one of its chain",
+        "sign a network description, so that apps that pin the key accept it as an update for the same chain",
       )
-      .requiredOption("--input <file>", "the network, JSON; as_of must be later than what apps have")
-      .requiredOption("--signing-key <file...>", "Ed25519 private keys, PEM; apps ask for one they know")
-      .requiredOption("--expires <day>", "last day on which apps take it, such as 2027-12-31")
+      .requiredOption(
+        "--input <file>",
+        "network description in JSON; as_of must be later than in the version that apps have",
+      )
+      .requiredOption(
+        "--signing-key <file...>",
+        "Ed25519 private keys in PEM; an app requires a signature from a key that it has pinned",
+      )
+      .requiredOption("--expires <day>", "last day on which apps accept the description, such as 2027-12-31")
       .requiredOption("--output <file>", "file to write"),
   ).action(async (options: SignNetworkFileOptions) => (await files()).signNetworkFile(terminal, options));
 }
 
-/** The first token that is named takes the place of MOB alone. */
+/** Collects `--token` values. The first one replaces the default list, which contains only MOB. */
 function collectTokens(text: string, before: readonly Token[]): readonly Token[] {
   const [, id, symbol, decimals] = /^(\d{1,20}):([^:]+):(\d{1,2})$/.exec(text) ?? [];
   if (id === undefined || symbol === undefined) {
-    throw new InvalidArgumentError("A token is written as 0:MOB:12.");
+    throw new InvalidArgumentError("Expected a token in the format 0:MOB:12.");
   }
   const token = { id: BigInt(id), symbol, decimals: Number(decimals) };
   return before[0] === MOB ? [token] : [...before, token];

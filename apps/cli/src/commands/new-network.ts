@@ -9,14 +9,14 @@ import { examples, parseWholeNumber } from "./shared-options.ts";
 
 const MAX_OUTPUTS = 10_000;
 
-/** Those of `mobilecoin network` that make what a new network of nodes needs. */
+/** Adds the `mobilecoin network` subcommands that create the files for a new network. */
 export function addNewNetworkCommands(network: Command, terminal: Terminal): void {
   const load = async () => new (await import("../new-network/network-maker.ts")).NetworkMaker(terminal);
 
   network
     .command("new-key <files...>")
     .description(
-      "make keys that sign: a node's messages, as a governor, or as minting trust root; each public key goes to FILE.pub and is printed",
+      "generate signing keys for node messages, governors or the minting trust root; prints each public key and writes it to FILE.pub",
     )
     .addHelpText(
       "after",
@@ -24,7 +24,7 @@ export function addNewNetworkCommands(network: Command, terminal: Terminal): voi
         "mobilecoin network new-key node1/messages.pem governor.pem trust-root.pem",
         'mobilecoin consensus-node --msg-signer-key "$(sed -n 2p node1/messages.pem)" ...',
       )}
-The second line of the file is the key as consensus-node takes it.
+The second line of the file is the key in the format that consensus-node expects.
 `,
     )
     .action(async (files: readonly string[]) => {
@@ -35,10 +35,10 @@ The second line of the file is the key as consensus-node takes it.
   network
     .command("new-origin <ledger>")
     .description(
-      "make the ledger that a network begins with: one block, which gives all MOB to accounts, evenly",
+      "create a network's initial ledger: one origin block that splits all MOB evenly among the accounts",
     )
     .requiredOption("--pay <address...>", "address codes, or .pub files")
-    .option("--outputs <n>", "outputs for each account", parseWholeNumber(1, MAX_OUTPUTS), 16)
+    .option("--outputs <n>", "number of outputs per account", parseWholeNumber(1, MAX_OUTPUTS), 16)
     .addHelpText(
       "after",
       examples('mobilecoin network new-origin origin --pay "$(mobilecoin account address treasury)"'),
@@ -53,19 +53,19 @@ The second line of the file is the key as consensus-node takes it.
   addOverwriteOption(
     network
       .command("configure <file>")
-      .description("write NAME/network.toml for each node of a new network, and tokens.json for all")
-      .option("--output <folder>", "where to write them", "."),
+      .description("write NAME/network.toml for each node of a new network, and a shared tokens.json")
+      .option("--output <folder>", "output directory", "."),
   )
     .addHelpText("after", `${examples("mobilecoin network configure description.toml")}${DESCRIPTION_HELP}`)
     .action(async (file: string, options: ConfigureOptions) => (await load()).configure(file, options));
 
   network
     .command("client-token <user>")
-    .description("make the password of a client, for servers with --client-auth-token-secret")
+    .description("generate a client password for servers that use --client-auth-token-secret")
     .addOption(
       required(
         "--client-auth-token-secret <hex>",
-        "the servers' secret, 64 hex digits",
+        "the servers' shared secret, 64 hex digits",
         "MC_CLIENT_AUTH_TOKEN_SECRET",
       ),
     )

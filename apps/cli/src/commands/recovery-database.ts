@@ -5,15 +5,15 @@ import { printLine } from "../terminal.ts";
 import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "./database-options.ts";
 import { examples } from "./shared-options.ts";
 
-/** How long nobody has used an invocation that is given up. */
+/** How long an ingest invocation must be unused before it is decommissioned. */
 const UNUSED_SECONDS = 2 * 24 * 3600;
 
 const DATABASE = "--database-url postgres://fog@localhost/recovery";
 
-/** `mobilecoin fog-sql-recovery-db-migrations`: makes the tables of a recovery database (06 section 2.11.1). */
+/** Adds `mobilecoin fog-sql-recovery-db-migrations`, which creates the recovery database tables (06 section 2.11.1). */
 export function addMigrationsCommand(program: Command, { terminal }: CommandContext): void {
   addDatabaseOptions(program.command("fog-sql-recovery-db-migrations"))
-    .description("make the tables of Fog's recovery database, or bring them up to date")
+    .description("create or migrate the tables of the Fog recovery database")
     .addHelpText("after", examples(`mobilecoin fog-sql-recovery-db-migrations ${DATABASE}`))
     .action(async (options: DatabaseOptions) => {
       await using database = recoveryDatabase(
@@ -29,15 +29,20 @@ interface CleanupOptions extends DatabaseOptions {
   readonly dryRun?: boolean;
 }
 
-/** `mobilecoin fog-sql-recovery-db-cleanup`: has wallets ask for fewer search keys (06 section 2.11.4). */
+/**
+ * Adds `mobilecoin fog-sql-recovery-db-cleanup`, which reduces the search keys that wallets query (06 section 2.11.4).
+ */
 export function addCleanupCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-sql-recovery-db-cleanup")
     .description(
-      "tell wallets of egress keys that nobody has used for two days, so that they stop asking for them",
+      "decommission egress keys that have been unused for two days, so that wallets stop querying them",
     )
-    .option("--egress-keys", "what the command does in any case; the reference's has to be told")
-    .option("--dry-run", "only say which");
+    .option(
+      "--egress-keys",
+      "accepted for compatibility with the reference; egress keys are always cleaned up",
+    )
+    .option("--dry-run", "list the expired ingest invocations without changing anything");
   addDatabaseOptions(command)
     .addHelpText(
       "after",
@@ -53,9 +58,9 @@ export function addCleanupCommand(program: Command, { terminal }: CommandContext
         if (options.dryRun !== true) await database.decommissionIngestInvocation(invocation);
         printLine(
           terminal,
-          `${options.dryRun === true ? "would end" : "ended"} ingest invocation ${invocation}`,
+          `${options.dryRun === true ? "would decommission" : "decommissioned"} ingest invocation ${invocation}`,
         );
       }
-      if (invocations.length === 0) printLine(terminal, "No egress key is unused for two days.");
+      if (invocations.length === 0) printLine(terminal, "No egress key has been unused for two days.");
     });
 }

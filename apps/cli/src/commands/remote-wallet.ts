@@ -19,25 +19,25 @@ interface RemoteWalletOptions extends FogUriOptions {
   readonly log: string;
 }
 
-/** `mobilecoin remote-wallet`: lets a test elsewhere check the balances that wallets over Fog tell. */
+/** Adds `mobilecoin remote-wallet`, which lets an external test check the balances that Fog wallets report. */
 export function addRemoteWalletCommand(program: Command, context: CommandContext): void {
   addFogUriOptions(addDataDirOption(program.command("remote-wallet")))
     .description(
-      "serve wallets over Fog to a conformance test, which opens them by phrase and asks for balances",
+      "serve Fog wallets to a conformance test, which opens them by recovery phrase and queries their balances",
     )
     .addOption(
-      new Option("--listen-uri <uri>", "where to listen; whoever calls gives phrases away")
+      new Option("--listen-uri <uri>", "URI to listen on; callers send their recovery phrases to it")
         .env("MC_LISTEN_URI")
         .default(new ServiceUri("remoteWallet", "insecure-remote-wallet://127.0.0.1:9090/"))
         .argParser(uriOf("remoteWallet")),
     )
     .option(
       "--identities <file>",
-      "trusted identities of fog-view and fog-ledger, JSON (default: the local network's)",
+      "JSON file of trusted fog-view and fog-ledger identities (default: the local network's)",
     )
     .option(
       "--attestation-root <file>",
-      "with --identities: root to trust in place of Intel's, PEM or DER: development only",
+      "with --identities: root certificate to trust instead of Intel's, in PEM or DER (development only)",
     )
     .addOption(logOption())
     .addHelpText(
@@ -48,7 +48,7 @@ export function addRemoteWalletCommand(program: Command, context: CommandContext
       ),
     )
     .action(async (options: RemoteWalletOptions) => {
-      // What is wrong with the options is told now, and not to who calls.
+      // Report invalid options at startup instead of to the first caller.
       urisOf("fog://localhost/", options);
       const trust = await trustOf(context, options);
       const service = new RemoteWalletService((fogUri, chainId) =>
@@ -61,7 +61,7 @@ export function addRemoteWalletCommand(program: Command, context: CommandContext
           const { uri } = keep(
             await startServer({ listen: options.listenUri, routes: service.routes, logger }),
           );
-          printLine(context.terminal, `Remote wallets at ${uri.href} (Ctrl-C ends)`);
+          printLine(context.terminal, `Remote wallets at ${uri.href} (Ctrl-C to stop)`);
         },
         { logger },
       );
@@ -80,7 +80,11 @@ async function trustOf(
   };
 }
 
-/** The services behind one address, as tests name it, unless the options say where they are. @throws WireError; CliError */
+/**
+ * Derives the view and ledger URIs from the single Fog URI that tests pass, unless the options override them.
+ *
+ * @throws WireError; CliError
+ */
 function urisOf(fogUri: string, options: FogUriOptions): FogUris {
   const { href } = new ServiceUri("fogReport", fogUri);
   const behind = (scheme: string) => href.replace(/^(insecure-)?fog:/, `$1${scheme}:`);

@@ -4,26 +4,26 @@ import { refuseRepeatedOptions } from "../overridden-options.ts";
 import type { SendOptions } from "../wallet/send-payment.ts";
 import { addDataDirOption, addFogOptions, addJsonOption, examples } from "./shared-options.ts";
 
-/** `mobilecoin send` */
+/** Adds `mobilecoin send`. */
 export function addSendCommand(program: Command, context: CommandContext): void {
   const send = addFogOptions(addJsonOption(addDataDirOption(program.command("send"))))
     .description("pay an account, an address code, a payment request or a mob: URI")
-    .requiredOption("--from <account>", "account that pays")
+    .requiredOption("--from <account>", "account to pay from")
     .requiredOption(
       "--to <recipient>",
       "account name (or account/subaddress), address code, payment request code, or mob: URI",
     )
     .option(
       "--amount <decimal>",
-      "amount in MOB (or the token's unit), such as 12.5; a payment request may bring it",
+      "amount in MOB (or the token's unit), such as 12.5; optional if the payment request includes one",
     )
     .option("--token <id>", "token id (default: the payment request's, or 0, which is MOB)", parseTokenId)
     .option(
       "--idempotency-key <key>",
-      "pay at most once under this key, however often the command is repeated (default: a new random key)",
+      "pay at most once for this key, even if the command is repeated (default: a new random key)",
       parseIdempotencyKey,
     )
-    .option("--no-wait", "return when the node has accepted the payment, before it is in the ledger")
+    .option("--no-wait", "return once the node accepts the payment, without waiting for confirmation")
     .addHelpText(
       "after",
       examples(
@@ -45,7 +45,7 @@ function parseIdempotencyKey(text: string): string {
 
 function parseTokenId(text: string): bigint {
   if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 1n << 64n) {
-    throw new InvalidArgumentError("Give a whole number; MOB is 0.");
+    throw new InvalidArgumentError("Expected a whole number. MOB is token 0.");
   }
   return BigInt(text);
 }

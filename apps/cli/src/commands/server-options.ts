@@ -18,13 +18,13 @@ import { logOption } from "../environment.ts";
 import { required, uriOf } from "./service-options.ts";
 import { parseWholeNumber } from "./shared-options.ts";
 
-// What the commands that run a server have in common. Names of options and of their environment variables are the
-// reference's, so that its scripts and charts go on working.
+// Shared options and startup code for server commands. Option and environment variable names match the reference, so
+// its scripts and Helm charts keep working.
 
-/** For counts and seconds whose bound is nobody's business. */
+/** The upper bound for counts and durations that have no meaningful limit. */
 export const MOST = 999_999_999;
 
-/** Makes options that take a whole number from `least` on, each with its variable and default. */
+/** Returns a factory for integer options with a minimum of `least`, an environment variable and a default. */
 export function numberOptions(least: number) {
   return (flags: string, description: string, variable: string, byDefault: number): Option =>
     new Option(flags, description).env(variable).default(byDefault).argParser(parseWholeNumber(least, MOST));
@@ -38,11 +38,11 @@ export interface ServerOptions {
   readonly log: string;
 }
 
-/** `--cors-origins`: which web pages may call. */
+/** Returns `--cors-origins`, which lists the web origins that may call the server. */
 export function corsOption(): Option {
   return new Option(
     "--cors-origins <list>",
-    "web pages that may call, such as https://wallet.example with commas between, or * for all; none unless given",
+    "comma-separated web origins that may call the server, such as https://wallet.example, or * for all (default: none)",
   )
     .env("MC_CORS_ORIGINS")
     .argParser((text): CorsPolicy => {
@@ -51,19 +51,27 @@ export function corsOption(): Option {
       const wrong = origins.find((origin) => !URL.canParse(origin) || new URL(origin).origin !== origin);
       if (wrong === undefined) return { origins };
       throw new InvalidArgumentError(
-        `${JSON.stringify(wrong)} is no origin; write it as https://wallet.example`,
+        `${JSON.stringify(wrong)} is not a valid origin; use the format https://wallet.example`,
       );
     });
 }
 
-/** @param kinds what clients call it by, such as `insecure-fog://` */
+/**
+ * Adds the options that all servers share.
+ *
+ * @param kinds The service kinds whose URI schemes the client listener accepts, such as `insecure-fog://`.
+ */
 export function addServerOptions(command: Command, ...kinds: readonly ServiceKind[]): Command {
   return command
     .addOption(
-      required("--chain-id <id>", "name of the network; who names another is refused", "MC_CHAIN_ID"),
+      required(
+        "--chain-id <id>",
+        "chain id of the network; requests for another chain are rejected",
+        "MC_CHAIN_ID",
+      ),
     )
     .addOption(
-      required("--client-listen-uri <uri>", "where to listen for clients", "MC_CLIENT_LISTEN_URI").argParser(
+      required("--client-listen-uri <uri>", "URI to listen on for clients", "MC_CLIENT_LISTEN_URI").argParser(
         uriOf(...kinds),
       ),
     )
@@ -73,18 +81,19 @@ export function addServerOptions(command: Command, ...kinds: readonly ServiceKin
 }
 
 /**
- * `--admin-listen-uri`, as all servers have it.
+ * Returns the `--admin-listen-uri` option that all servers share.
  *
- * @param variable another one for servers that run in the environment of a consensus node, whose port it would else be too
+ * @param variable The environment variable. Servers that share a consensus node's environment use a different one to
+ * avoid a port conflict.
  */
 export function adminOption(variable = "MC_ADMIN_LISTEN_URI"): Option {
-  return new Option("--admin-listen-uri <uri>", "where to listen for operators; nowhere unless given")
+  return new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
     .env(variable)
     .argParser(uriOf("admin"));
 }
 
 export interface TokenOptions {
-  /** Not parsed by the command line, whose errors quote what was given. */
+  /** Validated separately, because the argument parser's errors would echo the secret. */
   readonly clientAuthTokenSecret?: string;
   readonly clientAuthTokenMaxLifetime: number;
 }
@@ -92,28 +101,29 @@ export interface TokenOptions {
 export function addTokenOptions(command: Command): Command {
   return command
     .addOption(
-      new Option("--client-auth-token-secret <hex>", "32 bytes; clients then need tokens made with it").env(
-        "MC_CLIENT_AUTH_TOKEN_SECRET",
-      ),
+      new Option(
+        "--client-auth-token-secret <hex>",
+        "32-byte secret; if set, clients must authenticate with tokens derived from it",
+      ).env("MC_CLIENT_AUTH_TOKEN_SECRET"),
     )
     .addOption(
-      new Option("--client-auth-token-max-lifetime <seconds>", "how long a client's token is good")
+      new Option("how long a client token stays valid, in seconds", "how long a client's token is good")
         .env("MC_CLIENT_AUTH_TOKEN_MAX_LIFETIME")
         .default(86_400)
         .argParser(parseWholeNumber(1, MOST)),
     );
 }
 
-/** The secret that tokens are made with, where they are asked for. @throws CliError where it is none */
+/** Returns the client token secret, or undefined if tokens are not required. @throws CliError if it is invalid */
 export function tokenSecretOf({ clientAuthTokenSecret: text }: TokenOptions): Uint8Array | undefined {
   if (text === undefined) return undefined;
   if (/^[0-9a-fA-F]{64}$/.test(text.trim())) return hexToBytes(text.trim());
-  throw new CliError("the secret for client tokens is not 64 hex digits", {
-    advice: "make one with: openssl rand -hex 32",
+  throw new CliError("the client token secret must be 64 hex digits", {
+    advice: "generate one with: openssl rand -hex 32",
   });
 }
 
-/** Who may call, by the options for tokens. @throws CliError where the secret is none */
+/** Returns the client authenticator that the token options select. @throws CliError if the secret is invalid */
 export function authenticatorOf(options: TokenOptions): Authenticator {
   const secret = tokenSecretOf(options);
   if (secret === undefined) return anonymousAuthenticator;
@@ -121,34 +131,34 @@ export function authenticatorOf(options: TokenOptions): Authenticator {
 }
 
 export interface ServerRun {
-  /** Of the log, such as `mc_fog_report`. */
+  /** The logger name, such as `mc_fog_report`. */
   readonly logName: string;
-  /** As the admin API names the server: `Fog Report Service`. */
+  /** The server name that the admin API reports, such as `Fog Report Service`. */
   readonly name: string;
-  /** Which one it is. */
+  /** The id of this server instance. */
   readonly id: string;
-  /** The reference's program that does the same, as metrics name it: `report_server`. */
+  /** The name of the equivalent reference program, as used in metrics, such as `report_server`. */
   readonly program?: string;
   readonly options: Pick<ServerOptions, "adminListenUri" | "log">;
-  /** What the admin API tells of the configuration; nothing secret. */
+  /** The configuration that the admin API reports. It must not contain secrets. */
   readonly config: object;
-  /** Ends it, for one that has an end; Ctrl-C alone does unless given. */
+  /** Stops the server when its work is finished. By default, the server runs until Ctrl-C. */
   readonly ended?: AbortSignal;
-  /** Starts what has to run; resolves with what the admin port answers besides, where there is any. */
+  /** Starts the server's components, and resolves with any extra admin routes. */
   readonly start: (parts: {
     readonly keep: <T extends Closeable>(part: T) => T;
     readonly stop: AbortSignal;
     readonly logger: Logger;
     readonly metrics: MetricsRegistry;
-    /** Ends the server, which cannot go on. */
+    /** Stops the server after an unrecoverable error. */
     readonly onFatal: (error: unknown) => void;
   }) => Promise<AdminRoutes | undefined>;
 }
 
-/** What operators alone may ask, besides what they ask of every server. */
+/** Admin-only routes that a server adds to the standard admin API. */
 export type AdminRoutes = NonNullable<Parameters<typeof startAdminServer>[1]["routes"]>;
 
-/** Runs a server, with its admin port where one is asked for, until Ctrl-C. */
+/** Runs a server, and its admin listener if one is configured, until Ctrl-C. */
 export async function runServer(run: ServerRun): Promise<void> {
   const { logName, name, id, program, options, config, ended, start } = run;
   const logger = createLogger({ name: logName, level: options.log });
@@ -158,14 +168,14 @@ export async function runServer(run: ServerRun): Promise<void> {
   });
   const failed = new AbortController();
   const onFatal = (error: unknown): void => {
-    logger.fatal({ err: error }, "the server cannot go on");
+    logger.fatal({ err: error }, "fatal error, stopping the server");
     process.exitCode = 1;
     failed.abort();
   };
   await gracefulRun(
     async (keep, stop) => {
       const routes = await start({ keep, stop, logger, metrics, onFatal }).catch((error: unknown) => {
-        // Whoever ends a server that is still starting has what they want.
+        // Ignore startup errors if the operator has already asked the server to stop.
         if (!stop.aborted) throw error;
       });
       if (options.adminListenUri === undefined || stop.aborted) return;

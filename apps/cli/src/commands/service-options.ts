@@ -1,17 +1,17 @@
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { InvalidArgumentError, Option } from "commander";
 
-// What commands that run a server and those that call one have in common.
+// Option helpers shared by commands that run a server and commands that call one.
 
-/** An option that has to be given, by itself or in the environment. */
+/** Returns a required option, which can be set by its flag or its environment variable. */
 export function required(flags: string, description: string, env: string): Option {
   return new Option(flags, description).env(env).makeOptionMandatory();
 }
 
-/** Reads a URI of one of the kinds; the first that its scheme belongs to. */
+/** Returns a parser for service URIs. It uses the first of `kinds` that accepts the URI's scheme. */
 export function uriOf(...kinds: readonly ServiceKind[]): (text: string) => ServiceUri {
   return (text) => {
-    let reason = "it is no such URI";
+    let reason = "invalid service URI";
     for (const kind of kinds) {
       try {
         return new ServiceUri(kind, text);

@@ -24,23 +24,31 @@ import {
 } from "./server-options.ts";
 import { required } from "./service-options.ts";
 
-// What the routers and stores of Fog view and of the ledger services have in common.
+// Shared options and startup code for the routers and stores of Fog view and Fog ledger.
 
 export interface RouterOrStoreOptions extends ServerOptions, TokenOptions, EnclaveOptions {
   readonly clientResponderId: string;
 }
 
-/** @param kinds what callers call it by, such as `insecure-fog-view://` */
+/**
+ * Adds the options that routers and stores share.
+ *
+ * @param kinds The service kinds whose URI schemes the listener accepts, such as `insecure-fog-view://`.
+ */
 export function addRouterOrStoreOptions(command: Command, ...kinds: readonly ServiceKind[]): Command {
   addServerOptions(command, ...kinds).addOption(
-    required("--client-responder-id <host:port>", "as callers dial this server", "MC_CLIENT_RESPONDER_ID"),
+    required(
+      "address that callers use to reach this server",
+      "as callers dial this server",
+      "MC_CLIENT_RESPONDER_ID",
+    ),
   );
   return addEnclaveOptions(addTokenOptions(command));
 }
 
-/** `--sharding-strategy`: which blocks a store has. */
+/** Returns `--sharding-strategy`, which selects the blocks that a store holds. */
 export function shardingOption(): Option {
-  const meaning = "default for all, or the first block and the first behind the last, such as 0-400000";
+  const meaning = 'block range with an exclusive end, such as 0-400000, or "default" for all blocks';
   return new Option("--sharding-strategy <blocks>", meaning)
     .env("MC_SHARDING_STRATEGY")
     .default(ALL_BLOCKS, "default")
@@ -54,7 +62,10 @@ export function shardingOption(): Option {
     });
 }
 
-/** Stores are taken to have the router's secret, unless their URIs have credentials. */
+/**
+ * Returns the router's credentials for its stores. Stores are assumed to share its secret unless their URIs have
+ * credentials.
+ */
 export function routerCredentials(options: TokenOptions): { readonly storeCredentials?: ClientCredentials } {
   const secret = tokenSecretOf(options);
   if (secret === undefined) return {};
@@ -63,9 +74,9 @@ export function routerCredentials(options: TokenOptions): { readonly storeCreden
 }
 
 export interface RouterOrStoreRun {
-  /** Of the log, such as `mc_fog_view`. */
+  /** The logger name, such as `mc_fog_view`. */
   readonly logName: string;
-  /** As the admin API names the server: `Fog View Router`. */
+  /** The server name that the admin API reports, such as `Fog View Router`. */
   readonly name: string;
   readonly program: string;
   readonly options: RouterOrStoreOptions;
@@ -93,7 +104,7 @@ export async function runRouterOrStore(run: RouterOrStoreRun): Promise<void> {
       const { keep, stop: signal, logger, metrics, onFatal } = parts;
       const shared = { chainId, authenticator, site, listen, responderId, logger, metrics, signal, onFatal };
       const server = keep(await start({ ...shared, ...(cors === undefined ? {} : { cors }) }, parts));
-      printLine(terminal, `${name} at ${server.uri} (Ctrl-C ends)`);
+      printLine(terminal, `${name} at ${server.uri} (Ctrl-C to stop)`);
       return server.adminRoutes;
     },
   });

@@ -10,7 +10,7 @@ export interface SharedOptions {
 export function addDataDirOption(command: Command): Command {
   return command.option(
     "--data-dir <folder>",
-    "folder of the local network and its accounts (default: $MOBILECOIN_DATA_DIR, or ./devnet-data)",
+    "directory of the local network and its accounts (default: $MOBILECOIN_DATA_DIR, or ./devnet-data)",
   );
 }
 
@@ -18,56 +18,56 @@ export function addJsonOption(command: Command): Command {
   return command.option("--json", "print one JSON value; amounts are decimal strings in the smallest unit");
 }
 
-/** Where Fog is, as URIs or URLs. */
+/** The locations of the Fog services, as URIs or URLs. */
 export interface FogUriOptions {
   readonly fogView?: string;
   readonly fogLedger?: string;
 }
 
 export interface FogOptions extends FogUriOptions {
-  /** False: the whole ledger is read. */
+  /** If false, the wallet scans the whole ledger instead of using Fog. */
   readonly fog?: boolean;
 }
 
-/** For commands that look at what an account owns. */
+/** Adds the Fog options for commands that sync a wallet. */
 export function addFogOptions(command: Command): Command {
-  return addFogUriOptions(command.option("--no-fog", "read the whole ledger, also for an account with Fog"));
+  return addFogUriOptions(command.option("--no-fog", "scan the whole ledger, even for a Fog account"));
 }
 
 export function addFogUriOptions(command: Command): Command {
   return command
-    .option("--fog-view <uri>", "Fog view to ask (default: the local network's)")
-    .option("--fog-ledger <uri>", "Fog ledger to ask (default: the local network's)");
+    .option("--fog-view <uri>", "Fog view server to query (default: the local network's)")
+    .option("--fog-ledger <uri>", "Fog ledger server to query (default: the local network's)");
 }
 
-/** The part of a help text that shows how a command is used. */
+/** Formats the examples section of a help text. */
 export function examples(...lines: readonly string[]): string {
   return `\nExamples:\n${lines.map((line) => `  $ ${line}`).join("\n")}\n`;
 }
 
-/** An argument that is the index of a block. */
+/** Parses a block index argument. */
 export function parseBlockIndex(text: string): BlockIndex {
   if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n) {
-    throw new InvalidArgumentError("It is no block index.");
+    throw new InvalidArgumentError("Expected a block index.");
   }
   return BigInt(text);
 }
 
-/** An argument that is a time of up to a day. */
+/** Parses a duration in seconds, up to one day. */
 export function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (text.trim() === "" || !Number.isFinite(seconds) || seconds < 0 || seconds > 86_400) {
-    throw new InvalidArgumentError("It is no number of seconds of a day.");
+    throw new InvalidArgumentError("Expected a number of seconds from 0 to 86400.");
   }
   return seconds;
 }
 
-/** An argument that is a whole number within bounds. */
+/** Returns a parser for whole numbers from `least` to `most`, inclusive. */
 export function parseWholeNumber(least: number, most: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (!/^\d{1,9}$/.test(text) || value < least || value > most) {
-      throw new InvalidArgumentError(`Give a whole number of ${least} to ${most}.`);
+      throw new InvalidArgumentError(`Expected a whole number from ${least} to ${most}.`);
     }
     return value;
   };

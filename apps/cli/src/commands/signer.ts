@@ -12,12 +12,12 @@ import { examples } from "./shared-options.ts";
 const SECRETS_FILE = "mc_secrets.json";
 const FULL_SERVICE_SECRETS_FILE = "mc_account_secrets.json";
 
-/** `mobilecoin signer …`: the offline signer, whose files are those of the reference (02 section 2.20). */
+/** Adds `mobilecoin signer`, the offline signer, which uses the reference file formats (02 section 2.20). */
 export function addSignerCommands(program: Command, context: CommandContext): void {
   const files = () => import("../signer-files.ts");
   const signer = program
     .command("signer")
-    .description("sign offline: keys stay on this machine, JSON files go back and forth")
+    .description("sign transactions offline: keys stay on this machine, and only JSON files are exchanged")
     .addHelpText(
       "after",
       examples(
@@ -29,25 +29,25 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
 
   signer
     .command("create")
-    .description("make secrets from a new phrase")
+    .description("create a secrets file with a new recovery phrase")
     .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
     .action(async ({ output }: SignerOptions) => (await files()).createSecrets(output));
 
   signer
-    .command("import <phrase...>")
-    .description("make secrets from the words of a phrase")
+    .command("create a secrets file from an existing recovery phrase")
+    .description("create a secrets file from an existing recovery phrase")
     .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
-    .addOption(new IdleOption("-n, --name <name>", "secrets are kept without a name"))
+    .addOption(new IdleOption("-n, --name <name>", "secrets files do not store a name"))
     .action(async (words: readonly string[], { output }: SignerOptions) =>
       (await files()).importSecrets(output, words.join(" ")),
     );
 
   withSecrets(signer.command("get-account"))
-    .description("write what a view-only wallet needs to find the account's outputs")
+    .description("export the keys that a view-only wallet needs to find the account's outputs")
     .action(async (options: SignerOptions) => (await files()).writeAccountInfo(options));
 
   withSecrets(signer.command("sync-txos"))
-    .description("write the key images of outputs")
+    .description("compute the key images of outputs for a view-only wallet")
     .requiredOption(
       "--input <file>",
       "request of a view-only wallet, or the result of create_view_only_account_sync_request, .json",
@@ -107,7 +107,7 @@ function withSecrets(command: Command): Command {
       )
       .option("-a, --account-secrets-file <file>", "full-service's name for --secret-file")
       .hook("preAction", resolveSecretsFile)
-      .option("--account <n>", "account index of the phrase", "0")
+      .option("--account <n>", "account index within the recovery phrase", "0")
       .requiredOption("--output <file>", "file to write, .json"),
   );
 }

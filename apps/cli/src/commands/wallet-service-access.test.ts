@@ -26,7 +26,7 @@ async function run(...words: string[]): Promise<string> {
   return written;
 }
 
-test("commands make, list and revoke API keys and webhooks of a running service", async () => {
+test("creates, lists and revokes the API keys and webhooks of a running service", async () => {
   vi.stubEnv("MC_API_KEY", "the first key");
   const network = new MemoryLedger();
   await using engine = await openEngine({

@@ -29,9 +29,9 @@ interface AuditOptions extends RunningServiceOptions {
 
 const parseId = parseWholeNumber(0, Number.MAX_SAFE_INTEGER);
 
-/** Commands for payments that one API key alone may not make, and for who did what. */
+/** Adds the commands for payments that need approval from a second API key, and for the audit log. */
 export function addApprovalCommands(service: Command, terminal: Terminal): void {
-  addServiceCall(service, "approvals", "list payments that wait for an approval", "read").action(
+  addServiceCall(service, "approvals", "list payments that are waiting for approval", "read").action(
     async (options: RunningServiceOptions) => {
       const { approvals } = await callService<{ readonly approvals: readonly Approval[] }>(
         options,
@@ -50,14 +50,14 @@ export function addApprovalCommands(service: Command, terminal: Terminal): void 
   );
   const addDecision = (name: string, description: string, approve: boolean) =>
     addServiceCall(service, name, description, "approve")
-      .argument("<id>", "as `approvals` lists it", parseId)
+      .argument("<id>", "approval id, as listed by the approvals command", parseId)
       .action(async (id: number, options: RunningServiceOptions) => {
         await callService(options, "POST approvals", { id, approve });
       });
-  addDecision("approve", "let another API key make a payment", true);
-  addDecision("refuse", "keep another API key from making a payment", false);
-  addServiceCall(service, "audit-log", "print who did what, a JSON object each line", "manage")
-    .option("--from <position>", "the first entry", parseId, 0)
+  addDecision("approve", "approve a payment requested by another API key", true);
+  addDecision("refuse", "reject a payment requested by another API key", false);
+  addServiceCall(service, "audit-log", "print the audit log, one JSON object per line", "manage")
+    .option("position of the first entry to print", "the first entry", parseId, 0)
     .action(async ({ from, ...options }: AuditOptions) => {
       for (let next = from; ; ) {
         const { entries } = await callService<AuditPage>(options, `GET audit-log?from=${next}&limit=1000`);

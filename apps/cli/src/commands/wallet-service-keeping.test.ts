@@ -29,7 +29,7 @@ async function run(...words: readonly string[]): Promise<string> {
   return out;
 }
 
-test("a folder is backed up while its service runs, restored, and opened by another passphrase", async () => {
+test("backs up a running service, restores the backup, and changes its passphrase", async () => {
   const options = { network: new MemoryLedger(), port: 0, scryptCostLog2: 4 };
   const [original, copy, file] = ["original", "copy", "backup"].map((name) => join(folder, name));
   await using service = await startWalletService({ ...options, folder: original!, passphrase: "first" });

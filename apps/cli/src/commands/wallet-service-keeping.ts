@@ -8,7 +8,7 @@ import { printLine, printTable, type Terminal } from "../terminal.ts";
 import { readForeignWallet } from "../wallet-service/foreign-wallet.ts";
 import { readNewPassphrase, readPassphrases, tryPassphrases } from "../wallet-service/passphrase.ts";
 
-/** Options of the service itself. */
+/** The options inherited from the `wallet-service` command. */
 interface FolderOptions {
   readonly walletDb: string;
   readonly passphraseFile?: string;
@@ -18,30 +18,36 @@ interface PassphraseOptions extends FolderOptions {
   readonly newPassphraseFile?: string;
 }
 
-/** Commands that handle a service's folder, whether it runs or not, and what it can take over. */
+/** Adds the commands that back up, restore and re-encrypt a wallet directory, and that preview a migration. */
 export function addWalletServiceKeepingCommands(service: Command, terminal: Terminal): void {
-  // The values are with the service's own options of these names.
+  // The parent command defines options with the same names and receives their values.
   const add = (name: string, description: string) =>
     service
       .command(name)
       .description(description)
-      .option("--wallet-db <folder>", "of the service (default: wallet-service)");
-  add("backup", "write all that a service keeps into one encrypted file, also while it runs")
-    .argument("<file>", "is replaced once the new backup is whole")
+      .option("--wallet-db <folder>", "directory of the wallet store (default: wallet-service)");
+  add("backup", "back up the wallet store to one encrypted file, even while the service is running")
+    .argument("<file>", "backup file; an existing file is replaced only once the new backup is complete")
     .action(async (file: string, _options: unknown, command: Command) => {
       const { walletDb } = command.optsWithGlobals<FolderOptions>();
       printLine(terminal, `${await backUpWalletService(walletDb, file)} records in ${file}`);
     });
-  add("restore", "put a backup into a folder without a wallet, for a service to go on with")
-    .argument("<file>", "a backup")
+  add("restore", "restore a backup into a directory that has no wallet")
+    .argument("<file>", "backup file to restore")
     .action(async (file: string, _options: unknown, command: Command) => {
       const { walletDb } = command.optsWithGlobals<FolderOptions>();
       await restoreWalletService(file, walletDb);
       printLine(terminal, `restored to ${walletDb}`);
     });
-  add("change-passphrase", "have another passphrase open a service's folder, also while it runs")
-    .option("--passphrase-file <file>", "has the present one; else MC_PASSWORD has it, or it is asked for")
-    .option("--new-passphrase-file <file>", "has it; else MC_CHANGED_PASSWORD has it, or it is asked for")
+  add("change-passphrase", "change the passphrase of the wallet store, even while the service is running")
+    .option(
+      "--passphrase-file <file>",
+      "read the current passphrase from this file (default: $MC_PASSWORD, or prompt)",
+    )
+    .option(
+      "--new-passphrase-file <file>",
+      "read the new passphrase from this file (default: $MC_CHANGED_PASSWORD, or prompt)",
+    )
     .action(async (_options: unknown, command: Command) => {
       const options = command.optsWithGlobals<PassphraseOptions>();
       const current = await readPassphrases(options.walletDb, options.passphraseFile, terminal);
@@ -49,12 +55,12 @@ export function addWalletServiceKeepingCommands(service: Command, terminal: Term
       await tryPassphrases(current, (passphrase) =>
         changeWalletServicePassphrase(options.walletDb, passphrase, next),
       );
-      printLine(terminal, "changed; backups from before open by the former passphrase");
+      printLine(terminal, "passphrase changed; earlier backups still require the old passphrase");
     });
   service
     .command("preview")
-    .description("tell what --take-over would take over; changes nothing")
-    .argument("<path>", "full-service's database file, or mobilecoind's folder")
+    .description("show what --take-over would migrate, without changing anything")
+    .argument("<path>", "full-service's database file, or mobilecoind's database directory")
     .action((path: string) => preview(path, terminal));
 }
 
@@ -71,7 +77,7 @@ async function preview(path: string, terminal: Terminal): Promise<void> {
     `${summary.blockCount}`,
     Array.from(summary.unspent, ([tokenId, value]) => `${tokenId}:${value}`).join(" "),
   ]);
-  const columns = ["account", "name", "addresses", "payments", "under way", "blocks", "unspent by token"];
+  const columns = ["account", "name", "addresses", "payments", "pending", "blocks", "unspent by token"];
   if (rows.length > 0) printTable(terminal, [columns, ...rows]);
   if (monitors.length === 0) return;
   printTable(terminal, [

@@ -24,7 +24,7 @@ interface Key {
   readonly revoked_at?: number;
 }
 
-/** Commands that handle the API keys of a service that runs. */
+/** Adds the commands that manage the API keys of a running service. */
 export function addWalletServiceKeyCommands(service: Command, terminal: Terminal): void {
   const add = (name: string, description: string) => addServiceCall(service, name, description, "manage");
   add("keys", "list the API keys of a running service").action(async (options: RunningServiceOptions) => {
@@ -39,26 +39,34 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
       ]),
     ]);
   });
-  add("new-key", "make an API key, which is printed this once")
-    .argument("<name>", "who has it")
+  add("new-key", "create an API key and print it; it is shown only once")
+    .argument("<name>", "name of the key's owner")
     .requiredOption(
       "--scopes <list>",
-      "what it may: read, build, submit, export, approve, manage",
+      "permissions: read, build, submit, export, approve, manage",
       collectList(),
     )
-    .option("--calls-per-minute <n>", "how often it may call", parseWholeNumber(1, 999_999))
+    .option(
+      "rate limit for the key, in calls per minute",
+      "how often it may call",
+      parseWholeNumber(1, 999_999),
+    )
     .option(
       "--daily-limit <token:value...>",
-      "most that it pays a day, in smallest units: 0:5000000000000",
+      "maximum amount to pay per day, in smallest units: 0:5000000000000",
       valueOfToken,
     )
     .option(
       "--max-fee <token:value...>",
-      "highest fee for one transaction, in smallest units: 0:4000000000",
+      "maximum fee per transaction, in smallest units: 0:4000000000",
       valueOfToken,
     )
-    .option("--approval-above <token:value...>", "what another key has to approve", valueOfToken)
-    .option("--allow <address...>", "whom it may pay; everybody unless given", collectList())
+    .option(
+      "require approval from another key for payments above this amount",
+      "what another key has to approve",
+      valueOfToken,
+    )
+    .option("--allow <address...>", "addresses that the key may pay (default: any)", collectList())
     .action(async (name: string, options: NewKeyOptions) => {
       const { secret } = await callService<{ readonly secret: string }>(options, "POST keys", {
         name,
@@ -71,8 +79,8 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
       });
       printLine(terminal, secret);
     });
-  add("revoke-key", "end an API key for good")
-    .argument("<id>", "as `keys` lists it")
+  add("revoke-key", "permanently revoke an API key")
+    .argument("<id>", "key id, as listed by the keys command")
     .action(async (id: string, options: RunningServiceOptions) => {
       await callService(options, "POST keys/revoke", { id });
     });
@@ -81,5 +89,5 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
 function valueOfToken(text: string, before: Readonly<Record<string, string>> = {}): Record<string, string> {
   const [, token, value] = /^(\d{1,20}):(\d{1,20})$/.exec(text) ?? [];
   if (token !== undefined && value !== undefined) return { ...before, [token]: value };
-  throw new InvalidArgumentError("Give a token and a value, such as 0:5000000000000.");
+  throw new InvalidArgumentError("Expected a token id and a value, such as 0:5000000000000.");
 }

@@ -23,10 +23,10 @@ interface NewWebhookOptions extends RunningServiceOptions {
   readonly all?: boolean;
 }
 
-/** Commands for those whom a service tells of deposits. */
+/** Adds the commands that manage the webhooks of a running service. */
 export function addWebhookCommands(service: Command, terminal: Terminal): void {
   const add = (name: string, description: string) => addServiceCall(service, name, description, "manage");
-  add("webhooks", "list webhooks and what became of their last message").action(
+  add("webhooks", "list webhooks and the status of their last delivery").action(
     async (options: RunningServiceOptions) => {
       const { webhooks } = await callService<{ readonly webhooks: readonly Listed[] }>(
         options,
@@ -47,16 +47,16 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
       ]);
     },
   );
-  add("new-webhook", "have deposits sent to a URL; prints the secret that signs them, this once")
+  add("new-webhook", "register a webhook for deposits and print its signing secret, which is shown only once")
     .argument("<url>", "https://… or http://…")
     .addOption(
-      new Option("--topic <topic>", "what is sent; accounts is full-service's own message")
+      new Option("--topic <topic>", 'events to send; "accounts" is the full-service message format')
         .choices(["deposits", "approvals", "accounts"])
         .default("deposits"),
     )
-    .option("--allow-private", "the receiver may be in a private network or on this machine")
-    .option("--redirects <n>", "redirections to follow", parseWholeNumber(0, 10), 0)
-    .option("--all", "begin with the first deposit ever, and not with the next one")
+    .option("--allow-private", "allow a receiver on a private network or on this machine")
+    .option("--redirects <n>", "maximum number of redirects to follow", parseWholeNumber(0, 10), 0)
+    .option("--all", "send all past deposits as well as new ones")
     .action(
       async (url: string, { topic, allowPrivate = false, redirects, all, ...options }: NewWebhookOptions) => {
         const { secret } = await callService<{ readonly secret: string }>(options, "POST webhooks", {
@@ -67,11 +67,11 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
       },
     );
   for (const [verb, description] of [
-    ["resume", "go on with a webhook that was given up, where it was"],
-    ["remove", "end a webhook"],
+    ["resume", "resume a stopped webhook from where it left off"],
+    ["remove", "remove a webhook"],
   ] as const) {
     add(`${verb}-webhook`, description)
-      .argument("<id>", "as `webhooks` lists it")
+      .argument("<id>", "webhook id, as listed by the webhooks command")
       .action(async (id: string, options: RunningServiceOptions) => {
         await callService(options, `POST webhooks/${verb}`, { id });
       });
@@ -80,5 +80,5 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
 
 function stateOf({ is_stopped: isStopped, last_failure: failure }: Listed["progress"]): string {
   if (failure === undefined) return "";
-  return `${isStopped ? "given up" : "failing"}: ${failure}`;
+  return `${isStopped ? "stopped" : "failing"}: ${failure}`;
 }

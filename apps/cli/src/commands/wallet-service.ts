@@ -24,12 +24,12 @@ type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
 
 const MOBILECOIND_URI = "insecure-mobilecoind://127.0.0.1:4444/";
 
-/** Adds `mobilecoin wallet-service`, which replaces full-service and mobilecoind and accepts full-service's options and variables. */
 const networkOf = (given: WalletServiceOptions) =>
   given.network ?? networkInEnvironment() ?? impliedNetwork(given);
 const lacksNetwork = (given: WalletServiceOptions) =>
   networkOf(given) === undefined && given.offline !== true;
 
+/** Adds `mobilecoin wallet-service`, which replaces full-service and mobilecoind and accepts full-service's options and variables. */
 export function addWalletServiceCommand(program: Command, { terminal }: CommandContext): void {
   const command = withEnvironment(program.command("wallet-service"), {
     "--network": "MC_WALLET_NETWORK",
@@ -52,7 +52,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--deposits-webhook-url": "MC_DEPOSITS_WEBHOOK_URL",
   })
     .description(
-      "run accounts for an exchange, a shop or a bot: full-service's JSON-RPC API, mobilecoind's API, a feed of deposits, and guards for payouts",
+      "run a wallet service for an exchange, shop or bot, with the full-service and mobilecoind APIs, a deposit feed and payout limits",
     )
     .option(
       "--network <name>",
@@ -167,7 +167,7 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
 function mergingLimit(text: string, before: MergingLimits = new Map()): MergingLimits {
   if (!/^\d{1,20}:\d{1,20}:\d{1,20}$/.test(text)) {
     throw new InvalidArgumentError(
-      "Give a token, what is to be payable and fees a day, with colons between.",
+      "Expected a token id, a payable amount and a daily fee budget, separated by colons.",
     );
   }
   const [tokenId = 0n, payable = 0n, dailyFees = 0n] = text.split(":").map(BigInt);

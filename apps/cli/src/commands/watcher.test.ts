@@ -21,7 +21,7 @@ beforeAll(async () => {
     fetchBlock: async (index) => chain[Number(index)],
   });
   await using db = new WatcherDb(folder, ["a/", "b/"]);
-  // Only one of the archives is read with whole blocks kept.
+  // Only one of the archives is synced with --store-block-data.
   await new Watcher({ db, sources: [archive("a/")], storeBlockData: true }).syncOnce();
   await new Watcher({ db, sources: [archive("b/")] }).syncOnce();
 });
@@ -43,16 +43,16 @@ async function run(...words: readonly string[]): Promise<string> {
   return out;
 }
 
-test("a block that the watcher kept is printed as each archive has it", async () => {
+test("prints a stored block as it appears in each archive", async () => {
   const id = bytesToHex(chain[2]?.block.id ?? new Uint8Array(0));
   expect(JSON.parse(await block("2"))).toMatchObject([{ archive: "a/", index: "2", id }]);
 });
 
-test("one that it did not keep is refused with what to do", async () => {
+test("rejects a block that was not stored and explains how to store it", async () => {
   await expect(block("9")).rejects.toMatchObject({ advice: expect.stringContaining("--store-block-data") });
 });
 
-test("an archive that cannot be read to its end has a status of its own", async () => {
+test("exits with a distinct status if an archive cannot be read completely", async () => {
   const config = join(folder, "watcher.toml");
   writeFileSync(config, '[[sources]]\ntx_source_url = "./nowhere"\n');
   const said = await run(

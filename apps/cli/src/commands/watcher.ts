@@ -35,22 +35,22 @@ import { printJson, printLine, printTable, type Terminal } from "../terminal.ts"
 import { adminOption, runServer } from "./server-options.ts";
 import { addJsonOption, examples, parseBlockIndex, parseSeconds } from "./shared-options.ts";
 
-/** Exit status where a rule is broken: neither success nor a failure of the command. */
+/** The exit status when a rule is violated, distinct from both success and a failure of the command itself. */
 const VIOLATIONS_FOUND = 3;
-/** Exit status where an archive could not be read to its end. */
+/** The exit status when an archive could not be read completely. */
 const SOURCE_FAILED = 1;
-const GO_ON = "what was read stays; run the same command again to go on";
+const GO_ON = "progress is saved; run the same command again to resume";
 
 const CONFIG_HELP = `
-The configuration (TOML; files are found from its folder):
-  metadata_signers = "metadata-signers.toml"        who may sign metadata; left out: anyone
-  [[sources]]                                       one for each node
-  tx_source_url = "https://archive1.example/"       or the path of a folder
-  consensus_client_url = "mc://node1.example:443/"  left out: evidence comes with metadata only
-  [attestation]                                     left out: evidence is stored and not judged
-  trusted_identities = "trusted-identities.json"    measurements of enclaves
-  root = "development-root.pem"                     left out: Intel's
-  chain_id = "main"                                 main and test refuse a development root
+Configuration (TOML; paths are relative to its directory):
+  metadata_signers = "metadata-signers.toml"        allowed metadata signers (default: any)
+  [[sources]]                                       one per node
+  tx_source_url = "https://archive1.example/"       archive URL or directory
+  consensus_client_url = "mc://node1.example:443/"  if omitted, evidence comes only from metadata
+  [attestation]                                     if omitted, evidence is stored but not verified
+  trusted_identities = "trusted-identities.json"    trusted enclave measurements
+  root = "development-root.pem"                     attestation root (default: Intel's)
+  chain_id = "main"                                 main and test reject a development root
 `;
 
 const ENVIRONMENT = {
@@ -69,12 +69,12 @@ interface WatchOptions {
   readonly log: string;
 }
 
-/** `mobilecoin watcher …`: what nodes say of their blocks, checked against what is trusted (03 section 2.13). */
+/** Adds `mobilecoin watcher`, which checks what nodes publish against the trusted identities (03 section 2.13). */
 export function addWatcherCommands(program: Command, { terminal }: CommandContext): void {
   const watcher = program
     .command("watcher")
     .description(
-      "watch archives of nodes: that their blocks agree, and that block signatures, evidence and metadata are by whom is trusted",
+      "monitor node archives: check that their blocks agree and that signatures, evidence and metadata come from trusted signers",
     )
     .addHelpText(
       "after",
@@ -87,16 +87,16 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
 
   addJsonOption(addWatchOptions(add("sync")))
     .description(
-      `read all blocks there are, check them and end; status ${VIOLATIONS_FOUND} where a rule is broken, ${SOURCE_FAILED} where an archive cannot be read to its end`,
+      `check all existing blocks and exit; the status is ${VIOLATIONS_FOUND} if a rule is violated, or ${SOURCE_FAILED} if an archive cannot be read completely`,
     )
     .addHelpText("after", CONFIG_HELP)
     .action((options: WatchOptions & { readonly json?: boolean }) => sync(options, terminal));
 
   addWatchOptions(add("serve"))
-    .description("read and check blocks as they come, and answer the gRPC health service")
-    .option("--poll-interval <seconds>", "wait between looks for new blocks", parseSeconds, 1)
+    .description("continuously check new blocks, and serve the gRPC health service")
+    .option("--poll-interval <seconds>", "seconds between checks for new blocks", parseSeconds, 1)
     .addOption(
-      new Option("--client-listen-uri <uri>", "where to listen")
+      new Option("URI to listen on for health checks", "where to listen")
         .env("MC_CLIENT_LISTEN_URI")
         .default(
           new ServiceUri("watcher", "insecure-watcher://0.0.0.0:3226/"),
@@ -109,30 +109,28 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
     .action((options: Parameters<typeof serve>[0]) => serve(options, terminal));
 
   addJsonOption(add("report"))
-    .description("print how far each archive was read, and every rule that was broken")
-    .requiredOption("--watcher-db <folder>", "the watcher's database; a watcher may be writing to it")
+    .description("print the sync progress of each archive and all rule violations")
+    .requiredOption("--watcher-db <folder>", "watcher database; a watcher may be writing to it")
     .addHelpText("after", examples("mobilecoin watcher report --watcher-db ./watcher --json"))
     .action((options: { readonly watcherDb: string; readonly json?: boolean }) => report(options, terminal));
 
   add("block")
-    .description("print a block that was kept with --store-block-data, as each archive has it, in JSON")
-    .argument("<index>", "of the block", parseBlockIndex)
-    .requiredOption("--watcher-db <folder>", "the watcher's database; a watcher may be writing to it")
+    .description("print each archive's copy of a block stored with --store-block-data, as JSON")
+    .argument("<index>", "block index to print", parseBlockIndex)
+    .requiredOption("--watcher-db <folder>", "watcher database; a watcher may be writing to it")
     .addHelpText("after", examples("mobilecoin watcher block 12 --watcher-db ./watcher"))
     .action((index: bigint, options: { readonly watcherDb: string }) =>
       printBlock(index, options.watcherDb, terminal),
     );
 
   add("dump")
-    .description(
-      "print how far each archive was read, and who signed its blocks, as the reference's tool does",
-    )
-    .requiredOption("--watcher-db <folder>", "the watcher's database; a watcher may be writing to it")
+    .description("print the sync progress and block signers of each archive, in the reference tool's format")
+    .requiredOption("--watcher-db <folder>", "watcher database; a watcher may be writing to it")
     .action((options: { readonly watcherDb: string }) => dump(options.watcherDb, terminal));
 
   addJsonOption(addConfigOptions(add("verify")))
     .description(
-      `judge all evidence in the database again, by what the configuration trusts now; status ${VIOLATIONS_FOUND} where a key is not vouched for`,
+      `verify all stored evidence against the current configuration; the status is ${VIOLATIONS_FOUND} if no trusted enclave attests a signing key`,
     )
     .addHelpText("after", CONFIG_HELP)
     .action((options: Pick<WatchOptions, "sourcesPath" | "watcherDb"> & { readonly json?: boolean }) =>
@@ -142,18 +140,21 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
 
 function addConfigOptions(command: Command): Command {
   return command
-    .requiredOption("--sources-path <file>", "the configuration: what to watch and whom to trust")
-    .requiredOption("--watcher-db <folder>", "the watcher's database");
+    .requiredOption(
+      "--sources-path <file>",
+      "configuration file with the archives to watch and the trusted identities",
+    )
+    .requiredOption("--watcher-db <folder>", "directory of the watcher database");
 }
 
 function addWatchOptions(command: Command): Command {
   return addConfigOptions(command)
     .option("--max-block-height <n>", "last block to read", parseBlockIndex)
-    .option("--store-block-data", "keep whole blocks; print them with: mobilecoin watcher block")
+    .option("--store-block-data", "store full blocks (print them with: mobilecoin watcher block)")
     .addOption(logOption(command.name() === "serve" ? "info" : "warn"));
 }
 
-/** Connections to the nodes that can be asked for evidence, by the URL of their archive. */
+/** The connections to nodes that can supply evidence, keyed by their archive URL. */
 class EvidenceNodes {
   readonly sources: ReadonlyMap<string, EvidenceSource>;
   readonly #transports: readonly GrpcTransport[];
@@ -161,7 +162,7 @@ class EvidenceNodes {
   constructor({ sources }: WatcherConfig) {
     const nodes = sources.flatMap(({ txSourceUrl, consensusClientUrl: uri, authTokenSecret: secret }) => {
       if (uri === undefined) return [];
-      // User name and password of the URI go along by themselves where there is no secret to make a token with.
+      // Without a secret to derive a token from, the transport sends the URI's username and password.
       const token = secret && { credentials: tokenCredentials({ username: uri.username, secret }) };
       const transport = grpcTransport(uri, token ?? {});
       return [{ txSourceUrl, transport, ask: grpcEvidenceSource(uri.responderId, transport) }];
@@ -204,13 +205,16 @@ async function sync(options: WatchOptions & { readonly json?: boolean }, termina
   if (options.json) return printJson(terminal, { read, sources: sourcesOf(db), violations: found, failures });
   printLine(terminal, `${read} blocks read.`);
   printSources(terminal, db);
-  const none = failures.length === 0 ? "No rule is broken." : "In what was read, no rule is broken.";
+  const none =
+    failures.length === 0
+      ? "No rule violations found."
+      : "No rule violations found in the blocks that were read.";
   printViolations(terminal, found, none);
   if (config.judgeEvidence === undefined) {
-    printLine(terminal, "Evidence was not judged: the configuration has no [attestation].");
+    printLine(terminal, "Evidence was not verified: the configuration has no [attestation] section.");
   }
   for (const { reason } of failures)
-    terminal.err.write(`error: an archive cannot be read to its end: ${reason}\n`);
+    terminal.err.write(`error: could not read an archive completely: ${reason}\n`);
 }
 
 interface ServeOptions extends WatchOptions {
@@ -245,7 +249,7 @@ async function serve(options: ServeOptions, terminal: Terminal): Promise<void> {
       const watcher = watcherOf(options, config, { db, nodes, log: logger, metrics });
       const watching = watcher.run(stop, options.pollInterval * 1_000);
       keep({ close: () => watching });
-      printLine(terminal, `Watching ${config.sources.length} archives (Ctrl-C ends)`);
+      printLine(terminal, `Watching ${config.sources.length} archives (Ctrl-C to stop)`);
       return undefined;
     },
   });
@@ -259,7 +263,7 @@ async function report(
   const violations = [...db.violations()];
   if (options.json) return printJson(terminal, { sources: sourcesOf(db), violations });
   printSources(terminal, db);
-  printViolations(terminal, violations, "No broken rule is recorded.");
+  printViolations(terminal, violations, "No rule violations are recorded.");
 }
 
 async function dump(watcherDb: string, terminal: Terminal): Promise<void> {
@@ -291,8 +295,8 @@ async function printBlock(index: bigint, watcherDb: string, terminal: Terminal):
     return data === undefined ? [] : [{ archive: source, ...describeBlock(data) }];
   });
   if (found.length === 0) {
-    throw new CliError(`the watcher has kept no block ${index}`, {
-      advice: "it keeps the blocks that it reads with --store-block-data",
+    throw new CliError(`the watcher has not stored block ${index}`, {
+      advice: "the watcher stores full blocks only when it runs with --store-block-data",
     });
   }
   printJson(terminal, found);
@@ -305,7 +309,7 @@ async function verify(
   const { judgeEvidence } = await readConfig(options.sourcesPath, terminal);
   if (judgeEvidence === undefined) {
     throw new CliError(
-      `${options.sourcesPath} does not say which enclaves are trusted, so nothing can be judged`,
+      `cannot verify evidence: ${options.sourcesPath} does not specify any trusted enclaves`,
       {
         advice: "add [attestation] with trusted_identities; see: mobilecoin watcher verify --help",
       },
@@ -337,18 +341,18 @@ async function verify(
   printLine(
     terminal,
     refused === 0
-      ? `${verdicts.length} signers, each vouched for by a trusted enclave.`
-      : `${refused} of ${verdicts.length} signers are not vouched for by a trusted enclave.`,
+      ? `All ${verdicts.length} signers are attested by a trusted enclave.`
+      : `${refused} of ${verdicts.length} signers are not attested by a trusted enclave.`,
   );
 }
 
-/** One evidence that holds and names the key is enough. */
+/** Returns the verdict for a signer. One valid piece of evidence for its key is enough. */
 function verdictOn({ signer, evidence, firstSignedAt }: SignerRecord, judge: EvidenceJudge): string {
   let verdict: string = "no evidence";
   for (const entry of evidence) {
     try {
       if (compareBytes(judge(entry, firstSignedAt), signer) === 0) return "vouched for";
-      verdict = "its evidence is about another key";
+      verdict = "the evidence is for a different key";
     } catch (error) {
       verdict = reasonOf(error);
     }
@@ -362,9 +366,9 @@ async function readConfig(file: string, terminal: Terminal): Promise<WatcherConf
       onWarning: (warning) => void terminal.err.write(`warning: ${warning}\n`),
     });
   } catch (cause) {
-    throw new CliError("the watcher's configuration cannot be used", {
+    throw new CliError("invalid watcher configuration", {
       cause,
-      advice: "its form is shown by: mobilecoin watcher --help",
+      advice: "for the format, see: mobilecoin watcher --help",
     });
   }
 }
@@ -424,6 +428,6 @@ function parseWatcherUri(text: string): ServiceUri {
   try {
     return new ServiceUri("watcher", text);
   } catch (error) {
-    throw new InvalidArgumentError(error instanceof Error ? error.message : "it is no watcher URI");
+    throw new InvalidArgumentError(error instanceof Error ? error.message : "invalid watcher URI");
   }
 }

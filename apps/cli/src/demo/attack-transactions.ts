@@ -25,7 +25,7 @@ import {
 import type { Actor } from "./cast.ts";
 import { expectThat } from "./narrator.ts";
 
-/** An output that a transaction claims to spend, as its owner found or made it. */
+/** An output that a transaction claims to spend, whether real or forged. */
 interface ClaimedInput {
   readonly txOut: TxOut;
   readonly proof: TxOutMembershipProof;
@@ -36,7 +36,7 @@ interface OwnedInput extends ClaimedInput {
   readonly value: bigint;
 }
 
-/** The first unspent outputs of an account, with their proofs. */
+/** Returns the first `count` unspent outputs of an account, with their proofs. */
 export async function unspentInputs(
   devnet: Devnet,
   { wallet }: Pick<Actor, "wallet">,
@@ -53,14 +53,14 @@ export async function unspentInputs(
   }));
 }
 
-/** The first unspent output of an account, with its proof. */
+/** Returns the first unspent output of an account, with its proof. */
 export async function unspentInput(devnet: Devnet, attacker: Actor): Promise<OwnedInput> {
   const [input] = await unspentInputs(devnet, attacker, 1);
-  expectThat(input !== undefined, "the attacker has an output to begin with");
+  expectThat(input !== undefined, "the attacker has an output to spend");
   return input;
 }
 
-/** An output of any amount that the attacker makes out of nothing, as the leaf of a proof of an output that does exist. */
+/** Forges an output of any amount and substitutes it for the leaf in the proof of a real output. */
 export async function inventedInput(devnet: Devnet, attacker: Actor, value: bigint): Promise<ClaimedInput> {
   const { blockVersion: version } = await devnet.ledger.networkState();
   const { txOut } = createTxOut({
@@ -71,12 +71,12 @@ export async function inventedInput(devnet: Devnet, attacker: Actor, value: bigi
   });
   const { proof, globalIndex } = await unspentInput(devnet, attacker);
   const [leaf, ...siblings] = proof.elements;
-  expectThat(leaf !== undefined, "a proof begins with its leaf");
+  expectThat(leaf !== undefined, "a proof starts with its leaf");
   const forged = { ...proof, elements: [{ ...leaf, hash: txOutMerkleLeaf(txOut) }, ...siblings] };
   return { txOut, proof: forged, globalIndex };
 }
 
-/** A transaction that is not yet signed, whether or not it balances. */
+/** Builds an unsigned transaction without checking that it balances. */
 export async function unsignedPayment(
   devnet: Devnet,
   attacker: Pick<Actor, "account">,
@@ -107,14 +107,14 @@ export async function unsignedPayment(
   return builder.buildUnsigned();
 }
 
-/** Signs as an honest wallet does, which refuses what does not balance. */
+/** Signs as an honest wallet does, rejecting a transaction that does not balance. */
 export function signHonestly(unsigned: UnsignedTx, { account }: Pick<Actor, "account">): Tx {
   return signUnsignedTx(unsigned, { signer: new LocalRingSigner(account) });
 }
 
 /**
- * Signs a transaction of one input without asking whether it balances: range proof and ring signature are genuine, and
- * blindings add up, so that nothing but the sum of the amounts can give it away.
+ * Signs a single-input transaction without checking that it balances. The range proof and ring signature are genuine
+ * and the blindings add up, so only the sum of the amounts can reveal the forgery.
  */
 export function signUnbalanced(unsigned: UnsignedTx, { account }: Actor): Tx {
   const { txPrefix, rings, txOutUnblindingData } = unsigned;
@@ -149,13 +149,16 @@ export function signUnbalanced(unsigned: UnsignedTx, { account }: Actor): Tx {
   return { prefix: txPrefix, signature, feeMapDigest: new Uint8Array(0) };
 }
 
-/** The same transaction with one bit of the first membership proof's last sibling changed, to be signed afterwards. */
+/** Returns a copy of an unsigned transaction with one bit flipped in the last sibling of its first membership proof. */
 export function withBentProof(unsigned: UnsignedTx): UnsignedTx {
   const { txPrefix } = unsigned;
   const [input, ...otherInputs] = txPrefix.inputs;
   const [proof, ...otherProofs] = input?.proofs ?? [];
   const element = proof?.elements.at(-1);
-  expectThat(input !== undefined && proof !== undefined && element !== undefined, "there is a proof to bend");
+  expectThat(
+    input !== undefined && proof !== undefined && element !== undefined,
+    "there is a proof to corrupt",
+  );
   const hash = Uint8Array.from(element.hash);
   hash[0] = hash[0]! ^ 1;
   const bent = { ...proof, elements: [...proof.elements.slice(0, -1), { ...element, hash }] };
@@ -163,7 +166,7 @@ export function withBentProof(unsigned: UnsignedTx): UnsignedTx {
   return { ...unsigned, txPrefix: { ...txPrefix, inputs } };
 }
 
-/** A signed transaction whose first output is replaced by one of another amount for the same keys. */
+/** Returns a copy of a signed transaction whose first output has the same keys but a different amount. */
 export function withOtherAmount(tx: Tx, other: Tx): Tx {
   const [output, ...others] = tx.prefix.outputs;
   const [larger] = other.prefix.outputs;

@@ -22,7 +22,7 @@ import { type Actor, type Cast, secondWallet } from "./cast.ts";
 import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
 import { confirmedByAll } from "./payment-story.ts";
 
-/** Tries to cheat the node in ways open to an owner of keys, and shows its answers. */
+/** Tries attacks that are available to any account owner, and shows the node's responses. */
 export async function tellAttacks(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
   narrator.step("Attacks");
   const attacker = cast.funded[3]!;
@@ -35,17 +35,20 @@ export async function tellAttacks(narrator: Narrator, devnet: Devnet, cast: Cast
   const waiting = nodes.reduce((sum, { pendingValues = 0 }) => sum + pendingValues, 0);
   expectThat(
     devnet.store.blockCount() === blocks && waiting === 0,
-    `no attack has left anything in the ledger or waiting for it (of ${blocks} blocks and no value, ${nodes
-      .map(({ name, blockCount, pendingValues }) => `${name} has ${blockCount} and ${pendingValues}`)
+    `the attacks left the ledger at ${blocks} blocks with no pending values (${nodes
+      .map(
+        ({ name, blockCount, pendingValues }) =>
+          `${name} has ${blockCount} blocks and ${pendingValues} pending values`,
+      )
       .join(", ")})`,
   );
   narrator.say(
     `The ledger still has ${count(devnet.store.blockCount(), "block")}; ${count(waiting, "transaction")} ` +
-      "wait for the next.",
+      "are pending.",
   );
 }
 
-/** Proposes a transaction that must be refused with `expected`. */
+/** Proposes a transaction and checks that the node rejects it with `expected`. */
 async function requireRefused(
   narrator: Narrator,
   devnet: Devnet,
@@ -54,12 +57,12 @@ async function requireRefused(
 ): Promise<void> {
   const blocks = devnet.store.blockCount();
   const outcome = await devnet.ledger.propose(tx);
-  expectThat(!outcome.accepted, `the node refuses with ${expected}`);
+  expectThat(!outcome.accepted, `the node rejects the transaction with ${expected}`);
   const { result, message } = outcome;
-  expectThat(result === expected, `the node refuses with ${expected}, not ${result}`);
-  expectThat(devnet.store.blockCount() === blocks, "a refused transaction makes no block");
-  narrator.detail(`refused: ${result} (${PROPOSE_TX_RESULTS[expected]})`);
-  narrator.detail(`because ${message}`);
+  expectThat(result === expected, `the node rejects the transaction with ${expected}, not ${result}`);
+  expectThat(devnet.store.blockCount() === blocks, "a rejected transaction creates no block");
+  narrator.detail(`rejected: ${result} (${PROPOSE_TX_RESULTS[expected]})`);
+  narrator.detail(`reason: ${message}`);
 }
 
 async function doubleSpend(
@@ -68,7 +71,7 @@ async function doubleSpend(
   attacker: Actor,
   accomplice: Actor,
 ): Promise<void> {
-  narrator.say("Double spend: the same output paid away twice, from two devices that hold the same keys");
+  narrator.say("Double spend: two devices with the same keys spend the same output");
   const amount = parseTokenAmount("10");
   const to = accomplice.wallet.address;
   const first = await attacker.wallet.prepare({ to, amount });
@@ -77,12 +80,12 @@ async function doubleSpend(
   const [again] = keyImagesOf(second.tx.signature);
   expectThat(
     image !== undefined && again !== undefined && compareBytes(image, again) === 0,
-    "both transactions spend one output",
+    "both transactions spend the same output",
   );
   const submitted = await attacker.wallet.submit(first);
   const blockIndex = await confirmedByAll(devnet, submitted);
   narrator.detail(
-    `first payment in block ${blockIndex}; the second shows the same key image ${shortHex(again)}`,
+    `the first payment is in block ${blockIndex}; the second reveals the same key image ${shortHex(again)}`,
   );
   await requireRefused(narrator, devnet, second.tx, "ContainsSpentKeyImage");
 }
@@ -97,12 +100,12 @@ async function inflation(
   const extra = parseTokenAmount("1000000");
   const available = input.value - DEFAULT_MINIMUM_FEE;
   narrator.say(
-    `Inflation: ${formatTokenAmount(input.value)} in, ${formatTokenAmount(available + extra)} and the fee out`,
+    `Inflation: ${formatTokenAmount(input.value)} in, ${formatTokenAmount(available + extra)} plus the fee out`,
   );
   const to = accomplice.wallet.address;
   const inflated = await unsignedPayment(devnet, attacker, [input], [{ to, value: available + extra }]);
   const refusal = ringCtRefusal(() => signHonestly(inflated, attacker));
-  expectThat(refusal?.code === "ValueNotConserved", "the builder refuses with ValueNotConserved");
+  expectThat(refusal?.code === "ValueNotConserved", "the builder fails with ValueNotConserved");
   narrator.detail(`the builder refuses to sign: ${refusal.code}, ${refusal.message}`);
 
   const forged = signUnbalanced(inflated, attacker);
@@ -113,9 +116,7 @@ async function inflation(
     await unsignedPayment(devnet, attacker, [input], [{ to, value: available }]),
     attacker,
   );
-  narrator.detail(
-    "or signs an honest transaction and then puts the larger commitment and masked amount into it",
-  );
+  narrator.detail("or signs an honest transaction and then swaps in the larger commitment and masked amount");
   await requireRefused(narrator, devnet, withOtherAmount(honest, forged), "InvalidTransactionSignature");
 }
 
@@ -125,7 +126,7 @@ async function wrongProof(
   attacker: Actor,
   accomplice: Actor,
 ): Promise<void> {
-  narrator.say("Wrong proof: one bit of a membership proof changed, the transaction signed afterwards");
+  narrator.say("Invalid proof: one bit of a membership proof is flipped before the transaction is signed");
   const to = accomplice.wallet.address;
   const input = await unspentInput(devnet, attacker);
   const value = input.value - DEFAULT_MINIMUM_FEE;
@@ -138,7 +139,7 @@ async function wrongProof(
 
   const wealth = parseTokenAmount("5000000");
   narrator.say(
-    `Wrong proof: an invented output of ${formatTokenAmount(wealth)}, put in the place of one that exists in its proof`,
+    `Invalid proof: a forged output of ${formatTokenAmount(wealth)} replaces a real output in its proof`,
   );
   const invented = await inventedInput(devnet, attacker, wealth);
   const spending = await unsignedPayment(
@@ -150,21 +151,21 @@ async function wrongProof(
   const tx = signHonestly(spending, attacker);
   expectThat(
     !devnet.store.containsTxOutPublicKey(invented.txOut.publicKey),
-    `the ledger does not hold ${bytesToHex(invented.txOut.publicKey)}`,
+    `the ledger does not contain ${bytesToHex(invented.txOut.publicKey)}`,
   );
   requireSignatureHolds(narrator, tx);
   await requireRefused(narrator, devnet, tx, "InvalidTxOutMembershipProof");
 }
 
-/** So that it is the proof, and nothing else, that the node refuses. */
+/** Verifies the signature, to show that the node rejects the transaction only because of its membership proof. */
 function requireSignatureHolds(narrator: Narrator, { prefix, signature }: Tx): void {
   verifyRingCt({ blockVersion: DEVNET_BLOCK_VERSION, prefix, signature });
   narrator.detail(
-    "ring signature, range proof and balance of this transaction hold; only the proof is wrong",
+    "the ring signature, range proof and balance are valid; only the membership proof is wrong",
   );
 }
 
-/** Why a transaction cannot be signed; undefined where it can. */
+/** Returns the error that prevents signing, or undefined if signing succeeds. */
 function ringCtRefusal(sign: () => Tx): TransactionError | undefined {
   try {
     sign();

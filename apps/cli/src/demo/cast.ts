@@ -10,14 +10,14 @@ import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import { count, milliseconds, type Narrator, timed } from "./narrator.ts";
 
-/** An account that plays a part, with its wallet. */
+/** An account in the demo, with its wallet. */
 export interface Actor {
   readonly name: string;
   readonly account: AccountKey;
   readonly wallet: Wallet;
 }
 
-/** Who plays: the funded accounts of the network, and one that starts with nothing. */
+/** The accounts in the demo: the network's funded accounts, and one that starts empty. */
 export interface Cast {
   readonly funded: readonly Actor[];
   readonly newcomer: Actor;
@@ -33,14 +33,14 @@ export function everybody({ funded, newcomer }: Cast): readonly Actor[] {
   return [...funded, newcomer];
 }
 
-/** Introduces the accounts with their balances, found by view key. */
+/** Creates the demo accounts and prints their balances, found by view key scanning. */
 export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise<Cast> {
   narrator.step("A local network and its accounts");
   narrator.say(
-    `A temporary network was started: ${count(devnet.plan.nodes.length, "validator")}, each with its ledger and a simulated enclave in a thread.`,
+    `Started a temporary network of ${count(devnet.plan.nodes.length, "validator")}, each with its own ledger and a simulated enclave in a worker thread.`,
   );
   narrator.say(
-    `Block 0 gives all MOB to accounts of this published phrase (${DEVNET_TEST_PHRASE.split(" ").length} words; never use it elsewhere):`,
+    `Block 0 assigns all MOB to the accounts of this public recovery phrase (${DEVNET_TEST_PHRASE.split(" ").length} words; never use it elsewhere):`,
   );
   const words = DEVNET_TEST_PHRASE.split(" ");
   for (let i = 0; i < words.length; i += 12) narrator.detail(words.slice(i, i + 12).join(" "));
@@ -68,12 +68,14 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
     );
   }
   narrator.say(
-    `Found by trying ${count(cast.funded.length + 1, "view key")} on ${count(devnet.store.txOutCount(), "output")}: ${milliseconds(ms)}.`,
+    `Scanned ${count(devnet.store.txOutCount(), "output")} with ${count(cast.funded.length + 1, "view key")} in ${milliseconds(ms)}.`,
   );
   return cast;
 }
 
-/** A second wallet of an account, as on another device: it does not know what the first is about to do. */
+/**
+ * Returns a second wallet for an account, as on another device. It is unaware of the first wallet's pending payments.
+ */
 export function secondWallet(devnet: Devnet, { account }: Actor): Wallet {
   return new Wallet({ account, ledger: devnet.ledger });
 }

@@ -5,9 +5,9 @@ import { matchViewKey, TOTAL_MOB, UNITS_PER_MOB } from "@mobilecoin-ts/transacti
 import { type Cast, everybody, mobOf } from "./cast.ts";
 import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
-/** Verifies the whole ledger, and that what all accounts hold together is all the MOB there is. */
+/** Verifies the whole ledger, and checks that the balances and fees add up to the total MOB supply. */
 export async function tellClosingBalance(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
-  narrator.step("The ledger at the end");
+  narrator.step("The final ledger");
   const { value: summary, ms } = await timed(() => verifyLedger(devnet.store));
   const blocks = devnet.store.blockCount();
   expectThat(BigInt(summary.blocks) === blocks, "every block of the ledger was verified");
@@ -20,13 +20,13 @@ export async function tellClosingBalance(narrator: Narrator, devnet: Devnet, cas
   const fees = feesIn(devnet);
   const sum = everybody(cast).reduce((total, one) => total + mobOf(one), fees);
   narrator.say(
-    `Together ${formatTokenAmount(sum)}, of which ${formatTokenAmount(fees)} are fees, paid to whom the enclaves name.`,
+    `Total: ${formatTokenAmount(sum)}, including ${formatTokenAmount(fees)} in fees paid to the enclaves' fee recipient.`,
   );
-  expectThat(sum === TOTAL_MOB * UNITS_PER_MOB, `accounts and fees together are ${TOTAL_MOB} MOB`);
-  narrator.say("Nothing was made and nothing was lost.");
+  expectThat(sum === TOTAL_MOB * UNITS_PER_MOB, `balances and fees add up to ${TOTAL_MOB} MOB`);
+  narrator.say("No MOB was created or lost.");
 }
 
-/** What nodes paid to the recipient of fees, in picoMOB; the other outputs of a block are none of its. */
+/** Returns the total paid to the fee recipient, in picoMOB. Outputs that do not match its view key are skipped. */
 function feesIn({ store }: Devnet): bigint {
   let fees = 0n;
   for (let index = 1n; index < store.blockCount(); index++) {

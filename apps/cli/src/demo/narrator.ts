@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { CliError } from "../cli-error.ts";
 
-/** Tells the story: numbered headings, plain lines, and a failure where something is not as it must be. */
+/** Prints the demo as numbered headings and indented lines. */
 export class Narrator {
   readonly #print: (line: string) => void;
   #steps = 0;
@@ -22,18 +22,18 @@ export class Narrator {
     this.#print(`  ${line}`);
   }
 
-  /** A line that belongs to the one before. */
+  /** Prints a detail of the previous line. */
   detail(line: string): void {
     this.#print(`      ${line}`);
   }
 }
 
-/** Ends the demo unless `holds`. @throws CliError saying what was expected. */
+/** Stops the demo unless `holds` is true. @throws CliError that describes the expectation */
 export function expectThat(holds: boolean, expected: string): asserts holds {
-  if (!holds) throw new CliError(`the demo did not go as it must: expected that ${expected}`);
+  if (!holds) throw new CliError(`demo check failed: expected that ${expected}`);
 }
 
-/** Milliseconds of some work, and what it gave. */
+/** Runs `work` and returns its result and its duration in milliseconds. */
 export async function timed<T>(
   work: () => Promise<T> | T,
 ): Promise<{ readonly value: T; readonly ms: number }> {
@@ -46,7 +46,7 @@ export function milliseconds(ms: number): string {
   return ms < 10 ? `${ms.toFixed(1)} ms` : `${Math.round(ms)} ms`;
 }
 
-/** The beginning of some bytes, enough to tell them apart. */
+/** Returns a hex prefix of the bytes that is long enough to distinguish them. */
 export function shortHex(bytes: Uint8Array, length = 8): string {
   return bytes.length <= length ? bytesToHex(bytes) : `${bytesToHex(bytes.subarray(0, length))}…`;
 }

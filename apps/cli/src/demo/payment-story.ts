@@ -9,10 +9,10 @@ import { type BlockIndex, RING_SIZE, txCodec } from "@mobilecoin-ts/transaction"
 import { type Actor, type Cast, mobOf } from "./cast.ts";
 import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
-/** How much later than the quickest node the slowest may have a payment, milliseconds. */
+/** The maximum time by which the slowest node may trail the fastest in confirming a payment, in milliseconds. */
 const LAG_LIMIT_MS = 120_000;
 
-/** A payment that the ledger holds. */
+/** A confirmed payment. */
 export interface Paid {
   readonly payment: PreparedPayment;
   readonly payer: Actor;
@@ -21,7 +21,7 @@ export interface Paid {
   readonly blockIndex: BlockIndex;
 }
 
-/** Pays the newcomer, who pays a part back; gives the first payment. */
+/** Pays the newcomer, who pays part of the amount back. Returns the first payment. */
 export async function tellPayments(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<Paid> {
   narrator.step("Private payments");
   const payer = cast.funded[1]!;
@@ -30,7 +30,7 @@ export async function tellPayments(narrator: Narrator, devnet: Devnet, cast: Cas
   return there;
 }
 
-/** Waits until every node has a payment in its ledger, so that all of them answer the same from then on. */
+/** Waits until every node has the payment in its ledger, so that all nodes respond consistently from then on. */
 export async function confirmedByAll(devnet: Devnet, payment: SubmittedPayment): Promise<bigint> {
   const blockIndex = await payment.confirmed({ pollInterval: 5 });
   await devnet.ledger.heldByAll(blockIndex, AbortSignal.timeout(LAG_LIMIT_MS));
@@ -67,7 +67,10 @@ async function pay(
     `validated by the node: ${milliseconds(validating)}; in block ${blockIndex} after another ${milliseconds(confirming)}`,
   );
   await payee.wallet.sync();
-  expectThat(mobOf(payer) === before.payer - amount - payment.fee, "the payer has paid amount and fee");
+  expectThat(
+    mobOf(payer) === before.payer - amount - payment.fee,
+    "the payer has paid the amount and the fee",
+  );
   expectThat(mobOf(payee) === before.payee + amount, "the payee has received the amount");
   narrator.detail(
     `balances: ${payer.name} ${formatTokenAmount(mobOf(payer))}, ${payee.name} ${formatTokenAmount(mobOf(payee))}`,

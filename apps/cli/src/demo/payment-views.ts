@@ -7,9 +7,9 @@ import type { Actor, Cast } from "./cast.ts";
 import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
 import type { Paid } from "./payment-story.ts";
 
-/** One payment through the eyes of a stranger, of the payer, and of the payee. */
+/** Shows one payment as an outsider, the payer and the payee see it. */
 export function tellViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: Paid): void {
-  narrator.step("Who sees what of the first payment");
+  narrator.step("Who can see what in the first payment");
   tellStranger(narrator, devnet, paid);
   tellPayer(narrator, cast, paid);
   tellPayee(narrator, cast, paid);
@@ -17,13 +17,13 @@ export function tellViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: 
 
 function tellStranger(narrator: Narrator, devnet: Devnet, { payment, blockIndex, amount }: Paid): void {
   const { prefix, signature } = payment.tx;
-  narrator.say("An outsider who holds the transaction itself sees:");
+  narrator.say("An outsider who has the full transaction sees:");
   for (const [i, { proofs }] of prefix.inputs.entries()) {
     const members = proofs.map(({ index }) => index).sort((a, b) => Number(a - b));
     narrator.detail(`key image ${bytesToHex(signature.ringSignatures[i]!.keyImage)}`);
     narrator.detail(`spends one of these ${members.length} outputs, by global index: ${members.join(", ")}`);
   }
-  narrator.detail(`fee ${formatTokenAmount(prefix.fee)}, void from block ${prefix.tombstoneBlock}`);
+  narrator.detail(`fee ${formatTokenAmount(prefix.fee)}, expires at block ${prefix.tombstoneBlock}`);
   for (const [i, output] of prefix.outputs.entries()) tellOutput(narrator, output, `output ${i + 1}`, amount);
 
   const { keyImages, outputs } = devnet.store.blockContents(blockIndex);
@@ -32,7 +32,7 @@ function tellStranger(narrator: Narrator, devnet: Devnet, { payment, blockIndex,
   );
   expectThat(recorded, "the block records the key images of the payment");
   narrator.say(
-    `The ledger keeps less: block ${blockIndex} holds ${count(keyImages.length, "key image")} and ` +
+    `The ledger stores less: block ${blockIndex} contains ${count(keyImages.length, "key image")} and ` +
       `${count(outputs.length, "output")} (${outputs.length - prefix.outputs.length} of them for the fees),`,
   );
   narrator.say("but neither the rings nor the signatures.");
@@ -70,17 +70,17 @@ function entryOf(
   const entry = wallet
     .activity(cast.contacts)
     .find((one) => one.blockIndex === blockIndex && one.kind === kind);
-  expectThat(entry !== undefined, `the history tells of a payment ${kind}`);
+  expectThat(entry !== undefined, `the history includes a ${kind} payment`);
   return entry;
 }
 
 function nameOf(entry: ActivityEntry, expected: Actor): string {
   const { counterparty } = entry;
-  expectThat(counterparty !== undefined, "the memo names the other side");
+  expectThat(counterparty !== undefined, "the memo identifies the counterparty");
   expectThat(
     counterparty.contact === expected.name &&
       equalBytes(counterparty.addressHash, shortAddressHash(expected.wallet.address)),
-    `the memo names ${expected.name}`,
+    `the memo identifies ${expected.name}`,
   );
   return `${counterparty.contact} (address hash ${bytesToHex(counterparty.addressHash)})`;
 }
@@ -88,13 +88,13 @@ function nameOf(entry: ActivityEntry, expected: Actor): string {
 function tellPayer(narrator: Narrator, cast: Cast, paid: Paid): void {
   const { payer, payee, amount, blockIndex } = paid;
   const entry = entryOf(payer, cast, paid, "sent");
-  expectThat(entry.kind === "sent" && entry.amount === amount, "the payer's history tells the amount");
+  expectThat(entry.kind === "sent" && entry.amount === amount, "the payer's history shows the amount");
   const change = outputOf(
     payer,
     (output) => output.blockIndex === blockIndex && output.subaddressIndex === CHANGE_SUBADDRESS,
     "the payer finds the change",
   );
-  narrator.say(`${payer.name}, with its keys, reads from the same block:`);
+  narrator.say(`${payer.name} uses its keys to read from the same block:`);
   narrator.detail(
     `sent ${formatTokenAmount(entry.amount)} to ${nameOf(entry, payee)}, fee ${formatTokenAmount(entry.fee)}`,
   );
@@ -106,16 +106,16 @@ function tellPayer(narrator: Narrator, cast: Cast, paid: Paid): void {
 function tellPayee(narrator: Narrator, cast: Cast, paid: Paid): void {
   const { payment, payer, payee, amount } = paid;
   const entry = entryOf(payee, cast, paid, "received");
-  expectThat(entry.amount === amount, "the payee's history tells the amount");
+  expectThat(entry.amount === amount, "the payee's history shows the amount");
   const received = outputOf(
     payee,
     ({ txOut }) => equalBytes(txOut.publicKey, payment.outputPublicKey),
     "the payee finds the output",
   );
-  narrator.say(`${payee.name}, with its keys, reads:`);
+  narrator.say(`${payee.name} uses its keys to read:`);
   narrator.detail(`received ${formatTokenAmount(entry.amount)} in output ${received.globalIndex}`);
   narrator.detail(
-    `${received.memo?.kind ?? "missing"} memo: from ${nameOf(entry, payer)}, proven by the memo's MAC`,
+    `${received.memo?.kind ?? "missing"} memo: from ${nameOf(entry, payer)}, authenticated by the memo's MAC`,
   );
 
   const proves = ({ txOut }: WalletTxOut, confirmation: Uint8Array) =>
@@ -124,11 +124,11 @@ function tellPayee(narrator: Narrator, cast: Cast, paid: Paid): void {
   bent[0] = bent[0]! ^ 1;
   const accepted = proves(received, payment.confirmationNumber);
   const acceptedBent = proves(received, bent);
-  expectThat(accepted && !acceptedBent, "only the payer's confirmation number fits");
+  expectThat(accepted && !acceptedBent, "only the payer's confirmation number is valid");
   narrator.detail(
-    `confirmation number ${shortHex(payment.confirmationNumber)} that the payer hands over: ${accepted ? "valid" : "invalid"};`,
+    `confirmation number ${shortHex(payment.confirmationNumber)} provided by the payer: ${accepted ? "valid" : "invalid"};`,
   );
   narrator.detail(
-    `  with one bit changed: ${acceptedBent ? "valid" : "invalid"}. So the payee knows that whoever shows it made this output.`,
+    `  with one bit flipped: ${acceptedBent ? "valid" : "invalid"}. A valid number proves to the payee who created this output.`,
   );
 }

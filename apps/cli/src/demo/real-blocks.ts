@@ -10,7 +10,7 @@ import { CliError } from "../cli-error.ts";
 import { count, expectThat, milliseconds, type Narrator, shortHex, timed } from "./narrator.ts";
 import { loadMainNetworkBlocks, type PublishedBlock } from "./vector-blocks.ts";
 
-/** Verifies blocks that the main network made, from archive files or from the vectors; says so where neither is there. */
+/** Verifies main network blocks from archive files or the test vectors, or reports that neither is available. */
 export async function verifyRealBlocks(
   narrator: Narrator,
   archives: readonly string[],
@@ -22,9 +22,11 @@ export async function verifyRealBlocks(
   if (blocks !== undefined) {
     await verifyPublished(narrator, blocks);
   } else if (archives.length === 0) {
-    narrator.say("No real block is at hand, so none was verified: no archive file was given, and there are");
+    narrator.say("No real blocks were verified: no archive files were specified, and there are");
     narrator.say(`no test vectors in ${vectorsFolder}.`);
-    narrator.say("Give archive files with --archive, or the folder of vectors with MOBILECOIN_VECTORS.");
+    narrator.say(
+      "Pass archive files with --archive, or set MOBILECOIN_VECTORS to the test vector directory.",
+    );
   }
 }
 
@@ -32,7 +34,7 @@ function readVectors(folder: string): readonly PublishedBlock[] | undefined {
   try {
     return loadMainNetworkBlocks(folder);
   } catch (cause) {
-    throw new CliError(`the blocks among the vectors in ${folder} cannot be read`, { cause });
+    throw new CliError(`cannot read the blocks from the test vectors in ${folder}`, { cause });
   }
 }
 
@@ -56,9 +58,9 @@ async function verifyPublished(narrator: Narrator, published: readonly Published
     total += ms;
   }
   const left = published.reduce((sum, one) => sum + signaturesOverChanged(one), 0);
-  expectThat(left === 0, "no signature holds for another block id");
+  expectThat(left === 0, "no signature is valid for a different block id");
   narrator.say(
-    `${count(signatures, "signature")} in ${milliseconds(total)}; with one bit of each id changed, ${left} of them hold.`,
+    `${count(signatures, "signature")} in ${milliseconds(total)}; with one bit of each id flipped, ${left} of them are valid.`,
   );
 }
 
@@ -66,19 +68,19 @@ function requireGenuine({ block, contents, signatures }: PublishedBlock): void {
   const name = `main-network block ${block.index}`;
   expectThat(
     equalBytes(blockContentsHash(contents), block.contentsHash),
-    `${name} has the contents it names`,
+    `${name} matches its contents hash`,
   );
-  expectThat(isBlockIdValid(block), `${name} has the id of its header`);
+  expectThat(isBlockIdValid(block), `${name} has an id that matches its header`);
   expectThat(signatures.length > 0, `${name} has a signature`);
   for (const signature of signatures) {
     expectThat(
       isBlockSignatureValid(block, signature),
-      `the signature of ${name} by ${shortHex(signature.signer)} holds`,
+      `the signature of ${name} by ${shortHex(signature.signer)} is valid`,
     );
   }
 }
 
-/** How many signatures of a block would also hold for the same block with one bit of its id changed. */
+/** Counts the block's signatures that would still verify with one bit of its id flipped. */
 function signaturesOverChanged({ block, signatures }: PublishedBlock): number {
   const id = Uint8Array.from(block.id);
   id[0] = id[0]! ^ 1;
@@ -98,7 +100,7 @@ async function verifyArchives(narrator: Narrator, archives: readonly string[]): 
         run.add(data);
       }
     } catch (cause) {
-      throw new CliError("the archive files do not hold", { cause });
+      throw new CliError("the archive files failed verification", { cause });
     }
   });
   narrator.say(`${count(archives.length, "archive file")}, verified in ${milliseconds(ms)}:`);
@@ -111,12 +113,12 @@ async function verifyArchives(narrator: Narrator, archives: readonly string[]): 
     );
     narrator.detail(
       `contents hash and id of ${count(blocks, "block")}, ${count(signatures, "block signature")} and ` +
-        `${count(metadata, "metadata signature")} hold`,
+        `${count(metadata, "metadata signature")} are valid`,
     );
   }
   if (runs.length > 1) {
     narrator.say(
-      `The files hold ${runs.length} separate stretches of the chain; what lies between was not verified.`,
+      `The files contain ${runs.length} separate ranges of the chain; the blocks between them were not verified.`,
     );
   }
 }

@@ -25,7 +25,7 @@ let folder: string;
 let lines: string[];
 const print = (line: string): void => void lines.push(line);
 
-// The one thing that stays in the temporary folder, for the next network.
+// The only entry that remains in the temporary directory, for reuse by the next network.
 beforeAll(() => consensusEnclaveBundle());
 
 beforeEach(() => {
@@ -67,41 +67,41 @@ function tellsTheStory(): void {
   expect(text).toMatch(/received 1 250\.25 MOB in output \d+/);
   expect(text).toMatch(/change 3 904 999\.7496 MOB in output \d+, with a destination memo/);
   expect(text).toContain("4 blocks verified from the origin");
-  expect(text).toContain("Together 250 000 000 MOB, of which 0.0012 MOB are fees");
-  expect(lines.at(-1)).toMatch(/^All as it must be, in \d+ ms\.$/);
+  expect(text).toContain("Total: 250 000 000 MOB, including 0.0012 MOB in fees");
+  expect(lines.at(-1)).toMatch(/^All checks passed in \d+ ms\.$/);
 }
 
 describe("demo", () => {
-  test.skipIf(!existsSync(blocksFile))("tells the whole story, beginning with real blocks", async () => {
+  test.skipIf(!existsSync(blocksFile))("runs the whole demo, starting with real blocks", async () => {
     await runDemo({ archives: [], print });
     expect(lines.join("\n")).toMatch(
-      /17 signatures in .* ms; with one bit of each id changed, 0 of them hold/,
+      /17 signatures in .* ms; with one bit of each id flipped, 0 of them are valid/,
     );
     tellsTheStory();
   });
 
-  test("says plainly that there is no real block where none is at hand, and leaves nothing behind", async () => {
-    // A temporary folder of its own: other runs of the demo may be under way on this machine.
+  test("reports when no real blocks are available, and leaves no files behind", async () => {
+    // Use a dedicated temporary directory, because other demos may be running on this machine.
     const temporary = join(folder, "temporary");
     mkdirSync(temporary);
     vi.stubEnv("TMPDIR", temporary);
     await runDemo({ archives: [], vectors: folder, print });
-    expect(lines.join("\n")).toContain("No real block is at hand, so none was verified");
+    expect(lines.join("\n")).toContain("No real blocks were verified");
     tellsTheStory();
     expect(readdirSync(temporary)).toEqual([]);
   });
 
-  test("verifies archive files, and tells stretches of a chain apart", async () => {
+  test("verifies archive files and reports separate ranges of the chain", async () => {
     const [first, second, , last] = archiveFiles();
     await runDemo({ archives: [first!, second!, last!], vectors: folder, print });
     const text = lines.join("\n");
     expect(text).toContain("3 archive files, verified in");
     expect(text).toContain("blocks 0 to 1:");
     expect(text).toContain("block 3:");
-    expect(text).toContain("The files hold 2 separate stretches of the chain");
+    expect(text).toContain("The files contain 2 separate ranges of the chain");
   });
 
-  test("fails on archive files that do not hold or are not there", async () => {
+  test("fails on invalid or missing archive files", async () => {
     const [first] = archiveFiles();
     const bytes = readFileSync(first!);
     writeFileSync(first!, bytes.subarray(0, bytes.length - 9));
@@ -111,29 +111,34 @@ describe("demo", () => {
     expect(lines.join("\n")).not.toContain("A local network");
   });
 
-  test.skipIf(!existsSync(blocksFile))("fails on a real block with any published part bent", async () => {
-    const [row] = readFileSync(blocksFile, "utf8").split("\n");
-    const block = JSON.parse(row!);
-    const bend = (hex: string) => `${hex.startsWith("0") ? "1" : "0"}${hex.slice(1)}`;
-    const [signature] = block.signatures;
-    mkdirSync(join(folder, "blocks"));
-    for (const [bent, message] of [
-      [{ ...block, key_images: block.key_images.map(bend) }, "the contents it names"],
-      [{ ...block, parent_id: bend(block.parent_id) }, "the id of its header"],
-      [{ ...block, signatures: [] }, "has a signature"],
-      [
-        { ...block, signatures: [{ ...signature, signature: bend(signature.signature) }] },
-        "signature of main",
-      ],
-    ] as const) {
-      writeFileSync(join(folder, "blocks", "blocks.jsonl"), JSON.stringify(bent));
-      const failure = await runDemo({ archives: [], vectors: folder, print }).catch(
-        (error: unknown) => error,
+  test.skipIf(!existsSync(blocksFile))(
+    "fails if any published part of a real block is corrupted",
+    async () => {
+      const [row] = readFileSync(blocksFile, "utf8").split("\n");
+      const block = JSON.parse(row!);
+      const bend = (hex: string) => `${hex.startsWith("0") ? "1" : "0"}${hex.slice(1)}`;
+      const [signature] = block.signatures;
+      mkdirSync(join(folder, "blocks"));
+      for (const [bent, message] of [
+        [{ ...block, key_images: block.key_images.map(bend) }, "matches its contents hash"],
+        [{ ...block, parent_id: bend(block.parent_id) }, "an id that matches its header"],
+        [{ ...block, signatures: [] }, "has a signature"],
+        [
+          { ...block, signatures: [{ ...signature, signature: bend(signature.signature) }] },
+          "signature of main",
+        ],
+      ] as const) {
+        writeFileSync(join(folder, "blocks", "blocks.jsonl"), JSON.stringify(bent));
+        const failure = await runDemo({ archives: [], vectors: folder, print }).catch(
+          (error: unknown) => error,
+        );
+        expect(failure).toBeInstanceOf(CliError);
+        expect(failure).toMatchObject({ message: expect.stringContaining(message), exitCode: 1 });
+      }
+      writeFileSync(join(folder, "blocks", "blocks.jsonl"), "{");
+      await expect(runDemo({ archives: [], vectors: folder, print })).rejects.toThrow(
+        "cannot read the blocks",
       );
-      expect(failure).toBeInstanceOf(CliError);
-      expect(failure).toMatchObject({ message: expect.stringContaining(message), exitCode: 1 });
-    }
-    writeFileSync(join(folder, "blocks", "blocks.jsonl"), "{");
-    await expect(runDemo({ archives: [], vectors: folder, print })).rejects.toThrow("cannot be read");
-  });
+    },
+  );
 });

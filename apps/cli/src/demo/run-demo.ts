@@ -13,17 +13,17 @@ import { verifyRealBlocks } from "./real-blocks.ts";
 import { defaultVectorsFolder } from "./vector-blocks.ts";
 
 export interface DemoOptions {
-  /** Archive files of real blocks to verify, in chain order. */
+  /** The archive files of real blocks to verify, in chain order. */
   readonly archives: readonly string[];
   readonly print: (line: string) => void;
-  /** Folder of the test vectors, which hold main-network blocks. */
+  /** The directory of the test vectors, which contain main network blocks. */
   readonly vectors?: string;
 }
 
 /**
- * The whole story, unattended and narrated. All that is printed is computed as it goes.
+ * Runs the narrated demo unattended. Every printed value is computed during the run.
  *
- * @throws CliError where anything is not as it must be.
+ * @throws CliError if any check fails.
  */
 export async function runDemo(options: DemoOptions): Promise<void> {
   const narrator = new Narrator(options.print);
@@ -37,7 +37,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
     }
   });
   options.print("");
-  options.print(`All as it must be, in ${milliseconds(ms)}.`);
+  options.print(`All checks passed in ${milliseconds(ms)}.`);
 }
 
 async function playOnTemporaryNetwork(narrator: Narrator): Promise<void> {

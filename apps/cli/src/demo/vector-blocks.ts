@@ -23,7 +23,7 @@ interface OutputRow {
   readonly e_memo: string;
 }
 
-/** A block's header as a row of the vectors has it: bytes in hex, u64 in decimal. */
+/** A block header as it appears in the test vectors, with bytes in hex and u64 values in decimal. */
 export interface HeaderRow {
   readonly id: string;
   readonly version: number;
@@ -41,7 +41,7 @@ export interface ContentsRow {
   readonly outputs: readonly OutputRow[];
 }
 
-/** A block that a network made. */
+/** A test vector row for a block from a real network. */
 export interface PublishedBlockRow extends HeaderRow, ContentsRow {
   readonly network: string;
   readonly signatures: readonly {
@@ -51,14 +51,14 @@ export interface PublishedBlockRow extends HeaderRow, ContentsRow {
   }[];
 }
 
-/** Folder of the test vectors: `MOBILECOIN_VECTORS`, or `../shared/vectors` beside the checkout. */
+/** Returns the test vector directory: `MOBILECOIN_VECTORS`, or `../shared/vectors` next to the checkout. */
 export function defaultVectorsFolder(): string {
   return (
     process.env.MOBILECOIN_VECTORS ?? fileURLToPath(new URL("../../../../../shared/vectors", import.meta.url))
   );
 }
 
-/** The main network's blocks in a folder of vectors; undefined where it has none. */
+/** Loads the main network blocks from a test vector directory. Returns undefined if it has none. */
 export function loadMainNetworkBlocks(folder: string): readonly PublishedBlock[] | undefined {
   const path = join(folder, "blocks", "blocks.jsonl");
   if (!existsSync(path)) return undefined;

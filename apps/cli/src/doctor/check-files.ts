@@ -8,29 +8,29 @@ import type { Findings } from "./findings.ts";
 
 const DAY_MS = 86_400_000;
 const RENEW_DAYS = 30;
-/** Less free room than this stops databases within hours; less than ten times this is worth a word. */
+/** With less free space than this, databases fail within hours. Less than ten times this triggers a warning. */
 const LEAST_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;
-/** Longer files are neither keys nor certificates. */
+/** Larger files cannot be keys or certificates. */
 const MAX_PEM_BYTES = 1_000_000;
 
-/** A file that a server reads, or makes the first time where it `mayBeMissing`. */
+/** Checks a file that a server reads. If `mayBeMissing` is true, the server creates the file on first start. */
 export function checkFile(findings: Findings, about: string, path: string, mayBeMissing: boolean): void {
   const file = statOf(path);
   if (file === undefined) {
     if (mayBeMissing) checkFolder(findings, about, dirname(path));
-    else findings.problem(about, `there is no file ${path}`, "make it, or correct the path");
+    else findings.problem(about, `the file ${path} does not exist`, "create the file, or correct the path");
     return;
   }
   if (!file.isFile()) {
-    if (file.isDirectory()) findings.problem(about, `${path} is a folder`, "name the file in it");
+    if (file.isDirectory()) findings.problem(about, `${path} is a directory`, "specify a file instead");
     return;
   }
   if (!mayAccess(path, constants.R_OK)) {
     findings.problem(
       about,
-      `${path} cannot be read by this user`,
-      `give the server's user the right: chown USER ${path}; chmod 600 ${path}`,
+      `this user cannot read ${path}`,
+      `grant access to the server's user: chown USER ${path}; chmod 600 ${path}`,
     );
     return;
   }
@@ -39,45 +39,45 @@ export function checkFile(findings: Findings, about: string, path: string, mayBe
   if (text.includes("-----BEGIN CERTIFICATE-----")) checkCertificates(findings, about, text);
 }
 
-/** Windows has no such rights. */
+/** Warns if other users can read a secret. Skipped on Windows, which has no POSIX permissions. */
 function checkPrivacy(findings: Findings, about: string, path: string, { mode }: Stats): void {
   if (process.platform === "win32" || (mode & 0o077) === 0) return;
   findings.warning(
     about,
-    `others can read ${path}, which holds a secret`,
-    `take their right: chmod 600 ${path}`,
+    `other users can read ${path}, which contains a secret`,
+    `restrict its permissions: chmod 600 ${path}`,
   );
 }
 
-/** A folder that a server writes to, and makes where there is none. */
+/** Checks a directory that a server writes to, and creates if it is missing. */
 export function checkFolder(findings: Findings, about: string, folder: string): void {
   let existing = folder;
   while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);
   if (!statSync(existing).isDirectory()) {
-    findings.problem(about, `${existing} is no folder`, "name another folder");
+    findings.problem(about, `${existing} is not a directory`, "choose another directory");
     return;
   }
   if (!mayAccess(existing, constants.W_OK | constants.X_OK)) {
     findings.problem(
       about,
-      `this user may not write to ${existing}`,
-      `give the server's user the right: chown USER ${existing}`,
+      `this user cannot write to ${existing}`,
+      `grant access to the server's user: chown USER ${existing}`,
     );
   }
   const { bavail, bsize } = statfsSync(existing);
   checkRoom(findings, about, existing, bavail * bsize);
 }
 
-/** @param free bytes that the disk of a folder has left */
+/** Reports low disk space. @param free The number of free bytes on the directory's disk. */
 export function checkRoom(findings: Findings, about: string, folder: string, free: number): void {
   if (free >= 10 * LEAST_FREE_BYTES) return;
-  const what = `the disk of ${folder} has ${Math.floor(free / 1_000_000)} MB left`;
-  const advice = "make room, or move the folder to a larger disk while the server is stopped";
+  const what = `the disk that holds ${folder} has ${Math.floor(free / 1_000_000)} MB free`;
+  const advice = "free up space, or stop the server and move the directory to a larger disk";
   if (free < LEAST_FREE_BYTES) findings.problem(about, what, advice);
   else findings.warning(about, what, advice);
 }
 
-/** A certificate chain in PEM, and its private key. */
+/** Checks a PEM certificate chain and its private key. */
 export function checkTlsFiles(findings: Findings, about: string, chain: string, key: string): void {
   for (const path of [chain, key]) checkFile(findings, about, path, false);
   if (!existsSync(chain) || !existsSync(key)) return;
@@ -86,15 +86,19 @@ export function checkTlsFiles(findings: Findings, about: string, chain: string, 
   } catch (error) {
     findings.problem(
       about,
-      `${chain} and ${key} do not belong together: ${reasonOf(error)}`,
-      "give the key that the first certificate of the chain was made for",
+      `${chain} and ${key} do not match: ${reasonOf(error)}`,
+      "use the key that belongs to the first certificate in the chain",
     );
   }
 }
 
 function checkCertificates(findings: Findings, about: string, pem: string): void {
   for (const [text] of pem.matchAll(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g)) {
-    const certificate = findings.trying(about, () => new X509Certificate(text), "give certificates in PEM");
+    const certificate = findings.trying(
+      about,
+      () => new X509Certificate(text),
+      "use certificates in PEM format",
+    );
     if (certificate !== undefined) checkExpiry(findings, about, certificate);
   }
 }
@@ -108,9 +112,9 @@ export function checkExpiry(
   const days = Math.floor((Date.parse(validTo) - now) / DAY_MS);
   if (days >= RENEW_DAYS) return;
   const name = subject.replaceAll("\n", ", ");
-  const advice = "renew it, and put it in place of the old file: servers read it by themselves";
-  if (days < 0) findings.problem(about, `the certificate of ${name} has run out on ${validTo}`, advice);
-  else findings.warning(about, `the certificate of ${name} runs out in ${days} days`, advice);
+  const advice = "renew the certificate and replace the old file; servers reload it automatically";
+  if (days < 0) findings.problem(about, `the certificate of ${name} expired on ${validTo}`, advice);
+  else findings.warning(about, `the certificate of ${name} expires in ${days} days`, advice);
 }
 
 function statOf(path: string): Stats | undefined {

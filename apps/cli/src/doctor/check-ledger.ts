@@ -4,7 +4,7 @@ import { isLedgerInUse, LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { checkFolder } from "./check-files.ts";
 import type { Findings } from "./findings.ts";
 
-/** What a ledger has, as far as others compare themselves with it. */
+/** The ledger properties that other checks compare against. */
 export interface LedgerState {
   readonly blockCount: bigint;
   readonly blockVersion: number;
@@ -12,10 +12,10 @@ export interface LedgerState {
 }
 
 /**
- * A server's ledger folder.
+ * Checks a server's ledger directory.
  *
- * @param isWriter whether the server appends to it, which one process may do at a time.
- * @returns undefined where there is no block
+ * @param isWriter Whether the server appends to the ledger. Only one process may do so at a time.
+ * @returns The ledger's state, or undefined if it has no blocks.
  */
 export async function checkLedger(
   findings: Findings,
@@ -28,14 +28,14 @@ export async function checkLedger(
   if (isWriter && isLedgerInUse(folder)) {
     findings.problem(
       about,
-      `another process writes to the ledger in ${folder}`,
-      "where this is the server itself, ask it by its address: mobilecoin doctor insecure-mc://HOST:PORT/; else end that process, or name a folder of its own",
+      `another process is writing to the ledger in ${folder}`,
+      "if that is this server, check it by its URI: mobilecoin doctor insecure-mc://HOST:PORT/; otherwise stop that process, or use a separate directory",
     );
   }
   const store = findings.trying(
     about,
     () => LedgerStore.open(folder, { readOnly: true }),
-    "do as it says; blocks can always be had again from an archive: mobilecoin ledger import",
+    "follow the error message; you can always restore the blocks from an archive with: mobilecoin ledger import",
   );
   if (store === undefined) return undefined;
   try {

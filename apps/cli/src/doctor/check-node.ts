@@ -20,7 +20,7 @@ import { Findings } from "./findings.ts";
 
 const TIME_LIMIT_MS = 5_000;
 
-/** What a consensus node's options say together, and whether its peers and archives fit to it. */
+/** Checks that a consensus node's options are consistent with each other and with its peers and archives. */
 export async function checkNode(findings: Findings, options: Partial<NodeOptions>): Promise<void> {
   const { msgSignerKey, ledgerPath, originBlockPath } = options;
   const seed =
@@ -29,10 +29,10 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
       : findings.trying(
           "--msg-signer-key",
           () => parseSignerKey(msgSignerKey),
-          "make one with: mobilecoin network new-key messages.pem",
+          "generate one with: mobilecoin network new-key messages.pem",
         );
   const tokens = checkTokens(findings, options);
-  // Whether the folders can be used is told with the options.
+  // Problems with the directories themselves are reported by the option checks.
   const stateOf = async (folder: string | undefined) =>
     folder === undefined ? undefined : checkLedger(new Findings(), "", folder, false);
   const ledger = (await stateOf(ledgerPath)) ?? (await stateOf(originBlockPath));
@@ -52,7 +52,7 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
   await Promise.all([
     ...network.resolved.broadcastPeers.map(async ({ uri }) => {
       const answer = await checkServer(findings, uri, options.chainId);
-      // How far the others are says nothing about a node that does not run.
+      // Ignore the peers' block heights, which are irrelevant to a node that is not running.
       if (answer !== undefined)
         compareNodes(findings, [own, { name: `${uri}`, answer: { ...answer, blockIndex: 0n } }]);
     }),
@@ -73,7 +73,7 @@ function checkTokens(findings: Findings, options: Partial<NodeOptions>): TokensC
       );
       return tokens;
     },
-    "correct the file, or take the one of another node: all have the same",
+    "correct the file, or copy it from another node: all nodes use the same file",
   );
 }
 
@@ -86,14 +86,14 @@ function checkState(
   if (ledger === undefined) {
     findings.problem(
       "--ledger-path",
-      `${ledgerPath} holds no block, and a node begins with at least the origin block`,
-      "give --origin-block-path with the network's origin ledger, another node's or an archive",
+      `${ledgerPath} contains no blocks, but a node needs at least the origin block`,
+      "pass --origin-block-path with the network's origin ledger, another node's ledger or an archive",
     );
   } else if (ledger.blockVersion > version) {
     findings.problem(
       "--block-version",
-      `the ledger has blocks of version ${ledger.blockVersion}, after which none of version ${version} can come`,
-      `give --block-version ${ledger.blockVersion}, or what the other nodes have`,
+      `the ledger has blocks of version ${ledger.blockVersion}, so the node cannot append blocks of version ${version}`,
+      `pass --block-version ${ledger.blockVersion}, or the version that the other nodes use`,
     );
   }
 }
@@ -110,7 +110,7 @@ function checkNetwork(
       const config = parseNetworkConfig(readTextFile(file), networkFileFormat(file), { name: file });
       return { config, resolved: resolveNetworkConfig(config, peerResponderId) };
     },
-    "correct the file, or write it anew: mobilecoin network configure",
+    "correct the file, or regenerate it with: mobilecoin network configure",
   );
   if (found === undefined) return undefined;
   const { config, resolved } = found;
@@ -118,7 +118,7 @@ function checkNetwork(
   if (threshold === 0 && resolved.broadcastPeers.length > 0) {
     findings.problem(
       "--network",
-      "the quorum set has a threshold of 0, so the node would agree with nobody and part from the others",
+      "the quorum set has a threshold of 0, so the node would not wait for any peer and would fork from the network",
       `set the threshold to a majority of its ${members.length} members`,
     );
   }
@@ -126,18 +126,18 @@ function checkNetwork(
     if (publicKey === undefined || !equalBytes(nodeId.publicKey, publicKey)) continue;
     findings.problem(
       "--msg-signer-key",
-      `${uri} has the same key, ${bytesToHex(publicKey)}, and nodes are told apart by their keys`,
-      "make each node a key of its own, and correct consensus-msg-key in the network files",
+      `${uri} has the same key, ${bytesToHex(publicKey)}, but each node must have a unique key`,
+      "generate a separate key for each node, and correct consensus-msg-key in the network files",
     );
   }
   return { resolved, archives: config.txSourceUrls };
 }
 
-/** Whether an archive can be read, and is of the same chain. */
+/** Checks that an archive is readable and belongs to the same chain. */
 async function checkArchive(findings: Findings, url: string, ledger: LedgerState | undefined): Promise<void> {
   findings.checked(url);
   const advice =
-    "see that its node publishes there, with: mobilecoin ledger-distribution; or correct tx_source_urls";
+    "check that its node publishes there with mobilecoin ledger-distribution, or correct tx_source_urls";
   try {
     const fetcher = archiveFetcher([url], { mergeBuckets: [] });
     const origin = await fetcher.block(0n, { signal: AbortSignal.timeout(TIME_LIMIT_MS) });
@@ -145,11 +145,11 @@ async function checkArchive(findings: Findings, url: string, ledger: LedgerState
     else if (ledger !== undefined && !equalBytes(origin.block.id, ledger.originId)) {
       findings.problem(
         url,
-        "the archive is of another chain: its origin block is not the ledger's",
-        "correct tx_source_urls, or begin the ledger anew from the right origin block",
+        "the archive belongs to another chain: its origin block differs from the ledger's",
+        "correct tx_source_urls, or recreate the ledger from the correct origin block",
       );
     }
   } catch (error) {
-    findings.warning(url, `the archive cannot be read: ${reasonOf(error)}`, advice);
+    findings.warning(url, `cannot read the archive: ${reasonOf(error)}`, advice);
   }
 }

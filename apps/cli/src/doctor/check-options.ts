@@ -8,12 +8,12 @@ import { checkFile, checkFolder, checkTlsFiles } from "./check-files.ts";
 import { checkLedger } from "./check-ledger.ts";
 import type { Findings } from "./findings.ts";
 
-/** Files that a server makes itself where there are none. */
+/** The options for files that a server creates if they are missing. */
 const MADE_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"]);
-/** Ledgers that a server only reads. */
+/** The options for ledgers that a server only reads. */
 const READ_ONLY_LEDGERS = new Set(["--ledger-db", "--origin-block-path"]);
 
-/** What any server's options say: files, folders, certificates and ports. */
+/** Checks the files, directories, certificates and ports in any server's options. */
 export async function checkOptions(findings: Findings, server: Command): Promise<void> {
   for (const option of server.options) {
     const value: unknown = server.getOptionValue(option.attributeName());
@@ -21,7 +21,11 @@ export async function checkOptions(findings: Findings, server: Command): Promise
     if (value === undefined) {
       if (isRequired(server, option)) {
         const variable = option.envVar === undefined ? "" : `, or set ${option.envVar}`;
-        findings.problem(name, "it is missing", `add ${option.flags}${variable}: ${option.description}`);
+        findings.problem(
+          name,
+          "the option is missing",
+          `add ${option.flags}${variable}: ${option.description}`,
+        );
       }
       continue;
     }
@@ -47,13 +51,17 @@ async function checkPath(
     const isWriter = name === "--ledger-path" && server === "consensus-node";
     const state = await checkLedger(findings, name, path, isWriter);
     if (state === undefined && !isWriter && findings.all.every(({ about }) => about !== name)) {
-      findings.problem(name, `${path} holds no block`, "name the ledger of a node, or start that node first");
+      findings.problem(
+        name,
+        `${path} contains no blocks`,
+        "specify a node's ledger, or start that node first",
+      );
     }
   } else if (kind === "folder") checkFolder(findings, name, path);
   else checkFile(findings, name, path, MADE_BY_SERVERS.has(name));
 }
 
-/** Listens there for a moment. */
+/** Checks a listen URI by briefly binding to it. */
 async function checkListening(findings: Findings, name: string, uri: ServiceUri): Promise<void> {
   findings.checked(`${name} ${uri}`);
   if (uri.useTls) {
@@ -62,7 +70,7 @@ async function checkListening(findings: Findings, name: string, uri: ServiceUri)
     else {
       findings.problem(
         name,
-        "it asks for TLS and names no certificate",
+        "the URI requires TLS but specifies no certificate",
         "add ?tls-chain=chain.pem&tls-key=key.pem to the URI",
       );
     }
@@ -73,10 +81,12 @@ async function checkListening(findings: Findings, name: string, uri: ServiceUri)
     const isTaken = "code" in error && error.code === "EADDRINUSE";
     findings.problem(
       name,
-      isTaken ? `another program listens on port ${uri.port}` : `it cannot listen there: ${reasonOf(error)}`,
       isTaken
-        ? `where this is the server itself, ask it by its address; else find the program: ss -ltnp sport = :${uri.port}`
-        : "give an address of this machine, or 0.0.0.0 for all of them, and a port that this user may take",
+        ? `another process is listening on port ${uri.port}`
+        : `cannot listen on this address: ${reasonOf(error)}`,
+      isTaken
+        ? `if that is this server, check it by its URI; otherwise find the process with: ss -ltnp sport = :${uri.port}`
+        : "use an address of this machine (or 0.0.0.0 for all) and a port that this user may bind",
     );
     resolve();
   });

@@ -15,12 +15,15 @@ import { checkExpiry } from "./check-files.ts";
 import type { Findings } from "./findings.ts";
 
 const TIME_LIMIT_MS = 5_000;
-/** Evidence and signatures are refused where clocks are further apart than minutes; seconds tell that nobody sets them. */
+/**
+ * Clock skew of minutes causes evidence and signatures to be rejected. Skew of seconds already shows that a clock is
+ * not synchronized.
+ */
 const MAX_CLOCK_DIFFERENCE_MS = 10_000;
-/** A node is this many blocks behind for a moment only. */
+/** A healthy node can briefly be this many blocks behind. */
 const MAX_BEHIND = 2n;
 
-/** What all nodes of a network have in common, as text that can be compared. */
+/** The settings that all nodes in a network must share, as comparable strings. */
 type Rules = Readonly<Record<string, string>>;
 
 export interface NodeAnswer {
@@ -28,7 +31,7 @@ export interface NodeAnswer {
   readonly rules: Rules;
 }
 
-/** Asks running servers how they are, and compares the nodes among them. */
+/** Checks running servers, and compares the consensus nodes among them. */
 export async function checkServers(
   findings: Findings,
   uris: readonly ServiceUri[],
@@ -41,7 +44,7 @@ export async function checkServers(
   compareNodes(findings, nodes);
 }
 
-/** What a node says; undefined for other servers, and where there is no answer. */
+/** Checks one server. Returns a consensus node's state, or undefined for other servers and failed requests. */
 export async function checkServer(
   findings: Findings,
   uri: ServiceUri,
@@ -78,20 +81,20 @@ function tellFailure(findings: Findings, about: string, error: unknown, chainId:
   if (isOtherChain(error)) {
     findings.problem(
       about,
-      `it belongs to another network than ${chainId}: ${ConnectError.from(error).rawMessage}`,
-      "correct --chain-id (MC_CHAIN_ID) here or there, or the address",
+      `the server belongs to a network other than ${chainId}: ${ConnectError.from(error).rawMessage}`,
+      "correct --chain-id (MC_CHAIN_ID) here or on the server, or correct the URI",
     );
   } else if (ConnectError.from(error).code === Code.Unauthenticated) {
     findings.warning(
       about,
-      "it asks for a client's token",
-      "put user name and password into the address: mc://USER:PASSWORD@HOST/; make one with: mobilecoin network client-token",
+      "the server requires a client token",
+      "add a username and password to the URI: mc://USER:PASSWORD@HOST/; generate them with: mobilecoin network client-token",
     );
   } else {
     findings.problem(
       about,
-      `it does not answer: ${reasonOf(error)}`,
-      "see that the server runs and listens there, that names lead to it, and that no firewall is in between",
+      `the server is not responding: ${reasonOf(error)}`,
+      "check that the server is running and listening on that port, that DNS resolves to it, and that no firewall blocks it",
     );
   }
 }
@@ -101,8 +104,8 @@ function checkClock(findings: Findings, about: string, date: string | null): voi
   if (!(difference > MAX_CLOCK_DIFFERENCE_MS)) return;
   findings.problem(
     about,
-    `its clock and this machine's are ${Math.round(difference / 1000)} seconds apart`,
-    "have both set by NTP: timedatectl set-ntp true",
+    `its clock differs from this machine's by ${Math.round(difference / 1000)} seconds`,
+    "enable NTP on both machines: timedatectl set-ntp true",
   );
 }
 
@@ -126,7 +129,7 @@ async function askNode(uri: ServiceUri, transport: GrpcTransport): Promise<NodeA
   };
 }
 
-/** What a node tells its peers. */
+/** Queries a node through its peer API. */
 async function askPeer(uri: ServiceUri, transport: GrpcTransport): Promise<NodeAnswer> {
   const [last] = await Promise.all([
     createClient(BlockchainAPI, transport).getLastBlockInfo({}),
@@ -140,8 +143,8 @@ async function askPeer(uri: ServiceUri, transport: GrpcTransport): Promise<NodeA
 }
 
 /**
- * What a node's enclave says to be, without its being believed; undefined where it does not say. Of all calls, attestation
- * alone is refused to who names another chain.
+ * Returns the unverified measurement that a node's enclave reports, or undefined if it reports none. Attestation is the
+ * only call that rejects a mismatched chain id.
  */
 async function measurementOf(uri: ServiceUri, transport: GrpcTransport): Promise<string | undefined> {
   try {
@@ -175,7 +178,7 @@ function signersOf(governors: unknown): string {
       );
 }
 
-/** All nodes of a network have the same rules, and nearly the same blocks. */
+/** Checks that all nodes have the same rules and nearly the same block height. */
 export function compareNodes(
   findings: Findings,
   nodes: readonly { readonly name: string; readonly answer: NodeAnswer }[],
@@ -188,8 +191,8 @@ export function compareNodes(
     if (behind <= MAX_BEHIND) continue;
     findings.problem(
       name,
-      `it is ${behind} blocks behind the others, at block ${answer.blockIndex}`,
-      "wait if it has just started; else see that it reaches its peers and the archives of its tx_source_urls",
+      `the node is ${behind} blocks behind the others, at block ${answer.blockIndex}`,
+      "wait if it has just started; otherwise check that it can reach its peers and the archives in tx_source_urls",
     );
   }
   for (const { name, answer } of others) {
@@ -198,10 +201,10 @@ export function compareNodes(
       if (expected === undefined || expected === value) continue;
       findings.problem(
         name,
-        `its ${rule} differ${rule.endsWith("s") ? "" : "s"} from ${first.name}: ${value}, and there ${expected}`,
+        `its ${rule} differ${rule.endsWith("s") ? "" : "s"} from ${first.name}: got ${value}, expected ${expected}`,
         rule === "enclave"
-          ? "run the same version of the program on all nodes: enclaves that differ do not talk to each other"
-          : "give all nodes the same tokens.json, --block-version and --minting-trust-root, and restart them",
+          ? "run the same release on all nodes: enclaves with different measurements cannot connect to each other"
+          : "configure all nodes with the same tokens.json, --block-version and --minting-trust-root, and restart them",
       );
     }
   }
@@ -215,27 +218,27 @@ async function askOperatorSide(findings: Findings, about: string, transport: Grp
     findings.problem(
       about,
       `the node is ${behind} blocks behind the network`,
-      "wait if it has just started; else see that it reaches the archives of its tx_source_urls",
+      "wait if it has just started; otherwise check that it can reach the archives in tx_source_urls",
     );
   }
   for (const { responder_id: peer, key } of status?.peers_with_unknown_keys ?? []) {
     findings.problem(
       about,
-      `${peer} signs with the key ${key}, which is not the one in the network file`,
-      "ask its operator which key is right, and correct consensus-msg-key in network.toml",
+      `${peer} signs with the key ${key}, which does not match the network file`,
+      "confirm the key with its operator, and correct consensus-msg-key in network.toml",
     );
   }
 }
 
 async function askHealth(transport: GrpcTransport): Promise<void> {
   const { status } = await createClient(Health, transport).check({});
-  if (status !== Status.SERVING) throw new Error("it says that it is not ready to serve");
+  if (status !== Status.SERVING) throw new Error("its health check reports that it is not ready");
 }
 
 async function checkServerCertificate(findings: Findings, uri: ServiceUri): Promise<void> {
   const name = uri.tlsHostnameOverride ?? uri.host;
   const { promise, resolve } = Promise.withResolvers<void>();
-  // Looked at only: whether it is to be trusted is decided by the calls.
+  // This connection only inspects the certificate. The actual calls decide whether to trust it.
   const socket = connect({ host: uri.host, port: uri.port, servername: name, rejectUnauthorized: false });
   socket.setTimeout(TIME_LIMIT_MS, () => socket.destroy());
   socket.once("secureConnect", () => {

@@ -17,11 +17,11 @@ interface NodeSettings {
   readonly index?: bigint;
   readonly fee?: bigint;
   readonly blockVersion?: number;
-  /** Of its clock, from ours. */
+  /** The offset of the node's clock from the local clock. */
   readonly secondsAhead?: number;
 }
 
-/** A server that answers as a node does. */
+/** Starts a mock consensus node. */
 function startNode({ index = 10n, fee = 400n, blockVersion = 4, secondsAhead = 0 }: NodeSettings) {
   const date = new Date(Date.now() + secondsAhead * 1000).toUTCString();
   return startServer({
@@ -53,20 +53,24 @@ async function findingsOf(...settings: readonly NodeSettings[]): Promise<string[
   }
 }
 
-test("nodes that agree are well", async () => {
+test("finds no problems with nodes that agree", async () => {
   expect(await findingsOf({}, { index: 11n }, {})).toEqual([]);
 });
 
 test.each<[string, NodeSettings, RegExp]>([
-  ["other fees", { fee: 500n }, /^1: its minimum fees differ from .*: token 0 500, and there token 0 400$/],
-  ["another block version", { blockVersion: 3 }, /^1: its block version differs from/],
-  ["blocks missing", { index: 2n }, /^1: it is 8 blocks behind the others, at block 2$/],
-  ["another time", { secondsAhead: 90 }, /^1: its clock and this machine's are (89|90) seconds apart$/],
-])("a node with %s is named", async (_name, settings, what) => {
+  [
+    "different fees",
+    { fee: 500n },
+    /^1: its minimum fees differ from .*: got token 0 500, expected token 0 400$/,
+  ],
+  ["a different block version", { blockVersion: 3 }, /^1: its block version differs from/],
+  ["missing blocks", { index: 2n }, /^1: the node is 8 blocks behind the others, at block 2$/],
+  ["clock skew", { secondsAhead: 90 }, /^1: its clock differs from this machine's by (89|90) seconds$/],
+])("reports a node with %s", async (_name, settings, what) => {
   expect(await findingsOf({}, settings)).toEqual([expect.stringMatching(what)]);
 });
 
-test("disks that fill and certificates that run out are told beforehand", () => {
+test("warns early about low disk space and expiring certificates", () => {
   const findings = new Findings();
   const now = Date.parse("2030-01-01");
   for (const free of [20e9, 5e9, 5e8]) checkRoom(findings, "ledger", "/srv", free);
@@ -74,17 +78,17 @@ test("disks that fill and certificates that run out are told beforehand", () => 
     checkExpiry(findings, "tls", { subject: "CN=node", validTo }, now);
   }
   expect(findings.all.map(({ kind, what }) => `${kind}: ${what}`)).toEqual([
-    "warning: the disk of /srv has 5000 MB left",
-    "problem: the disk of /srv has 500 MB left",
-    "warning: the certificate of CN=node runs out in 10 days",
-    "problem: the certificate of CN=node has run out on 2029-12-01",
+    "warning: the disk that holds /srv has 5000 MB free",
+    "problem: the disk that holds /srv has 500 MB free",
+    "warning: the certificate of CN=node expires in 10 days",
+    "problem: the certificate of CN=node expired on 2029-12-01",
   ]);
 });
 
 test.for([
   ["explorer", "--ledger-db <folder>"],
   ["wallet-service", "--network <name>"],
-] as const)("%s is missing %s", async ([server, option]) => {
+] as const)("reports that %s is missing %s", async ([server, option]) => {
   let said = "";
   const out = new Writable({
     write(chunk, _, done) {

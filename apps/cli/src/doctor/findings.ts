@@ -1,18 +1,18 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { printJson, printLine, type Terminal } from "../terminal.ts";
 
-/** Something that is not as it should be. */
+/** An issue that the doctor found. */
 export interface Finding {
-  /** A problem keeps a server from its work, or will; a warning may be as it is meant. */
+  /** A problem stops a server from working, now or later. A warning may be intentional. */
   readonly kind: "problem" | "warning";
-  /** An option, a file or a server. */
+  /** The affected option, file or server. */
   readonly about: string;
   readonly what: string;
-  /** What to do about it. */
+  /** The suggested fix. */
   readonly advice: string;
 }
 
-/** What was looked at, and what was found. */
+/** The items that the doctor checked and the issues that it found. */
 export class Findings {
   readonly all: Finding[] = [];
   readonly #checked: string[] = [];
@@ -25,12 +25,12 @@ export class Findings {
     this.all.push({ kind: "warning", about, what, advice });
   }
 
-  /** Notes what was looked at: whoever reads that all is well shall know what. */
+  /** Records a checked item, so that a clean report shows what it covers. */
   checked(what: string): void {
     this.#checked.push(what);
   }
 
-  /** Runs what reads something, and notes why it cannot be read. */
+  /** Returns the result of `read`, or records its error as a problem and returns undefined. */
   trying<T>(about: string, read: () => T, advice: string): T | undefined {
     try {
       return read();
@@ -56,6 +56,6 @@ export class Findings {
     const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
     const result = this.isWell ? "No problem found" : `${count("problem")} problems found`;
     const warnings = count("warning") === 0 ? "" : `, ${count("warning")} warnings`;
-    printLine(terminal, `${result}${warnings}. Looked at: ${this.#checked.join("; ")}.`);
+    printLine(terminal, `${result}${warnings}. Checked: ${this.#checked.join("; ")}.`);
   }
 }

@@ -4,9 +4,10 @@ import { CliError } from "../cli-error.ts";
 import type { FogUriOptions } from "../commands/shared-options.ts";
 
 /**
- * Where Fog view and Fog ledger are: as options say, else as something else does; undefined where neither says both.
+ * Returns the Fog view and ledger URIs from the options, falling back to `otherwise`. Returns undefined unless both are
+ * known.
  *
- * @throws CliError
+ * @throws CliError if a URI is invalid
  */
 export function fogUrisOf(
   { fogView, fogLedger }: FogUriOptions,
@@ -17,7 +18,7 @@ export function fogUrisOf(
   return { view: uriOf("fogView", view), ledger: uriOf("fogLedger", ledger) };
 }
 
-/** Takes URLs too, as `network.json` has them. */
+/** Parses a Fog service URI. Also accepts the HTTP URLs that `network.json` uses. */
 function uriOf(kind: "fogView" | "fogLedger", text: string): ServiceUri {
   const { scheme } = SERVICES[kind];
   try {
@@ -27,10 +28,10 @@ function uriOf(kind: "fogView" | "fogLedger", text: string): ServiceUri {
     );
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    // The text may hold a password.
-    throw new CliError("the address of a Fog service cannot be read", {
+    // Do not echo the URI, because it may contain a password.
+    throw new CliError("invalid Fog service URI", {
       cause,
-      advice: `it looks like http://localhost:5200 or ${scheme}://fog.example:443/`,
+      advice: `expected a URI such as http://localhost:5200 or ${scheme}://fog.example:443/`,
     });
   }
 }

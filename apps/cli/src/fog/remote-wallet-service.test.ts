@@ -53,7 +53,7 @@ function pay(value: bigint): void {
   ledger.append([txOut]);
 }
 
-test("wallets are opened, asked again, looked into and stopped from outside", async () => {
+test("opens, queries, inspects and stops wallets remotely", async () => {
   pay(5n);
   expect(await wallets.freshBalanceCheck(request)).toMatchObject({
     clientId: 0,
@@ -77,7 +77,7 @@ test("wallets are opened, asked again, looked into and stopped from outside", as
   expect(await wallets.freshBalanceCheck(request)).toMatchObject({ clientId: 0 });
 });
 
-test("a phrase that is none is refused, and a Fog that fails is let go of", async () => {
+test("rejects an invalid recovery phrase, and closes the connection when Fog fails", async () => {
   const wrong = { ...request, mnemonic: "abandon abandon" };
   await expect(wallets.freshBalanceCheck(wrong)).rejects.toMatchObject({ code: Code.InvalidArgument });
   const misspelt = { ...request, fogUri: "fog" };

@@ -6,8 +6,8 @@ import { WireError } from "@mobilecoin-ts/wire";
 import { RemoteWalletApi } from "@mobilecoin-ts/wire/gen/remote_wallet_pb";
 
 /**
- * Connects to the Fog at a URI (`fog://` or `insecure-fog://`) of a network, whose name may be empty. Throws WireError for what is
- * no such URI.
+ * Connects to the Fog service at a `fog://` or `insecure-fog://` URI. The chain id may be empty. Throws WireError if
+ * the URI is invalid.
  */
 export type OpenFog = (fogUri: string, chainId: string) => FogConnection;
 
@@ -16,10 +16,13 @@ interface RemoteClient {
   readonly fog: FogConnection;
 }
 
-/** `remote_wallet.RemoteWalletApi`: wallets over Fog that a test elsewhere opens and asks for their balances. */
+/**
+ * Implements `remote_wallet.RemoteWalletApi`, through which an external test opens Fog wallets and queries their
+ * balances.
+ */
 export class RemoteWalletService {
   readonly #open: OpenFog;
-  /** By id; those that were stopped are undefined. */
+  /** The clients, indexed by id. Stopped clients are undefined. */
   #clients: (RemoteClient | undefined)[] = [];
 
   constructor(open: OpenFog) {
@@ -72,7 +75,7 @@ export class RemoteWalletService {
     throw new ConnectError(`there is no client ${id}`, Code.InvalidArgument);
   }
 
-  /** Ends the connections of all wallets. */
+  /** Closes the connections of all wallets. */
   async close(): Promise<void> {
     const clients = this.#clients;
     this.#clients = [];
@@ -80,7 +83,7 @@ export class RemoteWalletService {
   }
 }
 
-/** What a request says, where that can be understood. */
+/** Parses part of a request, and converts parse errors to `InvalidArgument`. */
 function understood<T>(read: () => T): T {
   try {
     return read();
@@ -90,13 +93,13 @@ function understood<T>(read: () => T): T {
   }
 }
 
-/** The balance of MOB. */
+/** Syncs a wallet and returns its MOB balance and block count. */
 async function checkBalance({ account }: RemoteClient, signal: AbortSignal) {
   const snapshot = await account.sync({ signal });
   return { balance: balancesOf(snapshot).get(0n) ?? 0n, blockCount: snapshot.blockCount };
 }
 
-/** What a balance consists of. */
+/** Lists the outputs that make up a balance. */
 function describe({ blockCount, knownBlockCount, txOuts }: FogSnapshot): string {
   return [
     `${blockCount} blocks of ${knownBlockCount}`,

@@ -10,7 +10,7 @@ import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { CliError } from "../cli-error.ts";
 import { readNodeUri } from "../consensus-node.ts";
 
-/** Whether a configuration is as it was generated, with nothing in it that somebody has added. */
+/** Returns whether a configuration is exactly as generated, with no manual edits. */
 export function isGeneratedConfig(content: Uint8Array): boolean {
   const text = decodeText(content);
   const config = parseLightClientConfig(text);
@@ -22,7 +22,11 @@ export function isGeneratedConfig(content: Uint8Array): boolean {
   );
 }
 
-/** A configuration that trusts all of these nodes together. @throws CliError where one does not answer, or is named twice */
+/**
+ * Builds a configuration that requires signatures from all of the nodes.
+ *
+ * @throws CliError if a node does not respond or is listed twice
+ */
 export async function configOfNodes(
   options: {
     readonly node: readonly string[];
@@ -41,9 +45,9 @@ export async function configOfNodes(
         return { node, index };
       } catch (cause) {
         signal.throwIfAborted();
-        throw new CliError(`${uri} does not tell its key and last block`, {
+        throw new CliError(`cannot get the key and last block of ${uri}`, {
           cause,
-          advice: "check that it is a consensus node's client address",
+          advice: "check that this is the client URI of a consensus node",
         });
       } finally {
         transport.close();
@@ -52,8 +56,8 @@ export async function configOfNodes(
   );
   const keys = new Set(answers.map(({ node }) => bytesToHex(node.publicKey)));
   if (keys.size !== answers.length) {
-    throw new CliError("two of the addresses lead to nodes with one key, which would count twice", {
-      advice: "name each node once",
+    throw new CliError("two of the URIs lead to nodes with the same key, which would be counted twice", {
+      advice: "list each node only once",
     });
   }
   const highest = answers.map(({ index }) => index).sort((a, b) => (a < b ? 1 : -1))[0]!;

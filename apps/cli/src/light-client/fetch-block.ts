@@ -8,7 +8,7 @@ import type { Terminal } from "../terminal.ts";
 
 export const NOTHING_CHANGED = "nothing was changed; run the same command again";
 
-/** What the commands are given that look at a block. */
+/** The options of the commands that fetch a block. */
 export interface SourceOptions {
   readonly lightClientVerifierConfig: string;
   readonly txSourceUrl: readonly string[];
@@ -16,13 +16,13 @@ export interface SourceOptions {
   readonly json?: boolean;
 }
 
-/** A block as an archive has it. */
+/** One archive's copy of a block. */
 export interface SourcedBlock {
   readonly url: string;
   readonly data: BlockData;
 }
 
-/** The block as each archive has it; archives that do not have it, or have no valid one, are named and left out. */
+/** Fetches a block from every archive. Warns about and skips archives whose copy is missing or invalid. */
 export async function fetchFromAll(
   { txSourceUrl, blockIndex }: Pick<SourceOptions, "txSourceUrl" | "blockIndex">,
   terminal: Terminal,
@@ -36,8 +36,8 @@ export async function fetchFromAll(
           if (data?.block.index === blockIndex) return { url: source.name, data };
           const what =
             data === undefined
-              ? `does not have it${await reasonWhy(source, blockIndex, signal)}`
-              : `gives block ${data.block.index} in its place`;
+              ? `does not have the block${await reasonWhy(source, blockIndex, signal)}`
+              : `returned block ${data.block.index} instead`;
           terminal.err.write(`warning: ${source.name} ${what}\n`);
         } catch (error) {
           signal.throwIfAborted();
@@ -49,14 +49,14 @@ export async function fetchFromAll(
   );
   const found = blocks.filter((block) => block !== undefined);
   if (found.length === 0) {
-    throw new CliError(`no archive gives block ${blockIndex}`, {
-      advice: "check the URLs, and that the block exists already",
+    throw new CliError(`no archive has block ${blockIndex}`, {
+      advice: "check the URLs, and check that the block exists",
     });
   }
   return found;
 }
 
-/** What is wrong with an archive that lacks a block: a gap, or nothing at all there. */
+/** Explains why an archive lacks a block, if the archive has a gap or is empty. */
 async function reasonWhy(
   source: ContentsSource,
   blockIndex: BlockIndex,

@@ -7,7 +7,7 @@ import type { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { type Logger, type MetricsRegistry, OpMetrics } from "@mobilecoin-ts/service";
 import { type BlockIndex, openTxOuts, type TxOut } from "@mobilecoin-ts/transaction";
 
-/** As the reference's relayer names them. */
+/** The metrics, named as in the reference relayer. */
 type RelayMetrics = OpMetrics<{
   readonly gauge: "last_processed_block_index";
   readonly counter: "blocks_processed_count";
@@ -18,12 +18,12 @@ const POLL_MS = 250;
 const RETRY_MS = 1_000;
 const ANY_TOKEN = 2n ** 64n - 1n;
 
-/** A block in which tokens were burnt, with what proves it to a light client. */
+/** A block that burns tokens, with the proof that a light client needs. */
 export interface RelayedBlock {
   readonly index: BlockIndex;
   readonly id: Uint8Array;
   readonly burnt: readonly TxOut[];
-  /** Of the nodes that the watcher reads. */
+  /** The block metadata from the nodes that the watcher follows. */
   readonly metadata: readonly BlockMetadata[];
 }
 
@@ -39,8 +39,8 @@ export interface RelayOptions {
 }
 
 /**
- * Looks through a ledger, and through what is appended to it, for outputs at the burn address, and hands on each of their blocks once a
- * light client would believe it. Resolves when the signal aborts.
+ * Scans a ledger, including newly appended blocks, for outputs to the burn address. Relays each such block once a light
+ * client would accept it. Resolves when the signal aborts.
  */
 export async function relayBurns({
   store,
@@ -52,7 +52,7 @@ export async function relayBurns({
   metrics: registry,
   signal,
 }: RelayOptions): Promise<void> {
-  const metrics: RelayMetrics = new OpMetrics(registry, "light_client_relayer", "the light client's relayer");
+  const metrics: RelayMetrics = new OpMetrics(registry, "light_client_relayer", "the light client relayer");
   const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => {});
   for (let index = from; !signal.aborted; ) {
     if (index >= store.blockCount()) {
@@ -72,7 +72,7 @@ export async function relayBurns({
         if (!(error instanceof LedgerError)) throw error;
         logger.warn(
           { block: `${index}`, reason: error.message },
-          "a block with burnt tokens is not proven yet",
+          "cannot verify a block with burned tokens yet",
         );
         await wait(RETRY_MS);
         continue;
@@ -80,13 +80,13 @@ export async function relayBurns({
       relay({ index, id: block.id, burnt, metadata });
       logger.info(
         { block: bytesToHex(block.id), outputs: burnt.length },
-        "a block with burnt tokens was relayed",
+        "relayed a block with burned tokens",
       );
     }
     metrics.gauge("last_processed_block_index", Number(index));
     metrics.count("blocks_processed_count");
     index += 1n;
-    // Old ledgers are read without a pause.
+    // Yield to the event loop, because existing blocks are read without any waiting.
     if (index % 64n === 0n) await new Promise(setImmediate);
   }
 }

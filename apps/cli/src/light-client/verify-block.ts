@@ -17,11 +17,15 @@ export interface VerifiedBlock {
   readonly verifier: LightClientVerifier;
   readonly blocks: readonly SourcedBlock[];
   readonly data: BlockData;
-  /** Responder ids of the configured nodes that signed: what metadata says of itself proves nothing. */
+  /** The responder ids of the signers, taken from the configuration because the ids in the metadata prove nothing. */
   readonly signers: readonly string[];
 }
 
-/** A block that the configured validators signed for. @throws CliError where it is none, or no archive has it */
+/**
+ * Fetches a block and verifies that the configured validators signed it.
+ *
+ * @throws CliError if verification fails or no archive has the block
+ */
 export async function fetchAndVerify(options: SourceOptions, terminal: Terminal): Promise<VerifiedBlock> {
   const config = readConfig(options.lightClientVerifierConfig);
   const verifier = new LightClientVerifier(config);
@@ -43,37 +47,38 @@ function nodesOf({ members }: QuorumSet): QuorumNode[] {
   });
 }
 
-/** The validators that are trusted. @throws CliError */
+/** Reads the configuration of trusted validators. @throws CliError */
 export function readConfig(file: string): LightClientConfig {
   try {
     return parseLightClientConfig(readTextFile(file), { name: file });
   } catch (cause) {
-    throw new CliError(`the validators in ${file} cannot be read`, {
+    throw new CliError(`cannot read the validators from ${file}`, {
       cause,
-      advice: "write the file with: mobilecoin light-client generate-config",
+      advice: "generate the file with: mobilecoin light-client generate-config",
     });
   }
 }
 
-/** @throws CliError where the archives disagree, or the signatures with them do not suffice */
+/** Verifies the copies of a block and returns the first. @throws CliError if they differ or have too few signatures */
 export function verifyAll(verifier: LightClientVerifier, blocks: readonly SourcedBlock[]): BlockData {
   try {
     verifier.verifyBlockData(blocks.map(({ data }) => data));
     return blocks[0]!.data;
   } catch (cause) {
     const ids = blocks.map(({ url, data: { block, metadata } }) => {
-      const signer = metadata === undefined ? "no metadata" : `metadata of ${metadata.contents.responderId}`;
+      const signer =
+        metadata === undefined ? "no metadata" : `metadata from ${metadata.contents.responderId}`;
       return `${url} has ${bytesToHex(block.id)}, ${signer}`;
     });
     if (cause instanceof LedgerError && cause.code === "NoMatchingValidatorSet") {
-      throw new CliError("the configuration does not say who is trusted for this block", {
+      throw new CliError("the configuration has no trusted validator set for this block", {
         cause,
         advice: "lower trusted_validator_set_start_block, or add an entry to historical_validator_sets",
       });
     }
-    throw new CliError("the block is not to be believed", {
+    throw new CliError("the block failed verification", {
       cause,
-      advice: `${ids.join("\n  ")}\n  name an archive of each validator, and leave out one that differs only if you know that it is wrong`,
+      advice: `${ids.join("\n  ")}\n  list an archive for each validator, and omit one that differs only if you know that it is wrong`,
     });
   }
 }

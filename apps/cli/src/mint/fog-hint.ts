@@ -12,13 +12,12 @@ import type { FogOptions } from "./mint-options.ts";
 
 const TIMEOUT_MS = 30_000;
 
-/** The hint by which a recipient's Fog finds what is minted. @throws CliError */
+/** Creates the hint that lets the recipient's Fog service find the minted output. @throws CliError */
 export async function fogHintFor(address: PublicAddress, options: FogOptions): Promise<FogHint> {
   const { fogIngestEnclaveCss, attestationRoot, chainId = "" } = options;
   if (fogIngestEnclaveCss === undefined) {
-    throw new CliError("the recipient's address uses Fog, and no enclave is named that may learn of it", {
-      advice:
-        "make the transaction with generate-mint-tx or generate-and-submit-mint-tx and --fog-ingest-enclave-css <file>",
+    throw new CliError("the recipient's address uses Fog, but no trusted ingest enclave was specified", {
+      advice: "use generate-mint-tx or generate-and-submit-mint-tx with --fog-ingest-enclave-css <file>",
     });
   }
   const reports = new ReportSource({
@@ -38,9 +37,9 @@ export async function fogHintFor(address: PublicAddress, options: FogOptions): P
     return { eFogHint: encryptFogHint(ingressPublicKey, address), expiry };
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
-    throw new CliError("there is no Fog key for the recipient", {
+    throw new CliError("cannot get a Fog ingress key for the recipient", {
       cause,
-      advice: "nothing was minted; the recipient's Fog may be down, or run another enclave",
+      advice: "nothing was minted; the recipient's Fog service may be down or running a different enclave",
     });
   }
 }

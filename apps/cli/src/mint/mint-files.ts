@@ -16,14 +16,14 @@ import { CliError } from "../cli-error.ts";
 import { type OutputRule, writeOutput } from "../output-file.ts";
 import { userPath } from "../user-path.ts";
 
-/** Reads a file with `parse`; a refusal names the file. @throws CliError; DocumentError */
+/** Reads and parses a file. Parse errors include the file name. @throws CliError; DocumentError */
 export function parseFile<T>(path: string, parse: (text: string) => T): T {
   const text = readTextFile(path);
   try {
     return parse(text);
   } catch (cause) {
     if (!(cause instanceof ConsensusError)) throw cause;
-    throw new CliError(`${path} cannot be used`, { cause, advice: "correct the file" });
+    throw new CliError(`cannot parse ${path}`, { cause, advice: "correct the file" });
   }
 }
 
@@ -35,30 +35,30 @@ export function writeMintTransaction(path: string, transaction: MintTransaction,
   writeOutput(path, formatMintTransaction(transaction), rule);
 }
 
-/** The file that a signature is given by; undefined where it is written out: 128 hex digits, or PEM. */
+/** Returns the path that a signature argument refers to, or undefined for an inline signature in hex or PEM. */
 export function signatureFile(text: string): string | undefined {
   const isValue = /^[0-9a-fA-F]{128}$/.test(text) || text.startsWith("-----BEGIN");
   return isValue ? undefined : userPath(text);
 }
 
-/** A signature, 64 bytes: written out, or the path of a file with it. @throws CliError; DocumentError */
+/** Reads a 64-byte signature, either inline or from a file. @throws CliError; DocumentError */
 export function readSignature(text: string): Uint8Array {
   const file = signatureFile(text);
   return file === undefined ? parseSignature(text) : parseFile(file, parseSignature);
 }
 
-/** What a command that writes a transaction file makes. */
+/** A description of the transaction files that a command produces. */
 export interface MintFileMaker {
   readonly kind: MintTransaction["kind"];
-  /** Signatures that the new file has in any case. */
+  /** The signatures that the new file will contain regardless. */
   readonly signatures: readonly Uint8Array[];
-  /** Private keys that sign the new transaction, as they signed earlier ones. */
+  /** The private keys that sign the new transaction and may have signed earlier ones. */
   readonly signingKeys: readonly Uint8Array[];
-  /** Whether it also makes transactions that nobody has signed. */
+  /** Whether the command can also produce unsigned transactions. */
   readonly unsigned: boolean;
 }
 
-/** Whether a file is an earlier result of a command, with no signature that would be lost with it. */
+/** Returns whether a file is earlier output of the command that can be replaced without losing a signature. */
 export function isEarlierResult(content: Uint8Array, maker: MintFileMaker): boolean {
   const old = parseMintTransaction(decodeText(content));
   const { signature: signatures } = old.tx;
@@ -72,7 +72,7 @@ export function isEarlierResult(content: Uint8Array, maker: MintFileMaker): bool
   );
 }
 
-/** Whether a file holds tokens whose governors this key has signed. */
+/** Returns whether a tokens file has governors signed by this key. */
 export function isSignedBy(content: Uint8Array, signingKey: Uint8Array): boolean {
   const { governors, governorsSignature } = parseTokensConfig(decodeText(content));
   return (
@@ -81,20 +81,22 @@ export function isSignedBy(content: Uint8Array, signingKey: Uint8Array): boolean
   );
 }
 
-/** Whom to mint to, from an address code. @throws CliError */
+/** Parses the recipient's address code. @throws CliError */
 export function readMintRecipient(code: string): PublicAddress {
   let address: PublicAddress | undefined;
   try {
     address = addressOfPrintable(code.trim());
   } catch (cause) {
     if (!(cause instanceof AccountError)) throw cause;
-    throw new CliError("the recipient is no valid address code", {
+    throw new CliError("the recipient is not a valid address code", {
       cause,
-      advice: "a code may have been cut when it was copied: copy it again",
+      advice: "the code may have been truncated: copy it again",
     });
   }
   if (address === undefined) {
-    throw new CliError("the recipient's code holds no address", { advice: "give the code of an address" });
+    throw new CliError("the recipient's code does not contain an address", {
+      advice: "pass an address code",
+    });
   }
   return address;
 }

@@ -1,4 +1,4 @@
-/** What the commands of `mobilecoin mint-client` are given. */
+/** The signing options of the `mobilecoin mint-client` subcommands. */
 export interface SigningOptions {
   readonly signingKey: readonly string[];
   readonly signature: readonly string[];
@@ -9,7 +9,7 @@ export interface NodeOptions {
   readonly chainId: string;
 }
 
-/** What a transaction says besides its matter. */
+/** The transaction prefix fields that both kinds of mint transaction share. */
 interface PrefixOptions {
   /** 128 hex digits. */
   readonly nonce?: string;
@@ -20,9 +20,9 @@ export interface ConfigOptions extends PrefixOptions {
   readonly mintConfigTxFile: string;
 }
 
-/** How the key for hints to a recipient with Fog is found and trusted. */
+/** The options for fetching and verifying the ingress key of a Fog recipient. */
 export interface FogOptions {
-  /** SIGSTRUCT of the ingest enclave. */
+  /** The SIGSTRUCT file of the ingest enclave. */
   readonly fogIngestEnclaveCss?: string;
   readonly attestationRoot?: string;
   readonly chainId?: string;
@@ -45,7 +45,7 @@ export interface TxFileOptions {
   readonly txFile: string;
 }
 
-/** Of a transaction file, or of a hash and one signature. */
+/** The options of `check-sig`: either a transaction file, or a hash and one signature. */
 export interface CheckOptions {
   readonly txFile?: string;
   /** 64 hex digits. */

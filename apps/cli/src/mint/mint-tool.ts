@@ -44,17 +44,17 @@ import type {
 } from "./mint-options.ts";
 
 const MAYBE_ACCEPTED =
-  "the node may have accepted the transaction all the same: look for its nonce before trying again";
+  "the node may still have accepted the transaction: check the ledger for its nonce before you retry";
 
-/** A transaction to be made. */
+/** A transaction that is yet to be built. */
 interface Request {
-  /** Where not, it has to come from elsewhere. */
+  /** Whether the request specifies a tombstone block. If not, the caller must supply one. */
   readonly namesTombstone: boolean;
-  /** @param tombstoneBlock for a request that names none */
+  /** Builds the transaction. @param tombstoneBlock The fallback if the request specifies none. */
   readonly make: (tombstoneBlock?: bigint) => MintTransaction;
 }
 
-/** What `mobilecoin mint-client …` does. */
+/** Implements the `mobilecoin mint-client` subcommands. */
 export class MintTool {
   readonly #terminal: Terminal;
   readonly #open: OpenNode;
@@ -64,7 +64,7 @@ export class MintTool {
     this.#open = open;
   }
 
-  /** A mint configuration as a file asks for it, but for what the options say. */
+  /** Reads a mint configuration request from a file, and applies the overrides from the options. */
   configRequest({ mintConfigTxFile, nonce, tombstone }: ConfigOptions): Request {
     const asked = parseFile(mintConfigTxFile, (text) => parseMintConfigFile(text, this.#warning()));
     const request = {
@@ -110,7 +110,9 @@ export class MintTool {
     });
   }
 
-  /** @param inputs files that the request was read from */
+  /**
+   * Builds and signs a transaction, and writes it to a file. @param inputs The files that the request was read from.
+   */
   async generate(
     kind: MintTransaction["kind"],
     request: Request,
@@ -142,8 +144,8 @@ export class MintTool {
     if (first === undefined) throw new CliError("there is no transaction file to submit");
     for (const [i, transaction] of [first, ...others].entries()) {
       if (transaction.kind === kind) continue;
-      throw new CliError(`${options.txFile[i]} holds a ${transaction.kind}, not a ${kind}`, {
-        advice: "mint transactions and mint configurations have a submit command each",
+      throw new CliError(`${options.txFile[i]} contains a ${transaction.kind}, not a ${kind}`, {
+        advice: "use submit-mint-tx for mint transactions and submit-mint-config-tx for mint configurations",
       });
     }
     await using connection = this.#open(options.node, options.chainId);
@@ -200,13 +202,14 @@ export class MintTool {
     }
     if (hash === undefined || signature === undefined) {
       throw new CliError("there is nothing to check", {
-        advice: "give --tx-file, or --hash and --signature",
+        advice: "pass --tx-file, or --hash and --signature",
         exitCode: 2,
       });
     }
     const [signed, made] = [hexToBytes(hash), readSignature(signature)];
     const stranger = publicKey.find((key) => !ed25519VerifyStrict(readPublicKey(key), signed, made));
-    if (stranger !== undefined) throw new CliError(`the signature is not by ${stranger}, or of another hash`);
+    if (stranger !== undefined)
+      throw new CliError(`the signature was not created by ${stranger}, or is for a different hash`);
     printLine(this.#terminal, "signature Ok");
   }
 
@@ -223,7 +226,7 @@ export class MintTool {
       printLine(this.#terminal, `${found === undefined ? "not signed by" : "signed by"} ${bytesToHex(key)}`);
     }
     for (const signature of left) {
-      printLine(this.#terminal, `by none of these keys: ${bytesToHex(signature)}`);
+      printLine(this.#terminal, `signature from an unknown key: ${bytesToHex(signature)}`);
     }
     if (missing.length === 0) return;
     throw new CliError(`${missing.length} of ${keys.length} keys have not signed the transaction`, {
@@ -252,7 +255,7 @@ export class MintTool {
     transaction: MintTransaction,
     signal: AbortSignal,
   ): Promise<void> {
-    // Refuses what nobody has signed.
+    // Merging also rejects a transaction that has no signatures.
     const proposal = await client.propose(mergeMintTransactions(transaction), signal);
     if (proposal.kind === "accepted") {
       printLine(this.#terminal, `Accepted by ${uri} at block count ${proposal.blockCount}.`);
@@ -260,14 +263,14 @@ export class MintTool {
       return;
     }
     const detail = proposal.detail === undefined ? "" : ` (${proposal.detail})`;
-    throw new CliError(`the node ${uri} refused the transaction: ${proposal.reason}${detail}`, {
+    throw new CliError(`the node ${uri} rejected the transaction: ${proposal.reason}${detail}`, {
       exitCode: proposal.code,
       advice: adviceOn(proposal.reason),
     });
   }
 }
 
-/** 0 counts as none (04 section 2.16). */
+/** Returns whether a tombstone block is set. Zero counts as unset (04 section 2.16). */
 function isTombstone(block: bigint | undefined): boolean {
   return block !== undefined && block !== 0n;
 }
@@ -282,7 +285,7 @@ function signedBy(transaction: MintTransaction, { signingKey, signature }: Signi
     .reduce(signMintTransaction, withSignatures(transaction, signature.map(readSignature)));
 }
 
-/** The same value with bytes in hex. */
+/** Returns a copy of a value with all bytes encoded as hex. */
 function readable(value: unknown): unknown {
   if (value instanceof Uint8Array) return bytesToHex(value);
   if (Array.isArray(value)) return value.map(readable);
@@ -290,21 +293,21 @@ function readable(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, readable(item)]));
 }
 
-/** What to do about a node's refusal, by its name. */
+/** Returns the suggested fix for a node's rejection reason. */
 function adviceOn(reason: string): string {
   switch (reason) {
     case "InvalidSignature":
     case "NoMatchingMintConfig":
-      return "check that enough of the right keys have signed, and that the token's mint configuration is still in force";
+      return "check that enough authorized keys have signed, and that the token's mint configuration is still active";
     case "TombstoneBlockExceeded":
     case "TombstoneBlockTooFar":
-      return "make the transaction anew with another tombstone block, and have it signed again";
+      return "rebuild the transaction with a different tombstone block, and have it signed again";
     case "NonceAlreadyUsed":
-      return "the transaction may have gone through already; otherwise make it anew with another nonce";
+      return "the transaction may already be in the ledger; otherwise rebuild it with a new nonce";
     case "AmountExceedsMintLimit":
       return "mint less, or have the governors raise the limit";
     case "NoGovernors":
-      return "the node's tokens.json names no governors for the token; check the token id and the network";
+      return "the node's tokens.json lists no governors for the token; check the token id and the network";
     default:
       return "correct the transaction, and have it signed again";
   }

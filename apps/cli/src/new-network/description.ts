@@ -19,48 +19,48 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { readPublicKey } from "../key-files.ts";
 
-/** What a description of a network looks like, for help texts. */
+/** The format of a network description, for the help text. */
 export const DESCRIPTION_HELP = `
-The description (TOML; files are found from its folder):
-  threshold = 2                             others that a node has to agree with; two thirds unless given
-  [[nodes]]                                 one for each node
-  name = "node1"                            of the folder for its network.toml
-  peer_uri = "mcp://node1.example:8443/"    as the other nodes dial it
-  public_key = "node1.pem.pub"              of the key that signs its messages: a PEM file, or 64 hex digits
-  archive = "https://archive1.example/"     where it publishes its blocks: a URL or a folder
-  [[tokens]]                                one for each token besides MOB, if there are any
+Description format (TOML; paths are relative to its directory):
+  threshold = 2                             peers that must agree with a node (default: two thirds)
+  [[nodes]]                                 one per node
+  name = "node1"                            directory name for the node's network.toml
+  peer_uri = "mcp://node1.example:8443/"    URI that the other nodes connect to
+  public_key = "node1.pem.pub"              message signing key: a PEM file or 64 hex digits
+  archive = "https://archive1.example/"     URL or directory where the node publishes blocks
+  [[tokens]]                                one per token other than MOB (optional)
   token_id = 1
   minimum_fee = 1024                        in smallest units
-  governors = ["governor.pem.pub"]          who decides who may mint it
-  threshold = 1                             how many of them it takes; all unless given
+  governors = ["governor.pem.pub"]          keys that authorize the token's minters
+  threshold = 1                             governor signatures required (default: all)
 `;
 
 export interface DescribedNode {
   readonly name: string;
   readonly peerUri: ServiceUri;
-  /** Ed25519, 32 bytes. */
+  /** The 32-byte Ed25519 public key. */
   readonly publicKey: Uint8Array;
-  /** URL, with a slash at its end. */
+  /** The archive URL, with a trailing slash. */
   readonly archive: string;
 }
 
 interface DescribedToken {
   readonly tokenId: bigint;
-  /** In smallest units. */
+  /** The minimum fee, in smallest units. */
   readonly minimumFee: bigint;
-  /** Ed25519 public keys. */
+  /** The governors' Ed25519 public keys. */
   readonly governors: readonly Uint8Array[];
   readonly threshold: number | undefined;
 }
 
-/** A new network, as its operators agree on it. */
+/** The definition of a new network that its operators agree on. */
 export interface NetworkDescription {
   readonly threshold: number;
   readonly nodes: readonly DescribedNode[];
   readonly tokens: readonly DescribedToken[];
 }
 
-/** @throws DocumentError with the place of what is wrong; CliError for a key */
+/** Reads a network description. @throws DocumentError with the position of the problem; CliError for an invalid key */
 export function readDescription(file: string): NetworkDescription {
   const shape = descriptionShape(dirname(resolve(file)));
   const { threshold, ...network } = readToml(readTextFile(file), shape, { name: file, strict: true });
@@ -90,7 +90,7 @@ function descriptionShape(folder: string) {
   });
 }
 
-/** A text that stands for something else; descriptions are only read. */
+/** Returns a schema that parses a string with `read`. Descriptions are never written, so there is no real encoder. */
 function checked<T>(inner: Shape<string>, read: (value: string) => T): Shape<T> {
   return mapped(
     inner,
@@ -98,7 +98,7 @@ function checked<T>(inner: Shape<string>, read: (value: string) => T): Shape<T> 
       try {
         return read(value);
       } catch (cause) {
-        throw refuseValue(`cannot be used: ${reasonOf(cause)}`, cause);
+        throw refuseValue(`is invalid: ${reasonOf(cause)}`, cause);
       }
     },
     String,
@@ -107,7 +107,7 @@ function checked<T>(inner: Shape<string>, read: (value: string) => T): Shape<T> 
 
 function requireName(name: string): string {
   if (/^[\w.-]+$/.test(name) && !/^\.+$/.test(name)) return name;
-  throw new Error("a name has letters, digits, dots and dashes");
+  throw new Error("a name may contain only letters, digits, dots, underscores and dashes");
 }
 
 function archiveUrlOf(place: string, folder: string): string {

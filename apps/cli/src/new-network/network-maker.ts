@@ -37,7 +37,7 @@ export interface ConfigureOptions {
   readonly overwrite?: boolean;
 }
 
-/** What `mobilecoin network …` makes for a network that does not exist yet. */
+/** Implements the `mobilecoin network` subcommands that set up a new network. */
 export class NetworkMaker {
   readonly #terminal: Terminal;
 
@@ -45,7 +45,10 @@ export class NetworkMaker {
     this.#terminal = terminal;
   }
 
-  /** A new Ed25519 key pair: the private key in a file for its owner alone, the public one beside it. */
+  /**
+   * Generates an Ed25519 key pair. Only the owner can read the private key file, and the public key is written next to
+   * it.
+   */
   makeKey(file: string): void {
     const seed = systemRandom(32);
     const publicKey = ed25519PublicKey(seed);
@@ -56,21 +59,22 @@ export class NetworkMaker {
         flag: "wx",
       });
     } catch (cause) {
-      const advice = "name another file; nothing was changed";
-      if (existsSync(file)) throw new CliError(`${file} exists, and may be a key that is needed`, { advice });
-      throw new CliError(`${file} cannot be written`, { cause, advice });
+      const advice = "choose another file; nothing was changed";
+      if (existsSync(file))
+        throw new CliError(`${file} already exists and may contain a key that is still in use`, { advice });
+      throw new CliError(`cannot write ${file}`, { cause, advice });
     }
     writeOutput(`${file}.pub`, encodePem("PUBLIC KEY", encodeEd25519PublicDer(publicKey)), {});
     printLine(this.#terminal, `${bytesToHex(publicKey)}  ${file}.pub`);
   }
 
-  /** A ledger with nothing but an origin block. */
+  /** Creates a ledger that contains only an origin block. */
   async makeOrigin(ledger: string, recipients: readonly string[], outputs: number): Promise<void> {
     const addresses = recipients.map(readAddress);
     await using store = LedgerStore.open(ledger, { create: true });
     if (store.blockCount() > 0n) {
-      throw new CliError(`${ledger} holds a ledger already`, {
-        advice: "name another folder; nothing was changed",
+      throw new CliError(`${ledger} already contains a ledger`, {
+        advice: "choose another directory; nothing was changed",
       });
     }
     const origin = newOriginBlock(addresses, outputs);
@@ -83,12 +87,12 @@ export class NetworkMaker {
     printLine(this.#terminal, `Its id is ${bytesToHex(origin.block.id)}`);
   }
 
-  /** `network.toml` of every node, and `tokens.json`, which all have in common. */
+  /** Writes each node's `network.toml` and the shared `tokens.json`. */
   configure(file: string, { output, overwrite }: ConfigureOptions): void {
     const description = readDescription(file);
     const networks = description.nodes.map((node) => {
       const config = networkOf(node, description);
-      // What a node would refuse is said now, before anything is written.
+      // Report a configuration that a node would reject before writing any files.
       resolveNetworkConfig(config, node.peerUri.address);
       return { path: join(output, node.name, "network.toml"), content: formatNetworkConfig(config, "toml") };
     });
@@ -110,12 +114,12 @@ export class NetworkMaker {
     printLine(this.#terminal, tokensFile);
     if (tokens.governors.size === 0 || tokens.governorsSignature !== undefined) return;
     this.#terminal.err.write(
-      `Have the governors signed by the minting trust root: mobilecoin mint-client sign-governors --tokens ${tokensFile} --signing-key KEY --output-json ${tokensFile}\n`,
+      `Next, sign the governors with the minting trust root: mobilecoin mint-client sign-governors --tokens ${tokensFile} --signing-key KEY --output-json ${tokensFile}\n`,
     );
   }
 }
 
-/** Everybody dials everybody, and relies on all alike. */
+/** Returns a node's configuration in a full mesh, where every node trusts all the others equally. */
 function networkOf(node: DescribedNode, { nodes, threshold }: NetworkDescription): NetworkConfig {
   const others = nodes.filter((other) => other !== node);
   return {
@@ -144,7 +148,7 @@ function tokensOf({ tokens }: NetworkDescription): TokensConfig {
   return parseTokensConfig(formatTokensConfig(config), { name: "the description's tokens" });
 }
 
-/** The signature that a file has of the same governors. */
+/** Carries over the signature from an existing tokens file if its governors are unchanged. */
 function keepSignature(file: string, tokens: TokensConfig): TokensConfig {
   if (!existsSync(file)) return tokens;
   try {
@@ -156,7 +160,7 @@ function keepSignature(file: string, tokens: TokensConfig): TokensConfig {
   }
 }
 
-/** An address code, or a `.pub` file. */
+/** Reads an address from an address code or a `.pub` file. */
 function readAddress(text: string): PublicAddress {
   const path = userPath(text);
   try {
@@ -164,10 +168,10 @@ function readAddress(text: string): PublicAddress {
     const content = readPrintable(text);
     if (content.kind === "publicAddress") return content.address;
   } catch (cause) {
-    throw new CliError(`${text} is no address: ${reasonOf(cause)}`, { advice: ADDRESS_ADVICE });
+    throw new CliError(`${text} is not a valid address: ${reasonOf(cause)}`, { advice: ADDRESS_ADVICE });
   }
-  throw new CliError(`${text} is no address`, { advice: ADDRESS_ADVICE });
+  throw new CliError(`${text} is not an address`, { advice: ADDRESS_ADVICE });
 }
 
 const ADDRESS_ADVICE =
-  "give an address code, as mobilecoin account address prints it, or a .pub file; nothing was changed";
+  "pass an address code, as printed by mobilecoin account address, or a .pub file; nothing was changed";

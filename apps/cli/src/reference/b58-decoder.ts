@@ -11,12 +11,12 @@ import type { Command } from "commander";
 import type { CommandContext } from "../command-context.ts";
 import { printLine } from "../terminal.ts";
 
-/** `mc-util-b58-decoder`: what a code holds (01 section 2.14). */
+/** Adds `mc-util-b58-decoder`, which decodes a b58 code (01 section 2.14). */
 export function addB58DecoderCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("mc-util-b58-decoder")
-    .description("show what an address code, a payment request or a gift code holds")
-    .argument("<code>", "the code")
+    .description("decode an address code, a payment request or a gift code")
+    .argument("<code>", "b58 code to decode")
     .action((code: string) => {
       try {
         for (const line of describe(decodePrintable(code))) printLine(terminal, line);
@@ -28,7 +28,7 @@ export function addB58DecoderCommand(program: Command, { terminal }: CommandCont
     });
 }
 
-/** Scripts look for these lines. */
+/** Formats a decoded code. Scripts match on these lines. */
 function describe(content: Printable): readonly string[] {
   const found = (kind: string) => `B58 decoded successfully to a PrintableWrapper with a ${kind}`;
   switch (content.kind) {
@@ -52,7 +52,7 @@ function describe(content: Printable): readonly string[] {
     case "txOutGiftCode":
       return [found("TxOutGiftCode"), `Global index: ${content.giftCode.globalIndex}`];
     case "unknown":
-      return ["The code holds nothing that this program knows."];
+      return ["The code has an unknown content type."];
   }
 }
 

@@ -16,14 +16,14 @@ interface BalanceOptions {
   readonly network?: string;
 }
 
-/** `balance_check`: as Fog's conformance tests drive it. */
+/** Adds `balance_check`, the client that the Fog conformance tests drive. */
 export function addBalanceCheckCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("balance_check")
     .description(
-      "print an account's balance as Fog knows it, and again for each byte on standard input; d prints its outputs and ends",
+      'print an account\'s balance from Fog, then again for each byte on standard input; "d" prints the outputs and exits',
     )
-    .addOption(required("--chain-id <id>", "name of the network", "MC_CHAIN_ID"))
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
     .addOption(required("--keyfile <file>", "the account's key file", "MC_KEYFILE"))
     .addOption(required("--ledger-uri <uri>", "Fog ledger", "MC_LEDGER_URI").argParser(uriOf("fogLedger")))
     .addOption(required("--view-uri <uri>", "Fog view", "MC_VIEW_URI").argParser(uriOf("fogView")))
@@ -45,7 +45,7 @@ export function addBalanceCheckCommand(program: Command, { terminal }: CommandCo
     });
 }
 
-/** Numbers with every digit, as the reference writes them. */
+/** Formats a balance as the reference does, with integers at full precision. */
 function describe({ balances, blockCount }: Snapshot): string {
   const entries = [...balances].map(([tokenId, { total }]) => `"${tokenId}":${total}`);
   return `{"balance":{${entries.join(",")}},"block_count":${blockCount}}`;
@@ -55,7 +55,7 @@ function describeOutputs({ outputs }: Snapshot): readonly string[] {
   return outputs.map(({ amount }, i) => `output ${i}: ${amount.value} of token ${amount.tokenId}`);
 }
 
-/** Undefined at the end of standard input. */
+/** Reads one byte from standard input. Returns undefined at the end of input. */
 async function nextByte(): Promise<string | undefined> {
   const input = process.stdin;
   for (;;) {

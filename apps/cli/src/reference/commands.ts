@@ -1,15 +1,15 @@
 import type { CommandEntry } from "../command-entry.ts";
 
-/** Commands that are here for the sake of scripts alone; the list of commands does not name them. */
+/** The commands that exist only for compatibility with reference scripts. They are hidden from the command list. */
 export const REFERENCE_COMMANDS: readonly CommandEntry[] = [
   {
     name: "keygen",
-    summary: "make the key files of an account",
+    summary: "generate the key files of an account",
     add: async (...to) => (await import("./key-files.ts")).addKeygenCommand(...to),
   },
   {
     name: "sample-keys",
-    summary: "make the key files of test accounts",
+    summary: "generate the key files of test accounts",
     add: async (...to) => (await import("./key-files.ts")).addSampleKeysCommand(...to),
   },
   {
@@ -19,47 +19,47 @@ export const REFERENCE_COMMANDS: readonly CommandEntry[] = [
   },
   {
     name: "keyfile-view",
-    summary: "show whose keys a key file has",
+    summary: "show the account in a key file",
     add: async (...to) => (await import("./key-files.ts")).addKeyfileViewCommand(...to),
   },
   {
     name: "mc-util-b58-decoder",
-    summary: "show what a code holds",
+    summary: "decode a b58 code",
     add: async (...to) => (await import("./b58-decoder.ts")).addB58DecoderCommand(...to),
   },
   {
     name: "mc-util-grpc-token-generator",
-    summary: "make a client's token",
+    summary: "generate a client token",
     add: async (...to) => (await import("./operator-tools.ts")).addTokenGeneratorCommand(...to),
   },
   {
     name: "mc-util-grpc-admin-tool",
-    summary: "ask a server's admin API",
+    summary: "call a server's admin API",
     add: async (...to) => (await import("./operator-tools.ts")).addAdminToolCommand(...to),
   },
   {
     name: "mc-util-seeded-ed25519-key-gen",
-    summary: "make a test key from a seed",
+    summary: "derive a test key from a seed",
     add: async (...to) => (await import("./operator-tools.ts")).addSeededKeyCommand(...to),
   },
   {
     name: "show-build-info",
-    summary: "show what the program was built from",
+    summary: "show build information",
     add: async (...to) => (await import("./operator-tools.ts")).addBuildInfoCommand(...to),
   },
   {
     name: "mc-sgx-css-dump",
-    summary: "show what a SIGSTRUCT states",
+    summary: "show the fields of a SIGSTRUCT",
     add: async (...to) => (await import("./operator-tools.ts")).addCssDumpCommand(...to),
   },
   {
     name: "generate-sample-ledger",
-    summary: "make the ledger of a test network",
+    summary: "generate the ledger of a test network",
     add: async (...to) => (await import("./ledger-tools.ts")).addSampleLedgerCommand(...to),
   },
   {
     name: "ledger-from-archive",
-    summary: "make a ledger, or bring it up to date, from archives",
+    summary: "create or update a ledger from archives",
     add: async (...to) => (await import("./ledger-tools.ts")).addLedgerFromArchiveCommand(...to),
   },
   {
@@ -69,37 +69,37 @@ export const REFERENCE_COMMANDS: readonly CommandEntry[] = [
   },
   {
     name: "mc-ledger-migration",
-    summary: "say whether a ledger is of the format that this program reads",
+    summary: "check whether this program can read a ledger",
     add: async (...to) => (await import("./ledger-tools.ts")).addLedgerMigrationCommand(...to),
   },
   {
     name: "mobilecoind",
-    summary: "run the wallet service with mobilecoind's own options",
+    summary: "run the wallet service with mobilecoind's options",
     add: async (...to) => (await import("./mobilecoind.ts")).addMobilecoindCommand(...to),
   },
   {
     name: "mobilecoind-json",
-    summary: "serve a mobilecoind as JSON",
+    summary: "serve a mobilecoind API as JSON",
     add: async (...to) => (await import("./mobilecoind-json.ts")).addMobilecoindJsonCommand(...to),
   },
   {
     name: "mobilecoind-dev-faucet",
-    summary: "pay whoever asks, on a test network",
+    summary: "run a faucet for a test network",
     add: async (...to) => (await import("./dev-faucet.ts")).addDevFaucetCommand(...to),
   },
   {
     name: "balance_check",
-    summary: "tell an account's balance as Fog knows it",
+    summary: "print an account's balance from Fog",
     add: async (...to) => (await import("./balance-check.ts")).addBalanceCheckCommand(...to),
   },
   {
     name: "fog-test-client",
-    summary: "pay between accounts with Fog, and watch that it works",
+    summary: "monitor a network by sending payments between Fog accounts",
     add: async (...to) => (await import("./fog-test-client.ts")).addFogTestClientCommand(...to),
   },
   {
     name: "fog-distribution",
-    summary: "pay accounts with Fog from those of a test network's ledger",
+    summary: "fund Fog accounts from the accounts of a sample ledger",
     add: async (...to) => (await import("./fog-distribution.ts")).addFogDistributionCommand(...to),
   },
 ];

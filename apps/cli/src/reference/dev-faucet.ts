@@ -15,7 +15,7 @@ import { printLine } from "../terminal.ts";
 import { readAccount } from "./key-folder.ts";
 import { addGatewayOptions, type GatewayOptions } from "./mobilecoind-json.ts";
 
-/** Outputs that one transaction makes beside the change. */
+/** The number of outputs per split transaction, not counting change. */
 const SPLIT = 15;
 const MAX_BODY = 16 * 1024;
 
@@ -27,17 +27,19 @@ interface FaucetOptions extends GatewayOptions {
   readonly activate?: boolean;
 }
 
-/** `mobilecoind-dev-faucet`: pays whoever asks, from an account of a mobilecoind. */
+/** Adds `mobilecoind-dev-faucet`, which pays any requester from a mobilecoind account. */
 export function addDevFaucetCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(1);
   addGatewayOptions(program.command("mobilecoind-dev-faucet"))
-    .description("pay whoever asks by HTTP, from an account of a mobilecoind: for test networks only")
-    .addOption(required("--keyfile <file>", "key file of the account that pays", "MC_KEYFILE"))
-    .addOption(number("--amount-factor <n>", "minimum fees that a payment is worth", "MC_AMOUNT_FACTOR", 20))
+    .description("run an HTTP faucet that pays any requester from a mobilecoind account (test networks only)")
+    .addOption(required("--keyfile <file>", "key file of the account to pay from", "MC_KEYFILE"))
+    .addOption(
+      number("--amount-factor <n>", "payout size, as a multiple of the minimum fee", "MC_AMOUNT_FACTOR", 20),
+    )
     .addOption(
       number(
         "--target-queue-depth <n>",
-        "outputs to have ready, of each token",
+        "number of outputs to keep ready for each token",
         "MC_TARGET_QUEUE_DEPTH",
         100_000,
       ),
@@ -45,16 +47,18 @@ export function addDevFaucetCommand(program: Command, { terminal }: CommandConte
     .addOption(
       number(
         "--worker-poll-period-ms <ms>",
-        "between looks whether there are enough",
+        "milliseconds between checks of the output queue",
         "MC_WORKER_POLL_PERIOD_MS",
         100,
       ),
     )
     .addOption(
-      new Option("--activate", "make them from the start, and not with the first request").env("MC_ACTIVATE"),
+      new Option("--activate", "prepare outputs at startup instead of on the first request").env(
+        "MC_ACTIVATE",
+      ),
     )
     .addOption(
-      new IdleOption("--peer <uri...>", "load is put on networks by other means than /slam").env("MC_PEER"),
+      new IdleOption("--peer <uri...>", "load generation with /slam is not supported").env("MC_PEER"),
     )
     .action(async (options: FaucetOptions) => {
       const { listenHost: host, listenPort: port } = options;
@@ -69,7 +73,7 @@ export function addDevFaucetCommand(program: Command, { terminal }: CommandConte
           const faucet = await Faucet.open(client, readAccount(options.keyfile), options);
           keep(
             new PeriodicTask(() => faucet.work(), {
-              name: "outputs of the faucet",
+              name: "faucet output queue",
               intervalMs: options.workerPollPeriodMs,
               logger,
             }),
@@ -88,16 +92,19 @@ export function addDevFaucetCommand(program: Command, { terminal }: CommandConte
                 "POST /": (request) => answer(() => faucet.pay(request)),
                 "GET /status": () => answer(() => faucet.status()),
                 "POST /slam": () =>
-                  answer(async () => ({ success: false, err_str: "this faucet puts no load on networks" })),
+                  answer(async () => ({
+                    success: false,
+                    err_str: "this faucet does not support load generation",
+                  })),
               },
               onFailure: () => ({
                 status: 500,
                 type: "text/plain",
-                body: "The faucet failed; its log says where.\n",
+                body: "Internal faucet error. See the faucet's log for details.\n",
               }),
             }),
           );
-          printLine(terminal, `Faucet at ${url}, to be filled at ${faucet.address} (Ctrl-C ends)`);
+          printLine(terminal, `Faucet at ${url}; fund it at ${faucet.address} (Ctrl-C to stop)`);
           return undefined;
         },
       });
@@ -110,10 +117,10 @@ class Faucet {
   readonly #account: Pick<FaucetOptions, "targetQueueDepth">;
   readonly #monitorId: Uint8Array;
   readonly #receiver: ReturnType<typeof publicAddressToApi>;
-  /** By token. */
+  /** The minimum fees, by token id. */
   readonly #fees: ReadonlyMap<bigint, bigint>;
   readonly #amounts: ReadonlyMap<bigint, bigint>;
-  /** Outputs of just the amount, by token, and keys of those that were taken. */
+  /** The outputs of exactly the payout amount, by token id. `#taken` holds the keys of outputs that were used. */
   readonly #ready = new Map<bigint, UnspentTxOut[]>();
   readonly #taken = new Set<string>();
   #isActive: boolean;
@@ -156,7 +163,7 @@ class Faucet {
     return new Faucet(client, { monitorId, address, key }, fees, options);
   }
 
-  /** Looks what is ready, and splits an output where that is too little. */
+  /** Refreshes the queue of ready outputs, and splits a large output if the queue is too short. */
   async work(): Promise<void> {
     if (!this.#isActive) return;
     for (const [tokenId, amount] of this.#amounts) {
@@ -184,7 +191,7 @@ class Faucet {
     const tokenId = BigInt(String(asked.token_id ?? 0));
     const output = this.#ready.get(tokenId)?.pop();
     if (output === undefined)
-      throw new Error(`no output of token ${tokenId} is ready yet: ask again in some seconds`);
+      throw new Error(`no output of token ${tokenId} is ready yet: retry in a few seconds`);
     const value = output.value - (this.#fees.get(tokenId) ?? 0n);
     const receipts = await this.#submit([output], tokenId, [
       { receiver: publicAddressToApi(address), value },
@@ -232,7 +239,7 @@ class Faucet {
       ...{ senderMonitorId: this.#monitorId, inputList: [...inputList], tokenId, fee },
       outlayList: outlayList.map((outlay) => ({ ...outlay })),
     });
-    if (txProposal === undefined) throw new Error("the mobilecoind made no transaction");
+    if (txProposal === undefined) throw new Error("mobilecoind did not return a transaction");
     return (await this.#client.submitTx({ txProposal })).receiverTxReceiptList;
   }
 }

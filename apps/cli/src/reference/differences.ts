@@ -1,18 +1,21 @@
-/** Where programs and options do not do just what the reference's do, by their names. The manual tells it. */
+/**
+ * The ways in which programs and options differ from the reference, keyed by name. They are published in the operator
+ * manual.
+ */
 export const DIFFERENCES: Readonly<Record<string, string>> = {
-  "dump-ledger": "bytes are hexadecimal digits",
-  "keyfile-view": "secrets are not shown",
-  keygen: "files that hold something else are not written over",
+  "dump-ledger": "prints bytes as hex",
+  "keyfile-view": "does not show secrets",
+  keygen: "does not overwrite files with different contents",
   "mc-ledger-migration":
-    "says whether a ledger can be read, and changes none; `mobilecoin ledger convert` takes over those that the reference's programs wrote",
-  "mc-light-client-relayer": "prints each block in which tokens were burnt as a line of JSON",
-  "mc-sgx-css-dump": "leaves out what every SIGSTRUCT has alike",
+    "only checks whether a ledger is readable; use `mobilecoin ledger convert` to migrate a ledger written by the reference programs",
+  "mc-light-client-relayer": "prints each block that burns tokens as a line of JSON",
+  "mc-sgx-css-dump": "omits the fields that are identical in every SIGSTRUCT",
   mobilecoind:
-    "the first time, it takes the monitors of the reference's mobilecoind over from the same folder; `--network` says whose enclaves it trusts",
-  "mobilecoind-dev-faucet": "`POST /slam` is refused",
-  "sample-keys": "files that hold something else are not written over",
-  "scp-play": "reads what this program's nodes write down, and plays it without pauses",
-  test_client: "swaps between tokens are not tried; `--network` says whose enclaves it trusts",
+    "migrates the reference mobilecoind's monitors from the same directory on first start; `--network` selects the trusted enclaves",
+  "mobilecoind-dev-faucet": "rejects `POST /slam`",
+  "sample-keys": "does not overwrite files with different contents",
+  "scp-play": "reads the log format of this implementation's nodes, and replays it without delays",
+  test_client: "does not test token swaps; `--network` selects the trusted enclaves",
   "transaction-signer":
     "`sign-tx` verifies the request, prints its recipients, amounts and fee on standard error, and asks for confirmation on a terminal unless `--yes` is given ([details](../../apps/cli/README.md#offline-signing))",
 };

@@ -9,10 +9,10 @@ import { buildProgram } from "../program.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { REFERENCE_PROGRAMS } from "./programs.ts";
 
-/** Long name, variable, default and short name. An argument has its name in angle brackets. */
+/** The long name, variable, default and short name. A positional argument has its name in angle brackets. */
 type Switch = readonly [flag: string, variable: string | null, byDefault: string | null, short?: string];
 
-/** What the reference's programs can be told, by program and, where it has any, command. */
+/** The options of the reference programs, keyed by program and subcommand. */
 const SWITCHES: Readonly<Record<string, Readonly<Record<string, readonly Switch[]>>>> = JSON.parse(
   readFileSync(new URL("./flags.json", import.meta.url), "utf8"),
 );
@@ -27,13 +27,13 @@ interface Row {
   readonly name: string;
   readonly expected: Switch;
   readonly found: Option | VariableArgument | undefined;
-  /** Whether its short name is the reference's, where that has one. */
+  /** Whether the short name matches the reference, if the reference has one. */
   readonly isShortRight: boolean;
-  /** What the option is without anybody's word, as text; undefined for nothing. */
+  /** The default value as a string, or undefined if there is none. */
   readonly byDefault: string | undefined;
 }
 
-/** The command that runs for a program of the reference. */
+/** Returns the command that runs in place of a reference program. */
 async function commandOf(program: string): Promise<Command> {
   const words = REFERENCE_PROGRAMS[program]!.command.split(" ");
   let command = await buildProgram(words, context);
@@ -44,7 +44,7 @@ async function commandOf(program: string): Promise<Command> {
 function rowsOf(program: string, tool: Command): readonly Row[] {
   return Object.entries(SWITCHES[program]!).flatMap(([name, switches]) => {
     const inner = tool.commands.find((command) => command.name() === name);
-    // What the reference's tools are told before the command's name stands with each command here.
+    // Options that the reference tools accept before the subcommand are defined on each subcommand here.
     const commands = name === "" ? [...tool.commands, tool] : inner === undefined ? [] : [inner];
     return switches.map((expected): Row => {
       const named = commands.flatMap((command) => switchesOf(command, expected));
@@ -89,17 +89,17 @@ const programs = await Promise.all(
 );
 const rows = programs.flatMap(({ program, tool }) => rowsOf(program, tool));
 
-describe("programs of the reference", () => {
-  test("are all here", () => {
+describe("the reference programs", () => {
+  test("are all implemented", () => {
     expect(Object.keys(REFERENCE_PROGRAMS).sort()).toEqual(Object.keys(SWITCHES).sort());
   });
 
-  test("have all their options, under the same variables and short names", () => {
+  test("have all their options, with the same variables and short names", () => {
     const missing = rows.filter(({ found, isShortRight }) => found === undefined || !isShortRight);
     expect(missing.map(({ name, expected: [, variable] }) => `${name} ${variable}`)).toEqual([]);
   });
 
-  test("tell how they are used", () => {
+  test("print usage help", () => {
     for (const { tool } of programs) {
       for (const command of [tool, ...tool.commands]) expect(command.helpInformation()).toContain("Usage: ");
     }
@@ -112,7 +112,7 @@ describe("programs of the reference", () => {
     expect(others.map(({ name, byDefault }) => `${name}: ${byDefault}`)).toEqual([]);
   });
 
-  test("take nothing that is said to a consensus node in the same environment", () => {
+  test("ignore variables meant for a consensus node in the same environment", () => {
     const ofNode = variablesOf("consensus-service");
     const leaks = programs.flatMap(({ program, tool }) => {
       const own = variablesOf(program);
@@ -123,19 +123,22 @@ describe("programs of the reference", () => {
     expect(leaks).toEqual([]);
   });
 
-  test.for(["explorer", "wallet-service"])("nor does %s, which the reference does not have", async (name) => {
-    const ofNode = variablesOf("consensus-service");
-    const command = (await buildProgram([name], context)).commands.find((one) => one.name() === name)!;
-    const shared = command.options.flatMap(({ envVar }) => (ofNode.has(envVar ?? "") ? [envVar] : []));
-    expect(shared.filter((variable) => variable !== "MC_CHAIN_ID")).toEqual([]);
-  });
+  test.for(["explorer", "wallet-service"])(
+    "%s, which is not a reference program, also ignores them",
+    async (name) => {
+      const ofNode = variablesOf("consensus-service");
+      const command = (await buildProgram([name], context)).commands.find((one) => one.name() === name)!;
+      const shared = command.options.flatMap(({ envVar }) => (ofNode.has(envVar ?? "") ? [envVar] : []));
+      expect(shared.filter((variable) => variable !== "MC_CHAIN_ID")).toEqual([]);
+    },
+  );
 
-  test("are in the manual as they are in the code", async () => {
+  test("match the tables in the manual", async () => {
     await expect(manual()).toMatchFileSnapshot(PAGE);
   });
 });
 
-/** What the reference's program of that name reads. */
+/** Returns the variables that the named reference program reads. */
 function variablesOf(program: string): ReadonlySet<string | null> {
   return new Set(
     Object.values(SWITCHES[program]!)
@@ -161,7 +164,7 @@ function sectionOf(program: string, tool: Command): string {
       const shown = `${name.slice(program.length + 1).replace(/<(.*)>/, "$1")}${short === undefined ? "" : `, ${short}`}`;
       const meaning = found instanceof IdleOption ? "" : cell(found?.description ?? "");
       const difference =
-        found instanceof IdleOption ? `does nothing: ${found.reason}` : (DIFFERENCES[name] ?? "");
+        found instanceof IdleOption ? `has no effect: ${found.reason}` : (DIFFERENCES[name] ?? "");
       return `| \`${shown || flag}\` | ${code(variable)} | ${meaning} | ${code(byDefault)} | ${cell(difference)} |`;
     },
   );
@@ -171,5 +174,5 @@ function sectionOf(program: string, tool: Command): string {
 }
 
 const code = (text: string | null | undefined) => (text ? `\`${text}\`` : "");
-/** Text in a table, where a bar would end the cell and angle brackets would be taken for HTML. */
+/** Escapes text for a Markdown table, where a bar would end the cell and angle brackets would be parsed as HTML. */
 const cell = (text: string) => text.replaceAll("|", "\\|").replaceAll("<", "&lt;");

@@ -16,7 +16,7 @@ import { printLine } from "../terminal.ts";
 import { readAccounts } from "./key-folder.ts";
 import { networkOption, trustedNetwork } from "./trusted-network.ts";
 
-const OWN_SEARCH = "outputs are found by the accounts' view keys, wherever they are";
+const OWN_SEARCH = "outputs are found by view key scanning, regardless of their position";
 
 interface DistributionOptions {
   readonly sampleDataDir: string;
@@ -32,31 +32,37 @@ interface DistributionOptions {
   readonly log: string;
 }
 
-/** `fog-distribution`: gives accounts with Fog the money that a test network's ledger was made with. */
+/** Adds `fog-distribution`, which transfers the funds of a sample ledger to Fog accounts. */
 export function addFogDistributionCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
   const idle = (name: string, variable: string, byDefault: string, reason: string) =>
     new IdleOption(`--${name} <n>`, reason).env(variable).default(byDefault);
   program
     .command("fog-distribution")
-    .description("pay accounts with Fog all that those of a sample ledger have, output by output")
-    .addOption(
-      required("--sample-data-dir <folder>", "has keys/, ledger/ and the payees' keys", "MC_SAMPLE_DATA_DIR"),
+    .description(
+      "transfer all funds from the accounts of a sample ledger to Fog accounts, one output at a time",
     )
     .addOption(
-      new Option("--num-tx-to-send <n>", "outputs of each account that are paid on, -1 for all")
+      required(
+        "--sample-data-dir <folder>",
+        "directory that contains keys/, ledger/ and the recipients' keys",
+        "MC_SAMPLE_DATA_DIR",
+      ),
+    )
+    .addOption(
+      new Option("--num-tx-to-send <n>", "number of outputs to transfer from each account, or -1 for all")
         .env("MC_NUM_TX_TO_SEND")
         .default(-1)
         .argParser(parseCount),
     )
-    .addOption(idle("ring-size", "MC_RING_SIZE", "11", "the network takes rings of eleven only"))
+    .addOption(idle("ring-size", "MC_RING_SIZE", "11", "the network accepts only rings of 11"))
     .addOption(
-      new Option("--tombstone-block <n>", "blocks that a payment may take")
+      new Option("--tombstone-block <n>", "number of blocks until a payment expires")
         .env("MC_TOMBSTONE_BLOCK")
         .default(50n, "50")
         .argParser(parseBlockIndex),
     )
-    .addOption(idle("num-inputs", "MC_NUM_INPUTS", "1", "each output is paid on by itself"))
+    .addOption(idle("num-inputs", "MC_NUM_INPUTS", "1", "each output is transferred separately"))
     .addOption(idle("start-offset", "MC_START_OFFSET", "0", OWN_SEARCH))
     .addOption(
       idle("num-transactions-per-source-account", "MC_NUM_TRANSACTIONS_PER_SOURCE_ACCOUNT", "0", OWN_SEARCH),
@@ -64,15 +70,17 @@ export function addFogDistributionCommand(program: Command, { terminal }: Comman
     .addOption(
       number(
         "--num-seed-transactions-per-destination-account <n>",
-        "payments that every payee gets before the others begin",
+        "number of payments that each recipient gets before parallel sending starts",
         "MC_NUM_SEED_TRANSACTIONS_PER_DESTINATION_ACCOUNT",
         0,
       ),
     )
-    .addOption(number("--max-threads <n>", "accounts that pay at the same time", "MC_MAX_THREADS", 32))
-    .addOption(number("--add-tx-delay-ms <ms>", "before each payment", "MC_ADD_TX_DELAY_MS", 0))
+    .addOption(number("--max-threads <n>", "number of accounts that send concurrently", "MC_MAX_THREADS", 32))
     .addOption(
-      new Option("--fog-keys-subdir <name>", "folder of the payees' keys")
+      number("--add-tx-delay-ms <ms>", "delay before each payment, in milliseconds", "MC_ADD_TX_DELAY_MS", 0),
+    )
+    .addOption(
+      new Option("--fog-keys-subdir <name>", "subdirectory with the recipients' keys")
         .env("MC_FOG_KEYS_SUBDIR")
         .default("fog_keys"),
     )
@@ -82,7 +90,7 @@ export function addFogDistributionCommand(program: Command, { terminal }: Comman
         .argParser(collectList())
         .default([], "none"),
     )
-    .option("--dry-run", "only say how much there is to pay")
+    .option("--dry-run", "count the outputs to transfer without sending anything")
     .addOption(networkOption())
     .addOption(logOption())
     .action(async (options: DistributionOptions) => {
@@ -92,10 +100,12 @@ export function addFogDistributionCommand(program: Command, { terminal }: Comman
       await using ledger = connectLedger(join(options.sampleDataDir, "ledger"), network);
       const logger = createLogger({ name: "mc_fog_distribution", level: options.log });
       const work = new Distribution(options, ledger, payees, logger);
-      const paid = await interruptible("what was paid stays paid", (signal) => work.run(payers, signal));
+      const paid = await interruptible("submitted payments are not reverted", (signal) =>
+        work.run(payers, signal),
+      );
       printLine(
         terminal,
-        options.dryRun === true ? `${paid} outputs can be paid on.` : `${paid} payments submitted.`,
+        options.dryRun === true ? `${paid} outputs can be transferred.` : `${paid} payments submitted.`,
       );
     });
 }
@@ -119,7 +129,7 @@ class Distribution {
     this.#log = log;
   }
 
-  /** Returns how many payments were made. */
+  /** Sends the payments and returns their number. */
   async run(payers: readonly AccountKey[], signal: AbortSignal): Promise<number> {
     const left = [...payers];
     const seeds = this.#payees.length * this.#options.numSeedTransactionsPerDestinationAccount;
@@ -147,12 +157,12 @@ class Distribution {
         { to: payee.defaultSubaddress, amount: value - fee, tokenId },
         { fee, inputs: [txOut.publicKey], signal },
       );
-      this.#log.info({ payment: this.#count, tokenId: `${tokenId}` }, "a payment was submitted");
+      this.#log.info({ payment: this.#count, tokenId: `${tokenId}` }, "submitted a payment");
     }
   }
 }
 
 function parseCount(text: string): number {
-  if (!/^(-1|\d{1,9})$/.test(text)) throw new InvalidArgumentError("Give a whole number, or -1 for all.");
+  if (!/^(-1|\d{1,9})$/.test(text)) throw new InvalidArgumentError("Expected a whole number, or -1 for all.");
   return Number(text);
 }

@@ -37,14 +37,14 @@ interface TestOptions {
   readonly ingestEnclaveCss?: string;
   readonly ledgerEnclaveCss?: string;
   readonly viewEnclaveCss?: string;
-  /** False with `--no-memos`. */
+  /** False if `--no-memos` is passed. */
   readonly memos: boolean;
   readonly tokenIds: readonly string[];
   readonly network?: string;
   readonly log: string;
 }
 
-/** `test_client`: pays round and round, as a probe of a network with Fog. */
+/** Adds `test_client`, which probes a Fog network by sending payments around a ring of accounts. */
 export function addFogTestClientCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
   const seconds = (flags: string, description: string, variable: string, byDefault: number) =>
@@ -52,25 +52,27 @@ export function addFogTestClientCommand(program: Command, { terminal }: CommandC
   const css = (name: string, variable: string) =>
     new Option(
       `--${name}-enclave-css <file>`,
-      "SIGSTRUCT of the enclave to trust (default: by --network)",
+      "SIGSTRUCT of the enclave to trust (default: determined by --network)",
     ).env(variable);
   program
     .command("fog-test-client")
-    .description("pay between accounts with Fog, and fail unless each payment arrives in time")
-    .addOption(required("--chain-id <id>", "name of the network", "MC_CHAIN_ID"))
+    .description("send payments between Fog accounts, and fail unless each one arrives in time")
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
     .addOption(
-      new Option("--admin-listen-uri <uri>", "where to listen for operators; nowhere unless given")
+      new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
         .env("MC_ADMIN_LISTEN_URI")
         .argParser(uriOf("admin")),
     )
+    .addOption(new Option("--continuous", "run until stopped, even after failures").env("MC_CONTINUOUS"))
     .addOption(
-      new Option("--continuous", "go on until it is ended, also after failures").env("MC_CONTINUOUS"),
+      new Option("--measure-after-deadline", "keep waiting for payments that miss the deadline").env(
+        "MC_MEASURE_AFTER_DEADLINE",
+      ),
     )
+    .addOption(required("--key-dir <folder>", "directory with the accounts' key files", "MC_KEY_DIR"))
     .addOption(
-      new Option("--measure-after-deadline", "wait for late payments, too").env("MC_MEASURE_AFTER_DEADLINE"),
+      number("--num-clients <n>", "number of accounts to use, starting with the first", "MC_NUM_CLIENTS", 6),
     )
-    .addOption(required("--key-dir <folder>", "has the accounts' key files", "MC_KEY_DIR"))
-    .addOption(number("--num-clients <n>", "accounts that take part, the first ones", "MC_NUM_CLIENTS", 6))
     .addOption(
       required("--consensus <uri...>", "consensus nodes; may be repeated", "MC_CONSENSUS").argParser(
         collectList(),
@@ -78,22 +80,43 @@ export function addFogTestClientCommand(program: Command, { terminal }: CommandC
     )
     .addOption(required("--fog-ledger <uri>", "Fog ledger", "MC_FOG_LEDGER").argParser(uriOf("fogLedger")))
     .addOption(required("--fog-view <uri>", "Fog view", "MC_FOG_VIEW").argParser(uriOf("fogView")))
-    .addOption(seconds("--consensus-wait <s>", "that a payment may take", "MC_CONSENSUS_WAIT", 5))
-    .addOption(number("--balance-polling-wait <ms>", "between looks for it", "MC_BALANCE_POLLING_WAIT", 990))
+    .addOption(
+      seconds("--consensus-wait <s>", "deadline for each payment, in seconds", "MC_CONSENSUS_WAIT", 5),
+    )
+    .addOption(
+      number(
+        "--balance-polling-wait <ms>",
+        "milliseconds between balance checks",
+        "MC_BALANCE_POLLING_WAIT",
+        990,
+      ),
+    )
     .addOption(
       seconds(
         "--ledger-sync-wait <s>",
-        "until the last payment is proposed again, which has to be refused",
+        "seconds to wait before resubmitting the last payment as a double-spend check",
         "MC_LEDGER_SYNC_WAIT",
         5,
       ),
     )
-    .addOption(number("--num-transactions <n>", "payments, unless --continuous", "MC_NUM_TRANSACTIONS", 36))
     .addOption(
-      seconds("--transfer-period <s>", "with --continuous: between payments", "MC_TRANSFER_PERIOD", 900),
+      number(
+        "--num-transactions <n>",
+        "number of payments, unless --continuous is set",
+        "MC_NUM_TRANSACTIONS",
+        36,
+      ),
     )
     .addOption(
-      new Option("--transfer-amount <n>", "of a payment, in smallest units")
+      seconds(
+        "--transfer-period <s>",
+        "with --continuous: seconds between payments",
+        "MC_TRANSFER_PERIOD",
+        900,
+      ),
+    )
+    .addOption(
+      new Option("--transfer-amount <n>", "amount of each payment, in smallest units")
         .env("MC_TRANSFER_AMOUNT")
         .default(20n, "20")
         .argParser(parseBlockIndex),
@@ -104,17 +127,17 @@ export function addFogTestClientCommand(program: Command, { terminal }: CommandC
     .addOption(css("view", "MC_VIEW_ENCLAVE_CSS"))
     .addOption(new Option("--no-memos", "pay without memos").env("MC_NO_MEMOS"))
     .addOption(
-      new IdleOption("--grpc-retry-count <n>", "calls are tried again as wallets do")
+      new IdleOption("--grpc-retry-count <n>", "retries follow the wallet's own policy")
         .env("MC_GRPC_RETRY_COUNT")
         .default("3"),
     )
     .addOption(
-      new IdleOption("--grpc-retry-millis <ms>", "calls are tried again as wallets do")
+      new IdleOption("--grpc-retry-millis <ms>", "retries follow the wallet's own policy")
         .env("MC_GRPC_RETRY_MILLIS")
         .default("20"),
     )
     .addOption(
-      new Option("--token-ids <list>", "tokens that are paid with, in turn")
+      new Option("--token-ids <list>", "token ids to pay with, in rotation")
         .env("MC_TOKEN_IDS")
         .default(["0"], "0")
         .argParser((text: string) => text.split(",")),
@@ -170,7 +193,7 @@ async function networkOf(options: TestOptions) {
 
 type Connection = ReturnType<typeof connectNetwork>;
 
-/** As the reference's test client names them. */
+/** The metrics, named as in the reference test client. */
 type ProbeMetrics = OpMetrics<{
   readonly gauge: "last_polling_successful";
   readonly counter: "tx_success_count" | "tx_failure_count";
@@ -187,10 +210,10 @@ class Probe {
     this.#options = options;
     this.#network = network;
     this.#log = log;
-    this.#metrics = new OpMetrics(metrics, "fog_test_client", "Fog's test client");
+    this.#metrics = new OpMetrics(metrics, "fog_test_client", "the Fog test client");
   }
 
-  /** @throws CliError for the first payment that fails, unless it goes on for ever */
+  /** Sends the test payments. @throws CliError for the first failed payment, unless `--continuous` is set */
   async run(accounts: readonly AccountKey[], signal: AbortSignal): Promise<void> {
     const { continuous = false, numTransactions, transferPeriod, tokenIds } = this.#options;
     await using wallets = new AsyncDisposableStack();
@@ -208,7 +231,7 @@ class Probe {
         this.#metrics.count("tx_failure_count");
         this.#metrics.gauge("last_polling_successful", 0);
         if (!continuous || signal.aborted) throw error;
-        this.#log.error({ err: error }, "a payment did not arrive as it should");
+        this.#log.error({ err: error }, "a test payment failed");
       }
       if (continuous) await sleep(transferPeriod * 1_000, undefined, { signal }).catch(() => {});
     }
@@ -248,7 +271,7 @@ class Probe {
       }
       const received = to.snapshot.balance(tokenId).total - before;
       if (received !== value)
-        throw new CliError(`${received} arrived in place of ${value}, of token ${tokenId}`);
+        throw new CliError(`expected to receive ${value} of token ${tokenId}, got ${received}`);
       this.#log.info({ block: `${block}`, late: deadline.aborted }, "a payment arrived");
       return tx;
     } catch (cause) {
@@ -262,6 +285,6 @@ class Probe {
   async #spendAgain(tx: Tx, signal: AbortSignal): Promise<void> {
     await sleep(this.#options.ledgerSyncWait * 1_000, undefined, { signal });
     const { accepted } = await this.#network.propose(tx, { signal });
-    if (accepted) throw new CliError("a node took a payment for the second time");
+    if (accepted) throw new CliError("a node accepted the same payment twice");
   }
 }

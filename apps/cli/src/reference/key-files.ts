@@ -36,13 +36,13 @@ interface KeyOptions {
   readonly seed: Uint8Array;
 }
 
-/** `keygen`: the files of one account, made from a seed (01 section 2.12.4). */
+/** Adds `keygen`, which derives the key files of one account from a seed (01 section 2.12.4). */
 export function addKeygenCommand(program: Command, { terminal }: CommandContext): void {
   addKeyOptions(program, "keygen")
     .description(
-      "write an account's phrase and address to NAME.json, NAME.pub and NAME.b58pub; whoever knows the seed has the account",
+      "write an account's recovery phrase and address to NAME.json, NAME.pub and NAME.b58pub; anyone who knows the seed controls the account",
     )
-    .argument("<name>", "of the files")
+    .argument("<name>", "base name of the files")
     .action((name: string, { outputDir = ".", ...options }: KeyOptions) => {
       printLine(terminal, `Writing to ${JSON.stringify(outputDir)}`);
       for (const { file } of sampleKeys(1, fogOf(options), options.seed))
@@ -50,11 +50,13 @@ export function addKeygenCommand(program: Command, { terminal }: CommandContext)
     });
 }
 
-/** `sample-keys`: the accounts of test networks. */
+/** Adds `sample-keys`, which generates accounts for test networks. */
 export function addSampleKeysCommand(program: Command, { terminal }: CommandContext): void {
   const command = addKeyOptions(program, "sample-keys");
   command
-    .description("write the files of test accounts, account_keys_0 and on; everybody knows their phrases")
+    .description(
+      "write the key files of test accounts, starting with account_keys_0; the default recovery phrases are public",
+    )
     .addOption(
       command
         .createOption("-n, --num <n>", "number of accounts")
@@ -77,21 +79,27 @@ function addKeyOptions(program: Command, name: string): Command {
     "--seed": "MC_SEED",
     "--num": "MC_NUM",
   })
-    .option("--fog-report-url <uri>", "report server of the accounts' Fog")
-    .option("--fog-report-id <id>", "which of its reports", "")
-    .option("--fog-authority-root <file>", "certificate in PEM whose key the addresses vouch for")
-    .option("--fog-authority-spki <base64>", "the same key, as SubjectPublicKeyInfo")
-    .option("--output-dir <folder>", "where the files go")
+    .option("--fog-report-url <uri>", "Fog report server for the accounts")
+    .option("Fog report id for the accounts", "which of its reports", "")
+    .option(
+      "--fog-authority-root <file>",
+      "PEM certificate of the Fog authority, whose key the addresses sign",
+    )
+    .option(
+      "--fog-authority-spki <base64>",
+      "Fog authority key as a SubjectPublicKeyInfo, instead of a certificate",
+    )
+    .option("--output-dir <folder>", "output directory")
     .option(
       "-s, --seed <hex>",
-      "64 hex digits that the phrases are made from",
+      "seed for the recovery phrases, 64 hex digits",
       parseSeed,
       parseSeed("01".repeat(32)),
     );
 }
 
 export function parseSeed(text: string): Uint8Array {
-  if (!/^[0-9a-f]{64}$/i.test(text)) throw new InvalidArgumentError("Give 64 hex digits.");
+  if (!/^[0-9a-f]{64}$/i.test(text)) throw new InvalidArgumentError("Expected 64 hex digits.");
   return hexToBytes(text);
 }
 
@@ -111,8 +119,8 @@ function fogOf({
   }
   if (spki !== undefined)
     return { reportUrl, reportId, authoritySpki: new Uint8Array(Buffer.from(spki, "base64")) };
-  throw new CliError("accounts with Fog need the key that their addresses vouch for", {
-    advice: "give --fog-authority-root or --fog-authority-spki",
+  throw new CliError("Fog accounts require a Fog authority key", {
+    advice: "pass --fog-authority-root or --fog-authority-spki",
   });
 }
 
@@ -129,12 +137,12 @@ function writeKeyFiles(folder: string, { name, file }: SampleKey): void {
   }
 }
 
-/** `read-pubfile`: an address file for a person, and as a code. */
+/** Adds `read-pubfile`, which prints an address file as keys and as a b58 code. */
 export function addReadPubfileCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("read-pubfile"), { "--pubfile": "MC_PUBFILE", "--out-b58": "MC_OUT_B58" })
     .description("show the address in a .pub file")
-    .requiredOption("--pubfile <file>", "the file")
-    .option("--out-b58 <file>", "write the address there, too, as a code")
+    .requiredOption("--pubfile <file>", "address file to read")
+    .option("--out-b58 <file>", "also write the address to this file as a b58 code")
     .action(({ pubfile, outB58 }: { readonly pubfile: string; readonly outB58?: string }) => {
       const address = parsePubFile(new Uint8Array(readFileSync(pubfile)));
       const code = formatB58PubFile(address);
@@ -151,12 +159,14 @@ export function addReadPubfileCommand(program: Command, { terminal }: CommandCon
     });
 }
 
-/** `keyfile-view`: whose keys a file has; none of its secrets. */
+/** Adds `keyfile-view`, which shows the account in a key file without revealing its secrets. */
 export function addKeyfileViewCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("keyfile-view")
-    .description("show the account of key files, or of one on standard input; its secrets are not shown")
-    .argument("[files...]", "as keygen writes them")
+    .description(
+      "show the account in each key file, or in one read from standard input, without revealing secrets",
+    )
+    .argument("[files...]", "key files written by keygen")
     .action(async (files: readonly string[]) => {
       for (const file of files) show(parseKeyFile(readTextFile(file)), terminal);
       if (files.length === 0)
@@ -170,7 +180,9 @@ function isKeyFile(text: string): boolean {
 
 function show(file: KeyFile, terminal: Terminal): void {
   const address = accountKeyOfKeyFile(file).defaultSubaddress;
-  const from = { mnemonic: "a phrase", rootEntropy: "root entropy", privateKeys: "private keys" }[file.kind];
+  const from = { mnemonic: "a recovery phrase", rootEntropy: "root entropy", privateKeys: "private keys" }[
+    file.kind
+  ];
   printLine(terminal, `Account from ${from}`);
   if (file.kind === "mnemonic") printLine(terminal, `  account index ${file.accountIndex}`);
   printLine(terminal, `  address ${formatB58PubFile(address)}`);

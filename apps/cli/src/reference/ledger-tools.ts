@@ -21,21 +21,21 @@ import { parseSeed } from "./key-files.ts";
 
 const LEDGER_DB = { "--ledger-db": "MC_LEDGER_DB" };
 
-/** `ledger-from-archive`: as `mobilecoin ledger import`, with the reference's options. */
+/** Adds `ledger-from-archive`, the equivalent of `mobilecoin ledger import` with the reference options. */
 export function addLedgerFromArchiveCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("ledger-from-archive"), {
     ...LEDGER_DB,
     "--tx-source-url": "MC_TX_SOURCE_URL",
     "--num-blocks": "MC_NUM_BLOCKS",
   })
-    .description("make a ledger, or bring it up to date, from archives; every block is verified")
-    .option("--ledger-db <folder>", "the ledger; made where there is none", "/tmp/ledgerdb")
+    .description("create or update a ledger from archives, verifying every block")
+    .option("--ledger-db <folder>", "ledger directory; created if missing", "/tmp/ledgerdb")
     .requiredOption(
       "--tx-source-url <archive...>",
-      "a folder, or an http:, https: or s3: URL; may be repeated",
+      "archive directory, or an http:, https: or s3: URL; may be repeated",
       collectList(userPath),
     )
-    .option("--num-blocks <n>", "end when the ledger has this many blocks", parseBlockIndex)
+    .option("--num-blocks <n>", "stop when the ledger has this many blocks", parseBlockIndex)
     .action(
       async (options: {
         readonly ledgerDb: string;
@@ -45,7 +45,7 @@ export function addLedgerFromArchiveCommand(program: Command, { terminal }: Comm
         const fetcher = archiveFetcher(options.txSourceUrl.map(archiveUrl));
         await using store = LedgerStore.open(options.ledgerDb, { create: true });
         const blockCount = options.numBlocks === undefined ? {} : { blockCount: options.numBlocks };
-        await interruptible("the blocks appended stay; run the same command again to go on", (signal) =>
+        await interruptible("appended blocks are kept; run the same command again to resume", (signal) =>
           importArchive(store, fetcher, { signal, ...blockCount }),
         );
         printLine(terminal, `Done fetching transactions for ${store.blockCount()} blocks`);
@@ -53,21 +53,21 @@ export function addLedgerFromArchiveCommand(program: Command, { terminal }: Comm
     );
 }
 
-/** `dump-ledger`: all of a ledger, or a part, as one JSON list. */
+/** Adds `dump-ledger`, which prints all or part of a ledger as one JSON array. */
 export function addDumpLedgerCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("dump-ledger"), {
     ...LEDGER_DB,
     "--last-index": "MC_LAST_INDEX",
   })
-    .description("print the blocks of a ledger as JSON, as: mobilecoin ledger show")
-    .requiredOption("--ledger-db <folder>", "the ledger; a node may be writing to it")
+    .description("print the blocks of a ledger as JSON, in the format of mobilecoin ledger show")
+    .requiredOption("--ledger-db <folder>", "ledger directory; a node may be writing to it")
     .addOption(
       new Option("-f, --first-index <n>", "first block")
         .env("MC_FIRST_INDEX")
         .default(0n, "0")
         .argParser(parseBlockIndex),
     )
-    .option("-l, --last-index <n>", "last block (default: the last there is)", parseBlockIndex)
+    .option("-l, --last-index <n>", "last block (default: the latest block)", parseBlockIndex)
     .action(
       async (options: {
         readonly ledgerDb: string;
@@ -80,7 +80,7 @@ export function addDumpLedgerCommand(program: Command, { terminal }: CommandCont
     );
 }
 
-/** One after the other: a ledger is larger than a text may be. */
+/** Prints blocks one at a time, because a whole ledger exceeds the maximum string length. */
 function printBlocks(store: LedgerStore, first: bigint, last: bigint, { out }: Terminal): void {
   for (let index = first; index <= last; index++) {
     const text = JSON.stringify(
@@ -93,13 +93,13 @@ function printBlocks(store: LedgerStore, first: bigint, last: bigint, { out }: T
   out.write(first > last ? "[]\n" : "\n]\n");
 }
 
-/** `mc-ledger-migration`: what cannot be read is refused with what to do, such as `mobilecoin ledger convert`. */
+/** Adds `mc-ledger-migration`. An unreadable ledger fails with advice, such as to run `mobilecoin ledger convert`. */
 export function addLedgerMigrationCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("mc-ledger-migration"), LEDGER_DB)
     .description(
-      "say whether this program can read a ledger, which stays as it is; those of the reference's programs are taken over by: mobilecoin ledger convert",
+      "check whether this program can read a ledger, without changing it; to migrate a reference ledger, use: mobilecoin ledger convert",
     )
-    .requiredOption("--ledger-db <folder>", "the ledger")
+    .requiredOption("--ledger-db <folder>", "ledger directory")
     .action(async ({ ledgerDb }: { readonly ledgerDb: string }) => {
       await using store = LedgerStore.open(ledgerDb, { readOnly: true });
       printLine(
@@ -119,7 +119,10 @@ interface SampleLedgerOptions {
   readonly maxTokenId: number;
 }
 
-/** `generate-sample-ledger`: the same blocks as the reference's from the same addresses (03 section 2.10). */
+/**
+ * Adds `generate-sample-ledger`, which produces the same blocks as the reference for the same addresses (03 section
+ * 2.10).
+ */
 export function addSampleLedgerCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
   withEnvironment(program.command("generate-sample-ledger"), {
@@ -127,21 +130,20 @@ export function addSampleLedgerCommand(program: Command, { terminal }: CommandCo
     "--keys-dir": "MC_KEYS_DIR",
     "--seed": "MC_SEED",
   })
-    .description("make the ledger of a test network, which gives all the money there is to accounts, evenly")
-    .option("-o, --output-dir <folder>", "the new ledger", "ledger")
-    .option("--keys-dir <folder>", "has the accounts' .pub files, as sample-keys writes them", "keys")
-    .addOption(number("-t, --txs <n>", "outputs for each account, token and block", "MC_TXS", 100))
+    .description("generate a test ledger that splits the total supply evenly among the accounts")
+    .option("-o, --output-dir <folder>", "directory of the new ledger", "ledger")
+    .option(
+      "--keys-dir <folder>",
+      "directory with the accounts' .pub files, as written by sample-keys",
+      "keys",
+    )
+    .addOption(number("-t, --txs <n>", "number of outputs per account, token and block", "MC_TXS", 100))
     .addOption(number("-b, --blocks <n>", "number of blocks", "MC_BLOCKS", 1))
     .addOption(
-      number(
-        "-k, --key-images <n>",
-        "noted in conf.json and nowhere else, as by the reference",
-        "MC_KEY_IMAGES",
-        1,
-      ),
+      number("-k, --key-images <n>", "only recorded in conf.json, as in the reference", "MC_KEY_IMAGES", 1),
     )
-    .option("-s, --seed <hex>", "64 hex digits that the outputs are made from", parseSeed)
-    .addOption(number("--max-token-id <n>", "tokens there are, less one", "MC_MAX_TOKEN_ID", 0))
+    .option("-s, --seed <hex>", "seed for the outputs, 64 hex digits", parseSeed)
+    .addOption(number("--max-token-id <n>", "highest token id to create outputs for", "MC_MAX_TOKEN_ID", 0))
     .action((options: SampleLedgerOptions) => makeSampleLedger(options, terminal));
 }
 
@@ -152,11 +154,13 @@ async function makeSampleLedger(options: SampleLedgerOptions, terminal: Terminal
     .sort(compareKeyFileNames)
     .map((name) => parsePubFile(new Uint8Array(readFileSync(join(keysDir, name)))));
   if (recipients.length === 0) {
-    throw new CliError(`${keysDir} has no .pub files`, { advice: "make some with: mobilecoin sample-keys" });
+    throw new CliError(`${keysDir} has no .pub files`, {
+      advice: "generate them with: mobilecoin sample-keys",
+    });
   }
   await using store = LedgerStore.open(outputDir, { create: true });
   if (store.blockCount() > 0n)
-    throw new CliError(`${outputDir} has a ledger already`, { advice: "name another folder" });
+    throw new CliError(`${outputDir} already contains a ledger`, { advice: "choose another directory" });
   const shape = { recipients, outputsPerRecipient: txs, blockCount: blocks, maxTokenId };
   for (const block of sampleLedger({ ...shape, ...(seed === undefined ? {} : { seed }) }))
     store.appendBlock(block);

@@ -21,13 +21,13 @@ export interface GatewayOptions {
   readonly log: string;
 }
 
-/** Options of servers that stand before a mobilecoind. */
+/** Adds the options for HTTP gateways in front of a mobilecoind. */
 export function addGatewayOptions(command: Command): Command {
   return withEnvironment(command, { "--listen-host": "MC_LISTEN_HOST", "--listen-port": "MC_LISTEN_PORT" })
-    .option("--listen-host <host>", "address to listen on; whoever reaches it may pay", "127.0.0.1")
+    .option("--listen-host <host>", "address to listen on; any client that reaches it can spend", "127.0.0.1")
     .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9090)
     .addOption(
-      new Option("--mobilecoind-uri <uri>", "the mobilecoind")
+      new Option("--mobilecoind-uri <uri>", "mobilecoind to connect to")
         .env("MC_MOBILECOIND_URI")
         .default(new ServiceUri("mobilecoind", MOBILECOIND), MOBILECOIND)
         .argParser(uriOf("mobilecoind")),
@@ -35,10 +35,10 @@ export function addGatewayOptions(command: Command): Command {
     .addOption(logOption());
 }
 
-/** `mobilecoind-json`: any mobilecoind's API as JSON over HTTP (03 section 2.17). */
+/** Adds `mobilecoind-json`, which serves any mobilecoind's API as JSON over HTTP (03 section 2.17). */
 export function addMobilecoindJsonCommand(program: Command, { terminal }: CommandContext): void {
   addGatewayOptions(program.command("mobilecoind-json"))
-    .description("serve the API of a mobilecoind as JSON; the wallet service does so by itself")
+    .description("serve a mobilecoind API as JSON (the wallet service has this built in)")
     .addOption(allowedHostOption())
     .action(async (options: GatewayOptions & { readonly allowedHost: readonly string[] }) => {
       const { listenHost: host, listenPort: port, mobilecoindUri, allowedHost: allowedHosts } = options;
@@ -51,7 +51,7 @@ export function addMobilecoindJsonCommand(program: Command, { terminal }: Comman
         async start({ keep, logger }) {
           const client = createClient(MobilecoindAPI, keep(grpcTransport(mobilecoindUri)));
           const { url } = keep(await startMobilecoindJson({ client, host, port, allowedHosts, logger }));
-          printLine(terminal, `JSON of ${mobilecoindUri.href} at ${url} (Ctrl-C ends)`);
+          printLine(terminal, `JSON gateway for ${mobilecoindUri.href} at ${url} (Ctrl-C to stop)`);
           return undefined;
         },
       });

@@ -41,7 +41,9 @@ interface MobilecoindOptions {
   readonly log: string;
 }
 
-/** `mobilecoind`: mobilecoind's API over a ledger of its own, by the reference's options and variables. */
+/**
+ * Adds `mobilecoind`, which serves the mobilecoind API over its own ledger, with the reference options and variables.
+ */
 export function addMobilecoindCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("mobilecoind"), {
     "--ledger-db": "MC_LEDGER_DB",
@@ -58,62 +60,62 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
     "--t3-api-key": "T3_API_KEY",
   })
     .description(
-      "keep a ledger in step with a network and serve mobilecoind's API over it; more than that is done by: mobilecoin wallet-service",
+      "sync a ledger with a network and serve the mobilecoind API over it; for more features, see: mobilecoin wallet-service",
     )
-    .addOption(required("--chain-id <id>", "name of the network", "MC_CHAIN_ID"))
-    .option("--ledger-db <folder>", "the ledger; made where there is none", "/tmp/ledgerdb")
-    .option("--ledger-db-bootstrap <folder>", "ledger that a new one begins as a copy of")
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
+    .option("--ledger-db <folder>", "ledger directory; created if missing", "/tmp/ledgerdb")
+    .option("--ledger-db-bootstrap <folder>", "if the ledger is empty, initialize it with a copy of this one")
     .option(
       "--peer <uri...>",
-      "consensus nodes (default: the network's own); may be repeated",
+      "consensus node to use instead of the network's defaults; may be repeated",
       collectList(),
       [],
     )
-    .option("--quorum-set <json>", "which nodes have to agree on blocks (default: all)")
+    .option("--quorum-set <json>", "the nodes that must agree on a block (default: all)")
     .option(
       "--tx-source-url <archive...>",
-      "archive of blocks; not trusted; may be repeated",
+      "block archive, which need not be trusted; may be repeated",
       collectList(userPath),
       [],
     )
-    .option("--poll-interval <seconds>", "between questions for new blocks", parseSeconds, 5)
-    .option("--watcher-db <folder>", "keep there who signed the blocks of each archive, and when")
+    .option("--poll-interval <seconds>", "seconds between checks for new blocks", parseSeconds, 5)
+    .option(
+      "--watcher-db <folder>",
+      "record the block signatures and timestamps of each archive in this directory",
+    )
     .option(
       "--mobilecoind-db <folder>",
-      "accounts and payments; the monitors of the reference's mobilecoind are taken over from it",
+      "directory for accounts and payments; monitors that the reference mobilecoind stored there are migrated",
     )
     .addOption(
-      new Option("--listen-uri <uri>", "where the API is served; whoever reaches it may pay")
+      new Option("--listen-uri <uri>", "URI to serve the API on; any client that reaches it can spend")
         .env("MC_LISTEN_URI")
         .argParser(uriOf("mobilecoind")),
     )
     .addOption(allowedHostOption())
     .option(
       "--num-workers <n>",
-      "threads that look for payments (default: as many as there are processors)",
+      "number of threads that scan for payments (default: the number of cores)",
       parseWholeNumber(1, MOST_THREADS),
     )
-    .option("--offline", "ask nobody: read the ledger as it is")
-    .option(
-      "--fog-ingest-enclave-css <file>",
-      "for payees with Fog: SIGSTRUCT of the enclave that may learn of them",
-    )
+    .option("--offline", "run without a network, using the ledger as it is")
+    .option("--fog-ingest-enclave-css <file>", "for Fog recipients: SIGSTRUCT of the ingest enclave to trust")
     .addOption(
-      new IdleOption("--ledger-db-migrate", "ledgers of this program's format need no migration").env(
+      new IdleOption("--ledger-db-migrate", "this program's ledger format needs no migration").env(
         "MC_LEDGER_DB_MIGRATE",
       ),
     )
     .addOption(
-      new IdleOption("--ip-info-token <token>", "nobody is asked in which country this machine is").env(
+      new IdleOption("--ip-info-token <token>", "this program does not look up the machine's country").env(
         "MC_IP_INFO_TOKEN",
       ),
     )
     .addOption(
-      new Option("--t3-uri <uri>", "T3 that is told what the accounts receive")
+      new Option("--t3-uri <uri>", "report received payments to this T3 server")
         .env("T3_URI")
         .argParser(uriOf("t3")),
     )
-    .option("--t3-api-key <key>", "of the account there")
+    .option("--t3-api-key <key>", "API key for the T3 server")
     .addOption(networkOption())
     .addOption(logOption())
     .addHelpText(
@@ -151,7 +153,7 @@ async function run(options: MobilecoindOptions, say: (line: string) => void): Pr
         keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger }));
       }
       if (folder === undefined || listen === undefined) {
-        say(`Keeping ${ledgerDb} in step with ${chainId} (Ctrl-C ends)`);
+        say(`Syncing ${ledgerDb} with ${chainId} (Ctrl-C to stop)`);
         return undefined;
       }
       const { t3Uri: uri } = options;
@@ -174,29 +176,29 @@ async function run(options: MobilecoindOptions, say: (line: string) => void): Pr
         }),
       );
       say(
-        `mobilecoind at ${service.uri.href}${service.isLocked ? ", locked until UnlockDb" : ""} (Ctrl-C ends)`,
+        `mobilecoind at ${service.uri.href}${service.isLocked ? ", locked until UnlockDb" : ""} (Ctrl-C to stop)`,
       );
       return undefined;
     },
   });
 }
 
-/** @throws CliError for options that say nothing without others, as by the reference */
+/** Checks the dependencies between options, as the reference does. @throws CliError if a combination is invalid */
 function requireWhatBelongsTogether(options: MobilecoindOptions): void {
   const refuse = (message: string): never => {
     throw new CliError(message, { exitCode: 2 });
   };
   if ((options.mobilecoindDb === undefined) !== (options.listenUri === undefined)) {
-    refuse("the API needs both --mobilecoind-db and --listen-uri");
+    refuse("the API requires both --mobilecoind-db and --listen-uri");
   }
   if (!options.offline && options.txSourceUrl.length === 0)
-    refuse("--tx-source-url is missing; only --offline needs none");
+    refuse("--tx-source-url is required unless --offline is set");
   if (options.offline && options.watcherDb !== undefined)
-    refuse("--watcher-db asks archives, which --offline forbids");
+    refuse("--watcher-db reads from archives and cannot be used with --offline");
   if ((options.t3Uri === undefined) !== (options.t3ApiKey === undefined)) {
-    refuse("--t3-uri and --t3-api-key need each other");
+    refuse("--t3-uri and --t3-api-key must be used together");
   }
   if (options.t3Uri !== undefined && options.mobilecoindDb === undefined)
-    refuse("--t3-uri needs --mobilecoind-db");
-  if (options.t3Uri !== undefined && options.offline) refuse("--t3-uri is no use with --offline");
+    refuse("--t3-uri requires --mobilecoind-db");
+  if (options.t3Uri !== undefined && options.offline) refuse("--t3-uri cannot be used with --offline");
 }

@@ -16,31 +16,35 @@ import { takeOptionsBefore } from "../overridden-options.ts";
 import { printLine } from "../terminal.ts";
 import { parseSeed } from "./key-files.ts";
 
-/** `mc-util-grpc-token-generator`: a client's user name and password (04 section 2.9.3). */
+/** Adds `mc-util-grpc-token-generator`, which prints a client's username and password (04 section 2.9.3). */
 export function addTokenGeneratorCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("mc-util-grpc-token-generator")
-    .description("make the token of a client, for servers with --client-auth-token-secret")
-    .addOption(required("--shared-secret <hex>", "the servers' secret, 64 hex digits", "MC_SHARED_SECRET"))
-    .addOption(required("--username <name>", "whom it is for", "MC_USERNAME"))
+    .description("generate a client token for servers that use --client-auth-token-secret")
+    .addOption(
+      required("--shared-secret <hex>", "the servers' shared secret, 64 hex digits", "MC_SHARED_SECRET"),
+    )
+    .addOption(required("--username <name>", "user to issue the token to", "MC_USERNAME"))
     .action(({ sharedSecret, username }: { readonly sharedSecret: string; readonly username: string }) => {
       printClientToken(terminal, sharedSecret, username);
     });
 }
 
-/** `mc-util-grpc-admin-tool`: a server's admin API in the terminal (04 section 2.9.4). */
+/** Adds `mc-util-grpc-admin-tool`, a command-line client for the admin API (04 section 2.9.4). */
 export function addAdminToolCommand(program: Command, { terminal }: CommandContext): void {
   const tool = program
     .command("mc-util-grpc-admin-tool")
-    .description("ask a server's admin API, or change what it logs");
+    .description("query a server's admin API, or change its log filter");
   const add = (name: string, description: string) =>
     tool
       .command(name)
       .description(description)
       .addOption(
-        required("--uri <uri>", "the server, such as insecure-mca://127.0.0.1:9091/", "MC_URI").argParser(
-          uriOf("admin"),
-        ),
+        required(
+          "--uri <uri>",
+          "admin URI of the server, such as insecure-mca://127.0.0.1:9091/",
+          "MC_URI",
+        ).argParser(uriOf("admin")),
       );
   const ask = async <T>(
     { uri }: { readonly uri: ServiceUri },
@@ -48,13 +52,13 @@ export function addAdminToolCommand(program: Command, { terminal }: CommandConte
   ): Promise<T> => {
     using transport = grpcTransport(uri);
     return await call(createClient(AdminAPI, transport)).catch((cause: unknown) => {
-      throw new CliError(`${uri} does not answer`, { cause });
+      throw new CliError(`the request to ${uri} failed`, { cause });
     });
   };
-  add("metrics", "print metrics as Prometheus reads them").action(async (options) =>
+  add("metrics", "print metrics in the Prometheus format").action(async (options) =>
     printLine(terminal, (await ask(options, (client) => client.getPrometheusMetrics({}))).metrics),
   );
-  add("get-info", "print what the server is, and its configuration").action(async (options) => {
+  add("get-info", "print the server's identity and configuration").action(async (options) => {
     const info = await ask(options, (client) => client.getInfo({}));
     printLine(terminal, `Service name: ${info.name}`);
     printLine(terminal, `Service id:   ${info.id}`);
@@ -62,24 +66,24 @@ export function addAdminToolCommand(program: Command, { terminal }: CommandConte
     printLine(terminal, `Build info:   ${info.buildInfoJson}`);
     printLine(terminal, `Config json:  ${info.configJson}`);
   });
-  add("set-rust-log", "change what is logged")
-    .argument("<filter>", "such as info,mc_consensus=debug")
+  add("set-rust-log", "change the server's log filter")
+    .argument("<filter>", "log filter, such as info,mc_consensus=debug")
     .action(async (rustLog: string, options) => {
       await ask(options, (client) => client.setRustLog({ rustLog }));
       printLine(terminal, "Done.");
     });
-  add("test-log-error", "have the server log an error, to try alerts").action(async (options) => {
+  add("test-log-error", "make the server log an error, to test alerts").action(async (options) => {
     await ask(options, (client) => client.testLogError({}));
     printLine(terminal, "Done.");
   });
   takeOptionsBefore(tool, "--uri <uri>");
 }
 
-/** `mc-util-seeded-ed25519-key-gen`: keys that tests can name beforehand. */
+/** Adds `mc-util-seeded-ed25519-key-gen`, which derives deterministic keys for tests. */
 export function addSeededKeyCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("mc-util-seeded-ed25519-key-gen")
-    .description("print the private Ed25519 key that a seed stands for, in PEM; for tests only")
+    .description("derive a private Ed25519 key from a seed and print it in PEM (for tests only)")
     .addOption(required("--seed <hex>", "64 hex digits", "MC_SEED").argParser(parseSeed))
     .action(({ seed }: { readonly seed: Uint8Array }) => {
       const key = new Hc128Rng(seed).bytes(32);
@@ -87,15 +91,15 @@ export function addSeededKeyCommand(program: Command, { terminal }: CommandConte
     });
 }
 
-/** `show-build-info` */
+/** Adds `show-build-info`. */
 export function addBuildInfoCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("show-build-info")
-    .description("show what this program was built from")
-    .option("--git-commit", "the commit alone")
-    .option("--profile", "the kind of build alone")
-    .option("--debug", "whether it is for debugging")
-    .option("--all", "all of it, as JSON")
+    .description("show this program's build information")
+    .option("--git-commit", "print only the commit")
+    .option("--profile", "print only the build profile")
+    .option("--debug", "print only whether this is a debug build")
+    .option("--all", "print all fields as JSON")
     .action((options: Readonly<Record<"gitCommit" | "profile" | "debug", boolean | undefined>>) => {
       const info = buildInfo();
       const name = (["gitCommit", "profile", "debug"] as const).find((field) => options[field] === true);
@@ -103,13 +107,13 @@ export function addBuildInfoCommand(program: Command, { terminal }: CommandConte
     });
 }
 
-/** `mc-sgx-css-dump`: what the signer of an enclave states (05 section 2.13). */
+/** Adds `mc-sgx-css-dump`, which prints the fields of an enclave's SIGSTRUCT (05 section 2.13). */
 export function addCssDumpCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("mc-sgx-css-dump")
-    .description(`show what a SIGSTRUCT states, a .css file of ${SIGSTRUCT_LENGTH} bytes`)
-    .argument("[file]", "the file (default: standard input)")
-    .argument("[output-file]", "where to write it (default: the terminal)")
+    .description(`show the fields of a SIGSTRUCT, a .css file of ${SIGSTRUCT_LENGTH} bytes`)
+    .argument("[file]", "SIGSTRUCT file (default: standard input)")
+    .argument("[output-file]", "output file (default: standard output)")
     .action(async (file: string | undefined, output: string | undefined) => {
       const content =
         file === undefined

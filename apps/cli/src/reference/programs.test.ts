@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ownCommand } from "./programs.ts";
 
-test("the defaults of a program of the reference hold while it runs", () => {
+test("applies a reference program's defaults only while it runs", () => {
   const before = { ...process.env };
   {
     using own = ownCommand(["mc-watcher", "--log", "warn"]);

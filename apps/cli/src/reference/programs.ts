@@ -1,17 +1,17 @@
-/** How a program of the reference is run here. */
+/** The mapping from a reference program to a `mobilecoin` command. */
 export interface ReferenceProgram {
-  /** The words of the command that does the same. */
+  /** The equivalent command, with words separated by spaces. */
   readonly command: string;
-  /** Set unless somebody else has set them: where the program's defaults are others than the command's. */
+  /** The variables to set, unless already set, for defaults in which the reference program differs from the command. */
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** The log of the reference's servers goes to standard output. */
+/** The reference servers log to standard output. */
 const SERVER = { MC_LOG_STDERR: "0" };
-/** The reference's have no options for their enclaves. */
+/** The reference servers have no enclave options, so simulated enclaves need a default directory. */
 const ENCLAVE_SERVER = { ...SERVER, MC_SIMULATION_DIR: "~/.mobilecoin-simulation" };
 
-/** By the names that scripts call them by. */
+/** The reference programs, keyed by the executable names that scripts call. */
 export const REFERENCE_PROGRAMS: Readonly<Record<string, ReferenceProgram>> = {
   balance_check: { command: "balance_check" },
   "consensus-service": { command: "consensus-node", environment: ENCLAVE_SERVER },
@@ -58,14 +58,14 @@ export const REFERENCE_PROGRAMS: Readonly<Record<string, ReferenceProgram>> = {
   "transaction-signer": { command: "signer" },
 };
 
-/** What runs for a command line. */
+/** A command line after its reference program name has been resolved. */
 export interface OwnCommand extends Disposable {
   readonly words: readonly string[];
 }
 
 /**
- * Command line words, with a reference's program that they may begin with replaced by what does the same here. Until that is disposed of,
- * variables stand for the defaults of that program.
+ * Replaces a leading reference program name with the equivalent command. Sets the environment variables for that
+ * program's defaults until the result is disposed.
  */
 export function ownCommand(words: readonly string[]): OwnCommand {
   const [name = "", ...rest] = words;

@@ -15,7 +15,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** What a program of the reference says here. */
+/** Runs a reference program name and returns its output. */
 async function run(...words: readonly string[]): Promise<string> {
   let said = "";
   const sink = new Writable({
@@ -29,7 +29,7 @@ async function run(...words: readonly string[]): Promise<string> {
   return said;
 }
 
-test("keys, and a ledger for them, are made as test networks begin", async () => {
+test("generates the keys and the ledger for a test network", async () => {
   const keys = join(folder, "keys");
   vi.stubEnv("MC_OUTPUT_DIR", keys);
   await run("sample-keys", "-n", "2");
@@ -38,7 +38,7 @@ test("keys, and a ledger for them, are made as test networks begin", async () =>
   const { mnemonic } = JSON.parse(readFileSync(join(keys, "account_keys_0.json"), "utf8"));
   await run("keygen", "alone");
   expect(JSON.parse(readFileSync(join(keys, "alone.json"), "utf8"))).toMatchObject({ mnemonic });
-  await expect(run("keygen", "alone", "--seed", "02".repeat(32))).rejects.toThrow(/something else/);
+  await expect(run("keygen", "alone", "--seed", "02".repeat(32))).rejects.toThrow(/is not earlier output/);
 
   const code = readFileSync(join(keys, "alone.b58pub"), "utf8");
   expect(await run("mc-util-b58-decoder", code)).toContain("with a PublicAddress\nView public key: ");
@@ -48,7 +48,7 @@ test("keys, and a ledger for them, are made as test networks begin", async () =>
   );
 });
 
-test("options may stand before a tool's command, as scripts for the reference have them", async () => {
+test("accepts options before the subcommand, as reference scripts pass them", async () => {
   const secrets = join(folder, "secrets.json");
   const output = join(folder, "account.json");
   await run("transaction-signer", "create", "-o", secrets);
@@ -56,15 +56,15 @@ test("options may stand before a tool's command, as scripts for the reference ha
   expect(readFileSync(output, "utf8")).toContain("view_private");
 });
 
-test("a token is what servers with the secret take", async () => {
+test("generates a token that servers with the same secret accept", async () => {
   vi.stubEnv("MC_SHARED_SECRET", "42".repeat(32));
   expect(await run("mc-util-grpc-token-generator", "--username", "user")).toMatch(
     /^Username: user\nPassword: (user:\d+:[0-9a-f]{20})\nPassword \(percent-encoded\): user%3A\d+%3A[0-9a-f]{20}\n$/,
   );
 });
 
-test("a ledger of the reference's programs is refused with the command that takes it over", async () => {
-  // The head of a data file as LMDB 0.9 writes it.
+test("rejects a reference ledger and suggests the command that converts it", async () => {
+  // The header of an LMDB 0.9 data file.
   const head = new DataView(new ArrayBuffer(8_192));
   head.setUint32(16, 0xbeefc0de, true);
   writeFileSync(join(folder, "data.mdb"), head);

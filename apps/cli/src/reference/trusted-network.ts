@@ -11,17 +11,20 @@ export interface TrustedNetworkOptions {
 }
 
 /**
- * `--network`: the reference's programs have it built into them which enclaves they trust. `MC_NETWORK` is the file of a consensus node's
- * peers, which may stand in the same environment.
+ * Returns `--network`, which replaces the trusted enclaves that are compiled into the reference programs. It does not
+ * use `MC_NETWORK`, which is the peer file of a consensus node that may share the environment.
  */
 export function networkOption(): Option {
   return new Option(
     "--network <name>",
-    "whose enclaves are trusted: mainnet, testnet, local, or a file that describes another (default: by the chain id)",
+    "network whose enclaves to trust: mainnet, testnet, local, or a network description file (default: inferred from the chain id)",
   ).env("MC_TRUSTED_NETWORK");
 }
 
-/** What is trusted, with the nodes that the options name. Throws as `networkNamed`; CliError for a file that states no enclave */
+/**
+ * Returns the trusted network with the options applied. @throws CliError for an invalid SIGSTRUCT; the errors of
+ * `networkNamed`.
+ */
 export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Network> {
   const { chainId, network = ["main", "test"].includes(chainId) ? chainId : "local" } = options;
   return withOverrides(await networkNamed(network), options);

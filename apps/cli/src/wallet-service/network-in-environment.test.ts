@@ -22,12 +22,12 @@ afterAll(() => {
 });
 
 test.for([
-  ["a network's name", "testnet", "testnet"],
-  ["a file that describes one", described, described],
-  ["a consensus node's peers, which are no network of a wallet", peers, undefined],
-  ["a file that is missing, so that it is told", "/nowhere.json", "/nowhere.json"],
+  ["a network name", "testnet", "testnet"],
+  ["a network description file", described, described],
+  ["a consensus node's peer file, which is ignored", peers, undefined],
+  ["a missing file, which is reported later", "/nowhere.json", "/nowhere.json"],
   ["nothing", undefined, undefined],
-] as const)("MC_NETWORK may have %s", ([, said, network]) => {
+] as const)("handles MC_NETWORK set to %s", ([, said, network]) => {
   vi.stubEnv("MC_NETWORK", said);
   expect(networkInEnvironment()).toBe(network);
 });

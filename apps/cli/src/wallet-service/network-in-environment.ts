@@ -3,8 +3,8 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { userPath } from "../user-path.ts";
 
 /**
- * The network that `MC_NETWORK` names, which says it to the wallet service where `MC_WALLET_NETWORK` does not. Undefined for a file of
- * peers: that is meant for a consensus node in the same environment.
+ * Returns the network in `MC_NETWORK`, the fallback for `MC_WALLET_NETWORK`. Returns undefined for a peer file, which
+ * is meant for a consensus node in the same environment.
  */
 export function networkInEnvironment(): string | undefined {
   const { MC_NETWORK: named } = process.env;

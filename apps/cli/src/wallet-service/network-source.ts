@@ -18,24 +18,26 @@ import { readNetworkFile } from "../network-files.ts";
 import { userPath } from "../user-path.ts";
 
 export interface NetworkSourceOptions {
-  /** Of the service; a ledger that it keeps itself lies in it unless `ledgerDb` says where. */
+  /** The wallet directory. A ledger that the service syncs itself is stored inside it unless `ledgerDb` is set. */
   readonly walletDb: string;
   readonly ledgerDb?: string;
   readonly txSourceUrl: readonly string[];
   readonly quorumSet?: string;
   readonly pollInterval: number;
-  /** Threads that look through outputs; as many as there are processors unless given. */
+  /** The number of threads that scan outputs. Defaults to the number of cores. */
   readonly numWorkers?: number;
 }
 
-/** How a wallet service reads blocks, and pays. */
+/** The connection through which a wallet service reads blocks and submits payments. */
 export interface NetworkSource extends Closeable {
   readonly access: LedgerAccess | FogAccess;
-  /** Where it is kept in step here. */
+  /** The ledger, if this process syncs it. */
   readonly ledger?: LedgerStore;
 }
 
-/** @param name `local`, `testnet`, `mainnet`, the URL at which a local network tells of itself, or a file */
+/**
+ * Resolves a network by name. @param name `local`, `testnet`, `mainnet`, the URL of a devnet, or a description file.
+ */
 export async function networkNamed(name: string): Promise<Network> {
   if (name === "local") return localNetwork();
   if (name === "testnet" || name === "test") return testnet;
@@ -44,10 +46,10 @@ export async function networkNamed(name: string): Promise<Network> {
 }
 
 /**
- * Reads a ledger that the service keeps in step itself, where there are archives for it; else one that another process keeps; else
- * asks Fog, which finds payments to accounts that have it.
+ * Opens the first available block source: a ledger that the service syncs from archives, a ledger that another process
+ * syncs, or Fog, which finds only payments to Fog accounts.
  *
- * @throws CliError where there is none of these
+ * @throws CliError if none of these is configured
  */
 export function openNetworkSource(
   network: Network,
@@ -64,7 +66,7 @@ export function openNetworkSource(
   if (ledgerDb === undefined && network.fogView.length === 0) {
     throw new CliError("the wallet service has no ledger to read", {
       advice:
-        "name archives of blocks with --tx-source-url, or with --ledger-db a ledger that is kept in step",
+        "pass block archives with --tx-source-url, or pass a ledger that another process syncs with --ledger-db",
     });
   }
   const connection =

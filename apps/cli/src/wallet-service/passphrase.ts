@@ -7,7 +7,7 @@ import { normalizePassphrase } from "../secret-text.ts";
 import type { Terminal } from "../terminal.ts";
 import { readSecret } from "../wallet/secret-input.ts";
 
-/** full-service's variables. */
+/** The environment variables that full-service uses. */
 const VARIABLE = "MC_PASSWORD";
 const NEW_VARIABLE = "MC_CHANGED_PASSWORD";
 
@@ -54,7 +54,7 @@ export async function readNewPassphrase(file: string | undefined, terminal: Term
   let text = file === undefined ? process.env[NEW_VARIABLE] : readTextFile(file);
   if (text === undefined && process.stdin.isTTY === true) text = await askTwice("New passphrase: ", terminal);
   if (text === undefined) {
-    throw new CliError("there is no new passphrase", {
+    throw new CliError("no new passphrase was provided", {
       advice: `pass --new-passphrase-file, or set ${NEW_VARIABLE}`,
     });
   }
@@ -97,8 +97,8 @@ async function ask(question: string, terminal: Terminal): Promise<string> {
 
 async function askTwice(question: string, terminal: Terminal): Promise<string> {
   const passphrase = await ask(question, terminal);
-  if ((await ask("Once more: ", terminal)) === passphrase) return passphrase;
-  throw new CliError("the two passphrases differ", { advice: "nothing was changed; start again" });
+  if ((await ask("Repeat the passphrase: ", terminal)) === passphrase) return passphrase;
+  throw new CliError("the two passphrases differ", { advice: "nothing was changed; run the command again" });
 }
 
 function withoutLineEnd(text: string): string {

@@ -65,7 +65,8 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
     async start({ keep, stop, logger, metrics }) {
       using takesOver =
         options.takeOver === undefined ? undefined : await readForeignWallet(options.takeOver);
-      if (options.standby) printLine(terminal, `Standby: begins when no other service has ${walletDb}`);
+      if (options.standby)
+        printLine(terminal, `Standby: waiting until no other service is using ${walletDb}`);
       const ledgerDb = ledgerDirectoryOf(options);
       if (options.ledgerDbBootstrap !== undefined) {
         await copyOriginLedger(ledgerDb, options.ledgerDbBootstrap, { signal: stop });
@@ -115,7 +116,7 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
         keep({ close: async () => reports[Symbol.asyncDispose]() });
       }
       const name = network?.name ?? "offline use";
-      printLine(terminal, `Wallet service for ${name} at ${service.url}/wallet/v2 (Ctrl-C ends)`);
+      printLine(terminal, `Wallet service for ${name} at ${service.url}/wallet/v2 (Ctrl-C to stop)`);
       return undefined;
     },
   });

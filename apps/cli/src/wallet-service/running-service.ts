@@ -6,17 +6,19 @@ export interface RunningServiceOptions {
   readonly url: string;
 }
 
-/** A command that asks a wallet service that runs already. */
+/** Adds a subcommand that calls a running wallet service. */
 export function addServiceCall(service: Command, name: string, description: string, scope: string): Command {
   return service
     .command(name)
-    .description(`${description}; MC_API_KEY has a key with the scope ${scope}, once there are keys`)
-    .addOption(new Option("--url <url>", "where the service runs").default("http://127.0.0.1:9090"));
+    .description(`${description}; if the service has API keys, set MC_API_KEY to one with the ${scope} scope`)
+    .addOption(new Option("--url <url>", "URL of the running service").default("http://127.0.0.1:9090"));
 }
 
 /**
- * @param page method and path: `GET keys`
- * @throws CliError for what the service refuses, and where there is none
+ * Calls an endpoint of a running wallet service and returns the parsed response.
+ *
+ * @param page The method and path, such as `GET keys`.
+ * @throws CliError if the service is unreachable or rejects the request
  */
 export async function callService<Answer extends object>(
   { url }: RunningServiceOptions,
@@ -33,7 +35,7 @@ export async function callService<Answer extends object>(
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
   } catch (cause) {
-    throw new CliError(`no wallet service answers at ${url}`, {
+    throw new CliError(`cannot reach a wallet service at ${url}`, {
       cause,
       advice: "start it with: mobilecoin wallet-service",
     });

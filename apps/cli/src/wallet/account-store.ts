@@ -23,7 +23,7 @@ import { SubaddressNotes } from "./subaddress-notes.ts";
 const NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
 const KEY_FILE = /\.json$/i;
 
-/** Names of the accounts that the origin block funds: no key file has them. */
+/** The names of the accounts that the origin block funds. Key files cannot use these names. */
 const ORIGIN_ACCOUNTS: ReadonlySet<string> = new Set(
   Array.from({ length: DEVNET_ACCOUNT_COUNT }, (_, index) => devnetAccountName(index)),
 );
@@ -35,8 +35,8 @@ export interface NamedAccount {
 }
 
 /**
- * The accounts of a data folder: key files under `accounts/`, readable by their owner only, and the funded accounts of
- * the local network, which are derived from its published test phrase and need no file.
+ * The accounts in a data directory. These are the key files under `accounts/`, which only their owner can read, and the
+ * devnet's funded accounts, which are derived from the public test phrase and need no files.
  */
 export class AccountStore {
   readonly #dataDir: string;
@@ -47,18 +47,18 @@ export class AccountStore {
     this.#folder = join(dataDir, "accounts");
   }
 
-  /** Names of all accounts, funded ones first. */
+  /** Returns the names of all accounts, with the funded accounts first. */
   names(): string[] {
     return [...this.#funded().keys(), ...this.#files().keys()];
   }
 
-  /** The accounts that the local network gives money, without a file of their own. */
+  /** Returns the accounts that the devnet funds, which have no key files. */
   #funded(): ReadonlyMap<string, () => AccountKey> {
     const funded = new Map<string, () => AccountKey>();
     for (let i = 0; i < DEVNET_ACCOUNT_COUNT; i++) funded.set(devnetAccountName(i), () => devnetAccount(i));
     const fog = readFogInfo(this.#dataDir);
     if (fog === undefined) return funded;
-    // An account of the user's own may have had the name before there was Fog.
+    // The user may have created an account with this name before Fog was enabled.
     const files = this.#files();
     for (let i = 0; i < DEVNET_FOG_ACCOUNT_COUNT; i++) {
       const name = devnetFogAccountName(i);
@@ -67,25 +67,25 @@ export class AccountStore {
     return funded;
   }
 
-  /** @throws CliError when there is no account of that name or its file cannot be read. */
+  /** Opens an account by name. @throws CliError if the account does not exist or its key file cannot be read. */
   open(name: string): NamedAccount {
     const funded = this.#funded().get(name);
     if (funded !== undefined) return { name, key: funded() };
     const path = this.#files().get(name);
     if (path === undefined) {
-      const make = NAME.test(name) ? `. Make one with: mobilecoin account new ${name}` : "";
+      const make = NAME.test(name) ? `. Create it with: mobilecoin account new ${name}` : "";
       throw new CliError(`there is no account "${name}"`, {
-        advice: `accounts here: ${this.names().join(", ")}${make}`,
+        advice: `available accounts: ${this.names().join(", ")}${make}`,
       });
     }
     try {
       return { name, key: accountKeyOfKeyFile(parseKeyFile(readTextFile(path))) };
     } catch (cause) {
-      throw new CliError(`the key file of account "${name}" (${path}) cannot be used`, { cause });
+      throw new CliError(`cannot load the key file of account "${name}" (${path})`, { cause });
     }
   }
 
-  /** All accounts that can be opened; `onFailure` is told of every other. */
+  /** Returns all accounts that can be opened, and calls `onFailure` for each of the others. */
   openAll(onFailure: (error: unknown) => void = () => {}): readonly NamedAccount[] {
     return this.names().flatMap((name) => {
       try {
@@ -97,7 +97,7 @@ export class AccountStore {
     });
   }
 
-  /** Saves a new account; never replaces one. @throws CliError on a bad or taken name. */
+  /** Saves a new account without ever replacing one. @throws CliError if the name is invalid or in use. */
   add(name: string, keyFile: KeyFile): NamedAccount {
     this.requireFree(name);
     const text = formatKeyFile(keyFile);
@@ -107,35 +107,35 @@ export class AccountStore {
       mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
       writeFileSync(path, text, { mode: 0o600, flag: "wx" });
     } catch (cause) {
-      throw new CliError(`the account cannot be saved in ${path}`, {
+      throw new CliError(`cannot save the account to ${path}`, {
         cause,
-        advice: "check the folder and your right to write there; nothing was changed",
+        advice: "check that you can write to the directory; nothing was changed",
       });
     }
     return { name, key };
   }
 
-  /** @throws CliError where no account can be given this name. */
+  /** Checks a name for a new account. @throws CliError if the name is invalid or in use. */
   requireFree(name: string): void {
     if (!NAME.test(name)) {
-      throw new CliError(`"${name}" is not usable as a name`, {
+      throw new CliError(`"${name}" is not a valid account name`, {
         advice: "use up to 32 letters, digits, - and _, starting with a letter or digit",
       });
     }
-    // Some systems take both for one file.
+    // Ignore case, because some file systems are case-insensitive.
     const taken = this.names().find((other) => other.toLowerCase() === name.toLowerCase());
     if (taken === undefined) return;
-    throw new CliError(`an account "${taken}" exists already`, {
+    throw new CliError(`the account "${taken}" already exists`, {
       advice: "choose another name; nothing was changed",
     });
   }
 
-  /** The subaddresses that were made for an account. */
+  /** Returns the record of the subaddresses created for an account. */
   subaddressesOf(name: string): SubaddressNotes {
     return new SubaddressNotes(join(this.#folder, `${name}.subaddresses`));
   }
 
-  /** Key files by account name, sorted. */
+  /** Returns the key file paths, keyed and sorted by account name. */
   #files(): ReadonlyMap<string, string> {
     if (!existsSync(this.#folder)) return new Map();
     const files = readdirSync(this.#folder)

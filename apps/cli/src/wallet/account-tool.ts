@@ -12,7 +12,7 @@ import { readSecret } from "./secret-input.ts";
 import { codeOf, jsonOf, sorted, subaddressRows, textOf, unspent } from "./subaddress-rows.ts";
 import { withWallet } from "./wallet-session.ts";
 
-/** Words of the longest phrase. */
+/** The number of words in the longest recovery phrase. */
 const MOST_WORDS = 24;
 
 export interface AccountOptions {
@@ -22,19 +22,19 @@ export interface AccountOptions {
 
 export interface ImportOptions extends AccountOptions {
   readonly file?: string;
-  /** Account index of the phrase, u32. */
+  /** The account index within the recovery phrase, a u32. */
   readonly index?: number;
 }
 
-/** Of commands that look at what an account owns. */
+/** The options of commands that sync a wallet. */
 export interface WalletOptions extends AccountOptions, FogOptions {}
 
 export interface SubaddressOptions extends WalletOptions {
-  /** An index, or the name of one that was made. */
+  /** A subaddress index, or the name of an existing subaddress. */
   readonly subaddress?: string;
 }
 
-/** What `mobilecoin account …` does. */
+/** Implements the `mobilecoin account` subcommands. */
 export class AccountTool {
   readonly #context: CommandContext;
 
@@ -45,27 +45,27 @@ export class AccountTool {
   make(name: string, options: AccountOptions): void {
     const mnemonic = generateMnemonic();
     const made = this.#store(options).add(name, { kind: "mnemonic", mnemonic, accountIndex: 0 });
-    this.#print(`Account "${name}" is made. Its phrase, shown this once:`);
+    this.#print(`Created the account "${name}". Its recovery phrase is shown only once:`);
     this.#print();
     this.#print(`  ${mnemonic}`);
     this.#print();
-    this.#print("Write it down and show it to nobody: who has it, has the money.");
+    this.#print("Write it down and keep it secret: anyone who has it can spend your funds.");
     this.#print(`Address: ${codeOf(made.key.defaultSubaddress)}`);
   }
 
   async import(name: string, options: ImportOptions): Promise<void> {
     const { file, index: accountIndex } = options;
     const store = this.#store(options);
-    // Before anybody types a phrase.
+    // Check the name before the user types a recovery phrase.
     store.requireFree(name);
     if (file === undefined && this.#context.running !== undefined) {
-      throw new CliError("the prompt cannot ask for a phrase", {
-        advice: `in another terminal: mobilecoin account import ${name}; or give --file`,
+      throw new CliError("the devnet prompt cannot ask for a recovery phrase", {
+        advice: `pass --file, or run this in another terminal: mobilecoin account import ${name}`,
       });
     }
     const text = file === undefined ? await this.#askForPhrase() : readTextFile(file);
     const imported = store.add(name, readKeyFile(text, accountIndex, file));
-    this.#print(`Account "${name}" is imported.`);
+    this.#print(`Imported the account "${name}".`);
     this.#print(`Address: ${codeOf(imported.key.defaultSubaddress)}`);
   }
 
@@ -76,7 +76,7 @@ export class AccountTool {
     this.#show(options, accounts, () => {
       this.#table(accounts.map(({ name, address }) => [name, address]));
       this.#print(
-        `${devnetAccountName(0)} and its like are funded; their phrase is public: ${DEVNET_TEST_PHRASE}`,
+        `${devnetAccountName(0)} and the other devnet accounts are funded; their recovery phrase is public: ${DEVNET_TEST_PHRASE}`,
       );
     });
   }
@@ -85,7 +85,7 @@ export class AccountTool {
     const store = this.#store(options);
     const { key } = store.open(name);
     const index = findSubaddress(store, name, options);
-    // The wallet looks at it from now on.
+    // Record the subaddress so that the wallet scans it from now on.
     if (index !== undefined) store.subaddressesOf(name).note(index);
     const publicAddress = index === undefined ? key.defaultSubaddress : key.subaddress(index);
     const address = codeOf(publicAddress);
@@ -117,7 +117,7 @@ export class AccountTool {
       }));
       this.#show(options, { name, blockCount: wallet.blockCount, subaddresses }, () =>
         this.#table([
-          ["SUBADDRESS", "NAME", "HOLDS", "RECEIVED", "ADDRESS"],
+          ["SUBADDRESS", "NAME", "BALANCE", "RECEIVED", "ADDRESS"],
           ...rows.map(({ index, name: called = "", address = "", received, balances }) => [
             address === "" ? "" : `${index}`,
             called,
@@ -176,7 +176,10 @@ function findSubaddress(
   return subaddress === undefined ? undefined : store.subaddressesOf(account).find(subaddress);
 }
 
-/** A phrase with a mistake in it is whole too: its reader says what is wrong. */
+/**
+ * Returns whether the input is complete. A full-length phrase with a typo counts, so that the parser can report the
+ * error.
+ */
 function isWholeSecret(text: string): boolean {
   if ((text.match(/\p{L}+/gu)?.length ?? 0) >= MOST_WORDS) return true;
   try {
@@ -189,15 +192,18 @@ function isWholeSecret(text: string): boolean {
 
 function readKeyFile(text: string, accountIndex: number | undefined, file: string | undefined): KeyFile {
   if (text.trim() === "") {
-    throw new CliError(`there is no phrase ${file === undefined ? "on standard input" : `in ${file}`}`, {
-      advice: "type the words, or redirect a file: mobilecoin account import alice < phrase.txt",
-    });
+    throw new CliError(
+      `no recovery phrase found ${file === undefined ? "on standard input" : `in ${file}`}`,
+      {
+        advice: "type the words, or redirect a file: mobilecoin account import alice < phrase.txt",
+      },
+    );
   }
   try {
     return parseKeyFile(text, { accountIndex });
   } catch (cause) {
-    const source = file === undefined ? "what was given" : file;
-    throw new CliError(`${source} cannot be read as a phrase or a key file`, {
+    const source = file === undefined ? "the input" : file;
+    throw new CliError(`cannot parse ${source} as a recovery phrase or a key file`, {
       cause,
       advice: "nothing was changed",
     });

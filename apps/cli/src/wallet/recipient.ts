@@ -8,20 +8,20 @@ import {
 import { CliError } from "../cli-error.ts";
 import type { AccountStore } from "./account-store.ts";
 
-/** Whom to pay, and what a payment request asks for. */
+/** A payment recipient, with the details from a payment request if there is one. */
 export interface Recipient {
   readonly address: PublicAddress;
-  /** In smallest units; undefined where the code asks for no amount. */
+  /** The requested amount in smallest units, or undefined if the code specifies none. */
   readonly amount: bigint | undefined;
   readonly tokenId: bigint | undefined;
   readonly paymentRequestId: bigint | undefined;
 }
 
 /**
- * Reads whom to pay: the name of an account here, or `account/subaddress` by name or number; an address code, a payment
- * request code, or a `mob:` URI of either.
+ * Parses a recipient: a local account name, `account/subaddress` with a name or an index, an address code, a payment
+ * request code, or a `mob:` URI for either code.
  *
- * @throws CliError saying what the text is instead.
+ * @throws CliError if the text is not a payable recipient.
  */
 export function readRecipient(text: string, store: AccountStore): Recipient {
   const [, name = "", subaddress] = /^([^/]*)(?:\/(.+))?$/.exec(text.trim()) ?? [];
@@ -49,7 +49,7 @@ export function readRecipient(text: string, store: AccountStore): Recipient {
     };
   }
   throw new CliError(`the code is a ${content.kind}, which cannot be paid`, {
-    advice: "give an account name, an address code, a payment request code or a mob: URI",
+    advice: "pass an account name, an address code, a payment request code or a mob: URI",
   });
 }
 
@@ -58,9 +58,9 @@ function readCode(text: string, store: AccountStore): Printable {
     return readPrintable(text);
   } catch (cause) {
     if (!(cause instanceof AccountError)) throw cause;
-    throw new CliError("the recipient is neither an account here nor a valid code", {
+    throw new CliError("the recipient is neither a local account nor a valid code", {
       cause,
-      advice: `accounts here: ${store.names().join(", ")}. A code may have been cut when it was copied.`,
+      advice: `available accounts: ${store.names().join(", ")}. If you copied a code, check that it is complete.`,
     });
   }
 }

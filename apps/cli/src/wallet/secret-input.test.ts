@@ -14,7 +14,7 @@ function terminal() {
   return { err, shown: () => shown };
 }
 
-/** Types into a terminal what is asked for; gives what is read, and what was shown meanwhile. */
+/** Types the input at a simulated terminal prompt, and returns the text that was read and the output that was shown. */
 async function type(keys: string): Promise<{ readonly text: string; readonly shown: string }> {
   const input = Object.assign(new PassThrough(), { isTTY: true });
   const { err, shown } = terminal();
@@ -23,29 +23,29 @@ async function type(keys: string): Promise<{ readonly text: string; readonly sho
   return { text: await reading, shown: shown() };
 }
 
-test("asks in a terminal and shows nothing of the answer", async () => {
+test("prompts on a terminal without echoing the input", async () => {
   expect(await type("one tow\x7f\x7f\x7ftwo end\r")).toEqual({
     text: "one two end\n",
     shown: "Phrase: \n",
   });
 });
 
-test("takes lines that are pasted together, and asks for the rest of what is not all", async () => {
+test("accepts pasted lines, and prompts again if the input is incomplete", async () => {
   expect((await type("end\rof\rnothing\r")).text).toBe("end\nof\nnothing\n");
   const input = Object.assign(new PassThrough(), { isTTY: true });
   const { err, shown } = terminal();
   const reading = readSecret("Phrase: ", () => false, { err }, input);
   input.write("half\r");
-  await expect.poll(shown).toContain("not all yet");
+  await expect.poll(shown).toContain("input is incomplete");
   input.write("\r");
   expect(await reading).toBe("half\n");
 });
 
-test("Ctrl-C leaves with nothing done", async () => {
+test("exits on Ctrl-C without changing anything", async () => {
   await expect(type("on\x03")).rejects.toMatchObject({ exitCode: 130 });
 });
 
-test("reads a pipe to its end, however slow it is and whatever it is encoded in", async () => {
+test("reads a slow pipe to the end and detects its encoding", async () => {
   const pipe = new PassThrough();
   const reading = readSecret("Phrase: ", () => true, terminal(), pipe);
   const bytes = Buffer.from("\uFEFFöne two", "utf16le");

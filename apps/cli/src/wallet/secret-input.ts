@@ -5,25 +5,25 @@ import { decodeText } from "@mobilecoin-ts/documents";
 import { CliError } from "../cli-error.ts";
 import type { Terminal } from "../terminal.ts";
 
-/** A phrase has a few hundred bytes, a key file a few thousand. */
+/** The input limit. A recovery phrase has a few hundred bytes, and a key file a few thousand. */
 const MAX_BYTES = 1024 * 1024;
 
-/** Lines that were pasted together come faster than this one after the other, milliseconds. */
+/** The maximum gap between lines that were pasted together, in milliseconds. */
 const PASTE_PAUSE_MS = 150;
 
-const MORE = "\nThis is not all yet: go on, or press Enter to end. ";
+const MORE = "\nThe input is incomplete. Keep typing, or press Enter to finish. ";
 
 const INTERRUPTED = 130;
 
-/** Standard input, as far as it matters here. */
+/** The subset of standard input that `readSecret` needs. */
 export type SecretSource = Readable & { readonly isTTY?: boolean };
 
 /**
- * Reads a secret from standard input: asks for it in a terminal, which does not show it, and reads a file or a pipe to
- * its end, however slow it is.
+ * Reads a secret from standard input. On a terminal, prompts for it without echo. A file or pipe is read to the end,
+ * however slow it is.
  *
- * @param isComplete whether a text needs no further line
- * @throws CliError where nothing is typed, and on Ctrl-C; DocumentError for what is no text
+ * @param isComplete Returns whether the text needs no more lines.
+ * @throws CliError on Ctrl-C; DocumentError if the input is not valid text
  */
 export async function readSecret(
   question: string,
@@ -47,13 +47,13 @@ async function readToEnd(input: SecretSource): Promise<string> {
     const bytes = Buffer.from(chunk);
     chunks.push(bytes);
     length += bytes.length;
-    // One chunk more than is read is refused below.
+    // Stop after one chunk beyond the limit, which `decodeText` rejects below.
     if (length > MAX_BYTES) break;
   }
   return decodeText(Buffer.concat(chunks), { name: "standard input", maxBytes: MAX_BYTES });
 }
 
-/** Lines until they are complete and no more were pasted along, an empty one, or Ctrl-D. */
+/** Reads lines until the text is complete and pasting has finished, or until an empty line or Ctrl-D. */
 async function askSilently(
   input: SecretSource,
   isComplete: (text: string) => boolean,

@@ -134,7 +134,7 @@ function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: S
   if (txHash !== undefined) printLine(terminal, `Transaction ${txHash}`);
 }
 
-/** What options and payment request say together. @throws CliError where they contradict each other */
+/** Returns the amount and token from the options and the payment request. @throws CliError if they conflict */
 function amountToPay(
   options: SendOptions,
   request: Recipient,
@@ -142,21 +142,22 @@ function amountToPay(
   const tokenId = request.tokenId ?? options.token ?? MOB;
   const asked = request.amount === undefined ? "" : `, for ${formatTokenAmount(request.amount, tokenId)},`;
   if (options.token !== undefined && options.token !== tokenId) {
-    throw new CliError(`the payment request${asked} is in another token than --token ${options.token}`, {
-      advice: "leave --token out to pay what is asked for; nothing was paid",
+    throw new CliError(`the payment request${asked} uses a different token than --token ${options.token}`, {
+      advice: "omit --token to pay the requested token; nothing was paid",
     });
   }
   const amount = options.amount === undefined ? request.amount : parseTokenAmount(options.amount, tokenId);
   if (amount === undefined) {
-    throw new CliError("nothing says how much to pay", { advice: "add --amount, such as --amount 12.5" });
+    throw new CliError("no amount was specified", { advice: "add --amount, such as --amount 12.5" });
   }
   if (request.amount !== undefined && request.amount !== amount) {
     throw new CliError(
-      `the payment request is for ${formatTokenAmount(request.amount, tokenId)}, and --amount says ${formatTokenAmount(amount, tokenId)}`,
-      { advice: "leave --amount out to pay what is asked for; nothing was paid" },
+      `the payment request is for ${formatTokenAmount(request.amount, tokenId)}, but --amount is ${formatTokenAmount(amount, tokenId)}`,
+      { advice: "omit --amount to pay the requested amount; nothing was paid" },
     );
   }
-  if (amount === 0n) throw new CliError("an amount of zero pays nobody", { advice: "nothing was paid" });
+  if (amount === 0n)
+    throw new CliError("the amount must be greater than zero", { advice: "nothing was paid" });
   return { amount, tokenId };
 }
 
@@ -179,7 +180,7 @@ function explain(cause: unknown, account: string, key: string): unknown {
         advice: `check with the recipient and in "mobilecoin activity ${account}" before you pay under a new key`,
       });
     default:
-      return new CliError("the payment was not made", { cause, advice: adviceOn(cause, account, key) });
+      return new CliError("the payment was not sent", { cause, advice: adviceOn(cause, account, key) });
   }
 }
 
@@ -197,13 +198,13 @@ function unknownOutcomeAdvice(key: string): string {
 function adviceOn({ code, data, retryable }: SdkError, account: string, key: string): string {
   switch (code) {
     case "InsufficientFunds":
-      return `nothing was paid; see what the account holds: mobilecoin account balance ${account}`;
+      return `nothing was paid; check the balance with: mobilecoin account balance ${account}`;
     case "WouldNeedDefragmentation": {
       const amount = formatTokenAmount(BigInt(data.mergeAmount ?? 0), BigInt(data.tokenId ?? 0));
-      return `nothing was paid; merge first: mobilecoin send --from ${account} --to ${account} --amount "${amount}"`;
+      return `nothing was paid; merge the account's outputs first: mobilecoin send --from ${account} --to ${account} --amount "${amount}"`;
     }
     case "NodeUnavailable":
-      return "nothing was paid; see how the nodes are: mobilecoin devnet status";
+      return "nothing was paid; check the nodes with: mobilecoin devnet status";
     case "Rejected": {
       const result = String(data.result);
       const meaning = isResult(result) ? ` (result ${result}: ${PROPOSE_TX_RESULTS[result]})` : "";

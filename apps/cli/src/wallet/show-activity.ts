@@ -6,7 +6,7 @@ import { printJson, printLine, printTable } from "../terminal.ts";
 import type { NotedSubaddress } from "./subaddress-notes.ts";
 import { contactsOf, withWallet } from "./wallet-session.ts";
 
-/** What `mobilecoin activity` does. */
+/** Implements `mobilecoin activity`. */
 export async function showActivity(
   context: CommandContext,
   account: string,
@@ -15,7 +15,7 @@ export async function showActivity(
   await withWallet(context, { account, ...options }, async (wallet, _, store) => {
     const entries = wallet.snapshot.activity(contactsOf(store));
     if (options.json) return printJson(context.terminal, entries.map(toJson));
-    if (entries.length === 0) return printLine(context.terminal, "nothing received, nothing paid");
+    if (entries.length === 0) return printLine(context.terminal, "no payments sent or received");
     const subaddresses = store.subaddressesOf(account).list();
     printTable(
       context.terminal,
@@ -36,12 +36,12 @@ function toRow(entry: ActivityEntry, subaddresses: readonly NotedSubaddress[]): 
 }
 
 function recipientsOf(entry: ActivityEntry & { readonly kind: "sent" }): string {
-  if (entry.recipients === 0) return "to nobody: outputs were merged";
+  if (entry.recipients === 0) return "to self: merged outputs";
   const others = entry.recipients > 1 ? ` and ${entry.recipients - 1} more` : "";
   return `to ${nameOf(entry, "recipient")}${others}`;
 }
 
-/** Payments without memos, as some wallets make them, do not tell their fee either. */
+/** Formats the fee. Some wallets send payments without memos, and those do not record their fee. */
 function feeOf({ fee, tokenId }: ActivityEntry & { readonly kind: "sent" }): string {
   return fee === 0n ? "fee included" : `fee ${formatTokenAmount(fee, tokenId)}`;
 }
@@ -51,7 +51,7 @@ function nameOf({ counterparty }: ActivityEntry, role: "sender" | "recipient"): 
   return counterparty.contact ?? `address ${bytesToHex(counterparty.addressHash)}`;
 }
 
-/** Which subaddress was paid, where it is not the default one. */
+/** Describes the subaddress that received a payment, unless it is the default one. */
 function placeOf(index: bigint | undefined, subaddresses: readonly NotedSubaddress[]): string {
   if (index === undefined || index === 0n) return "";
   return `at subaddress ${subaddresses.find((noted) => noted.index === index)?.name ?? index}`;

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test("subaddresses are made one after the other and remembered with their names", () => {
+test("creates subaddresses sequentially and stores their names", () => {
   const notes = new SubaddressNotes(join(folder, "alice"));
   expect(notes.list()).toEqual([]);
   notes.note(2n);
@@ -27,20 +27,20 @@ test("subaddresses are made one after the other and remembered with their names"
   expect(["shop", "customer 17", "0", "77"].map((text) => notes.find(text))).toEqual([1n, 4n, 0n, 77n]);
 });
 
-test("names that are taken or none, and numbers that nobody pays to, are refused", () => {
+test("rejects duplicate names, invalid names and reserved indices", () => {
   const notes = new SubaddressNotes(folder);
   notes.makeNext("shop");
   for (const name of ["shop", "", "12", "a/b", " a", "a\nb", "x".repeat(65)]) {
-    expect(() => notes.makeNext(name)).toThrow(/already|not usable/);
+    expect(() => notes.makeNext(name)).toThrow(/already|not a valid/);
   }
   expect(notes.indices()).toEqual([1n]);
   expect(() => notes.find("market")).toThrow(
     expect.objectContaining({ advice: expect.stringContaining("shop") }),
   );
-  expect(() => notes.find(`${2n ** 64n - 2n}`)).toThrow(/no subaddress to be paid at/);
+  expect(() => notes.find(`${2n ** 64n - 2n}`)).toThrow(/not a subaddress that can receive payments/);
 });
 
-test("a damaged note keeps its subaddress from being made again", () => {
+test("does not reuse a subaddress whose file is corrupt", () => {
   const notes = new SubaddressNotes(folder);
   writeFileSync(join(folder, "1.json"), "{");
   expect(notes.makeNext("shop").index).toBe(2n);

@@ -4,7 +4,7 @@ import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/ac
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../cli-error.ts";
 
-/** A subaddress that was made for somebody. */
+/** A subaddress that the user has created, with its optional name. */
 export interface NotedSubaddress {
   readonly index: bigint;
   readonly name: string | undefined;
@@ -12,12 +12,12 @@ export interface NotedSubaddress {
 
 const FILE = /^(\d{1,19})\.json$/;
 
-/** Anything that stands in one line and is neither a number nor a path. */
+/** A valid name is a single line that is neither a number nor a path. */
 const NAME = /^(?!\d+$)[^\p{C}\p{Zl}\p{Zp}/]{1,64}$/u;
 
 /**
- * Remembers which subaddresses of an account were made, and for whom: a small file each, named by the index, so that two
- * processes never make the same one.
+ * Records an account's subaddresses and their names. Each one is a small file named after its index, so two processes
+ * can never create the same subaddress.
  */
 export class SubaddressNotes {
   readonly #folder: string;
@@ -26,7 +26,7 @@ export class SubaddressNotes {
     this.#folder = folder;
   }
 
-  /** In ascending order. */
+  /** Returns the recorded indices in ascending order. */
   indices(): readonly bigint[] {
     if (!existsSync(this.#folder)) return [];
     return readdirSync(this.#folder)
@@ -40,10 +40,10 @@ export class SubaddressNotes {
   }
 
   /**
-   * Makes the first subaddress after the default one that was not made yet. A wallet restored from the phrase alone finds
-   * money on it, as they come one after the other.
+   * Creates the first unused subaddress after the default one. Indices are sequential, so a wallet restored from only
+   * the recovery phrase still finds the funds.
    *
-   * @throws CliError on a name that is taken or is none
+   * @throws CliError if the name is invalid or in use
    */
   makeNext(name: string | undefined): NotedSubaddress {
     this.#requireFree(name);
@@ -53,22 +53,22 @@ export class SubaddressNotes {
     }
   }
 
-  /** Remembers a subaddress that somebody asked for by its index. */
+  /** Records a subaddress that the user requested by index. */
   note(index: bigint): void {
     if (index !== DEFAULT_SUBADDRESS) this.#write(index, undefined);
   }
 
   /**
-   * The index of a subaddress, from its name or the number itself.
+   * Returns the index of a subaddress that is specified by name or number.
    *
-   * @throws CliError where there is none of that name, and for numbers that no payment goes to
+   * @throws CliError if the name is unknown or the index is reserved
    */
   find(text: string): bigint {
     if (/^\d+$/.test(text)) {
       const index = BigInt(text);
       if (index < FIRST_RESERVED_SUBADDRESS) return index;
-      throw new CliError(`${text} is no subaddress to be paid at`, {
-        advice: `give a number below ${FIRST_RESERVED_SUBADDRESS}`,
+      throw new CliError(`${text} is not a subaddress that can receive payments`, {
+        advice: `use an index below ${FIRST_RESERVED_SUBADDRESS}`,
       });
     }
     const noted = this.list();
@@ -76,25 +76,25 @@ export class SubaddressNotes {
     if (found !== undefined) return found.index;
     const names = noted.flatMap(({ name }) => name ?? []);
     throw new CliError(`there is no subaddress "${text}"`, {
-      advice: names.length === 0 ? "give its number" : `give its number, or one of: ${names.join(", ")}`,
+      advice: names.length === 0 ? "use its index" : `use its index, or one of: ${names.join(", ")}`,
     });
   }
 
   #requireFree(name: string | undefined): void {
     if (name === undefined) return;
     if (!NAME.test(name) || name.trim() !== name) {
-      throw new CliError(`"${name}" is not usable as a name of a subaddress`, {
-        advice: "use up to 64 characters without /, and not digits alone",
+      throw new CliError(`"${name}" is not a valid subaddress name`, {
+        advice: "use up to 64 characters, with no / and at least one non-digit",
       });
     }
     const taken = this.list().find((noted) => noted.name === name);
     if (taken === undefined) return;
-    throw new CliError(`subaddress ${taken.index} is named "${name}" already`, {
+    throw new CliError(`subaddress ${taken.index} is already named "${name}"`, {
       advice: "choose another name; nothing was changed",
     });
   }
 
-  /** Gives whether the subaddress is new. */
+  /** Records a subaddress and returns whether it is new. */
   #write(index: bigint, name: string | undefined): boolean {
     const path = join(this.#folder, `${index}.json`);
     try {
@@ -103,14 +103,14 @@ export class SubaddressNotes {
       return true;
     } catch (cause) {
       if (cause instanceof Error && "code" in cause && cause.code === "EEXIST") return false;
-      throw new CliError(`the subaddress cannot be remembered in ${path}`, {
+      throw new CliError(`cannot save the subaddress to ${path}`, {
         cause,
-        advice: "check the folder and your right to write there",
+        advice: "check that you can write to the directory",
       });
     }
   }
 
-  /** A note that cannot be read still says that its subaddress was made. */
+  /** Returns the subaddress name, if any. An unreadable file still reserves its index. */
   #nameOf(index: bigint): string | undefined {
     try {
       const note: unknown = JSON.parse(readTextFile(join(this.#folder, `${index}.json`)));

@@ -8,14 +8,14 @@ import { formatTokenAmount, type Snapshot } from "@mobilecoin-ts/sdk";
 import type { NamedAccount } from "./account-store.ts";
 import type { SubaddressNotes } from "./subaddress-notes.ts";
 
-/** What an account holds or received, by token id, in smallest units. */
+/** Amounts in smallest units, keyed by token id. */
 export type Balances = ReadonlyMap<bigint, bigint>;
 
-/** One of the subaddresses of an account. */
+/** One subaddress of an account, with its totals. */
 export interface SubaddressRow {
   readonly index: bigint;
   readonly name: string | undefined;
-  /** Undefined for subaddresses that nobody is to pay to. */
+  /** The address code, or undefined for reserved subaddresses, which must not be shared. */
   readonly address: string | undefined;
   readonly received: Balances;
   readonly balances: Balances;
@@ -26,7 +26,7 @@ const RESERVED: ReadonlyMap<bigint, string> = new Map([
   [GIFT_CODE_SUBADDRESS, "(gift codes)"],
 ]);
 
-/** The default subaddress, all that were made, and all that were paid. */
+/** Returns rows for the default subaddress, all created subaddresses, and any others that received funds. */
 export function subaddressRows(
   snapshot: Snapshot,
   { key }: NamedAccount,
@@ -67,7 +67,7 @@ export function unspent({ outputs }: Snapshot, subaddress?: bigint): Balances {
   return sums;
 }
 
-/** By token id. */
+/** Returns the balances sorted by token id. */
 export function sorted(balances: Balances): readonly (readonly [tokenId: bigint, value: bigint])[] {
   return [...balances].sort(([a], [b]) => ascending(a, b));
 }

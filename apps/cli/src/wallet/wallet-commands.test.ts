@@ -35,7 +35,7 @@ function stream(name: "out" | "err"): Writable {
   });
 }
 
-/** Runs a command as at the prompt of a running network. */
+/** Runs a command as if it were entered at the devnet prompt. */
 async function run(...words: readonly string[]): Promise<string> {
   said = { out: "", err: "" };
   await runWords(words, context);
@@ -58,7 +58,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("accounts", () => {
-  test("are imported from phrases and key files, of the account that is asked for", async () => {
+  test("are imported from recovery phrases and key files, at the requested account index", async () => {
     const phrase = saved("phrase.txt", `\uFEFF${PHRASE.toUpperCase()}\r\n`);
     const first = await run("account", "import", "a", "--file", phrase);
     const key = saved("key.json", JSON.stringify({ mnemonic: PHRASE, account_index: 0 }));
@@ -71,7 +71,7 @@ describe("accounts", () => {
     expect(await run("account", "list")).not.toMatch(/^d /m);
   });
 
-  test("are listed where one of their files cannot be read", async () => {
+  test("are listed even if one key file is unreadable", async () => {
     await run("account", "new", "alice");
     await run("account", "new", "zoe");
     saved("accounts/mallory.json", "{");
@@ -79,12 +79,12 @@ describe("accounts", () => {
     expect(said.err).toMatch(/key file of account "mallory"/);
     const listed: readonly { readonly name: string }[] = JSON.parse(await run("account", "list", "--json"));
     expect(listed.map(({ name }) => name)).toContain("zoe");
-    expect(await run("activity", "zoe")).toBe("nothing received, nothing paid\n");
+    expect(await run("activity", "zoe")).toBe("no payments sent or received\n");
     expect(statSync(join(folder, "accounts/zoe.json")).mode & 0o077).toBe(0);
-    await expect(run("account", "new", "Alice")).rejects.toThrow(/"alice" exists already/);
+    await expect(run("account", "new", "Alice")).rejects.toThrow(/"alice" already exists/);
   });
 
-  test("have subaddresses, which are made, named, shown and listed", async () => {
+  test("have subaddresses that can be created, named, shown and listed", async () => {
     await run("account", "new", "alice");
     const shop = (await run("account", "new-subaddress", "alice", "shop")).trim().split("\n")[1];
     expect(await run("account", "address", "alice", "--subaddress", "1")).toBe(`${shop}\n`);
@@ -107,14 +107,14 @@ describe("a payment request", () => {
   const pay = (...words: readonly string[]) => run("send", "--from", "devnet-0", "--to", code, ...words);
 
   test.each([
-    [["--token", "1"], /for 2 MOB, is in another token/],
-    [["--token", "1", "--amount", "2"], /in another token/],
-    [["--amount", "3"], /is for 2 MOB, and --amount says 3 MOB/],
+    [["--token", "1"], /for 2 MOB, uses a different token/],
+    [["--token", "1", "--amount", "2"], /uses a different token/],
+    [["--amount", "3"], /is for 2 MOB, but --amount is 3 MOB/],
   ])("is not paid with %j", async (words, reason) => {
     await expect(pay(...words)).rejects.toThrow(reason);
   });
 
-  test("is paid as it is, or with options that say the same", async () => {
+  test("is paid without options, or with options that match it", async () => {
     for (const words of [[], ["--amount", "2.0", "--token", "0"]]) {
       await expect(pay(...words)).rejects.toMatchObject({
         cause: { code: "InsufficientFunds" },

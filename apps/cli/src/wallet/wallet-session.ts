@@ -33,16 +33,16 @@ import { AccountStore, type NamedAccount } from "./account-store.ts";
 import { sessionLedger } from "./session-ledger.ts";
 import { prepareStoreDirectory, walletStoreDirectory } from "./wallet-stores.ts";
 
-/** As wallets over a whole ledger have it unasked, so that those over Fog tell the same. */
+/** The default gap limit of full-ledger wallets. Fog wallets use it too, so that both report the same balance. */
 const GAP_LIMIT = 100n;
 
-/** By how many blocks what is shown may lie back before that is said. */
+/** The number of blocks by which the wallet may lag before a warning is printed. */
 const MAX_LAG = 10n;
 
 interface WalletSessionOptions extends FogOptions {
   readonly account: string;
   readonly dataDir?: string;
-  /** Set by the command that pays. Without it, the session never submits a transaction. */
+  /** Set by the `send` command. Without it, the session never submits a transaction. */
   readonly sending?: { readonly idempotencyKey: string; readonly interruptAdvice: string };
 }
 
@@ -95,7 +95,7 @@ export async function withWallet<T>(
       ? open(ledger)
       : open(fogAccessOf(fog, ledger, warn)).catch((error: unknown) => {
           if (!isNotRunning(error) || options.fogView !== undefined) throw error;
-          terminal.err.write("Fog is not running: the whole ledger is read instead\n");
+          terminal.err.write("Fog is not running: scanning the whole ledger instead\n");
           return open(ledger);
         }));
     for (const payment of wallet.openPayments) {
@@ -124,12 +124,15 @@ export function idempotencyKeyFlag(key: string): string {
   return `--idempotency-key ${/^[\w.:/@+-]+$/.test(key) ? key : `'${key.replaceAll("'", `'"'"'`)}'`}`;
 }
 
-/** A ledger that somebody else closes. */
+/** Wraps a ledger that is owned elsewhere, so that disposing the wrapper does not close it. */
 function lent(ledger: LedgerAccess) {
   return { ledger, [Symbol.asyncDispose]: async () => undefined };
 }
 
-/** The Fog to ask about an account; undefined where it has none, or its ledger is to be read. */
+/**
+ * Connects to Fog for an account. Returns undefined if the account does not use Fog or the ledger should be scanned
+ * instead.
+ */
 async function fogOf(
   { key }: NamedAccount,
   dataDir: string,
@@ -162,8 +165,8 @@ async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal)
 }
 
 /**
- * The addresses of all accounts here that can be opened, by name: whom a history can name. Subaddresses that were made
- * are `account/name`, or `account/number`.
+ * Returns the addresses of all readable local accounts by name, for labeling the payment history. Subaddresses are
+ * named `account/name` or `account/number`.
  */
 export function contactsOf(store: AccountStore): ReadonlyMap<string, PublicAddress> {
   const contacts = store.openAll().flatMap(({ name, key }) => [
@@ -173,6 +176,6 @@ export function contactsOf(store: AccountStore): ReadonlyMap<string, PublicAddre
       .list()
       .map((noted) => [`${name}/${noted.name ?? noted.index}`, key.subaddress(noted.index)] as const),
   ]);
-  // Of two names for one address the later counts, and the funded accounts should keep theirs.
+  // The last name for an address wins, so reverse the list to let the funded accounts keep theirs.
   return new Map(contacts.reverse());
 }
