@@ -84,7 +84,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
     one("kill-node"),
     ([node]) => `${node} was killed.`,
   );
-  add("start-node <node>", "start a node again", one("start-node"), ([node]) => `restart a stopped node`);
+  add("start-node <node>", "restart a stopped node", one("start-node"), ([node]) => `${node} is running.`);
   add(
     "partition <nodes...>",
     "disconnect these nodes from the rest of the network; they stay connected to each other",

@@ -40,7 +40,7 @@ const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
 };
 
 function programOption(): Option {
-  return new Option("server whose enclave to use", "whose enclave")
+  return new Option("--program <name>", "server whose enclave to use")
     .choices(Object.keys(PROGRAMS))
     .default("consensus");
 }

@@ -116,7 +116,7 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
     .addOption(
       new Option("-l, --include-lost", "include keys that were reported lost").env("MC_INCLUDE_LOST"),
     )
-    .addOption(new Option("include retired keys", "also retired keys").env("MC_INCLUDE_RETIRED"))
+    .addOption(new Option("-r, --include-retired", "include retired keys").env("MC_INCLUDE_RETIRED"))
     .action(async (filter: RecordOptions, command: Command) => {
       const records = await steer(tool, command, (client) => client.ingressKeyRecords(filter));
       const described = records.map((record) =>

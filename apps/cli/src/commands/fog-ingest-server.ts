@@ -102,8 +102,8 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     )
     .addOption(
       seconds(
+        "--peer-checkup-period <s>",
         "seconds between peer health checks",
-        "between looks after peers",
         "MC_PEER_CHECKUP_PERIOD",
         60,
       ),

@@ -248,7 +248,7 @@ function addRelay(lightClient: Command, terminal: Terminal): void {
       "database written by: mobilecoin watcher serve --store-block-data",
     )
     .addOption(
-      new Option("first block to scan", "first block to look at")
+      new Option("--start-block-index <n>", "first block to scan")
         .env("MC_START_BLOCK_INDEX")
         .default(1n, "1")
         .argParser(parseBlockIndex),

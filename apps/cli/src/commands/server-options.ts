@@ -107,7 +107,10 @@ export function addTokenOptions(command: Command): Command {
       ).env("MC_CLIENT_AUTH_TOKEN_SECRET"),
     )
     .addOption(
-      new Option("how long a client token stays valid, in seconds", "how long a client's token is good")
+      new Option(
+        "--client-auth-token-max-lifetime <seconds>",
+        "how long a client token stays valid, in seconds",
+      )
         .env("MC_CLIENT_AUTH_TOKEN_MAX_LIFETIME")
         .default(86_400)
         .argParser(parseWholeNumber(1, MOST)),

@@ -38,8 +38,8 @@ export interface RouterOrStoreOptions extends ServerOptions, TokenOptions, Encla
 export function addRouterOrStoreOptions(command: Command, ...kinds: readonly ServiceKind[]): Command {
   addServerOptions(command, ...kinds).addOption(
     required(
+      "--client-responder-id <host:port>",
       "address that callers use to reach this server",
-      "as callers dial this server",
       "MC_CLIENT_RESPONDER_ID",
     ),
   );

@@ -34,7 +34,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
     .action(async ({ output }: SignerOptions) => (await files()).createSecrets(output));
 
   signer
-    .command("create a secrets file from an existing recovery phrase")
+    .command("import <phrase...>")
     .description("create a secrets file from an existing recovery phrase")
     .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
     .addOption(new IdleOption("-n, --name <name>", "secrets files do not store a name"))

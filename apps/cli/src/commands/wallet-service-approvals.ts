@@ -57,7 +57,7 @@ export function addApprovalCommands(service: Command, terminal: Terminal): void 
   addDecision("approve", "approve a payment requested by another API key", true);
   addDecision("refuse", "reject a payment requested by another API key", false);
   addServiceCall(service, "audit-log", "print the audit log, one JSON object per line", "manage")
-    .option("position of the first entry to print", "the first entry", parseId, 0)
+    .option("--from <position>", "position of the first entry to print", parseId, 0)
     .action(async ({ from, ...options }: AuditOptions) => {
       for (let next = from; ; ) {
         const { entries } = await callService<AuditPage>(options, `GET audit-log?from=${next}&limit=1000`);

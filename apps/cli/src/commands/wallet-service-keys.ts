@@ -47,8 +47,8 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
       collectList(),
     )
     .option(
+      "--calls-per-minute <n>",
       "rate limit for the key, in calls per minute",
-      "how often it may call",
       parseWholeNumber(1, 999_999),
     )
     .option(
@@ -62,8 +62,8 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
       valueOfToken,
     )
     .option(
+      "--approval-above <token:value...>",
       "require approval from another key for payments above this amount",
-      "what another key has to approve",
       valueOfToken,
     )
     .option("--allow <address...>", "addresses that the key may pay (default: any)", collectList())

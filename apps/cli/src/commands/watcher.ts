@@ -96,7 +96,7 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
     .description("continuously check new blocks, and serve the gRPC health service")
     .option("--poll-interval <seconds>", "seconds between checks for new blocks", parseSeconds, 1)
     .addOption(
-      new Option("URI to listen on for health checks", "where to listen")
+      new Option("--client-listen-uri <uri>", "URI to listen on for health checks")
         .env("MC_CLIENT_LISTEN_URI")
         .default(
           new ServiceUri("watcher", "insecure-watcher://0.0.0.0:3226/"),

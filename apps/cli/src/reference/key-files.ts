@@ -80,7 +80,7 @@ function addKeyOptions(program: Command, name: string): Command {
     "--num": "MC_NUM",
   })
     .option("--fog-report-url <uri>", "Fog report server for the accounts")
-    .option("Fog report id for the accounts", "which of its reports", "")
+    .option("--fog-report-id <id>", "Fog report id for the accounts", "")
     .option(
       "--fog-authority-root <file>",
       "PEM certificate of the Fog authority, whose key the addresses sign",
