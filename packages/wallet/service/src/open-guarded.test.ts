@@ -31,7 +31,7 @@ async function call(page: string, apiKey: string, body?: unknown) {
   return { status: response.status, body: await response.json() };
 }
 
-test("an operator makes a key with limits, another approves what it pays, and the feed tells of it", async () => {
+test("an operator creates a key with limits, another key approves its payment, and the feed reports it", async () => {
   const allowed = encodePrintable({ kind: "publicAddress", address: payee });
   const payer = await call("POST /keys", OPERATOR_KEY, {
     ...{ name: "payouts", scopes: ["submit"], daily_limits: { 0: "100" }, approval_above: { 0: "10" } },
@@ -85,7 +85,7 @@ test("an operator makes a key with limits, another approves what it pays, and th
   expect(log.body.entries[0]).toMatchObject({ position: 1, by: "operator", action: "key_created" });
 });
 
-test("requests that cannot be read are refused by what is wrong with them", async () => {
+test("malformed requests are rejected with the reason", async () => {
   const refused = await call("POST /keys", OPERATOR_KEY, { name: "x", scopes: ["fly"] });
   expect(refused.status).toBe(400);
   expect(refused.body.error.message).toContain("scopes[0] must be one of read, build");

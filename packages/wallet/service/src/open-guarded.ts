@@ -13,25 +13,33 @@ import { guardedPages, type Pages } from "./pages/guarded-routes.ts";
 
 export interface GuardedOptions {
   readonly engine: WalletEngine;
-  /** The one key of full-service, which may do everything. Without it, and without any other key, everybody may. */
+  /**
+   * The startup key, which has all permissions, as in full-service. If it is not set and no other key exists, every
+   * caller has all permissions.
+   */
   readonly apiKey?: string;
-  /** Full-service's deposits webhook: is told `{"accounts":["…"]}` whenever accounts have received something. */
+  /**
+   * The URL of full-service's deposits webhook, which receives `{"accounts":["…"]}` whenever accounts receive funds.
+   */
   readonly depositsWebhookUrl?: string;
-  /** Milliseconds since the Unix epoch. */
+  /** The clock, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
 }
 
-/** What stands between an engine and its callers, and tells them of deposits; `startJsonRpc` takes it as it is. */
+/** An engine's guard, with its feeds and management routes. It can be passed directly to `startJsonRpc`. */
 export interface Guarded extends AsyncDisposable {
   readonly guard: Guard;
   readonly pages: Pages;
   readonly upgrades: Feeds["upgrades"];
-  /** Ends streams and deliveries: to be called before the server is closed, which waits for them. */
+  /** Stops streams and webhook deliveries. Call it before closing the server, which would otherwise wait for them. */
   close(): Promise<void>;
 }
 
-/** @throws WalletServiceError `InvalidArgument` for a webhook's URL that is none */
+/**
+ * Opens the guard, feeds and webhooks of an engine. @throws WalletServiceError `InvalidArgument` if
+ * `depositsWebhookUrl` is invalid.
+ */
 export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   const { engine, apiKey, depositsWebhookUrl, clock = wallClock, logger = silentLogger } = options;
   const guard = await Guard.open({ engine, clock, logger, ...(apiKey === undefined ? {} : { apiKey }) });

@@ -4,14 +4,17 @@ import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import type { StoredRecord } from "@mobilecoin-ts/sdk/files";
 import { WalletServiceError } from "../engine/error.ts";
 
-/** A backup: this line, each record as lengths (u32, little-endian), name and bytes, two lengths of zero, and SHA-256 of all that. */
+/**
+ * The first line of a backup. Each record follows as two lengths (u32, little-endian), its name and its bytes. The file
+ * ends with two zero lengths and the SHA-256 hash of everything before it.
+ */
 const HEAD = utf8("mobilecoin wallet-service backup 1\n");
 const LENGTHS = 8;
 const DIGEST_LENGTH = 32;
-/** Longer records are no store's. */
+/** No store has a longer record, so a larger length indicates damage. */
 const MAX_LENGTH = 64 * 1024 * 1024;
 
-/** Writes records into a file, which is there once it is whole and durable. */
+/** Writes records to a file and returns their count. The file appears only once it is complete and durable. */
 export async function writeBackupFile(path: string, records: AsyncIterable<StoredRecord>): Promise<number> {
   const partial = `${path}.partial`;
   const file = openSync(partial, "w", 0o600);
@@ -42,7 +45,10 @@ export async function writeBackupFile(path: string, records: AsyncIterable<Store
   return count;
 }
 
-/** The records of a backup, the last of which comes only if all was sound. @throws WalletServiceError `BackupDamaged` */
+/**
+ * Yields the records of a backup. The last one is yielded only if the checksum matches. @throws WalletServiceError
+ * `BackupDamaged`
+ */
 export async function* readBackupFile(path: string): AsyncGenerator<StoredRecord> {
   const file = openSync(path, "r");
   const hash = createHash("sha256");
@@ -84,6 +90,6 @@ function lengthsOf(name: number, bytes: number): Uint8Array {
 function damaged(path: string): WalletServiceError {
   return new WalletServiceError(
     "BackupDamaged",
-    `${path} is no backup of a wallet service, or is damaged: take another`,
+    `${path} is damaged or is not a wallet service backup: use another backup`,
   );
 }

@@ -23,7 +23,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(parent, { recursive: true }));
 
-/** What the account has after this many payments. */
+/** Returns the account's balance after this many payments. */
 const left = (payments: bigint) => 12n * MOB - payments * (MOB + FEE);
 
 async function openOn(folder: string, passphrase = "correct horse") {
@@ -36,7 +36,7 @@ async function openOn(folder: string, passphrase = "correct horse") {
   return { engine, [Symbol.asyncDispose]: close };
 }
 
-test("a copy that is behind pays nothing again, nor beside the original", async () => {
+test("an outdated copy never repeats a payment, even while the original is running", async () => {
   const [original, copy, backup] = ["original", "copy", "backup"].map((name) => join(parent, name));
   await using one = await openOn(original!);
   const account = await one.engine.importAccount({ accountKey: exchange });
@@ -54,7 +54,7 @@ test("a copy that is behind pays nothing again, nor beside the original", async 
   }
 });
 
-test("a backup opens by its passphrase, and not where it is damaged", async () => {
+test("a backup opens only with its passphrase, and a damaged one is rejected", async () => {
   const [folder, backup] = [join(parent, "folder"), join(parent, "backup")];
   await (await openOn(folder))[Symbol.asyncDispose]();
   await backUpWalletService(folder, backup);
@@ -71,7 +71,7 @@ test("a backup opens by its passphrase, and not where it is damaged", async () =
   await expect(backUpWalletService(target, backup)).rejects.toMatchObject({ code: "FolderEmpty" });
 });
 
-test("a standby waits, and goes on with the payment that was under way", async () => {
+test("a standby waits, then resumes the pending payment", async () => {
   const options = { folder: join(parent, "folder"), passphrase: "correct horse", network, port: 0 };
   const active = await startWalletService({ ...options, scryptCostLog2: 4 });
   const account = await active.engine.importAccount({ accountKey: exchange });

@@ -6,10 +6,10 @@ import { readBackupFile, writeBackupFile } from "./backup-file.ts";
 import { storeFolderOf, takeFolder } from "./service-directory.ts";
 
 /**
- * Writes all that a service keeps into a file, as it is at one moment, while the service runs or not. The file is as encrypted as the
- * folder: the passphrase of that moment opens it.
+ * Writes a consistent snapshot of a service's store to a file. The service may be running. The file is encrypted like
+ * the store, and opens with the passphrase that was current when it was written.
  *
- * @returns number of records
+ * @returns The number of records.
  * @throws WalletServiceError `FolderEmpty`
  */
 export async function backUpWalletService(folder: string, file: string): Promise<number> {
@@ -18,8 +18,8 @@ export async function backUpWalletService(folder: string, file: string): Promise
 }
 
 /**
- * Puts a backup into a folder that has no wallet yet. A service may go on with it at once, however old it is: what the ledger has of its
- * accounts it reads, and a payment that was made under an idempotency key is not made again.
+ * Restores a backup into a directory that has no wallet yet. A service can start from it immediately, however old it
+ * is: the service catches up from the ledger, and does not repeat payments that were made under an idempotency key.
  *
  * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`
  */
@@ -30,7 +30,7 @@ export async function restoreWalletService(file: string, folder: string): Promis
   if (existsSync(target)) {
     throw new WalletServiceError(
       "FolderTaken",
-      `${folder} holds a wallet already: name another folder, or move ${target} away`,
+      `${folder} already contains a wallet: choose another directory, or move ${target} elsewhere`,
     );
   }
   const partial = `${target}.partial`;
@@ -40,7 +40,8 @@ export async function restoreWalletService(file: string, folder: string): Promis
 }
 
 /**
- * Has another passphrase open a service's folder, while the service runs or not. Backups from before open by the former one.
+ * Changes the passphrase of a service's directory. The service may be running. Earlier backups still need the old
+ * passphrase.
  *
  * @throws WalletServiceError `WrongPassphrase`, `FolderEmpty`
  */
@@ -61,5 +62,8 @@ export async function changeWalletServicePassphrase(
 /** @throws WalletServiceError `FolderEmpty` */
 function requireStore(folder: string): void {
   if (existsSync(storeFolderOf(folder))) return;
-  throw new WalletServiceError("FolderEmpty", `${folder} holds no wallet service: name its --wallet-db`);
+  throw new WalletServiceError(
+    "FolderEmpty",
+    `no wallet service store found in ${folder}: pass the service's directory as --wallet-db`,
+  );
 }

@@ -4,26 +4,31 @@ import { type Clock, pause, systemClock } from "@mobilecoin-ts/runtime";
 import { FileLock } from "@mobilecoin-ts/runtime/files";
 import { WalletServiceError } from "../engine/error.ts";
 
-/** Milliseconds between looks whether another service has ended. */
+/** The interval between checks for whether the other service has exited, in milliseconds. */
 const LOOK_INTERVAL_MS = 500;
 
-/** Where a service's folder has its store. */
+/** Returns the path of the store inside a service's directory. */
 export function storeFolderOf(folder: string): string {
   return join(folder, "wallet");
 }
 
-/** Takes the folder for one service; the operating system gives it back however that ends. @throws WalletServiceError `InUse` */
+/**
+ * Locks the directory for one service. The operating system releases the lock when the process exits. @throws
+ * WalletServiceError `InUse`
+ */
 export function takeFolder(folder: string): FileLock {
   const lock = lockOf(folder);
   if (lock.take()) return lock;
   lock.close();
   throw new WalletServiceError(
     "InUse",
-    `another wallet service runs on ${folder}: end it, or name another folder`,
+    `another wallet service is using ${folder}: stop it, or choose another directory`,
   );
 }
 
-/** The same for a standby: resolves once no other service has the folder. @throws the signal's reason */
+/**
+ * Waits until no other service holds the directory, then locks it. A standby uses this. @throws The signal's reason.
+ */
 export async function waitForFolder(
   folder: string,
   { signal, clock = systemClock }: { readonly signal?: AbortSignal | undefined; readonly clock?: Clock } = {},

@@ -18,7 +18,7 @@ beforeEach(() => {
 
 const open = () => testEngine({ network, store });
 
-/** The balance of MOB, but for what is nothing. */
+/** Returns the MOB balance, omitting the fields that are zero. */
 function balanceOf(account: ServiceAccount, subaddress?: bigint) {
   const balances = subaddress === undefined ? account.balances() : account.balancesOf(subaddress);
   return Object.fromEntries(Object.entries(balances.get(0n) ?? {}).filter(([, value]) => value !== 0n));
@@ -33,7 +33,7 @@ async function ended(engine: WalletEngine, { id }: TransactionLog): Promise<Tran
 }
 
 describe("an engine", () => {
-  test("keeps accounts, addresses and what they hold over a restart", async () => {
+  test("keeps accounts, addresses and balances across a restart", async () => {
     const ids: string[] = [];
     {
       await using engine = await open();
@@ -69,7 +69,7 @@ describe("an engine", () => {
     expect(() => engine.account(ids[1]!)).toThrow(expect.objectContaining({ code: "AccountNotFound" }));
   });
 
-  test("opens by its passphrase only, which can be changed", async () => {
+  test("opens only with its passphrase, which can be changed", async () => {
     const engine = await open();
     await engine.createAccount();
     await expect(engine.changePassphrase("wrong", "next")).rejects.toMatchObject({ code: "WrongPassphrase" });
@@ -80,7 +80,7 @@ describe("an engine", () => {
     expect(again.accounts).toHaveLength(1);
   });
 
-  test("says that a store is damaged, and loses nothing by it", async () => {
+  test("reports a damaged store without losing any data", async () => {
     const engine = await open();
     await engine.createAccount();
     await engine.close();
@@ -112,7 +112,7 @@ describe("a payment", () => {
 
   const payees = [{ to: bob.defaultSubaddress, amount: { value: MOB / 2n, tokenId: 0n } }];
 
-  test("is logged, and what it spends is pending until the ledger has it", async () => {
+  test("is logged, and its inputs are pending until it is in the ledger", async () => {
     network.fates.push("forgotten");
     const log = await account.pay({ payees, idempotencyKey: "withdrawal 1", comment: "to Bob" });
     expect(log).toMatchObject({ status: "pending", comment: "to Bob", fee: { value: FEE, tokenId: 0n } });
@@ -130,7 +130,7 @@ describe("a payment", () => {
     expect(engine.transactionLogs({ accountId: account.id })).toHaveLength(1);
   });
 
-  test("from one subaddress leaves what the others hold", async () => {
+  test("from one subaddress does not touch the funds of other subaddresses", async () => {
     await account.requireSpendSubaddress(true);
     await expect(account.pay({ payees })).rejects.toMatchObject({ code: "SpendSubaddressRequired" });
     await ended(engine, await account.pay({ payees, spendSubaddress: 3n }));
@@ -140,7 +140,7 @@ describe("a payment", () => {
     ]);
   });
 
-  test("that can never be made has failed for good", async () => {
+  test("that can never land is marked as permanently failed", async () => {
     network.fates.push("forgotten");
     const log = await account.pay({ payees, tombstoneBlock: 5n });
     for (let block = 0; block < 3; block++) network.append([]);

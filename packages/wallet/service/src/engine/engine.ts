@@ -31,23 +31,24 @@ export type * from "./types/sync.ts";
 export type * from "./types/txos.ts";
 
 /**
- * What the APIs of the wallet service stand on: many accounts, over one ledger and one store. Reads answer at once from memory, true
- * at the blocks that were read last. Ids are full-service's, in hex; amounts are in smallest units.
+ * The core on which all APIs of the wallet service are built: many accounts that share one ledger and one store. Reads
+ * are served synchronously from memory, and reflect the most recently scanned blocks. Ids are the same as in
+ * full-service, in hex. Amounts are in smallest units.
  *
- * All calls throw `WalletServiceError`s, and what pays throws `SdkError`s as `OpenWallet.pay` does.
+ * Any method can throw a `WalletServiceError`. Payment methods also throw the `SdkError`s of `OpenWallet.pay`.
  */
 export interface WalletEngine extends AsyncDisposable {
   readonly heights: EngineHeights;
   /** Whether balances and the deposit feed are current. */
   readonly syncStatus: SyncStatus;
-  /** Fees, block version and size of the ledger, as of now. @throws SdkError `NodeUnavailable` */
+  /** Returns the current fees, block version and ledger size. @throws SdkError `NodeUnavailable` */
   networkState(): Promise<NetworkState>;
 
-  /** In the order in which they came. */
+  /** The accounts, in the order in which they were added. */
   readonly accounts: readonly ServiceAccount[];
   /** @throws WalletServiceError `AccountNotFound` */
   account(id: string): ServiceAccount;
-  /** Of new words. */
+  /** Creates an account from a new mnemonic. */
   createAccount(options?: AccountOptions): Promise<ServiceAccount>;
   /**
    * Imports an account, and scans the ledger from its first block.
@@ -57,28 +58,37 @@ export interface WalletEngine extends AsyncDisposable {
    */
   importAccount(keys: ImportedKeys, options?: AccountOptions): Promise<ServiceAccount>;
   /**
-   * Takes an account over from another wallet program, with its past: payments that may still be made are followed to their end. What is
-   * here already stays as it is, so that it can be done again.
+   * Migrates an account and its history from other wallet software. Payments that can still land are tracked until they
+   * are final. Existing data is left unchanged, so the call is safe to repeat.
    */
   takeOver(account: TakenAccount): Promise<ServiceAccount>;
-  /** Forgets an account, its addresses and its transaction logs. Deposits that were told stay in the feed. */
+  /** Removes an account with its addresses and transaction logs. Published deposits stay in the feed. */
   removeAccount(id: string): Promise<void>;
-  /** Whose address it is, of all that were assigned. */
+  /** Finds an address among the assigned addresses of all accounts. */
   findAddress(address: PublicAddress): AssignedAddress | undefined;
 
   /** @throws WalletServiceError `TxoNotFound` */
   txo(by: { readonly id: string } | { readonly publicKey: Uint8Array }): Txo;
   /** @throws WalletServiceError `TransactionLogNotFound` */
   transactionLog(id: string): TransactionLog;
-  /** The last submitted first, those that were not submitted last. */
+  /** Returns the matching logs, most recently submitted first. Unsubmitted logs come last. */
   transactionLogs(filter?: LogFilter): readonly TransactionLog[];
-  /** The transaction of a log; undefined while its signature is awaited. @throws WalletServiceError `TransactionLogNotFound` */
+  /**
+   * Returns a log's transaction, or undefined if it is not signed yet. @throws WalletServiceError
+   * `TransactionLogNotFound`
+   */
   transaction(logId: string): Promise<Tx | undefined>;
-  /** Blocks and outputs, whosoever they are. */
+  /** Read access to all blocks and outputs, regardless of their owner. */
   readonly ledger: LedgerReads;
-  /** What the engine pays over: for transactions that a caller builds or brings. It knows nothing of those. */
+  /**
+   * The engine's network connection, for transactions that a caller builds or supplies. The engine does not track
+   * those.
+   */
   readonly network: PaymentAccess;
-  /** What the APIs and guards keep in the engine's store, by kind and id: as encrypted, backed up and durable as the rest. */
+  /**
+   * The records that the APIs and guards store, by kind and id. They are encrypted, persisted and backed up with the
+   * rest of the store.
+   */
   readonly records: Pick<SealedStore, "get" | "update">;
 
   /**
@@ -103,59 +113,67 @@ export interface WalletEngine extends AsyncDisposable {
   /** Resolves when there are deposits after the cursor. @throws the signal's reason; WalletServiceError `UnknownCursor`, `Closed` */
   nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void>;
 
-  /** Calls `listener` at each change, at once; gives what ends that. */
+  /** Calls `listener` synchronously on each change. Returns an unsubscribe function. */
   watch(listener: (event: EngineEvent) => void): () => void;
 
-  /** Has another passphrase open the store from now on. @throws WalletServiceError `WrongPassphrase` */
+  /** Changes the store's passphrase. @throws WalletServiceError `WrongPassphrase` */
   changePassphrase(current: string, next: string): Promise<void>;
-  /** Stores what is known, and lets go of ledger, network and store. Payments go on when the engine is opened again. */
+  /**
+   * Persists the current state and stops using the ledger, network and store. Pending payments resume when the engine
+   * is reopened.
+   */
   close(): Promise<void>;
 }
 
 export interface EngineHeights {
-  /** What nodes have, as far as is known. */
+  /** The network's last known block count. */
   readonly network: BlockCount;
   /** The block count of the local ledger. Over Fog, the highest block count that Fog has served to an account. */
   readonly local: BlockCount;
 }
 
 export type EngineEvent =
-  /** All accounts know this many blocks. */
+  /** All synced accounts have scanned this many blocks. */
   | { readonly type: "blocks"; readonly blockCount: BlockCount }
   | { readonly type: "deposit"; readonly deposit: Deposit }
   | { readonly type: "transactionLog"; readonly log: TransactionLog }
-  /** The ledger or a node could not be asked; the engine goes on trying. */
+  /** A request to the ledger or a node failed. The engine keeps retrying. */
   | { readonly type: "unreachable"; readonly error: unknown };
 
-/** `mnemonic` and `rootEntropy` are the two ways in which full-service makes keys (versions 2 and 1). */
+/**
+ * The keys of an account to import. `mnemonic` and `rootEntropy` are full-service's key derivation versions 2 and 1.
+ */
 export type ImportedKeys =
   | { readonly mnemonic: string }
   /** 32 bytes. */
   | { readonly rootEntropy: Uint8Array }
   | { readonly accountKey: AccountKey }
-  /** Finds what the account receives; its spend key stays elsewhere. */
+  /** A view-only account, which finds incoming payments while its spend key stays elsewhere. */
   | {
       readonly viewAccountKey: ViewAccountKey;
-      /** Needed where the account has Fog, whose part of the address takes the spend key. */
+      /** Required for an account with Fog, because deriving a Fog address needs the spend key. */
       readonly mainAddress?: PublicAddress;
     };
 
 export interface AccountOptions {
   readonly name?: string;
-  /** The first block that may hold money of the account; 0 unless given, and the newest for a new one. */
+  /**
+   * The first block that can contain the account's funds. Defaults to 0 for an import, and to the current block count
+   * for a new account.
+   */
   readonly firstBlockIndex?: BlockIndex;
-  /** Addresses below it count as assigned; 2 unless given. */
+  /** Addresses below this index count as assigned. Defaults to 2. */
   readonly nextSubaddressIndex?: bigint;
   readonly requireSpendSubaddress?: boolean;
-  /** The Fog that the account's addresses name. */
+  /** The Fog service to include in the account's addresses. */
   readonly fog?: FogOfAddresses;
 }
 
-/** An account as another program has left it. */
+/** An account that was read from the database of other wallet software. */
 export interface TakenAccount {
   readonly keys: ImportedKeys;
   readonly options: AccountOptions;
-  /** Of addresses that were assigned, by subaddress index. */
+  /** The comments of the assigned addresses, by subaddress index. */
   readonly comments: ReadonlyMap<bigint, string>;
   readonly transactions: Iterable<TakenTransaction>;
 }
@@ -165,12 +183,14 @@ export interface TakenTransaction {
   readonly tx: Tx;
 }
 
-/** As secret as money. `mnemonic` or `rootEntropy` where the account came from either. */
+/**
+ * An account's secrets, which control its funds. `mnemonic` or `rootEntropy` is set if the keys were derived from it.
+ */
 export interface AccountSecrets {
   readonly name: string;
   readonly mnemonic?: string;
   readonly rootEntropy?: Uint8Array;
-  /** Undefined where there are view keys only. */
+  /** Undefined for a view-only account. */
   readonly accountKey: AccountKey | undefined;
   readonly viewAccountKey: ViewAccountKey;
 }
@@ -179,64 +199,73 @@ export interface ServiceAccount {
   readonly id: string;
   readonly name: string;
   readonly kind: "full" | "viewOnly";
-  /** How full-service would have made the keys: 1 from root entropy, 2 from words. */
+  /** The key derivation version, as in full-service: 1 for root entropy, 2 for a mnemonic. */
   readonly keyDerivationVersion: 1 | 2;
   readonly mainAddress: PublicAddress;
   readonly hasFog: boolean;
-  /** Whether payments have to name the subaddress that they are made from. */
+  /** Whether every payment must specify the subaddress to spend from. */
   readonly requiresSpendSubaddress: boolean;
   readonly firstBlockIndex: BlockIndex;
-  /** The next block to be read for the account. */
+  /** The index of the next block to scan for the account. */
   readonly nextBlockIndex: BlockIndex;
-  /** Of the address to be assigned next. */
+  /** The index of the next address to assign. */
   readonly nextSubaddressIndex: bigint;
-  /** Whether the ledger is being read anew for the account. */
+  /** Whether the account is rescanning the ledger. */
   readonly isResyncing: boolean;
 
   rename(name: string): Promise<void>;
   requireSpendSubaddress(isRequired: boolean): Promise<void>;
-  /** Reads the ledger anew; resolves when that has begun. */
+  /** Starts a rescan of the ledger, and resolves without waiting for it to finish. */
   resync(): Promise<void>;
   secrets(): AccountSecrets;
 
   assignAddress(comment?: string): Promise<AssignedAddress>;
   /**
-   * Finds what was and will be paid to these subaddresses too, without assigning them; from `firstBlockIndex` on, for which the
-   * ledger is read anew where it was read from a later block.
+   * Tracks past and future payments to these subaddresses without assigning them. If `firstBlockIndex` is earlier than
+   * the account's first block, the ledger is rescanned from there.
    */
   lookAt(subaddresses: Subaddresses, firstBlockIndex?: BlockIndex): Promise<void>;
   /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */
   isTracked(subaddressIndex: bigint): boolean;
-  /** Any address, assigned or not. @throws WalletServiceError `InvalidArgument` for an index that is no u64 */
+  /**
+   * Returns any address, whether or not it is assigned. @throws WalletServiceError `InvalidArgument` if the index is
+   * not a u64.
+   */
   addressAt(subaddressIndex: bigint): PublicAddress;
   /** @throws WalletServiceError `AddressNotFound` */
   assignedAddress(subaddressIndex: bigint): AssignedAddress;
-  /** By index, the change address last. */
+  /** Returns the assigned addresses in index order, with the change address last. */
   addresses(page?: Page): readonly AssignedAddress[];
 
-  /** By token id, of all tokens that the account ever had. Takes as long however many outputs there are. */
+  /**
+   * Returns the balance of every token that the account has ever held, by token id. The cost does not depend on the
+   * number of outputs.
+   */
   balances(): ReadonlyMap<bigint, TokenBalance>;
   balancesOf(subaddressIndex: bigint): ReadonlyMap<bigint, TokenBalance>;
-  /** In the order of the ledger; those that no block holds yet last. */
+  /** Returns the matching outputs in ledger order. Outputs that are not in a block yet come last. */
   txos(filter?: TxoFilter): readonly Txo[];
 
-  /** Builds a transaction and stores it: its log is `signed`, or `built` where the spend key is elsewhere. Nothing of it leaves. */
+  /**
+   * Builds and stores a transaction without submitting it. Its log is `signed`, or `built` if the spend key is
+   * elsewhere.
+   */
   build(order: ServiceOrder): Promise<BuiltTransaction>;
-  /** Takes what a signer made of a transaction that was built here. @throws SdkError `ForeignAnswer` */
+  /** Accepts the signed form of a transaction that this service built. @throws SdkError `ForeignAnswer` */
   acceptSigned(logId: string, tx: Tx): Promise<TransactionLog>;
   /**
-   * Sends a transaction that was built; resolves when a node has accepted it. As often as one likes, it is made once.
+   * Submits a built transaction, and resolves when a node has accepted it. Repeating the call never pays twice.
    *
    * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`
    */
   submit(logId: string, options?: SubmitOptions): Promise<TransactionLog>;
-  /** Builds and sends; with an idempotency key it is paid once, however often and wherever it is called. */
+  /** Builds and submits a payment. An idempotency key pays at most once, even across retries and service instances. */
   pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog>;
 
   /**
-   * Takes the money of a gift code, less the fee; old transfer codes too. As often as one likes, it is taken once.
+   * Claims a gift code or a legacy transfer code, minus the fee. The call is safe to repeat.
    *
-   * @throws SdkError `InvalidGift`, `GiftUnavailable`, and as `pay`
+   * @throws SdkError `InvalidGift`, `GiftUnavailable`, and the errors of `pay`.
    */
   claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog>;
   /** Stores a transaction that was built outside the engine, and returns its log, which `submit` takes. */
@@ -248,9 +277,9 @@ export interface ServiceAccount {
   /** Returns whether the owner of an address wrote the sender memo of a received output. @throws WalletServiceError `ViewOnly` */
   isSenderOf(txo: Txo, address: PublicAddress): boolean;
 
-  /** Outputs whose key images are with whoever has the spend key; none for a full account. */
+  /** Returns the outputs that need key images from the holder of the spend key. A full account has none. */
   unsyncedTxos(): readonly UnsyncedTxo[];
-  /** Takes the key images, by which outputs count as unspent or spent. @throws SdkError `ForeignAnswer` */
+  /** Imports key images, which determine whether outputs are spent. @throws SdkError `ForeignAnswer` */
   acceptKeyImages(txos: readonly SyncedTxo[]): Promise<void>;
 }
 

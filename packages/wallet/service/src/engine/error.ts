@@ -9,54 +9,60 @@ export type WalletServiceErrorCode =
   | "TxoNotFound"
   | "TransactionLogNotFound"
   | "BlockNotFound"
-  /** What was asked for makes no sense; the message says what. */
+  /** The request is invalid. The message explains why. */
   | "InvalidArgument"
-  /** The account has view keys only, and this takes its spend key. */
+  /** The operation needs the spend key, but the account is view-only. */
   | "ViewOnly"
-  /** The account pays from one subaddress at a time, and none was named. */
+  /** The account requires a spend subaddress, and none was specified. */
   | "SpendSubaddressRequired"
   /** The account is behind the network, so the result could be wrong. The call can be retried. */
   | "NotSynced"
-  /** The transaction failed for good: build another. */
+  /** The transaction has failed permanently. Build a new one. */
   | "TransactionFailed"
   /** The cursor is malformed, or resuming from it would skip or repeat events. */
   | "UnknownCursor"
-  /** Another process runs a wallet service on the same folder. */
+  /** Another wallet service process is using the same directory. */
   | "InUse"
-  /** The passphrase does not open the store. */
+  /** The passphrase does not decrypt the store. */
   | "WrongPassphrase"
-  /** A later version of the program wrote the store; nothing was changed. */
+  /** A newer version of the service wrote the store. Nothing was changed. */
   | "StoreTooNew"
   | "StoreDamaged"
   | "BackupDamaged"
-  /** There is a wallet where one was to be put. */
+  /** The target directory already contains a wallet. */
   | "FolderTaken"
-  /** There is no wallet where one was to be. */
+  /** The directory does not contain a wallet. */
   | "FolderEmpty"
-  /** The database of another program, which is to be taken over, is damaged. */
+  /** The database to migrate from is damaged. */
   | "SourceDamaged"
-  /** It is none that can be taken over; the message says what to do. */
+  /** The database cannot be migrated. The message explains what to do. */
   | "SourceUnsupported"
-  /** The service is being closed. */
+  /** The service is shutting down. */
   | "Closed"
-  /** There is no API key, or one that is not known or was revoked. */
+  /** The API key is missing, unknown or revoked. */
   | "Unauthorized"
-  /** The API key does not allow it. */
+  /** The API key does not have permission for this operation. */
   | "Forbidden"
-  /** The API key has made too many calls; `data.retryAfterSeconds` says when it may go on. */
+  /** The API key has exceeded its rate limit. `data.retryAfterSeconds` is the time to wait. */
   | "RateLimited"
-  /** The API key may not pay to this address. */
+  /** The API key is not allowed to pay this address. */
   | "PayeeNotAllowed"
-  /** The API key has paid as much as it may today. */
+  /** The payment would exceed the API key's spending limit. */
   | "LimitExceeded"
-  /** Another API key has to approve the payment; `data.approval` names it. The same call succeeds afterwards. */
+  /**
+   * Another API key must approve the payment, after which the same call succeeds. `data.approval` identifies the
+   * approval.
+   */
   | "ApprovalNeeded"
   | "ApprovalRefused"
   | "ApprovalNotFound"
   | "ApiKeyNotFound"
   | "WebhookNotFound";
 
-/** A refusal of the wallet service itself; `data.id` is that of what was not found, or is here already. What the wallet or the network refuses comes as an SdkError. */
+/**
+ * An error from the wallet service itself. `data.id` identifies the item that was not found or already exists. Wallet
+ * and network errors are thrown as `SdkError` instead.
+ */
 export class WalletServiceError extends CodedError<WalletServiceErrorCode> {
   constructor(code: WalletServiceErrorCode, message: string, options?: CodedErrorOptions) {
     super("WalletServiceError", code, message, options);

@@ -14,35 +14,35 @@ export interface SignatureSource {
   signatures(index: BlockIndex): readonly ArchivedSignature[];
 }
 
-/** A block of the ledger, as everybody sees it. */
+/** The public contents of a block. */
 export interface LedgerBlock {
   readonly index: BlockIndex;
-  /** Undefined where the ledger is read from those who do not tell it. */
+  /** Undefined if the ledger source does not provide headers. */
   readonly header: Block | undefined;
-  /** All of the block, minting too, where the ledger is one's own. */
+  /** The complete block, including minting transactions. Available only with a local ledger. */
   readonly data: BlockData | undefined;
-  /** 32 bytes each. */
+  /** The spent key images, 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
   readonly outputs: readonly TxOut[];
-  /** Global index of the first of `outputs`. */
+  /** The global index of the first output in `outputs`. */
   readonly firstTxOutIndex: bigint;
-  /** Unix seconds, where the ledger tells. */
+  /** The signing time in Unix seconds, if the ledger has it. */
   readonly signedAt: bigint | undefined;
   readonly signatures?: readonly ArchivedSignature[];
 }
 
-/** Questions to the ledger. Over Fog, its servers learn what is asked for. */
+/** Ledger queries. Over Fog, the Fog servers see what is requested. */
 export interface LedgerReads {
   /** Set if there is no ledger, so that `block` and `blockOfTxOut` throw `BlockNotFound`. */
   readonly isOverFog?: boolean;
   /** @throws WalletServiceError `BlockNotFound` */
   block(index: BlockIndex): Promise<LedgerBlock>;
-  /** Which block holds the output with this public key (32 bytes). */
+  /** Returns the index of the block that contains the output with this 32-byte public key. */
   blockOfTxOut(publicKey: Uint8Array): Promise<BlockIndex | undefined>;
-  /** Which block spent the output with this key image (32 bytes). */
+  /** Returns the index of the block that spent this 32-byte key image. */
   spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined>;
-  /** Outputs with their proofs, in the order asked. @throws WalletServiceError `TxoNotFound` */
+  /** Returns outputs with their membership proofs, in the requested order. @throws WalletServiceError `TxoNotFound` */
   proofs(publicKeys: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]>;
-  /** Outputs to hide among, by chance, none of those excluded. @throws SdkError `NotEnoughMixins` */
+  /** Returns random outputs to use as mixins, omitting those in `excluded`. @throws SdkError `NotEnoughMixins` */
   mixins(count: number, excluded: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]>;
 }

@@ -18,21 +18,24 @@ import { changePassphrase, openKeyring } from "./store/keyring.ts";
 import { StrictRecords } from "./store/strict-records.ts";
 
 export interface EngineOptions {
-  /** Where all is kept. One engine at a time may use it; the caller closes it, after the engine. */
+  /**
+   * The store for all persistent state. Only one engine may use it at a time. The caller closes it after closing the
+   * engine.
+   */
   readonly store: Store;
-  /** Opens the store; that of an empty one is chosen by it. */
+  /** The passphrase that decrypts the store. For an empty store, this sets the passphrase. */
   readonly passphrase: string;
-  /** A ledger to be read, or a network with Fog; the caller closes it, after the engine. */
+  /** A ledger to scan, or a network with Fog. The caller closes it after closing the engine. */
   readonly network: LedgerAccess | FogAccess;
   /** Supplies block signatures and timestamps, which a ledger that is synced from archives does not store. */
   readonly watcher?: SignatureSource;
-  /** Milliseconds between looks whether there are new blocks: 200 unless given, 1,000 over Fog. */
+  /** The interval between checks for new blocks, in milliseconds. Defaults to 200, or 1,000 over Fog. */
   readonly pollInterval?: number;
-  /** Blocks that a payment may take before it expires. */
+  /** The number of blocks after which a transaction expires. */
   readonly tombstoneDistance?: bigint;
-  /** Has accounts merge small outputs unasked, within these limits by token id; they do not unless given. */
+  /** Enables automatic merging of small outputs, within these limits by token id. Disabled by default. */
   readonly merging?: MergingLimits;
-  /** Binary logarithm of what a guess at the passphrase costs, for a new store; 17 unless given. */
+  /** The base-2 logarithm of the scrypt cost for a new store. Defaults to 17. */
   readonly scryptCostLog2?: number;
   /** Returns the signer of an account that has a spend key. By default, the service signs with that key. */
   readonly signerFor?: (account: AccountKey) => TransactionSigner;
@@ -40,9 +43,9 @@ export interface EngineOptions {
 }
 
 /**
- * Opens the engine of a wallet service as it was left: payments go on, and blocks are read from now on.
+ * Opens the engine from its stored state, resumes pending payments, and starts scanning blocks.
  *
- * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`; SdkError as the store's
+ * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s.
  */
 export async function openEngine(options: EngineOptions): Promise<WalletEngine> {
   const { store, passphrase, network, tombstoneDistance, signerFor, clock = systemClock } = options;
@@ -58,7 +61,7 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
     ),
     clock,
     pollInterval: options.pollInterval ?? ("openAccount" in network ? 1_000 : 200),
-    // The wallets of all accounts have records of their own in the same store.
+    // Each account's wallet keeps its own records in the same store.
     openWallet: (account) =>
       openWallet({
         ...account,

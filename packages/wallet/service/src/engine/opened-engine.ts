@@ -47,16 +47,18 @@ import {
 import { type EngineRecords, PagedTable } from "./store/paged-table.ts";
 import { SyncMonitor } from "./sync-monitor.ts";
 
-/** Addresses that full-service assigns to a new account: the main one, and where change went long ago. */
+/**
+ * The number of addresses that full-service assigns to a new account: the main address and the legacy change address.
+ */
 const FIRST_ASSIGNED = 2n;
 
-/** Milliseconds between questions what the network asks for and how far it is. */
+/** The interval between queries of the network's fees and height, in milliseconds. */
 const STATE_INTERVAL_MS = 2_000;
 
 /** The number of blocks by which a healthy Fog can trail consensus on a busy network. */
 const USUAL_FOG_LAG = 2n;
 
-/** `migrated` accounts come from another program, which may have had the same keys twice. */
+/** `migrated` accounts come from other wallet software, whose database may contain the same keys twice. */
 type AccountOrigin = "created" | "imported" | "migrated";
 
 export interface OpenedEngineOptions {
@@ -65,19 +67,19 @@ export interface OpenedEngineOptions {
   readonly ledger: LedgerReads;
   readonly openWallet: AccountContext["openWallet"];
   readonly clock: Clock;
-  /** Milliseconds between looks whether there are new blocks. */
+  /** The interval between checks for new blocks, in milliseconds. */
   readonly pollInterval: number;
   readonly merging: MergingLimits;
   readonly changePassphrase: (current: string, next: string) => Promise<void>;
 }
 
-/** Made by `openEngine`. */
+/** The engine implementation that `openEngine` returns. */
 export class OpenedEngine implements WalletEngine {
   readonly #options: OpenedEngineOptions;
   readonly #table: PagedTable<AccountRecord>;
   readonly #logs: TransactionLogs;
   readonly #ids = new TxoIds();
-  /** By position in the table. */
+  /** The accounts by their position in the table. */
   readonly #accounts = new Map<number, ManagedAccount>();
   readonly #feed: DepositFeed;
   readonly #collector: DepositCollector;
@@ -85,7 +87,7 @@ export class OpenedEngine implements WalletEngine {
   readonly #monitor: SyncMonitor;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
   readonly #syncing = new Set<ManagedAccount>();
-  /** Accounts come and go one after another. */
+  /** Serializes the addition and removal of accounts. */
   readonly #changes = new TaskQueue();
   readonly #closing = new AbortController();
   #work: Promise<unknown> = Promise.resolve();
@@ -159,7 +161,7 @@ export class OpenedEngine implements WalletEngine {
   account(id: string): ManagedAccount {
     const account = this.accounts.find((one) => one.id === id);
     if (account !== undefined) return account;
-    throw new WalletServiceError("AccountNotFound", "there is no account of this id", { data: { id } });
+    throw new WalletServiceError("AccountNotFound", "no account has this id", { data: { id } });
   }
 
   async createAccount(options: AccountOptions = {}): Promise<ManagedAccount> {
@@ -308,7 +310,7 @@ export class OpenedEngine implements WalletEngine {
   #add(imported: ImportedKeys, options: AccountOptions, origin: AccountOrigin): Promise<ManagedAccount> {
     return this.#changes.run(async () => {
       if (this.#closing.signal.aborted) {
-        throw new WalletServiceError("Closed", "the wallet service is being closed");
+        throw new WalletServiceError("Closed", "the wallet service is shutting down");
       }
       const isNew = origin === "created";
       const record = newRecord(imported, options, isNew);
@@ -319,7 +321,7 @@ export class OpenedEngine implements WalletEngine {
       if (this.#isOverFog) requireVisibleToFog(owner);
       const position = this.#table.add(record);
       try {
-        // A new account's keys are nowhere else.
+        // Persist first, because a new account's keys exist nowhere else.
         await this.#table.flush();
         // A removed account leaves its synced state behind, and that may start at a later block.
         return await this.#open(record, position, options.nextSubaddressIndex, !isNew);
@@ -387,7 +389,7 @@ export class OpenedEngine implements WalletEngine {
     if (!this.#closing.signal.aborted) this.#emit({ type: "unreachable", error });
   }
 
-  /** Asks again and again what the network asks for. */
+  /** Polls the network state until the engine closes. */
   async #followNetwork(): Promise<void> {
     const { signal } = this.#closing;
     while (!signal.aborted) {
@@ -396,14 +398,14 @@ export class OpenedEngine implements WalletEngine {
     }
   }
 
-  /** How many blocks can be read. */
+  /** Returns the number of blocks that are available to scan. */
   async #readHeight(): Promise<bigint> {
     const { network } = this.#options;
     const known = "heights" in network ? await network.heights?.() : undefined;
     return (known ?? (await network.networkState())).blockCount + 0n;
   }
 
-  /** Has accounts read new blocks as they come. */
+  /** Syncs the accounts as new blocks arrive, until the engine closes. */
   async #followLedger(): Promise<void> {
     const { signal } = this.#closing;
     const { pollInterval, clock } = this.#options;
@@ -445,7 +447,7 @@ export class OpenedEngine implements WalletEngine {
     for (const deposit of deposits) this.#emit({ type: "deposit", deposit });
   }
 
-  /** Goes through what an account has received long ago, while newer deposits are told. */
+  /** Publishes deposits from earlier blocks in batches, so that they do not delay newer deposits. */
   async #tellLate(): Promise<void> {
     while (this.#collector.hasLate && !this.#closing.signal.aborted) {
       await this.#tellDeposits().catch((error) => this.#noteFailure(error));
@@ -453,7 +455,7 @@ export class OpenedEngine implements WalletEngine {
     }
   }
 
-  /** Tells of deposits and blocks that all accounts in step know. */
+  /** Publishes the deposits and the block count that all synced accounts have reached. */
   async #tell(): Promise<void> {
     const { accounts } = this;
     await this.#tellDeposits();
@@ -471,7 +473,7 @@ export class OpenedEngine implements WalletEngine {
 }
 
 function noTxo(id: string): WalletServiceError {
-  return new WalletServiceError("TxoNotFound", "no account has an output of this id", { data: { id } });
+  return new WalletServiceError("TxoNotFound", "no account has an output with this id", { data: { id } });
 }
 
 function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boolean): AccountRecord {

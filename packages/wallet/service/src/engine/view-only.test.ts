@@ -4,7 +4,7 @@ import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transa
 import { expect, test } from "vitest";
 import { inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
 
-test("an account whose spend key is elsewhere finds, builds and pays, once its signer has spoken", async () => {
+test("a view-only account finds funds, builds a payment, and submits it once it is signed", async () => {
   const owner = AccountKey.random();
   const network = ledgerOfStrangers();
   network.fund(owner.defaultSubaddress, [MOB, 2n * MOB]);

@@ -5,7 +5,7 @@ import type { AuditLog } from "../guard/audit-log.ts";
 import { jsonLine } from "../records/shapes.ts";
 import type { FeedSource } from "./feed-source.ts";
 
-/** What payments needed another key's approval in the last days, and what became of that. */
+/** Returns the feed of recent approval requests and their status changes. */
 export function approvalSource(log: AuditLog): FeedSource {
   const changesAfter = (cursor: string | undefined) => log.approvalChanges(positionOf(cursor));
   return {
@@ -32,5 +32,8 @@ export function approvalSource(log: AuditLog): FeedSource {
 function positionOf(cursor: string | undefined): number {
   if (cursor === undefined) return -1;
   if (/^[0-9]{1,15}$/.test(cursor)) return Number(cursor);
-  throw new WalletServiceError("UnknownCursor", "this is no cursor of the feed of approvals");
+  throw new WalletServiceError(
+    "UnknownCursor",
+    "invalid approval cursor: pass the `cursor` of an approval event unchanged, or omit it to start at the first event",
+  );
 }

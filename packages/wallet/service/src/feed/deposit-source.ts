@@ -2,7 +2,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Deposit, UncertaintyReason, WalletEngine } from "../engine/engine.ts";
 import type { FeedSource } from "./feed-source.ts";
 
-/** Deposits of which one message to full-service's webhook tells. */
+/** The maximum number of deposits that one message to full-service's webhook covers. */
 const MAX_AT_ONCE = 1000;
 
 const REASONS: Readonly<Record<UncertaintyReason, string>> = {
@@ -10,7 +10,7 @@ const REASONS: Readonly<Record<UncertaintyReason, string>> = {
   ambiguous: "ambiguous",
 };
 
-/** The deposits of an engine. */
+/** Returns the feed of an engine's deposits. */
 export function depositSource(engine: WalletEngine): FeedSource {
   return {
     name: "deposit",
@@ -25,7 +25,9 @@ export function depositSource(engine: WalletEngine): FeedSource {
   };
 }
 
-/** What full-service's webhook tells: accounts that have received something, all at once, and not what. */
+/**
+ * Returns the feed for full-service's webhook. Each event lists the accounts that received funds, without any details.
+ */
 export function accountSource(engine: WalletEngine): FeedSource {
   return {
     ...depositSource(engine),
@@ -48,7 +50,7 @@ export function uncertainDepositsPage(engine: WalletEngine, after: string | unde
   return { deposits, cursor: deposits.at(-1)?.cursor ?? after ?? null };
 }
 
-/** As full-service writes such things: integers of 64 bits are texts. */
+/** Returns the JSON form of a deposit. As in full-service, 64-bit integers are strings. */
 function depositModel(deposit: Deposit) {
   const { cursor, accountId, txoId, subaddressIndex, comment, amount, blockIndex, receivedAt } = deposit;
   return {

@@ -2,10 +2,10 @@ import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { type Follower, follow } from "./feed-source.ts";
 
-/** Between signs of life, by which both sides and all proxies learn that the connection stands. */
+/** The interval between heartbeats, which show both peers and any proxies that the connection is alive. */
 export const HEARTBEAT_MS = 15_000;
 
-/** Answers with server-sent events, until either side ends it. */
+/** Streams server-sent events until either side closes the connection. */
 export async function sendEvents(response: ServerResponse, follower: Follower): Promise<void> {
   const { source, after, isAllowed } = follower;
   // The client may have disconnected while it was being authorized.
@@ -24,7 +24,7 @@ export async function sendEvents(response: ServerResponse, follower: Follower): 
     for await (const { cursor, json } of follow(source, after, signal)) {
       if (!isAllowed()) break;
       const isTaken = response.write(`id: ${cursor}\nevent: ${source.name}\ndata: ${json}\n\n`);
-      // No more is held in memory than a slow client takes.
+      // Apply backpressure, so that a slow client does not cause unbounded buffering.
       if (!isTaken) await once(response, "drain", { signal });
     }
   } catch (error) {

@@ -1,39 +1,44 @@
-/** One event of a feed, in the form in which all who follow it get it. */
+/** One event of a feed, in the form that every transport delivers. */
 export interface FeedItem {
-  /** By it receivers tell a repetition, also after the service's store was restored and its cursors begin anew. */
+  /** The id by which receivers detect duplicates. It stays the same after a restore, even if the cursors change. */
   readonly id: string;
-  /** Whoever gives it back gets what follows. */
+  /** The cursor that resumes the feed after this event. */
   readonly cursor: string;
-  /** JSON in one line; it names the cursor too. */
+  /** The event as one line of JSON, including its cursor. */
   readonly json: string;
 }
 
-/** Events in an order that never changes, each with a cursor. */
+/** A sequence of events in a fixed order, each with a cursor. */
 export interface FeedSource {
-  /** What one event is: `deposit`. */
+  /** The name of the event type, such as `deposit`. */
   readonly name: string;
-  /** What follows a cursor, or the first ones. @throws WalletServiceError `UnknownCursor` */
+  /**
+   * Returns the events after a cursor, or the first events if there is no cursor. @throws WalletServiceError
+   * `UnknownCursor`
+   */
   read(after: string | undefined, limit: number): readonly FeedItem[];
-  /** The cursor after which only new events follow; undefined while there is none. */
+  /** Returns the cursor after which only new events follow, or undefined if the feed is empty. */
   last(): string | undefined;
-  /** Resolves when there is something after the cursor. @throws what aborted the signal; as `read` */
+  /** Resolves when there is an event after the cursor. @throws The signal's reason, and the errors of `read`. */
   next(after: string | undefined, signal: AbortSignal): Promise<void>;
 }
 
-/** Somebody whose connection lasts. */
+/** A client with a streaming connection. */
 export interface Follower {
   readonly source: FeedSource;
-  /** What it has seen already. */
+  /** The cursor of the last event that the client has received. */
   readonly after: string | undefined;
-  /** Ends it. */
+  /** The signal that ends the stream. */
   readonly signal: AbortSignal;
-  /** Whether its API key still holds. */
+  /** Returns whether the client's API key is still valid. */
   readonly isAllowed: () => boolean;
 }
 
 const PAGE = 100;
 
-/** All that follows a cursor, and all that comes, until the signal ends it. @throws as `FeedSource.next` */
+/**
+ * Yields all past and future events after a cursor, until the signal aborts. @throws The errors of `FeedSource.next`.
+ */
 export async function* follow(
   source: FeedSource,
   after: string | undefined,

@@ -31,7 +31,7 @@ afterEach(async () => {
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => `c${from + i}`);
 const depositsOf = (from: number, to: number) => range(from, to).map((_, i) => depositOf(from + i));
 
-test("pages follow each other by their cursor, amounts keep every digit", async () => {
+test("pages are chained by their cursors, and amounts keep full precision", async () => {
   scripted.deposit(...depositsOf(0, 4), depositOf(4, 2n ** 64n - 1n));
   const page = async (query: string) =>
     (await fetch(`${server.url}/deposits?${query}`, { headers: KEY })).json() as Promise<{
@@ -53,7 +53,7 @@ test("pages follow each other by their cursor, amounts keep every digit", async 
   expect(await page("after=c4")).toEqual({ deposits: [], cursor: "c4" });
 });
 
-test("whoever has no key, or a cursor of elsewhere, is told so", async () => {
+test("rejects a request with no API key or with another feed's cursor", async () => {
   const status = async (path: string, headers: Record<string, string>) =>
     (await fetch(`${server.url}${path}`, { headers })).status;
   expect(await status("/deposits", {})).toBe(401);
@@ -64,7 +64,7 @@ test("whoever has no key, or a cursor of elsewhere, is told so", async () => {
   expect(response.statusCode).toBe(401);
 });
 
-test("web pages that hide where they are from, or whose name leads here, learn nothing", async () => {
+test("rejects web pages with an opaque origin or a rebound host name", async () => {
   const hidden = new WebSocket(`${server.url}/deposits`, { headers: { ...KEY, origin: "null" } });
   await expect(once(hidden, "open")).rejects.toThrow("403");
   const statusFor = (host: string) =>
@@ -79,7 +79,7 @@ test("web pages that hide where they are from, or whose name leads here, learn n
   }
 });
 
-/** Reads server-sent events until there are so many; ends the connection then. */
+/** Reads the given number of server-sent events, then closes the connection. */
 async function readEvents(count: number, query: string, headers: Record<string, string>): Promise<string[]> {
   const stop = new AbortController();
   const response = await fetch(`${server.url}/deposits${query}`, {
@@ -97,7 +97,7 @@ async function readEvents(count: number, query: string, headers: Record<string, 
   return idsOf();
 }
 
-test("server-sent events go on where the last connection ended, with deposits that come meanwhile", async () => {
+test("server-sent events resume after the last connection, including deposits that arrived in between", async () => {
   scripted.deposit(...depositsOf(0, 150));
   expect((await readEvents(150, "", {})).slice(0, 150)).toEqual(range(0, 150));
   const later = readEvents(52, "?after=c10", { "last-event-id": "c149" });
@@ -106,7 +106,7 @@ test("server-sent events go on where the last connection ended, with deposits th
   expect(await later).toEqual(range(150, 202));
 });
 
-test("a WebSocket tells each deposit once, and ends with the service", async () => {
+test("a WebSocket delivers each deposit once, and closes when the service stops", async () => {
   scripted.deposit(...depositsOf(0, 3));
   const socket = new WebSocket(`${server.url}/deposits?after=c0`, { headers: KEY });
   const seen: string[] = [];

@@ -2,18 +2,18 @@ import type { WebSocket } from "ws";
 import { HEARTBEAT_MS } from "./event-stream.ts";
 import { type Follower, follow } from "./feed-source.ts";
 
-/** Codes with which a WebSocket is closed (RFC 6455 section 7.4.1). */
+/** The WebSocket close codes (RFC 6455 section 7.4.1). */
 const GOING_AWAY = 1001;
 const POLICY_VIOLATION = 1008;
 const INTERNAL_ERROR = 1011;
 
-/** Sends each event as a message, until either side ends it. Never rejects. */
+/** Sends each event as a WebSocket message until either side closes the connection. Never rejects. */
 export async function sendMessages(client: WebSocket, follower: Follower): Promise<void> {
   const { source, after, isAllowed } = follower;
   const closed = new AbortController();
   let isAlive = true;
   client.on("close", () => closed.abort());
-  // It closes by itself then.
+  // The socket closes automatically after an error.
   client.on("error", () => {});
   client.on("pong", () => {
     isAlive = true;
@@ -29,7 +29,7 @@ export async function sendMessages(client: WebSocket, follower: Follower): Promi
   try {
     for await (const { json } of follow(source, after, signal)) {
       if (!isAllowed()) return refuse();
-      // One after the other: no more is held in memory than a slow client takes.
+      // Send one message at a time, so that a slow client does not cause unbounded buffering.
       await new Promise<void>((resolve, reject) => {
         client.send(json, (error) => (error instanceof Error ? reject(error) : resolve()));
       });

@@ -4,24 +4,34 @@ import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds, oneOf, shortText, valuesByToken } from "../records/shapes.ts";
 
 /**
- * What a caller has to be allowed: to look (`read`); to prepare a payment (`build`); to pay (`submit`); to handle the keys of accounts
- * (`export`); to approve what other API keys want to pay (`approve`); to handle API keys, webhooks and the audit log (`manage`).
+ * A permission of an API key: query (`read`), prepare payments (`build`), pay (`submit`), handle account keys
+ * (`export`), approve the payments of other API keys (`approve`), or manage API keys, webhooks and the audit log
+ * (`manage`).
  */
 export type Scope = (typeof SCOPES)[number];
 export const SCOPES = ["read", "build", "submit", "export", "approve", "manage"] as const;
 
-/** What an API key may do, as an operator sets it. */
+/** The permissions and limits that an operator sets for an API key. */
 export interface ApiKeySettings {
-  /** For people: who has the key. */
+  /** A human-readable label, such as the name of the key's holder. */
   readonly name: string;
   readonly scopes: readonly Scope[];
-  /** Calls in a minute; as many as one likes unless given. */
+  /** The maximum number of calls per minute. Unlimited by default. */
   readonly callsPerMinute: number | undefined;
-  /** Most that is paid in a day (UTC), by token id: nothing of tokens that are not named. No limits unless given. */
+  /**
+   * The most that the key may spend per UTC day, by token id. Tokens that are not listed cannot be spent. Unlimited by
+   * default.
+   */
   readonly dailyLimits: ReadonlyMap<bigint, bigint> | undefined;
-  /** Payments of more need another key's approval, by token id: all in tokens that are not named. None do unless given. */
+  /**
+   * The amount above which a payment needs another key's approval, by token id. Every payment in an unlisted token
+   * needs approval. By default, no payment does.
+   */
   readonly approvalAbove: ReadonlyMap<bigint, bigint> | undefined;
-  /** Whom the key may pay, beside the paying account itself, as printable codes; everybody unless given. */
+  /**
+   * The printable addresses that the key may pay, in addition to the paying account's own. By default, it may pay any
+   * address.
+   */
   readonly allowedAddresses: readonly string[] | undefined;
   /** The highest fee of a transaction, by token id. For a key with any payout rule, the default is ten times the network's minimum. */
   readonly maxFees?: ReadonlyMap<bigint, bigint> | undefined;
@@ -35,7 +45,7 @@ export interface ApiKey extends ApiKeySettings {
 }
 
 export interface StoredApiKey extends ApiKey {
-  /** SHA-256 of the key, 32 bytes. */
+  /** The 32-byte SHA-256 hash of the key. */
   readonly hash: Uint8Array;
 }
 
@@ -62,7 +72,7 @@ export const storedApiKey: Shape<StoredApiKey> = struct<StoredApiKey>({
   hash: ["hash", hexBytes(32)],
 });
 
-/** Whether there are payments that the key may not make by itself. */
+/** Returns whether any rule restricts the key's payments. */
 export function hasPayoutRules({
   dailyLimits,
   approvalAbove,
@@ -83,23 +93,23 @@ export function requireUnrestricted(key: ApiKey, action: string): void {
   throw new WalletServiceError("Forbidden", `API key ${key.id} has payout limits, so it may not ${action}`);
 }
 
-/** A new key as its holder sends it: `mc_ID_SECRET`. By the id it is found, and what follows has 32 bytes of chance. */
+/** Generates a key of the form `mc_ID_SECRET`. The id is used for lookup, and the rest encodes 32 random bytes. */
 export function newSecret(): { readonly id: string; readonly secret: string } {
   const id = randomBytes(6).toString("hex");
   return { id, secret: `mc_${id}_${randomBytes(32).toString("base64url")}` };
 }
 
-/** The id that a sent key names; undefined where it has another form. */
+/** Returns the id in a presented key, or undefined if the key has a different format. */
 export function idOfSecret(secret: string): string | undefined {
   return /^mc_([0-9a-f]{12})_/.exec(secret)?.[1];
 }
 
-/** Keys are random, so that a plain hash keeps them. */
+/** Hashes a key for storage. Keys are random, so no salt or slow hash is needed. */
 export function hashOfSecret(secret: string): Uint8Array {
   return hashOnce("sha256", secret, "buffer");
 }
 
-/** In a time that tells nothing of the key. */
+/** Compares a key with a stored hash in constant time. */
 export function isSecretOf(secret: string, hash: Uint8Array): boolean {
   return timingSafeEqual(hashOfSecret(secret), hash);
 }

@@ -16,11 +16,13 @@ import {
 
 export interface NewApiKey {
   readonly key: ApiKey;
-  /** What the holder sends as `X-API-KEY`; told this once. */
+  /** The value to send in `X-API-KEY`. It cannot be retrieved later. */
   readonly secret: string;
 }
 
-/** Whoever has the one key that the service was started with, or whoever comes while there are no keys: may do everything. */
+/**
+ * Returns an identity with all permissions. It is used for the startup key, and for every caller while no keys exist.
+ */
 const operator = (id: string): ApiKey => ({
   ...{ id, name: id, scopes: SCOPES, createdAt: 0, revokedAt: undefined },
   ...{
@@ -33,7 +35,7 @@ const operator = (id: string): ApiKey => ({
 const OPERATOR = operator("operator");
 const ANYBODY = operator("anybody");
 
-/** The API keys of a service, of which hashes are stored. */
+/** The API keys of a service. Only their hashes are stored. */
 export class ApiKeys {
   readonly #stored: StoredValue<readonly StoredApiKey[]>;
   readonly #clock: Clock;
@@ -46,14 +48,14 @@ export class ApiKeys {
     this.#operatorHash = operatorKey === undefined ? undefined : hashOfSecret(operatorKey);
   }
 
-  /** @param operatorKey the one key that may do everything, as full-service has it */
+  /** @param operatorKey The startup key, which has all permissions, as in full-service. */
   static async open(records: EngineRecords, clock: Clock, operatorKey?: string): Promise<ApiKeys> {
     const keys = new ApiKeys(records, clock, operatorKey);
     keys.#keys = (await keys.#stored.get()) ?? [];
     return keys;
   }
 
-  /** All that were ever made, for the audit log's sake; the revoked ones say so. */
+  /** All keys that were ever created. Revoked keys are kept because the audit log refers to them. */
   get all(): readonly ApiKey[] {
     return this.#keys;
   }
@@ -62,20 +64,17 @@ export class ApiKeys {
   identify(secret: string | undefined): ApiKey {
     const isOpen = this.#operatorHash === undefined && this.#keys.length === 0;
     if (isOpen) return ANYBODY;
-    if (secret === undefined) throw new WalletServiceError("Unauthorized", "the header X-API-KEY is missing");
+    if (secret === undefined) throw new WalletServiceError("Unauthorized", "the X-API-KEY header is missing");
     if (this.#operatorHash !== undefined && isSecretOf(secret, this.#operatorHash)) return OPERATOR;
     const id = idOfSecret(secret);
     const key = this.#keys.find((one) => one.id === id);
     if (key === undefined || !isSecretOf(secret, key.hash) || key.revokedAt !== undefined) {
-      throw new WalletServiceError(
-        "Unauthorized",
-        "X-API-KEY has a key that is not known here, or was revoked",
-      );
+      throw new WalletServiceError("Unauthorized", "the key in X-API-KEY is unknown or has been revoked");
     }
     return key;
   }
 
-  /** @throws WalletServiceError `InvalidArgument` where nobody could manage the service afterwards */
+  /** Creates a key. @throws WalletServiceError `InvalidArgument` if no key could manage the service afterwards. */
   async create(settings: ApiKeySettings): Promise<NewApiKey> {
     const { id, secret } = newSecret();
     const key = { ...settings, id, createdAt: this.#clock.now(), revokedAt: undefined };
@@ -83,12 +82,12 @@ export class ApiKeys {
     return { key, secret };
   }
 
-  /** Gives a key other settings. @throws WalletServiceError `ApiKeyNotFound`, `InvalidArgument` as `create` */
+  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `create`. */
   async change(id: string, settings: ApiKeySettings): Promise<ApiKey> {
     return this.#replace(id, (key) => ({ ...key, maxFees: undefined, ...settings }));
   }
 
-  /** @throws WalletServiceError `ApiKeyNotFound`, `InvalidArgument` as `create` */
+  /** Revokes a key. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `create`. */
   async revoke(id: string): Promise<ApiKey> {
     return this.#replace(id, (key) => ({ ...key, revokedAt: key.revokedAt ?? this.#clock.now() }));
   }
@@ -109,7 +108,7 @@ export class ApiKeys {
       if (this.#operatorHash !== undefined || isManaged || next.length === 0) return next;
       throw new WalletServiceError(
         "InvalidArgument",
-        "no API key would be left that may manage the others: make one with the scope manage first",
+        "this would leave no API key that can manage the others: create a key with the manage scope first",
       );
     });
   }

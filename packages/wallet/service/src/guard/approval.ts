@@ -4,21 +4,21 @@ import { type Payout, payout } from "./payout.ts";
 
 const STATUSES = ["pending", "approved", "refused", "used", "expired"] as const;
 
-/** Another API key's word on a payment that is too large for one key alone. */
+/** A request for a second API key to approve a payment that exceeds the paying key's threshold. */
 export interface Approval {
   readonly id: number;
-  /** Id of the API key that wants to pay. */
+  /** The id of the API key that requested the payment. */
   readonly by: string;
   readonly payout: Payout;
   /** Milliseconds since the Unix epoch. */
   readonly askedAt: number;
   readonly expiresAt: number;
   readonly status: (typeof STATUSES)[number];
-  /** Id of the API key that approved or refused. */
+  /** The id of the API key that approved or rejected the request. */
   readonly decidedBy: string | undefined;
 }
 
-/** A position in the audit log: an approval has that of the entry by which it was asked for. */
+/** A position in the audit log. An approval's id is the position of the entry that requested it. */
 export const position: Shape<number> = mapped(u64, Number, BigInt);
 
 export const approval: Shape<Approval> = struct<Approval>({

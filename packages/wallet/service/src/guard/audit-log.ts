@@ -7,14 +7,16 @@ import { type GuardEntry, guardEntry } from "./guard-entry.ts";
 import type { Payout } from "./payout.ts";
 import { MEMORY_MS, PayoutBook } from "./payout-book.ts";
 
-/** An approval as it was after it changed. */
+/** The state of an approval after a change. */
 export interface ApprovalChange {
-  /** In the audit log. */
+  /** The position of the change in the audit log. */
   readonly position: number;
   readonly approval: Approval;
 }
 
-/** Who did what, for ever; and what follows from the last days for payouts of today. */
+/**
+ * The permanent record of who did what. It also derives today's payout totals and approvals from its recent entries.
+ */
 export class AuditLog {
   readonly payouts = new PayoutBook();
   readonly #journal: Journal<GuardEntry>;
@@ -27,7 +29,7 @@ export class AuditLog {
     this.#clock = clock;
   }
 
-  /** @param clock milliseconds since the Unix epoch */
+  /** @param clock The clock, in milliseconds since the Unix epoch. */
   static async open(records: EngineRecords, clock: Clock): Promise<AuditLog> {
     const journal = await Journal.open(records, "audit-log", guardEntry);
     const log = new AuditLog(journal, clock);
@@ -36,7 +38,7 @@ export class AuditLog {
     return log;
   }
 
-  /** Gives the entry's position when it is durable. */
+  /** Appends an entry, and returns its position once it is durable. */
   async add(entry: Omit<GuardEntry, "at">): Promise<number> {
     const value = { ...entry, at: this.#clock.now() };
     const position = await this.#journal.append(value);
@@ -53,12 +55,12 @@ export class AuditLog {
     this.#events.emit("approval");
   }
 
-  /** How many entries there are. */
+  /** The number of entries. */
   get length(): number {
     return this.#journal.length;
   }
 
-  /** Entries from a position on, 0 being the first. */
+  /** Returns up to `limit` entries, starting at a zero-based position. */
   read(from: number, limit: number): Promise<readonly JournalEntry<GuardEntry>[]> {
     return this.#journal.read(from, limit);
   }
@@ -67,7 +69,7 @@ export class AuditLog {
     return this.payouts.spentToday(by, tokenId, this.#clock.now(), except);
   }
 
-  /** Those of the last days, in the order in which they were asked for. */
+  /** The recent approvals, in the order in which they were requested. */
   get approvals(): readonly Approval[] {
     return this.payouts.approvals(this.#clock.now());
   }
@@ -80,12 +82,12 @@ export class AuditLog {
     return this.payouts.approvalFor(by, payout, this.#clock.now());
   }
 
-  /** What became of approvals in the last days, after a position of the log. */
+  /** Returns the recent approval changes after a position in the log. */
   approvalChanges(after: number): readonly ApprovalChange[] {
     return this.#changes.filter(({ position }) => position > after);
   }
 
-  /** Resolves at the next change. @throws an AbortError with the signal */
+  /** Resolves at the next approval change. @throws AbortError if the signal aborts. */
   async nextApprovalChange(signal?: AbortSignal): Promise<void> {
     await once(this.#events, "approval", signal === undefined ? {} : { signal });
   }

@@ -5,12 +5,14 @@ import type { ApiKey } from "./api-key.ts";
 const MINUTE_MS = 60_000;
 
 interface Allowance {
-  /** Calls that may be made at once. */
+  /** The number of calls that can be made immediately. */
   readonly calls: number;
   readonly at: number;
 }
 
-/** Calls of each API key: a minute's worth at once, and then as they come back with time. */
+/**
+ * A token bucket rate limiter for each API key. A bucket holds one minute's worth of calls, and refills continuously.
+ */
 export class CallRates {
   readonly #clock: Clock;
   readonly #allowances = new Map<string, Allowance>();
@@ -31,7 +33,7 @@ export class CallRates {
     const retryAfterSeconds = Math.ceil(((1 - left) * 60) / Math.max(callsPerMinute, 1));
     throw new WalletServiceError(
       "RateLimited",
-      `API key ${id} may make ${callsPerMinute} calls a minute: try again in ${retryAfterSeconds} s`,
+      `API key ${id} is limited to ${callsPerMinute} calls per minute: retry in ${retryAfterSeconds} s`,
       { data: { retryAfterSeconds }, retryable: true },
     );
   }

@@ -1,5 +1,5 @@
 /**
- * The engine as one API key may use it. Every member is listed here, so the compiler requires a decision about each new one,
+ * Returns a view of the engine that is restricted to one API key. Every member is listed here, so the compiler requires a decision about each new one,
  * and everything that moves money goes through the payment service.
  */
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";

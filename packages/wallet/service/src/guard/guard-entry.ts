@@ -4,11 +4,11 @@ import { position } from "./approval.ts";
 import { type Payout, payout } from "./payout.ts";
 
 const ACTIONS = [
-  /** A method that does more than look was called. */
+  /** A method that needs more than the `read` scope was called. */
   "called",
-  /** A payment was let through, and counts towards the key's limits. */
+  /** A payment was allowed, and counts towards the key's limits. */
   "payout_allowed",
-  /** It did not come about and never will, and counts no longer. */
+  /** A payment was not made and never will be, so it no longer counts. */
   "payout_void",
   "payout_refused",
   /** The ledger shows spending that the store has no record of. It counts towards the limits of every key. */
@@ -24,21 +24,21 @@ const ACTIONS = [
   "webhook_resumed",
 ] as const;
 
-/** What somebody did or was refused, as the audit log has it. There is no secret in it. */
+/** An audit log entry for an action or a rejection. It contains no secrets. */
 export interface GuardEntry {
   /** Milliseconds since the Unix epoch. */
   readonly at: number;
-  /** Id of the API key; `operator` for the one that the service was started with, `anybody` where there is none. */
+  /** The id of the API key. It is `operator` for the startup key, and `anybody` if the service has no keys. */
   readonly by: string;
   readonly action: (typeof ACTIONS)[number];
-  /** The API's method that was called. */
+  /** The API method that was called. */
   readonly method?: string | undefined;
-  /** Code of the error that refused it. */
+  /** The code of the error with which the action was rejected. */
   readonly refusal?: string | undefined;
   readonly payout?: Payout | undefined;
-  /** The approval that is asked for has the position of its own entry. */
+  /** The id of the approval, which is the position of the entry that requested it. */
   readonly approval?: number | undefined;
-  /** What was managed: id of an API key or a webhook. */
+  /** The id of the API key or webhook that was changed. */
   readonly subject?: string | undefined;
 }
 

@@ -26,7 +26,7 @@ const open = async () => {
 };
 
 beforeEach(async () => {
-  // Noon, so that an hour later it is the same day.
+  // Start at noon, so that an hour later is still the same day.
   clock.time = Date.UTC(2026, 0, 5, 12);
   store = memoryStore();
   scripted = new ScriptedEngine(store);
@@ -60,7 +60,7 @@ describe("API keys", () => {
   const call = (apiKey: string | undefined, scope: Scope) =>
     guard.admit({ caller: { apiKey }, method: "m", scope });
 
-  test("do what their scopes allow, until they are revoked", async () => {
+  test("can do what their scopes allow until they are revoked", async () => {
     const secret = await keyWith({ scopes: ["read"] });
     await expect(call(secret, "read")).resolves.toBeDefined();
     await expect(call(secret, "submit")).rejects.toMatchObject({ code: "Forbidden" });
@@ -73,7 +73,7 @@ describe("API keys", () => {
     await expect(call(secret, "read")).rejects.toMatchObject({ code: "Unauthorized" });
   });
 
-  test("are not needed until there is one, and then one that manages the others stays", async () => {
+  test("are optional until one exists, after which one with the manage scope must remain", async () => {
     const lone = await Guard.open({ engine: new ScriptedEngine().engine, clock });
     const anybody = await lone.identify({ caller: { apiKey: undefined }, method: "m", scope: "manage" });
     await expect(lone.createKey(anybody, settings({}))).rejects.toMatchObject({ code: "InvalidArgument" });
@@ -83,7 +83,7 @@ describe("API keys", () => {
     await expect(lone.revokeKey(key, key.id)).rejects.toMatchObject({ code: "InvalidArgument" });
   });
 
-  test("make as many calls a minute as they may", async () => {
+  test("are rate limited per minute", async () => {
     const secret = await keyWith({ callsPerMinute: 2 });
     await call(secret, "read");
     await call(secret, "read");
@@ -97,7 +97,7 @@ describe("API keys", () => {
 });
 
 describe("payouts", () => {
-  test("stay within the day's limit, also after a restart and at the same moment", async () => {
+  test("stay within the daily limit, even concurrently or across a restart", async () => {
     const secret = await keyWith({ dailyLimits: new Map([[0n, 10n * MOB]]) });
     const account = await accountFor(secret);
     const outcomes = await Promise.allSettled([account.pay(order(6n * MOB)), account.pay(order(6n * MOB))]);
@@ -113,7 +113,7 @@ describe("payouts", () => {
     await expect(later.pay(order(10n * MOB))).resolves.toBeDefined();
   });
 
-  test("count once for an idempotency key, whether built, sent or repeated days later", async () => {
+  test("count once per idempotency key, whether built, submitted or repeated days later", async () => {
     const secret = await keyWith({ dailyLimits: new Map([[0n, 10n * MOB]]) });
     const account = await accountFor(secret);
     const { log } = await account.build(order(10n * MOB, "order 1"));
@@ -125,7 +125,7 @@ describe("payouts", () => {
     expect(scripted.logs).toHaveLength(2);
   });
 
-  test("do not count when nothing was built, or when they failed for good", async () => {
+  test("do not count if nothing was built or if they failed permanently", async () => {
     const secret = await keyWith({ dailyLimits: new Map([[0n, 10n * MOB]]) });
     const account = await accountFor(secret);
     scripted.failure = new Error("no node answers");
@@ -136,13 +136,13 @@ describe("payouts", () => {
     await expect(account.pay(order(10n * MOB, "order 3"))).resolves.toBeDefined();
   });
 
-  test("that another key has built count for the key that sends them", async () => {
+  test("that another key built count against the key that submits them", async () => {
     const { log } = await (await accountFor(OPERATOR_KEY)).build(order(11n * MOB));
     const account = await accountFor(await keyWith({ dailyLimits: new Map([[0n, 10n * MOB]]) }));
     await expect(account.submit(log.id)).rejects.toMatchObject({ code: "LimitExceeded" });
   });
 
-  test("go to allowed addresses, and no spend key leaves that could pay others", async () => {
+  test("go only to allowed addresses, and the spend key cannot be exported to bypass that", async () => {
     const account = await accountFor(await keyWith({ allowedAddresses: [printableAddress(alice)] }));
     await expect(account.pay(order(1n, undefined, bob))).rejects.toMatchObject({ code: "PayeeNotAllowed" });
     await expect(account.pay(order(1n))).resolves.toBeDefined();
@@ -157,7 +157,7 @@ describe("large payouts", () => {
     return guard.identify({ caller: { apiKey: secret }, method: "approvals", scope: "approve" });
   };
 
-  test("wait for another key's approval, which holds for one payment", async () => {
+  test("wait for another key's approval, which is valid for one payment", async () => {
     const secret = await keyWith({ approvalAbove });
     const account = await accountFor(secret);
     await expect(account.pay(order(MOB))).resolves.toBeDefined();
@@ -177,7 +177,7 @@ describe("large payouts", () => {
     expect(twice.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
   });
 
-  test("that were approved and could not be built can be tried again", async () => {
+  test("can be retried if they were approved but could not be built", async () => {
     const account = await accountFor(await keyWith({ approvalAbove }));
     await expect(account.pay(order(2n * MOB, "big"))).rejects.toMatchObject({ code: "ApprovalNeeded" });
     await guard.decide(await approver(), guard.log.approvals[0]!.id, true);
@@ -186,7 +186,7 @@ describe("large payouts", () => {
     await expect(account.pay(order(2n * MOB, "big"))).resolves.toBeDefined();
   });
 
-  test("are refused by another key, or not approved in time", async () => {
+  test("fail if another key rejects them or the approval expires", async () => {
     const account = await accountFor(await keyWith({ approvalAbove }));
     await expect(account.pay(order(2n * MOB, "a"))).rejects.toMatchObject({ code: "ApprovalNeeded" });
     await guard.decide(await approver(), guard.log.approvals[0]!.id, false);
@@ -201,7 +201,7 @@ describe("large payouts", () => {
   });
 });
 
-test("the audit log tells who did what, and no key", async () => {
+test("the audit log records who did what, and contains no secret key", async () => {
   const secret = await keyWith({ allowedAddresses: [printableAddress(alice)] });
   const account = await accountFor(secret);
   await account.pay(order(1n, "order 1"));

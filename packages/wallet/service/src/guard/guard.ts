@@ -23,27 +23,30 @@ import { PayoutGuard } from "./payout-guard.ts";
 
 export interface GuardOptions {
   readonly engine: WalletEngine;
-  /** The one key of full-service, which may do everything. Without it, and without any other key, everybody may. */
+  /**
+   * The startup key, which has all permissions, as in full-service. If it is not set and no other key exists, every
+   * caller has all permissions.
+   */
   readonly apiKey?: string;
-  /** Milliseconds since the Unix epoch. */
+  /** The clock, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
 }
 
-/** Who calls, as far as a request tells. */
+/** The credentials of a request. */
 export interface Caller {
-  /** Of the header `X-API-KEY`. As secret as what it allows. */
+  /** The value of the `X-API-KEY` header. It is a secret. */
   readonly apiKey: string | undefined;
 }
 
 export interface GuardedCall {
   readonly caller: Caller;
-  /** For the audit log. */
+  /** The method name to record in the audit log. */
   readonly method: string;
   readonly scope: Scope;
 }
 
-/** Stands between all APIs of the service and its engine. */
+/** The authorization layer between the service's APIs and its engine. */
 export class Guard implements Disposable {
   readonly log: AuditLog;
   readonly #engine: WalletEngine;
@@ -52,7 +55,7 @@ export class Guard implements Disposable {
   readonly #payments: PaymentService;
   readonly #offlineSpending: OfflineSpending;
   readonly #rates: CallRates;
-  /** The engine as each key may use it, by the key as it is now. */
+  /** The restricted view of the engine for each key. Changing a key's settings creates a new view. */
   readonly #engines = new WeakMap<ApiKey, WalletEngine>();
   readonly #unwatch: () => void;
 
@@ -76,7 +79,7 @@ export class Guard implements Disposable {
       this.#payouts.voidUnmade(event.log).catch((error: unknown) => {
         logger.warn(
           { err: error },
-          "a failed payment still counts towards its key's limits until the service starts anew",
+          "could not release a failed payment; it counts towards its key's limits until the service restarts",
         );
       });
     });
@@ -103,7 +106,7 @@ export class Guard implements Disposable {
   }
 
   /**
-   * Lets a call go on, with the engine as its caller may use it.
+   * Authorizes a call, and returns a view of the engine that is restricted to what the caller's key allows.
    *
    * @throws WalletServiceError `Unauthorized`, `Forbidden`, `RateLimited`
    */
@@ -115,7 +118,10 @@ export class Guard implements Disposable {
     return known;
   }
 
-  /** As `admit`, for calls that are not about the engine and leave entries of their own in the audit log: gives the key. */
+  /**
+   * Authorizes a call like `admit`, but returns the key. Use it for calls that need no engine and write their own audit
+   * log entries.
+   */
   async identify({ caller, method, scope }: GuardedCall): Promise<ApiKey> {
     const key = this.#keys.identify(caller.apiKey);
     this.#rates.count(key);
@@ -147,7 +153,7 @@ export class Guard implements Disposable {
     if (scope !== "read") await this.log.add({ by: id, action: "called", method });
   }
 
-  /** Whether a caller may still do what it was let in for, as with a stream that lasts. */
+  /** Returns whether a caller's key still has the call's scope. Long-lived streams check this regularly. */
   isStillAllowed({ caller, scope }: GuardedCall): boolean {
     try {
       return this.#keys.identify(caller.apiKey).scopes.includes(scope);
@@ -157,26 +163,26 @@ export class Guard implements Disposable {
     }
   }
 
-  /** All API keys that were ever made. */
+  /** All API keys that were ever created, including revoked ones. */
   get keys(): readonly ApiKey[] {
     return this.#keys.all;
   }
 
-  /** @throws WalletServiceError `InvalidArgument` where no key would be left that may manage the others */
+  /** Creates an API key. @throws WalletServiceError `InvalidArgument` if no key could manage the others afterwards. */
   async createKey(by: ApiKey, settings: ApiKeySettings): Promise<NewApiKey> {
     const created = await this.#keys.create(settings);
     await this.#note(by, "key_created", created.key.id);
     return created;
   }
 
-  /** Gives a key other settings. @throws WalletServiceError `ApiKeyNotFound`, and as `createKey` */
+  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `createKey`. */
   async changeKey(by: ApiKey, id: string, settings: ApiKeySettings): Promise<ApiKey> {
     const changed = await this.#keys.change(id, settings);
     await this.#note(by, "key_changed", id);
     return changed;
   }
 
-  /** For good. @throws WalletServiceError `ApiKeyNotFound`, and as `createKey` */
+  /** Revokes a key permanently. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `createKey`. */
   async revokeKey(by: ApiKey, id: string): Promise<ApiKey> {
     const revoked = await this.#keys.revoke(id);
     await this.#note(by, "key_revoked", id);
@@ -192,7 +198,7 @@ export class Guard implements Disposable {
     return this.#payouts.decide(by, approval, isApproved);
   }
 
-  /** Lets go of the engine, which stays open. */
+  /** Stops watching the engine, which stays open. */
   [Symbol.dispose](): void {
     this.#unwatch();
     this.#offlineSpending[Symbol.dispose]();

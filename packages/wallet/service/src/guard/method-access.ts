@@ -1,6 +1,6 @@
 import type { Scope } from "./api-key.ts";
 
-/** What an API key needs in order to call a method. */
+/** The permissions that an API key needs in order to call a method. */
 export interface MethodAccess {
   readonly scope: Scope;
   /** Whether keys with payout rules are excluded, because the method reveals or destroys funds in a way that no limit can measure. */
@@ -146,7 +146,7 @@ export const METHOD_ACCESS = {
   SetRustLog: scope("manage"),
   TestLogError: scope("manage"),
 
-  // HTTP routes beside the JSON-RPC API.
+  // The HTTP routes that are served alongside the JSON-RPC API.
   "GET /approvals": scope("read"),
   "GET /approvals/pending": scope("read"),
   "GET /audit-log": scope("manage"),

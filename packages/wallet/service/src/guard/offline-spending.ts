@@ -30,15 +30,15 @@ interface Options {
 
 /**
  * Keeps daily limits valid across a restore. A backup does not record the payments that followed it, but the ledger does:
- * whatever the accounts spent today in blocks that this store did not witness, and has no log of, counts against every key.
+ * any unlogged spending from today, in blocks that were added while this store was not in use, counts against every key.
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;
-  /** The block count up to which every block was either witnessed or is in a stored gap. */
+  /** The block count up to which every block was either processed by a running service or is in a stored gap. */
   readonly #checkpoint: StoredValue<bigint>;
   readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
-  /** What each account could see of its outputs when its spending was last counted. */
+  /** A fingerprint of each account's orphaned and unverified balances when its spending was last counted. */
   readonly #counted = new WeakMap<ServiceAccount, string>();
   /** The accounts that the store had at startup. */
   readonly #restored: ReadonlySet<ServiceAccount>;

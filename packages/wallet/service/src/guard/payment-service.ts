@@ -15,7 +15,7 @@ import { type ApiKey, requireUnrestricted } from "./api-key.ts";
 import type { PayoutGuard } from "./payout-guard.ts";
 
 /**
- * The one way in which the APIs move money or reveal a transaction that could. Every method takes the caller's API key,
+ * The only path through which the APIs move funds or reveal a transaction that could move them. Every method takes the caller's API key,
  * and otherwise works like the engine's method of the same name. They throw the errors of `PayoutGuard.run` too.
  */
 export class PaymentService {

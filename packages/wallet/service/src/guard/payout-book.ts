@@ -5,31 +5,31 @@ import { isApprovedBy, type Payout, valuesOf } from "./payout.ts";
 
 const DAY_MS = 86_400_000;
 
-/** How long an approval may be given and used. */
+/** How long an approval can be granted and used after it is requested. */
 const APPROVAL_MS = DAY_MS;
 
-/** What happened earlier changes nothing any more: neither sums of today nor approvals that can be used. */
+/** How long entries are kept in memory. Older ones affect neither today's totals nor any usable approval. */
 export const MEMORY_MS = 2 * DAY_MS;
 
-/** Stands for all API keys in the sums, for spending that cannot be attributed to one. */
+/** The pseudo key id for spending that cannot be attributed to one API key. It counts against all of them. */
 export const EVERY_KEY = "*";
 
 export interface CountedPayout {
   readonly by: string;
   readonly at: number;
   readonly payout: Payout;
-  /** Id of the approval that it took. */
+  /** The id of the approval that the payout used. */
   readonly approval: number | undefined;
 }
 
-/** What the audit log of the last days says of payouts: those that count, and the approvals that were asked for. */
+/** The payouts that count towards limits, and the requested approvals, as derived from the recent audit log. */
 export class PayoutBook {
   readonly #counted = new Map<string, CountedPayout>();
-  /** Sums of `#counted` by API key, day and token. */
+  /** The totals of `#counted` by API key, day and token. */
   readonly #spent = new Map<string, bigint>();
   readonly #approvals = new Map<number, Approval>();
 
-  /** Takes the next entry of the log; gives the approval that it changes. */
+  /** Applies the next log entry. Returns the approval that it changed, if any. */
   add({ position, value }: JournalEntry<GuardEntry>): Approval | undefined {
     const { at, by, action, payout, approval } = value;
     this.#forget(at);
@@ -48,7 +48,7 @@ export class PayoutBook {
     }
     if (action === "payout_void" && payout !== undefined) {
       this.#discount(nameOf(by, payout));
-      // Another attempt can use it.
+      // Another attempt can reuse the approval.
       return this.#decide(approval, { status: "approved" });
     }
     if (action === "approval_asked" && payout !== undefined) {
@@ -94,7 +94,7 @@ export class PayoutBook {
   }
 
   #forget(now: number): void {
-    // Both are in the order of time.
+    // Both maps are in chronological order.
     for (const [name, { at }] of this.#counted) {
       if (at >= now - MEMORY_MS) break;
       this.#discount(name);
@@ -105,12 +105,15 @@ export class PayoutBook {
     }
   }
 
-  /** The payment as it counts for an API key, where it does. */
+  /** Returns the payout that currently counts against an API key for this payment, if any. */
   counted(by: string, payout: Payout): Payout | undefined {
     return this.#counted.get(nameOf(by, payout))?.payout;
   }
 
-  /** All that count, for all API keys: one key may submit what another has built. */
+  /**
+   * The counted payouts of all API keys. A payment can count for several, because one key may submit what another
+   * built.
+   */
   get allCounted(): readonly CountedPayout[] {
     return [...this.#counted.values()].filter(({ by }) => by !== EVERY_KEY);
   }
@@ -123,7 +126,7 @@ export class PayoutBook {
     return sum(by, now) + sum(EVERY_KEY, now) - ((isToday && valuesOf(own.payout).get(tokenId)) || 0n);
   }
 
-  /** In the order in which they were asked for. */
+  /** Returns the approvals in the order in which they were requested. */
   approvals(now: number): readonly Approval[] {
     return Array.from(this.#approvals.values(), (approval) => withExpiry(approval, now));
   }

@@ -25,15 +25,16 @@ import {
 type Fees = ReadonlyMap<bigint, bigint>;
 
 /**
- * Holds each API key to what it may pay, before a transaction is signed or sent. Decisions are made one after the other, and each is in the
- * audit log before it is acted upon: they stand after a restart, and of two payments at the same moment the second knows the first.
+ * Enforces each API key's payout rules before a transaction is signed or sent. Decisions are serialized, and each is
+ * written to the audit log before it takes effect. They therefore survive a restart, and concurrent payments cannot
+ * together exceed a limit.
  */
 export class PayoutGuard {
   readonly #engine: WalletEngine;
   readonly #log: AuditLog;
   readonly #offlineSpending: OfflineSpending;
   readonly #decisions = new TaskQueue();
-  /** How many calls are at work on each payment. */
+  /** The number of calls in progress for each payment. */
   readonly #underWay = new Map<string, number>();
 
   constructor(engine: WalletEngine, log: AuditLog, offlineSpending: OfflineSpending) {
@@ -84,7 +85,7 @@ export class PayoutGuard {
     }
   }
 
-  /** No longer counts a payment of which nothing was built, or whose transactions have failed for good. */
+  /** Stops counting a payment if nothing was built for it, or if all its transactions have failed permanently. */
   async voidUnmade(payout: Pick<Payout, "accountId" | "idempotencyKey">): Promise<void> {
     await this.#decisions.run(async () => {
       if (
@@ -98,7 +99,7 @@ export class PayoutGuard {
     });
   }
 
-  /** The same for what failed while the service was not there to see it. */
+  /** Stops counting the payments that failed while the service was not running. */
   async voidFailed(): Promise<void> {
     await this.#decisions.run(() => this.#discountFailed());
   }
@@ -116,23 +117,27 @@ export class PayoutGuard {
   }
 
   /**
-   * Approves or refuses what another API key wants to pay.
+   * Approves or rejects the payment of another API key.
    *
-   * @throws WalletServiceError `ApprovalNotFound`, `Forbidden` where it is the same key, `InvalidArgument` where it is too late
+   * @throws WalletServiceError `ApprovalNotFound`; `Forbidden` if `key` requested the payment itself; `InvalidArgument`
+   * if the approval is no longer pending.
    */
   decide(key: ApiKey, id: number, isApproved: boolean): Promise<Approval> {
     return this.#decisions.run(async () => {
       const approval = this.#log.approval(id);
       if (approval === undefined) {
-        throw new WalletServiceError("ApprovalNotFound", "no approval of the last days has this id", {
+        throw new WalletServiceError("ApprovalNotFound", "no recent approval has this id", {
           data: { id },
         });
       }
       if (approval.by === key.id) {
-        throw new WalletServiceError("Forbidden", "another API key than the one that pays has to approve");
+        throw new WalletServiceError(
+          "Forbidden",
+          "an API key cannot decide on its own payment: use another key with the approve scope",
+        );
       }
       if (approval.status !== "pending") {
-        throw new WalletServiceError("InvalidArgument", `this approval is ${approval.status} already`);
+        throw new WalletServiceError("InvalidArgument", `this approval is already ${approval.status}`);
       }
       const action = isApproved ? "approval_given" : "approval_refused";
       await this.#log.add({ by: key.id, action, approval: id });
@@ -165,14 +170,18 @@ export class PayoutGuard {
     const asked = this.#log.approvalFor(key.id, payout);
     if (asked?.status === "approved") return asked;
     if (asked?.status === "refused") {
-      throw new WalletServiceError("ApprovalRefused", `API key ${asked.decidedBy} has refused this payment`, {
-        data: { approval: asked.id },
-      });
+      throw new WalletServiceError(
+        "ApprovalRefused",
+        `API key ${asked.decidedBy} has rejected this payment`,
+        {
+          data: { approval: asked.id },
+        },
+      );
     }
     const id = asked?.id ?? (await this.#log.add({ by: key.id, action: "approval_asked", payout }));
     throw new WalletServiceError(
       "ApprovalNeeded",
-      `another API key has to approve this payment (approval ${id}): make the same call again when it has`,
+      `this payment needs approval from another API key (approval ${id}): repeat the call once it is approved`,
       { data: { approval: id }, retryable: true },
     );
   }

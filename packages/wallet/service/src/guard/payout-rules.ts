@@ -8,12 +8,14 @@ export function requireAllowedPayees({ id, allowedAddresses }: ApiKey, { payees 
   if (payees.every(({ address }) => allowedAddresses.includes(address))) return;
   throw new WalletServiceError(
     "PayeeNotAllowed",
-    `API key ${id} may not pay to this address: it is not among the key's allowed addresses`,
+    `API key ${id} may not pay this address: it is not in the key's allowed_addresses`,
   );
 }
 
 /**
- * @param spentToday what the key has paid today in a token
+ * Checks a payout against the key's daily limits.
+ *
+ * @param spentToday Returns how much of a token the key has spent today.
  * @throws WalletServiceError `LimitExceeded`
  */
 export function requireWithinLimits(
@@ -54,7 +56,7 @@ export function requireAcceptableFee(
   );
 }
 
-/** Whether another API key has to approve a payment. */
+/** Returns whether another API key must approve a payment. */
 export function needsApproval({ approvalAbove }: ApiKey, payout: Payout): boolean {
   if (approvalAbove === undefined) return false;
   return Array.from(valuesOf(payout)).some(([tokenId, value]) => value > (approvalAbove.get(tokenId) ?? 0n));

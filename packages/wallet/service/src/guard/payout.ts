@@ -5,16 +5,16 @@ import type { Amount } from "@mobilecoin-ts/transaction";
 import type { Outflow, ServiceOrder } from "../engine/engine.ts";
 import { amount, jsonLine, printableAddress, shortText } from "../records/shapes.ts";
 
-/** What leaves an account by one payment. */
+/** The funds that leave an account in one payment. */
 export interface Payout {
   readonly accountId: string;
-  /** Undefined for one that was asked for without. */
+  /** Undefined if the request had no idempotency key. */
   readonly idempotencyKey: string | undefined;
-  /** Without those that are the paying account itself. */
+  /** The payees, excluding the paying account itself. */
   readonly payees: readonly Payee[];
-  /** Release 9ddaf5b recorded it only if the caller chose it. */
+  /** The fee. Release 9ddaf5b recorded it only if the caller chose it. */
   readonly fee: Amount | undefined;
-  /** In hex. It determines who is credited for a burn. */
+  /** The redemption memo, in hex. It determines who is credited for a burn. */
   readonly redemptionMemo?: string | undefined;
 }
 
@@ -34,7 +34,7 @@ export const payout: Shape<Payout> = struct<Payout>({
   redemptionMemo: ["redemption_memo", optional(text)],
 });
 
-/** Stands for the address of a new gift code, which differs in every request. */
+/** A placeholder for the address of a new gift code, which differs in every request. */
 const GIFT = "gift code";
 const UNKNOWN = "unknown";
 
@@ -59,7 +59,7 @@ export function payoutOf(
   };
 }
 
-/** What is paid in each token. */
+/** Returns the total of a payout in each token, including the fee. */
 export function valuesOf({ payees, fee }: Payout): ReadonlyMap<bigint, bigint> {
   const values = new Map<bigint, bigint>();
   for (const { tokenId, value } of [

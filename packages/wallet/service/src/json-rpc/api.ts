@@ -102,12 +102,16 @@ export class JsonRpcApi {
       if (typeof name !== "string") throw new RpcError("InvalidRequest", "the request has no method name");
       known.method = name;
       const method = this.methods.get(name);
-      if (method === undefined) throw new RpcError("UnknownMethod", "there is no such method; GET lists all");
+      if (method === undefined)
+        throw new RpcError(
+          "UnknownMethod",
+          "unknown method; send a GET request to this URL to list the methods",
+        );
       if (options.hasMisplacedKey === true || hasIdempotencyKey(request)) throw misplacedKeyError();
       const engine = await this.#admit(caller, method);
       const context = { engine, facts: this.#options.facts, logger: this.#logger };
       const result = await method.call(context, request.get("params") ?? undefined);
-      this.#logger.debug({ method: name }, "call answered");
+      this.#logger.debug({ method: name }, "call succeeded");
       return { status: 200, body: { method: name, result, jsonrpc: "2.0", id: known.id } };
     } catch (error) {
       return this.#rejection(error, known);
@@ -135,7 +139,7 @@ export class JsonRpcApi {
     const call = { method: isKnown ? method : undefined, code };
     if (code === "Internal")
       this.#logger.error({ ...call, at: errorLocation(error) }, "call failed unexpectedly");
-    else this.#logger.info(call, "call refused");
+    else this.#logger.info(call, "call rejected");
     return { status, body: { method, error: body, jsonrpc: "2.0", id } };
   }
 }

@@ -3,33 +3,33 @@ import { type FullServiceError, fullServiceErrorOf } from "./full-service-errors
 import { type Json, jsonName } from "./values/json.ts";
 
 export type RpcErrorCode =
-  /** The request is no JSON. */
+  /** The request is not valid JSON. */
   | "ParseError"
-  /** It is JSON, and no request, or lacks a parameter, or has a wrong one: the message names it. */
+  /** The JSON is not a valid request, or a parameter is missing or invalid. The message names the problem. */
   | "InvalidRequest"
   | "UnknownMethod"
-  /** The parameters do not go together. */
+  /** The parameters are inconsistent. */
   | "InvalidParams"
-  /** The ledger is being read anew for the account, and what is known of it is not whole. */
+  /** The account is rescanning the ledger, so its data is incomplete. */
   | "Resyncing"
-  /** No gift code of this service. */
+  /** The gift code is not stored in this service. */
   | "GiftCodeNotFound"
-  /** What the service does not do: no device is connected, or the ledger does not tell. */
+  /** The service cannot do this, for example because no hardware wallet is connected or the ledger lacks the data. */
   | "Unavailable"
-  /** The service failed by its own fault; its log says where. */
+  /** The service failed unexpectedly. Its log has the location. */
   | "Internal";
 
-/** Numbers and names of the kinds that JSON-RPC has. */
+/** The JSON-RPC error codes and their names. */
 const KINDS = {
   ParseError: [-32700, "ParseError"],
   InvalidRequest: [-32600, "InvalidRequest"],
-  // Programs for full-service know a wrong call by this number.
+  // Clients of full-service recognize an invalid call by this code.
   UnknownMethod: [-32600, "InvalidRequest"],
   InvalidParams: [-32602, "InvalidParams"],
 } as const satisfies Partial<Record<RpcErrorCode, readonly [number, string]>>;
 const INTERNAL = [-32603, "InternalError"] as const;
 
-/** HTTP statuses of answers to single requests; all others are 200. */
+/** The HTTP statuses of errors in single requests. All other responses have status 200. */
 const STATUSES: Partial<Record<string, number>> = {
   ParseError: 400,
   Unauthorized: 401,
@@ -53,15 +53,15 @@ export class RpcError extends CodedError<RpcErrorCode> {
 }
 
 export interface ErrorAnswer {
-  /** Of HTTP. */
+  /** The HTTP status. */
   readonly status: number;
-  /** As `data.code` has it. */
+  /** The value of `data.code`. */
   readonly code: string;
   readonly error: Json;
 }
 
 /**
- * Returns the JSON-RPC error for an exception. `data.code` is for programs, and `data.facts` holds the values that explain it.
+ * Returns the JSON-RPC error for an exception. `data.code` is machine-readable, and `data.facts` holds the values that explain it.
  * If full-service has the same error, `data.server_error` is its variant and `data.details` starts with its text.
  * The message of an unexpected exception is withheld, because it may quote a secret.
  */

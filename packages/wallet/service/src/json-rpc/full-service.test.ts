@@ -15,7 +15,7 @@ import { type Answer, ApiClient } from "../testing/api-client.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
 import { METHODS_V2 } from "./methods-v2.ts";
 
-/** What nobody can hold in a number. */
+/** An amount that is too large for a JavaScript number to hold exactly. */
 const LARGE = 2n ** 63n + 1n;
 
 const words = generateMnemonic();
@@ -41,7 +41,7 @@ let aliceId: string;
 let customer: string;
 
 describe("accounts", () => {
-  test("come, are listed and told, and go", async () => {
+  test("can be created, listed, queried and removed", async () => {
     const { account } = await call("import_account", {
       mnemonic: words,
       name: "Alice",
@@ -67,13 +67,13 @@ describe("accounts", () => {
     });
   });
 
-  test("that are here already are named where programs look for them", async () => {
+  test("that already exist are identified in the fields that clients check", async () => {
     const { code, message, data } = await refusal("import_account", { mnemonic: words });
     expect([code, message]).toEqual([-32603, "InternalError"]);
     expect(data.server_error).toMatch(`AccountAlreadyExists("${aliceId}")`);
   });
 
-  test("tell their secrets as full-service writes them", async () => {
+  test("export their secrets in full-service's format", async () => {
     const { account_secrets } = await call("export_account_secrets", { account_id: aliceId });
     expect(account_secrets).toMatchObject({
       mnemonic: words,
@@ -87,7 +87,7 @@ describe("accounts", () => {
 });
 
 describe("addresses", () => {
-  test("are assigned to customers, and found again", async () => {
+  test("can be assigned to customers and looked up", async () => {
     const { address } = await call("assign_address_for_account", {
       account_id: aliceId,
       metadata: "customer 7",
@@ -106,7 +106,7 @@ describe("addresses", () => {
     expect(await call("verify_address", { address: "x" })).toEqual({ verified: false, address_hash: null });
   });
 
-  test("are asked to be paid by codes", async () => {
+  test("can be encoded in payment requests", async () => {
     const amount = { value: LARGE.toString(), token_id: "1" };
     const request = { account_id: aliceId, subaddress_index: 2, amount, memo: "thanks" };
     const { payment_request_b58 } = await call("create_payment_request", request);
@@ -121,7 +121,7 @@ describe("payments", () => {
   const bob = AccountKey.random();
   let logId: string;
 
-  test("are received, with every digit", async () => {
+  test("are received with full precision", async () => {
     const content = decodePrintable(customer);
     if (content.kind !== "publicAddress") throw new TypeError("no address");
     ledger.fund(content.address, [10n * MOB, 3n * MOB, 2n * MOB]);
@@ -147,7 +147,7 @@ describe("payments", () => {
     );
   });
 
-  test("are built, sent, and told what became of them", async () => {
+  test("are built and submitted, and their status is reported", async () => {
     const payment = {
       account_id: aliceId,
       addresses_and_amounts: [[code(bob.defaultSubaddress), { value: MOB.toString(), token_id: "0" }]],
@@ -177,7 +177,7 @@ describe("payments", () => {
     expect(receiver_receipts[0].tombstone_block).toBe(tx_proposal.tombstone_block_index);
   });
 
-  test("are made once for an idempotency key", async () => {
+  test("are made once per idempotency key", async () => {
     const payment = {
       ...{ account_id: aliceId, recipient_public_address: customer, idempotency_key: "order 2" },
       amount: { value: MOB.toString(), token_id: "0" },
@@ -191,7 +191,7 @@ describe("payments", () => {
     expect((await refusal("build_and_submit_transaction", other)).data.code).toBe("IdempotencyKeyReused");
   });
 
-  test("prove to recipients who made them", async () => {
+  test("prove their sender to the recipients", async () => {
     const { transaction_log_ids } = await call("get_transaction_logs", { account_id: aliceId, limit: 1 });
     const [transaction_log_id] = transaction_log_ids;
     const { confirmations } = await call("get_confirmations", { transaction_log_id });
@@ -210,7 +210,7 @@ describe("payments", () => {
     expect(txo.memo).toHaveProperty("AuthenticatedSender");
   });
 
-  test("are watched for by receipts", async () => {
+  test("can be tracked with receipts", async () => {
     const amount = { value: "5", token_id: "0" };
     const { tx_proposal } = await call("build_transaction", {
       account_id: aliceId,
@@ -227,7 +227,7 @@ describe("payments", () => {
     expect(received).toMatchObject({ receipt_transaction_status: "TransactionSuccess", txo: { value: "5" } });
   });
 
-  test("may burn, be looked at before, and have to name their subaddress where that is asked for", async () => {
+  test("can burn funds, be reviewed first, and must specify a spend subaddress if the account requires one", async () => {
     const amount = { value: MOB.toString(), token_id: "0" };
     const burn = { account_id: aliceId, amount, redemption_memo_hex: "ab".repeat(64) };
     await call("build_burn_transaction", burn);
@@ -247,8 +247,8 @@ describe("payments", () => {
     await call("set_require_spend_subaddress", { account_id: aliceId, require_spend_subaddress: false });
   });
 
-  test("of accounts whose spend key is elsewhere are built to be signed there", async () => {
-    // A service elsewhere has the spend key, and asks this one to watch.
+  test("from view-only accounts are built for offline signing", async () => {
+    // Another service holds the spend key, and creates the request that imports the account here as view-only.
     const carol = AccountKey.fromMnemonic(signerWords);
     await using elsewhere = await testEngine({ network: ledger });
     const { id } = await elsewhere.importAccount({ mnemonic: signerWords }, { name: "Carol" });
@@ -273,7 +273,7 @@ describe("payments", () => {
   });
 });
 
-/** What the offline signer answers. */
+/** Returns the offline signer's response. */
 function keyImagesOf(txos: readonly { subaddress: string; tx_out_public_key: string }[]) {
   const account = signerAccount(importSignerSecrets(signerWords), 0);
   const request = {
@@ -290,7 +290,7 @@ function keyImagesOf(txos: readonly { subaddress: string; tx_out_public_key: str
 }
 
 describe("the ledger", () => {
-  test("is read by whoever shows or uses it", async () => {
+  test("can be queried by explorers and by clients that build transactions", async () => {
     const { block_contents } = await call("get_block", { block_index: "0" });
     const [output] = block_contents.outputs;
     expect((await call("get_block", { txo_public_key: output.public_key })).block.index).toBe("0");
@@ -315,7 +315,7 @@ describe("the ledger", () => {
     );
   });
 
-  test("tells whether somebody proves to hold an output", async () => {
+  test("validates proofs of reserve", async () => {
     ledger.fund(alice.defaultSubaddress, [MOB]);
     const publicKey = ledger.newest.publicKey;
     await using wallet = await openWallet({ network: ledger, account: alice, store: memoryStore() });
@@ -328,7 +328,7 @@ describe("the ledger", () => {
 });
 
 describe("the service", () => {
-  test("tells how far it is, and what it is", async () => {
+  test("reports its sync status and version", async () => {
     await inStep(engine, ledger);
     await expect
       .poll(() => call("get_wallet_status"))
@@ -342,7 +342,7 @@ describe("the service", () => {
     await call("resync_account", { account_id: aliceId });
   });
 
-  test("has each method tried here", () => {
+  test("has every method exercised by these tests", () => {
     const elsewhere = [
       "import_view_only_account_from_hardware_wallet",
       "create_view_only_account_import_request",
@@ -352,7 +352,7 @@ describe("the service", () => {
   });
 });
 
-test("no secret of all this is in a log or an error", async () => {
+test("no secret from these tests appears in a log or an error", async () => {
   await refusal("import_account", { mnemonic: words.replace(/ \w+$/, " abandonn") });
   await refusal("import_account", { mnemonic: `${words} zoo` });
   await refusal("import_account_from_legacy_root_entropy", { entropy: "7".repeat(63) });

@@ -41,7 +41,7 @@ const call = (method: string, params: unknown = {}, id: unknown = 1) => ({
 });
 
 describe("a request", () => {
-  test("is answered with its method and its id, which keeps every digit", async () => {
+  test("gets a response with its method and its id, at full precision", async () => {
     const url = await start();
     const body = `{"method":"verify_address","params":{"address":"${code}"},"jsonrpc":"2.0","id":18446744073709551615}`;
     const { status, text } = await post(url, body);
@@ -54,7 +54,7 @@ describe("a request", () => {
     });
   });
 
-  test("may be one of many, each of which has its own answer", async () => {
+  test("can be part of a batch, in which each request gets its own response", async () => {
     const { text } = await post(await start(), [call("version", undefined, "a"), call("none", {}, "b"), 7]);
     const answers = JSON.parse(text);
     expect(answers.map(({ id }: { id: unknown }) => id)).toEqual(["a", "b", null]);
@@ -66,7 +66,7 @@ describe("a request", () => {
   test.each([
     ["{", 400, /line 1/],
     [call("get_address_details"), 200, /params\.address is missing/],
-    [call("get_address_details", { adress: "x" }), 200, /is adress meant/],
+    [call("get_address_details", { adress: "x" }), 200, /adress a misspelling/],
     [
       call("create_payment_request", { account_id: "a", amount: { value: "-1", token_id: "0" } }),
       200,
@@ -79,7 +79,7 @@ describe("a request", () => {
       /0\.\.18446744073709551615/,
     ],
     [call("get_block", { block_index: "1", txo_public_key: "00".repeat(32) }), 200, /exactly one of/],
-  ])("that is wrong is told where: %j", async (body, status, details) => {
+  ])("that is invalid gets an error that names the problem: %j", async (body, status, details) => {
     const answer = await post(await start(), body);
     expect(answer.status).toBe(status);
     const { error } = JSON.parse(answer.text);
@@ -87,7 +87,7 @@ describe("a request", () => {
     expect(error.data.server_error).toEqual(expect.any(String));
   });
 
-  test("from elsewhere needs the key, where there is one", async () => {
+  test("needs the API key if the service has one", async () => {
     using guard = await Guard.open({ engine: new ScriptedEngine().engine, apiKey: "the key" });
     const url = await start({ guard });
     expect((await post(url, call("version"))).status).toBe(401);
@@ -99,7 +99,7 @@ describe("a request", () => {
 describe("web pages", () => {
   const from = (origin: string) => ({ origin });
 
-  test("may not call unless they are named", async () => {
+  test("cannot call the service unless their origin is allowed", async () => {
     const url = await start({ allowedOrigins: ["https://shop.example"] });
     expect((await post(url, call("version"), from("https://evil.example"))).status).toBe(403);
     const { status, headers } = await post(url, call("version"), from("https://shop.example"));
@@ -108,13 +108,13 @@ describe("web pages", () => {
     expect(unnamed.headers.has("access-control-allow-origin")).toBe(false);
   });
 
-  test("cannot call by a form, which browsers send without asking", async () => {
+  test("cannot call the service with a form, which browsers send without a preflight request", async () => {
     expect((await post(await start(), call("version"), { "content-type": "text/plain" })).status).toBe(415);
   });
 });
 
 describe("the service describes itself", () => {
-  test("to people and to programs, all methods and what they take", async () => {
+  test("in help text and OpenRPC, with all methods and their parameters", async () => {
     const url = await start();
     const help = await (await fetch(url)).text();
     expect(help).toMatch(/^build_transaction account_id \[input_txo_ids\]/m);
@@ -126,7 +126,7 @@ describe("the service describes itself", () => {
   });
 });
 
-test("what is in work when the service closes is finished", async () => {
+test("calls in progress finish when the service closes", async () => {
   const { promise: asked, resolve: onAsked } = Promise.withResolvers<void>();
   const { promise: answered, resolve: answer } = Promise.withResolvers<never>();
   const engine = {
@@ -148,7 +148,7 @@ describe("secrets", () => {
   const words = "planted secret words";
   const apiKey = "planted api key";
 
-  test("are in no log and no error, whatever fails", async () => {
+  test("never appear in a log or an error, whatever fails", async () => {
     const lines: string[] = [];
     const destination = { write: (line: string) => lines.push(line) };
     const logger = createLogger({ name: "wallet", level: "debug", destination });
@@ -172,7 +172,7 @@ describe("secrets", () => {
   });
 });
 
-test("a request that is too long is refused before it has come", async () => {
+test("an oversized request is rejected before its body arrives", async () => {
   const url = await start();
   const status = await new Promise<number | undefined>((resolve, reject) => {
     const sending = request(url, { method: "POST", headers: { "content-type": "application/json" } });

@@ -13,7 +13,7 @@ import { transactionLogMethods } from "./methods/transaction-logs.ts";
 import { transactionMethods } from "./methods/transactions.ts";
 import { txoMethods } from "./methods/txos.ts";
 
-/** All methods of `/wallet/v2` (09 section 2.3). */
+/** All methods of `/wallet/v2`, which is version 2 of full-service's API. */
 export const METHODS_V2: readonly Method[] = [
   ...accountMethods,
   ...accountKeyMethods,

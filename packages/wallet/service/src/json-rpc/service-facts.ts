@@ -1,14 +1,14 @@
 import type { TokenMetadata } from "./token-metadata.ts";
 
-/** What the service tells of itself, beside what its engine knows. */
+/** The information that the service reports about itself, in addition to the engine's data. */
 export interface ServiceFacts {
-  /** `2.1.0` */
+  /** The version, such as `2.1.0`. */
   readonly version: string;
-  /** Of the source; empty where it is not known. */
+  /** The source commit, or an empty string if it is unknown. */
   readonly commit: string;
-  /** As `get_network_status` tells it. */
+  /** The network details that `get_network_status` reports. */
   readonly network: NetworkFacts;
-  /** The document in which the network's tokens are described. @throws RpcError */
+  /** Fetches the document that describes the network's tokens. @throws RpcError */
   readonly tokenMetadata: () => Promise<TokenMetadata>;
 }
 
@@ -16,8 +16,8 @@ export interface NetworkFacts {
   /** Whether the service runs without a connection to the network. */
   readonly offline?: boolean;
   readonly chainId: string;
-  /** URIs of the consensus nodes. */
+  /** The URIs of the consensus nodes. */
   readonly peers: readonly string[];
-  /** Archives of blocks. */
+  /** The URLs of the block archives. */
   readonly txSources: readonly string[];
 }

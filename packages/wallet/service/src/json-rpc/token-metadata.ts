@@ -2,16 +2,16 @@ import { decodeEd25519PublicDer, ed25519VerifyStrict } from "@mobilecoin-ts/cryp
 import { base64 } from "@scure/base";
 import { RpcError } from "./error.ts";
 
-/** The document in which the foundation describes the network's tokens, as it was published. */
+/** The MobileCoin Foundation's description of the network's tokens, exactly as published. */
 export interface TokenMetadata {
-  /** Whether the foundation's signature holds. */
+  /** Whether the foundation's signature is valid. */
   readonly verified: boolean;
-  /** JSON. */
+  /** The document, as JSON. */
   readonly metadata: string;
 }
 
 export interface TokenMetadataOptions {
-  /** The document; its signature is beside it, under the same name with the ending `.sig`. */
+  /** The URL of the document. Its signature is at the same URL with the extension `.sig`. */
   readonly url?: string;
   readonly fetch?: (url: string, init: { readonly signal: AbortSignal }) => Promise<Response>;
 }
@@ -23,7 +23,7 @@ const SIGNER = decodeEd25519PublicDer(
 const MAX_BYTES = 1024 * 1024;
 const TIMEOUT_MS = 10_000;
 
-/** Reads the document anew at each call. @throws RpcError `Unavailable` */
+/** Fetches the document and verifies its signature. Nothing is cached. @throws RpcError `Unavailable` */
 export async function readTokenMetadata(options: TokenMetadataOptions = {}): Promise<TokenMetadata> {
   const { url = PUBLISHED_AT, fetch = globalThis.fetch } = options;
   const signal = AbortSignal.timeout(TIMEOUT_MS);
@@ -40,8 +40,8 @@ export async function readTokenMetadata(options: TokenMetadataOptions = {}): Pro
       }
       return Buffer.concat(chunks);
     } catch (error) {
-      const reason = error instanceof Error ? error.message : "no answer";
-      throw new RpcError("Unavailable", `${part} cannot be read: ${reason}`, { retryable: true });
+      const reason = error instanceof Error ? error.message : "no response";
+      throw new RpcError("Unavailable", `cannot fetch ${part}: ${reason}`, { retryable: true });
     }
   };
   const [document, signature] = await Promise.all([read(url), read(url.replace(/\.json$/, ".sig"))]);

@@ -3,27 +3,27 @@ import type { TakenAccount } from "../engine/engine.ts";
 import type { KeptGift } from "../json-rpc/v1/gift-book.ts";
 import type { SpentInput } from "../mobilecoind/spend-attempts.ts";
 
-/** What another wallet program has in its database. As secret as money. */
+/** The contents of a full-service or mobilecoind database. They include private keys. */
 export interface ForeignWallet extends Disposable {
   readonly accounts: readonly ForeignAccount[];
   readonly gifts: readonly KeptGift[];
   readonly monitors: readonly ForeignMonitor[];
-  /** Outputs that mobilecoind has tried to spend. */
+  /** The outputs that mobilecoind has tried to spend. */
   readonly attempts: readonly SpentInput[];
 }
 
 export interface ForeignAccount extends TakenAccount {
   readonly id: string;
-  /** What can be told before the transactions are read. */
+  /** A summary that is available without reading the transactions. */
   readonly summary: {
     readonly name: string;
     readonly addressCount: number;
     readonly transactionCount: number;
-    /** Those that may still be made. */
+    /** The number of submitted transactions that are still pending. */
     readonly openCount: number;
-    /** What the program counts as unspent, by token id. */
+    /** The unspent balances according to the source database, by token id. */
     readonly unspent: ReadonlyMap<bigint, bigint>;
-    /** Up to which block it had read. */
+    /** The number of blocks that the source wallet had scanned. */
     readonly blockCount: bigint;
   };
 }

@@ -2,11 +2,14 @@ import { constants, copyFileSync, existsSync, mkdtempSync, rmSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** A folder for copies of another program's files, which only this user can read and which is gone with `dispose`. */
+/**
+ * A temporary directory for copies of database files. Only the current user can read it, and disposing of it deletes
+ * it.
+ */
 export class PrivateCopy implements Disposable {
   readonly folder = mkdtempSync(join(tmpdir(), "mobilecoin-take-over-"));
 
-  /** Copies a file, where there is one; gives the path of the copy. */
+  /** Copies a file if it exists, and returns the path of the copy. */
   add(source: string, name: string): string {
     const path = join(this.folder, name);
     if (existsSync(source)) copyFileSync(source, path, constants.COPYFILE_FICLONE);

@@ -28,11 +28,11 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** All bytes of a folder. */
+/** Returns the contents of all files in a directory. */
 const contentOf = (path: string) => readdirSync(path).map((name) => [name, readFileSync(join(path, name))]);
 
 describe("full-service", () => {
-  test("hands over accounts, addresses, history and payments under way, once", async () => {
+  test("migrates accounts, addresses, history and pending payments exactly once", async () => {
     const network = ledgerOfStrangers();
     const bob = AccountKey.random();
     const payees = [{ to: bob.defaultSubaddress, amount: { value: MOB / 2n, tokenId: 0n } }];
@@ -75,15 +75,18 @@ describe("full-service", () => {
       ["under way", bob.defaultSubaddress, new Map([[0n, MOB / 2n]])],
       ["paid", bob.defaultSubaddress, new Map([[0n, MOB / 2n]])],
     ]);
-    // Two payments, and no third.
+    // There are exactly two payments.
     const { unspent, secreted } = engine.account(id).balances().get(0n)!;
     expect([unspent, secreted]).toEqual([5n * MOB - 2n * logs()[0]!.fee.value, MOB]);
     const deposits = engine.deposits().filter(({ accountId }) => accountId === id);
     expect(deposits.map(({ amount }) => amount.value)).toEqual([MOB, 2n * MOB, 3n * MOB]);
   });
 
-  /** Written by SQLCipher 4.5.3, which full-service has built in; the second gift is in the write-ahead log only. */
-  test("is read by its passphrase where it is encrypted", () => {
+  /**
+   * This fixture was written by SQLCipher 4.5.3, which full-service embeds. The second gift is only in the write-ahead
+   * log.
+   */
+  test("is decrypted with its passphrase", () => {
     const path = join(FIXTURES, "full-service.db");
     using wallet = readFullService(path, "it's a secret");
     expect(wallet.gifts).toEqual([
@@ -105,7 +108,10 @@ describe("full-service", () => {
 describe("mobilecoind", () => {
   const password = new Uint8Array(32).fill(7);
 
-  /** Written by LMDB 0.9, in mobilecoind's tables: 60 monitors, one of them with a name of 4,000 characters. */
+  /**
+   * This fixture was written by LMDB 0.9 with mobilecoind's tables. It has 60 monitors, one with a 4,000-character
+   * name.
+   */
   beforeEach(() => {
     mkdirSync(join(folder, "db"));
     writeFileSync(
@@ -114,7 +120,7 @@ describe("mobilecoind", () => {
     );
   });
 
-  test("hands over its monitors, and what it tried to spend", async () => {
+  test("migrates its monitors and spend attempts", async () => {
     const wallet = readMobilecoind(join(folder, "db"), password);
     expect(wallet.monitors).toHaveLength(60);
     expect(wallet.monitors[7]!.name).toHaveLength(4_000);
@@ -129,7 +135,7 @@ describe("mobilecoind", () => {
     expect(readdirSync(join(folder, "db"))).toEqual(["data.mdb"]);
   });
 
-  test("is not read without its password, nor where it is damaged", () => {
+  test("is rejected if it is damaged or its password is missing", () => {
     const read = (key?: Uint8Array) => () => readMobilecoind(join(folder, "db"), key);
     expect(read()).toThrow(expect.objectContaining({ code: "WrongPassphrase" }));
     const file = join(folder, "db", "data.mdb");

@@ -5,10 +5,11 @@ import { SpendAttempts } from "../mobilecoind/spend-attempts.ts";
 import type { ForeignWallet } from "./foreign-wallet.ts";
 
 /**
- * Takes over what another program had: its accounts are read from the ledger from now on, and its payments followed to their end. What
- * is here already stays as it is, so that it can be done again, also after it was interrupted. The other program must not pay any more.
+ * Migrates a full-service or mobilecoind wallet into an engine, which then scans its accounts and tracks its pending
+ * payments until they are final. Existing data is left unchanged, so the call is safe to repeat, even after an
+ * interruption. The old software must not make any more payments.
  *
- * @returns the accounts, in the order in which that program had them
+ * @returns The accounts, in their original order.
  */
 export async function takeOver(
   engine: WalletEngine,

@@ -3,7 +3,7 @@ import type { ServerOptions } from "@mobilecoin-ts/service";
 import { type RequestPolicyOptions, requestPolicy } from "@mobilecoin-ts/service/http";
 import { type Authenticator, authenticationError, callerOf, requiresKey } from "../pages/caller.ts";
 
-/** Services that need no API key. */
+/** The gRPC services that need no API key. */
 export const PUBLIC_SERVICES: ReadonlySet<string> = new Set([
   "grpc.health.v1.Health",
   "build_info.BuildInfoApi",

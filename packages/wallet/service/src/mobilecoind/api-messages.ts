@@ -14,8 +14,8 @@ import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
 import * as Api from "@mobilecoin-ts/wire/gen/external_pb";
 
 /**
- * Records and the messages that stand for them. Where both have the same bytes (02 section 2.22), one is read from what the other
- * writes.
+ * Converts between internal records and API messages. If both have the same encoding (02 section 2.22), one is decoded
+ * from the bytes of the other.
  */
 
 export function accountKeyToApi(account: AccountKey): Api.AccountKey {
@@ -27,7 +27,7 @@ export function accountKeyFromApi(message: Api.AccountKey): AccountKey {
   return decodeApiAccountKey(toBinary(Api.AccountKeySchema, message));
 }
 
-/** @throws AccountError `Key`, for an absent address too */
+/** Converts an API address. @throws AccountError `Key` if the address is invalid or missing. */
 export function addressFromApi(message: Api.PublicAddress | undefined): PublicAddress {
   return publicAddressFromApi({
     viewPublicKey: message?.viewPublicKey,
@@ -61,7 +61,7 @@ export function offerToApi(offer: SignedContingentInput): Api.SignedContingentIn
   return fromBinary(Api.SignedContingentInputSchema, signedContingentInputCodec.encode(offer));
 }
 
-/** Not validated yet. @throws WireError */
+/** Converts an API offer without validating it. @throws WireError */
 export function offerFromApi(message: Api.SignedContingentInput): SignedContingentInput {
   return signedContingentInputCodec.decode(toBinary(Api.SignedContingentInputSchema, message));
 }

@@ -4,14 +4,14 @@ import { Monitors } from "./monitors.ts";
 import { failed } from "./refusals.ts";
 import { SpendAttempts } from "./spend-attempts.ts";
 
-/** What calls work on once the engine is open. */
+/** The state that the handlers use once the engine is open. */
 export interface OpenDaemon {
   readonly engine: WalletEngine;
   readonly monitors: Monitors;
   readonly attempts: SpendAttempts;
 }
 
-/** What all calls share. */
+/** The state that all handlers share. */
 export class Daemon {
   readonly #engine: WalletEngine | EngineLock;
   #open: Promise<OpenDaemon> | undefined;
@@ -20,12 +20,12 @@ export class Daemon {
     this.#engine = engine;
   }
 
-  /** Undefined where whoever opened the engine keeps its passphrase. */
+  /** The engine's lock, or undefined if the engine was passed in already open. */
   get lock(): EngineLock | undefined {
     return this.#engine instanceof EngineLock ? this.#engine : undefined;
   }
 
-  /** @throws ConnectError INTERNAL `PasswordNeeded`; as the engine's store */
+  /** Returns the open engine and its monitors. @throws ConnectError INTERNAL `PasswordNeeded`; the store's errors. */
   async opened(): Promise<OpenDaemon> {
     const engine = this.#engine instanceof EngineLock ? this.#engine.engine : this.#engine;
     if (engine === undefined) throw failed("PasswordNeeded", "the database is locked: call UnlockDb first");
@@ -33,7 +33,7 @@ export class Daemon {
     try {
       return await this.#open;
     } catch (error) {
-      // What could not be read may be read later.
+      // Do not cache the failure, because a later read may succeed.
       this.#open = undefined;
       throw error;
     }

@@ -7,7 +7,7 @@ import { accountKeyToApi } from "./api-messages.ts";
 import { EngineLock } from "./engine-lock.ts";
 import { Mobilecoind } from "./mobilecoind.ts";
 
-test("clients set the password, and bring it after each start", async () => {
+test("clients set the password, and supply it after each start", async () => {
   const network = new MemoryLedger();
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
   const store = memoryStore();

@@ -4,16 +4,16 @@ import type { WalletEngine } from "../engine/engine.ts";
 import { failed } from "./refusals.ts";
 
 export interface EngineLockOptions {
-  /** Opens the engine, whose store has this passphrase. @throws WalletServiceError `WrongPassphrase` */
+  /** Opens the engine with its store's passphrase. @throws WalletServiceError `WrongPassphrase` */
   readonly open: (passphrase: string) => Promise<WalletEngine>;
 }
 
-/** Bytes of a password, where there is any. */
+/** The length of a non-empty password, in bytes. */
 const PASSWORD_LENGTH = 32;
 
 /**
- * An engine whose passphrase clients bring (`UnlockDb`) and change (`SetDbPassword`). A password of 32 bytes is the passphrase of their hex
- * digits; none is the empty one.
+ * An engine whose passphrase clients supply (`UnlockDb`) and change (`SetDbPassword`). The passphrase is the 32-byte
+ * password in hex, or the empty string if there is no password.
  */
 export class EngineLock {
   readonly #options: EngineLockOptions;
@@ -25,17 +25,19 @@ export class EngineLock {
     this.#options = options;
   }
 
-  /** Undefined while it is locked. */
+  /** The engine, or undefined while it is locked. */
   get engine(): WalletEngine | undefined {
     return this.#current?.engine;
   }
 
-  /** Resolves when the engine is open. Whoever unlocked it closes it. */
+  /** Resolves when the engine is open. The lock does not close the engine; its owner must. */
   get opened(): Promise<WalletEngine> {
     return this.#opened.promise;
   }
 
-  /** @throws WalletServiceError `WrongPassphrase`; ConnectError INTERNAL when it is open */
+  /**
+   * Opens the engine. @throws WalletServiceError `WrongPassphrase`; ConnectError INTERNAL if it is already unlocked.
+   */
   unlock(passphrase: string | Uint8Array): Promise<WalletEngine> {
     return this.#turns.run(async () => {
       if (this.#current !== undefined) throw failed("AlreadyUnlocked", "already unlocked");
@@ -47,7 +49,9 @@ export class EngineLock {
     });
   }
 
-  /** @throws ConnectError INTERNAL while it is locked, and for a password of another length */
+  /**
+   * Changes the password. @throws ConnectError INTERNAL if the engine is locked or the password has the wrong length.
+   */
   setPassword(password: Uint8Array): Promise<void> {
     return this.#turns.run(async () => {
       if (this.#current === undefined) {
@@ -63,7 +67,7 @@ export class EngineLock {
 
 function passphraseOf(password: Uint8Array): string {
   if (password.length !== 0 && password.length !== PASSWORD_LENGTH) {
-    throw failed("InvalidPasswordLength", `a password has ${PASSWORD_LENGTH} bytes`);
+    throw failed("InvalidPasswordLength", `the password must be ${PASSWORD_LENGTH} bytes or empty`);
   }
   return bytesToHex(password);
 }

@@ -12,14 +12,15 @@ import { PUBLIC_SERVICES } from "./admit-calls.ts";
 
 const callerEngine = createContextKey<WalletEngine | undefined>(undefined);
 
-/** Checks the `x-api-key` of each call against the method's scope, and provides the engine as that key may use it. */
+/** Checks the `x-api-key` of each call against the method's scope, and provides a view of the engine that is restricted to that key. */
 export function guardCalls(guard: Guard): Interceptor {
   return (next) => async (request) => {
     if (PUBLIC_SERVICES.has(request.service.typeName)) return next(request);
     const { name: method } = request.method;
     const scope = accessOf(method)?.scope;
     if (scope === undefined) throw new ConnectError(`${method} has no access rule`, Code.PermissionDenied);
-    // mobilecoind's messages have no place for one, and ignoring it would turn a retry into a second payment.
+    // mobilecoind's messages have no field for an idempotency key, and ignoring one would turn a retry into a second
+    // payment.
     if (scope !== "read" && request.header.has("idempotency-key")) {
       throw new ConnectError(
         "idempotency-key is not supported; set tx_private_key in the outlay",

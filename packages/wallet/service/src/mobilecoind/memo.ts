@@ -11,7 +11,7 @@ import { isAddressOf } from "../engine/logs/log-of-payment.ts";
 import { invalidArgument } from "./refusals.ts";
 import type { Outlay } from "./tx-proposal.ts";
 
-/** Free bytes of a burn redemption memo. */
+/** The length of the caller's data in a burn redemption memo, in bytes. */
 export const REDEMPTION_MEMO_LENGTH = 64;
 
 /**
@@ -23,7 +23,7 @@ export function defaultSender(account: AccountKey, source: bigint, outlays: read
   return isInternal ? source : DEFAULT_SUBADDRESS;
 }
 
-/** Returns the memos that a client requests. The default is the history. @throws ConnectError INVALID_ARGUMENT */
+/** Returns the memos that a client requests. Defaults to history memos. @throws ConnectError INVALID_ARGUMENT */
 export function memoFromApi(message: TransactionMemo | undefined, sender = DEFAULT_SUBADDRESS): OrderMemo {
   const memo = message?.transactionMemo;
   switch (memo?.case) {
@@ -44,7 +44,7 @@ export function memoFromApi(message: TransactionMemo | undefined, sender = DEFAU
   }
 }
 
-/** Writes it into a transaction that the engine does not build. */
+/** Returns the memo builder for a transaction that is built outside the engine. */
 export function memoBuilderOf(memo: OrderMemo, account: AccountKey): MemoBuilder {
   switch (memo.kind) {
     case "none":

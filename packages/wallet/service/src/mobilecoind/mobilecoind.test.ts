@@ -52,7 +52,7 @@ const addMonitor = async (account: AccountKey, firstSubaddress = 0n, numSubaddre
   (await client.addMonitor({ accountKey: accountKeyToApi(account), firstSubaddress, numSubaddresses }))
     .monitorId;
 
-/** Waits until the monitors have read all that the ledger has. */
+/** Waits until the monitors have scanned the whole ledger. */
 const settled = () =>
   eventually(async () => {
     const { blockCount } = await ledger.networkState();
@@ -79,7 +79,7 @@ beforeAll(async () => {
       routes: (router) => router.rpc(BlockchainAPI.method.getLastBlockInfo, () => ({ index: 41n })),
     }),
   );
-  // It has not been told of any block.
+  // It has not seen any block yet.
   const silent = closing.use(await startServer({ listen: { host: "127.0.0.1", port: 0 }, routes: () => {} }));
   mobilecoind = new Mobilecoind({ engine, chainId: "local", peers: [node.uri, silent.uri] });
   const listen = { host: "127.0.0.1", port: 0, kind: "mobilecoind" } as const;
@@ -98,7 +98,7 @@ afterEach(() => {
   ledger.validates = false;
 });
 
-/** What sender and receiver are told of a payment once the ledger has it. */
+/** Returns the statuses that the sender and the receiver see once a payment is in the ledger. */
 async function expectVerified(
   payment: Pick<SubmitTxResponse, "senderTxReceipt" | "receiverTxReceiptList">,
   to: Uint8Array,
@@ -111,7 +111,7 @@ async function expectVerified(
   expect((await client.getTxStatusAsReceiver({ receipt, monitorId: to })).status).toBe(TxStatus.Verified);
 }
 
-test("operators ask at the same port, and find calls by the reference's names", async () => {
+test("serves the admin API on the same port, and uses the reference's method names", async () => {
   const { name, buildInfoJson } = await admin.getInfo({});
   expect([name, JSON.parse(buildInfoJson).SGX_MODE]).toEqual(["mobilecoind", "SW"]);
   const { metrics } = await admin.getPrometheusMetrics({});
@@ -125,7 +125,7 @@ test("operators ask at the same port, and find calls by the reference's names", 
     expect(metrics).toContain(value);
 });
 
-test("the network is told of as it is", async () => {
+test("reports the network status", async () => {
   const { blockCount, minimumFees } = await ledger.networkState();
   const status = await client.getNetworkStatus({});
   expect(status).toMatchObject({
@@ -138,7 +138,7 @@ test("the network is told of as it is", async () => {
   expect(status.lastBlockInfo?.minimumFees).toEqual(Object.fromEntries(minimumFees));
 });
 
-test("a payment arrives, and both sides are told", async () => {
+test("a payment arrives, and both sides see its status", async () => {
   const { blockCount } = await ledger.networkState();
   const before = await balanceOf(customerId, 3n);
   const payment = await client.sendPayment({
@@ -154,7 +154,7 @@ test("a payment arrives, and both sides are told", async () => {
   expect(spent.map(({ direction }) => direction).sort()).toEqual([1, 2]);
 });
 
-test("a transaction is built, and submitted when its client likes", async () => {
+test("a transaction is built first, and submitted later by the client", async () => {
   ledger.validates = true;
   const { txProposal } = await client.generateTx({
     senderMonitorId: customerId,
@@ -179,7 +179,7 @@ test("a transaction is built, and submitted when its client likes", async () => 
   expect(await balanceOf(customerId, 5n)).toBe(19n * MOB - FEE);
 });
 
-test("an outlay with a private key of the client's is paid once", async () => {
+test("an outlay with a tx_private_key is paid only once", async () => {
   const txPrivateKey = new Uint8Array(32).fill(5);
   const order = {
     senderMonitorId: customerId,
@@ -190,7 +190,7 @@ test("an outlay with a private key of the client's is paid once", async () => {
   await expect(client.sendPayment(order)).rejects.toThrow("ContainsExistingOutputPublicKey");
 });
 
-test("money is handed over by a code, and taken without a monitor", async () => {
+test("funds are sent with a transfer code, and claimed without a monitor", async () => {
   const made = await client.generateTransferCodeTx({
     senderMonitorId: shopId,
     inputList: await utxosOf(shopId),
@@ -215,8 +215,8 @@ test("money is handed over by a code, and taken without a monitor", async () => 
   expect(await balanceOf(customerId, 6n)).toBe(MOB - FEE);
 });
 
-test("tokens are swapped, as a whole and in part", async () => {
-  // Offers may hide among some of them, which cannot be spent beside these.
+test("tokens are swapped, in full and in part", async () => {
+  // Some of these outputs may appear in the offers' rings, and then cannot be spent in the same transaction.
   ledger.fund(shop.defaultSubaddress, Array<bigint>(20).fill(MOB));
   await settled();
   ledger.validates = true;
@@ -243,7 +243,7 @@ test("tokens are swapped, as a whole and in part", async () => {
   expect(await balanceOf(shopId, 8n, 1n)).toBe(20_000_000n);
 });
 
-test("many small outputs become one", async () => {
+test("many small outputs are merged into one", async () => {
   ledger.fund(shop.subaddress(9n), [...Array<bigint>(16).fill(FEE), MOB]);
   await settled();
   const order = { monitorId: shopId, subaddress: 9n };
@@ -254,7 +254,7 @@ test("many small outputs become one", async () => {
   await expect(client.generateOptimizationTx(order)).rejects.toThrow("OptimizationNotBeneficial");
 });
 
-test("what is burned says what for", async () => {
+test("a burn carries its redemption memo", async () => {
   ledger.validates = true;
   const burn = { senderMonitorId: shopId, inputList: await utxosOf(shopId, 9n), burnAmount: MOB / 2n };
   await expect(
@@ -275,7 +275,7 @@ test("what is burned says what for", async () => {
   });
 });
 
-test("a monitor has subaddresses of its own", async () => {
+test("each monitor has its own range of subaddresses", async () => {
   const other = await addMonitor(shop, 100n, 5n);
   expect(
     await client.addMonitor({
@@ -303,7 +303,7 @@ test("a monitor has subaddresses of its own", async () => {
   await expect(client.removeMonitor({ monitorId: other })).rejects.toThrow("MonitorIdNotFound");
 });
 
-test("T3 is told who paid whom, each payment once it takes it", async () => {
+test("reports the sender and recipient of each payment to T3, retrying until it is accepted", async () => {
   const taken: TransparentTransaction[] = [];
   let refusals = 1;
   await using t3 = await startServer({
@@ -324,7 +324,7 @@ test("T3 is told who paid whom, each payment once it takes it", async () => {
     recipientAddressHash: shortAddressHash(customer.subaddress(3n)),
   };
   const received = { ...parties, amount: 2n * MOB, reportedDirection: ReportedDirection.RECEIVE };
-  // The change tells whom the account paid.
+  // The change memo identifies the payee.
   const sent = { ...parties, amount: 6n * MOB - FEE, reportedDirection: ReportedDirection.SEND };
   await eventually(() => {
     for (const report of [received, sent]) expect(taken).toContainEqual(expect.objectContaining(report));

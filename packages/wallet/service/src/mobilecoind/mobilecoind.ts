@@ -21,15 +21,15 @@ import type { MobilecoindClient } from "./json/route.ts";
 import { statuses } from "./refusals.ts";
 
 export interface MobilecoindOptions extends NetworkFacts {
-  /** Or what opens it once a client has brought the password. */
+  /** The engine, or a lock that opens it once a client has supplied the password. */
   readonly engine: WalletEngine | EngineLock;
-  /** Stand between callers and the API. */
+  /** The interceptors that run before each call. */
   readonly interceptors?: readonly Interceptor[];
 }
 
-/** mobilecoind's API over an engine, of which there is to be one. */
+/** mobilecoind's API on top of an engine. Create only one instance per engine. */
 export class Mobilecoind {
-  /** Calls the API in this process, over no network. */
+  /** An in-process client, which does not use the network. */
   readonly client: MobilecoindClient;
   readonly daemon: Daemon;
   readonly interceptors: readonly Interceptor[];
@@ -46,7 +46,7 @@ export class Mobilecoind {
     this.client = createClient(MobilecoindAPI, this.#transport);
   }
 
-  /** The client of a caller who has an API key. */
+  /** Returns an in-process client that sends this API key with each call. */
   clientFor(apiKey: string | undefined): MobilecoindClient {
     if (apiKey === undefined) return this.client;
     const { unary, stream } = this.#transport;

@@ -1,7 +1,7 @@
 import type { Txo, TxoFilter, WalletEngine } from "../engine/engine.ts";
 import { isWatched, type Monitor } from "./monitor.ts";
 
-/** What the monitor received and the ledger does not hold as spent, also what a payment under way spends. */
+/** Returns the monitor's outputs that are unspent in the ledger, including those that pending payments spend. */
 export function unspentOutputs(
   engine: WalletEngine,
   monitor: Monitor,
@@ -14,7 +14,7 @@ export function unspentOutputs(
     .filter(({ subaddressIndex }) => isWatched(monitor, subaddressIndex));
 }
 
-/** In smallest units; may be more than a u64 holds. */
+/** Returns the balance of a subaddress in smallest units. It may exceed the range of a u64. */
 export function balanceOf(
   engine: WalletEngine,
   monitor: Monitor,

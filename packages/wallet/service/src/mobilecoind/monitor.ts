@@ -2,17 +2,17 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { d, digest32 } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** A range of an account's subaddresses that a client asked to have watched. */
+/** A range of an account's subaddresses that the service watches for a client. */
 export interface Monitor {
   /** 32 bytes. */
   readonly id: Uint8Array;
   readonly accountId: string;
   readonly firstSubaddress: bigint;
   readonly numSubaddresses: bigint;
-  /** Nothing before it counts. */
+  /** The monitor ignores outputs from before this block. */
   readonly firstBlock: bigint;
   readonly name: string;
-  /** Whether the account is in the engine for the sake of monitors alone. */
+  /** Whether the account was added only for monitors, so that it is removed with the last of them. */
   readonly ownsAccount: boolean;
 }
 
@@ -31,13 +31,13 @@ export const monitorsCodec: Codec<{ readonly monitors: readonly Monitor[] }> = m
   ),
 });
 
-/** What a monitor's id is made of. */
+/** The fields from which a monitor's id is derived. */
 export interface MonitorRange extends Pick<Monitor, "firstSubaddress" | "numSubaddresses" | "firstBlock"> {
   /** Subaddress 0 of the account, whatever the range. */
   readonly address: PublicAddress;
 }
 
-/** The last field has an older name than it has elsewhere. */
+/** In this digest, the last field has an older name than it does elsewhere. */
 const hashedAddress = d.struct<PublicAddress>("PublicAddress", [
   ["view_public_key", d.ristretto],
   ["spend_public_key", d.ristretto],
@@ -53,7 +53,7 @@ const hashedRange = d.struct<MonitorRange>("ConstMonitorData", [
   ["first_block", d.u64],
 ]);
 
-/** 32 bytes (03 section 2.16.2). */
+/** Returns a monitor's 32-byte id (03 section 2.16.2). */
 export function monitorIdOf(range: MonitorRange): Uint8Array {
   return digest32("monitor_data", hashedRange, range);
 }

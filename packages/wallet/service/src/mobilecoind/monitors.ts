@@ -10,10 +10,10 @@ const RECORDS = "mobilecoind";
 const MONITORS = "monitors";
 const INDEX_LIMIT = 1n << 64n;
 
-/** The monitors of an engine; their accounts are the engine's, so that other APIs see the same money. */
+/** The monitors of an engine. They use the engine's accounts, so the other APIs see the same funds. */
 export class Monitors {
   readonly #engine: WalletEngine;
-  /** By id in hex. */
+  /** The monitors by id, in hex. */
   readonly #monitors: Map<string, { readonly monitor: Monitor; readonly account: ServiceAccount }> =
     new Map();
   readonly #turns = new TaskQueue();
@@ -36,7 +36,7 @@ export class Monitors {
     return [...this.#monitors.values()].flatMap(({ monitor }) => this.find(monitor.id) ?? []);
   }
 
-  /** A monitor ends when another API removes its account. */
+  /** Returns a monitor, or undefined if it is unknown or another API has removed its account. */
   find(id: Uint8Array): Monitor | undefined {
     const found = this.#monitors.get(bytesToHex(id));
     return found !== undefined && this.#engine.accounts.includes(found.account) ? found.monitor : undefined;
@@ -45,7 +45,7 @@ export class Monitors {
   /** @throws ConnectError INTERNAL `MonitorIdNotFound` */
   get(id: Uint8Array): Monitor {
     const monitor = this.find(id);
-    if (monitor === undefined) throw failed("MonitorIdNotFound", "there is no monitor of this id");
+    if (monitor === undefined) throw failed("MonitorIdNotFound", "no monitor has this id");
     return monitor;
   }
 
@@ -53,22 +53,25 @@ export class Monitors {
     return this.#engine.account(monitor.accountId);
   }
 
-  /** @throws WalletServiceError `ViewOnly` where another API has given the account without its spend key */
+  /**
+   * Returns a monitor's private keys. @throws WalletServiceError `ViewOnly` if another API imported the account as
+   * view-only.
+   */
   keyOf(monitor: Monitor): AccountKey {
     const { accountKey } = this.accountOf(monitor).secrets();
     if (accountKey === undefined) {
-      throw new WalletServiceError("ViewOnly", "the service has only view keys of the monitor's account");
+      throw new WalletServiceError("ViewOnly", "the monitor's account is view-only in this service");
     }
     return accountKey;
   }
 
-  /** Watches a range, from now on and back to its first block. Gives whether it is new. */
+  /** Adds a monitor, which scans from its first block. Returns its id and whether it is new. */
   add(key: AccountKey, range: Omit<MonitorRange, "address">, name: string) {
     const { firstSubaddress, numSubaddresses, firstBlock } = range;
     if (numSubaddresses === 0n || firstSubaddress + numSubaddresses > INDEX_LIMIT) {
       throw failed(
         "InvalidArgument",
-        "num_subaddresses: a monitor has at least one subaddress, and u64 indices",
+        "num_subaddresses: must be at least 1, and the subaddress indices must fit in a u64",
       );
     }
     const id = monitorIdOf({ ...range, address: key.defaultSubaddress });
@@ -77,7 +80,7 @@ export class Monitors {
       const { account, isNew } = await this.#accountOf(key, firstBlock);
       const siblings = this.list.filter(({ accountId }) => accountId === account.id);
       if (siblings.some((sibling) => overlap(sibling, range))) {
-        throw failed("SubaddressSPKIdExists", "another monitor has some of these subaddresses already");
+        throw failed("SubaddressSPKIdExists", "another monitor already covers some of these subaddresses");
       }
       const ownsAccount = isNew || siblings.some((sibling) => sibling.ownsAccount);
       await this.#watch({ id, accountId: account.id, ...range, name, ownsAccount }, account);
@@ -86,7 +89,10 @@ export class Monitors {
     });
   }
 
-  /** Forgets a monitor, and its account with the last one unless it came by another API. @throws as `get` */
+  /**
+   * Removes a monitor. The account is removed with its last monitor, unless another API added it. Throws the errors of
+   * `get`.
+   */
   remove(id: Uint8Array): Promise<void> {
     return this.#turns.run(async () => {
       const { accountId, ownsAccount } = this.get(id);

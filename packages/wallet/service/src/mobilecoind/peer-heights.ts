@@ -5,10 +5,10 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 
 const CALL_TIMEOUT_MS = 3_000;
-/** How long an answer is good for. */
+/** How long the heights are cached. */
 const MAX_AGE_MS = 5_000;
 
-/** How far each consensus node is. */
+/** Queries and caches the height of each consensus node. */
 export class PeerHeights {
   readonly #peers: readonly ServiceUri[];
   readonly #chainId: string;
@@ -19,7 +19,7 @@ export class PeerHeights {
     this.#chainId = chainId;
   }
 
-  /** Indices of their last blocks by responder id, of all nodes that answer. */
+  /** Returns the last block index of every node that responds, by responder id. */
   get(): Promise<ReadonlyMap<string, BlockIndex>> {
     const now = performance.now();
     if (this.#asked === undefined || now - this.#asked.at > MAX_AGE_MS) {

@@ -1,7 +1,7 @@
 import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
 import { CodedError } from "@mobilecoin-ts/runtime";
 
-/** The request itself is wrong; `field` is named as in the API's definition. */
+/** Returns the error for an invalid request. `field` is the name in the API's definition. */
 export function invalidArgument(field: string, reason?: string): ConnectError {
   return new ConnectError(reason === undefined ? field : `${field}: ${reason}`, Code.InvalidArgument);
 }
@@ -10,7 +10,7 @@ export function notFound(message: string): ConnectError {
   return new ConnectError(message, Code.NotFound);
 }
 
-/** What a correct request fails by. `name` is the reference's, which clients look for. */
+/** Returns the error for a valid request that failed. `name` is the reference's error name, which clients match on. */
 export function failed(name: string, message: string): ConnectError {
   return new ConnectError(`${name}: ${message}`, Code.Internal);
 }
@@ -42,7 +42,7 @@ const STATUSES: Partial<Record<string, Code>> = {
   RateLimited: Code.ResourceExhausted,
 };
 
-/** Converts errors that have a code. Like in the reference, they are INTERNAL, except for those about the API key. */
+/** Converts errors that have a code. As in the reference, they are INTERNAL, except for those about the API key. */
 export const statuses: Interceptor = (next) => async (request) => {
   try {
     return await next(request);

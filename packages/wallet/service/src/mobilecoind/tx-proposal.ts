@@ -8,22 +8,22 @@ import { addressFromApi, offerFromApi, offerToApi, txToApi } from "./api-message
 import { failed } from "./refusals.ts";
 import { type UnspentTxOut, unspentTxOutFromApi, unspentTxOutToApi } from "./unspent-tx-out.ts";
 
-/** Who is to get what. */
+/** An amount to pay, and its recipient. */
 export interface Outlay {
   readonly amount: Amount;
   readonly receiver: PublicAddress;
-  /** Decides the output's public key, so that the ledger takes the outlay once; random unless given. */
+  /** Determines the output's public key, so that the ledger accepts the outlay only once. Random by default. */
   readonly txPrivateKey: Scalar | undefined;
 }
 
-/** An offer of somebody else that a transaction takes. */
+/** Another party's offer that a transaction accepts. */
 export interface TakenOffer {
   readonly offer: SignedContingentInput;
-  /** How much of an offer that can be taken in part; 0 of those that cannot. */
+  /** The amount to take from a partially fillable offer, or 0 for an all-or-nothing offer. */
   readonly partialFillValue: bigint;
 }
 
-/** A transaction, and what its sender knows of it. */
+/** A transaction, with the details that its sender knows. */
 export interface TxProposal {
   readonly inputs: readonly UnspentTxOut[];
   readonly outlays: readonly PaidOutlay[];
@@ -32,21 +32,23 @@ export interface TxProposal {
 }
 
 interface PaidOutlay extends Outlay {
-  /** Place of its output in the transaction. */
+  /** The index of the outlay's output in the transaction. */
   readonly txOutIndex: number;
-  /** 32 bytes; undefined in proposals of programs that do not tell it. */
+  /** The 32-byte confirmation number. Undefined if the client's proposal omits it. */
   readonly confirmationNumber: Uint8Array | undefined;
 }
 
 const KEY_LENGTH = 32;
 
-/** @throws AccountError `Key`; ConnectError INTERNAL for a private key of another length */
+/**
+ * Converts an API outlay. @throws AccountError `Key`; ConnectError INTERNAL if the private key has the wrong length.
+ */
 export function outlayFromApi(message: Api.Outlay | Api.OutlayV2, tokenId: bigint): Outlay {
   const { value, receiver, txPrivateKey } = message;
   if (txPrivateKey.length !== 0 && txPrivateKey.length !== KEY_LENGTH) {
     throw failed(
       "ArrayCastError",
-      `tx_private_key has ${txPrivateKey.length} bytes, not ${KEY_LENGTH} or none`,
+      `tx_private_key must be ${KEY_LENGTH} bytes or empty, got ${txPrivateKey.length} bytes`,
     );
   }
   return {
@@ -56,7 +58,7 @@ export function outlayFromApi(message: Api.Outlay | Api.OutlayV2, tokenId: bigin
   };
 }
 
-/** @throws ConnectError INTERNAL for none; WireError */
+/** Converts an accepted offer. @throws ConnectError INTERNAL if the offer is missing; WireError */
 export function takenOfferFromApi({ sci, partialFillValue }: Api.SciForTx): TakenOffer {
   if (sci === undefined) throw failed("ObjectMissing", "scis: an offer is missing");
   return { offer: offerFromApi(sci), partialFillValue };
@@ -80,26 +82,29 @@ export function txProposalToApi({ inputs, outlays, tx, offers }: TxProposal) {
   };
 }
 
-/** @throws ConnectError INTERNAL `FeeMismatch`, `IndexOutOfBounds`; as its parts */
+/**
+ * Converts an API proposal. @throws ConnectError INTERNAL `FeeMismatch`, `IndexOutOfBounds`; any error from converting
+ * its fields.
+ */
 export function txProposalFromApi(message: Api.TxProposal | undefined): TxProposal {
   if (message?.tx === undefined) throw failed("ObjectMissing", "tx_proposal.tx is missing");
   const tx = txFromApi(message.tx);
   if (message.fee !== tx.prefix.fee) {
-    throw failed("FeeMismatch", "tx_proposal.fee is not the fee of its transaction");
+    throw failed("FeeMismatch", "tx_proposal.fee does not match the fee of its transaction");
   }
   const { outlayList, outlayIndexToTxOutIndex: places, outlayConfirmationNumbers: confirmations } = message;
   if (Object.keys(places).length !== outlayList.length) {
-    throw outOfBounds("outlay_index_to_tx_out_index has not one entry for each outlay");
+    throw outOfBounds("outlay_index_to_tx_out_index must have exactly one entry for each outlay");
   }
   if (confirmations.some(({ length }) => length !== KEY_LENGTH)) {
-    throw outOfBounds(`outlay_confirmation_numbers: one has not ${KEY_LENGTH} bytes`);
+    throw outOfBounds(`outlay_confirmation_numbers: each must be ${KEY_LENGTH} bytes`);
   }
   return {
     inputs: message.inputList.map((input, i) => unspentTxOutFromApi(input, `input_list[${i}]`)),
     outlays: outlayList.map((outlay, index) => {
       const place = places[String(index)];
       if (place === undefined || place >= BigInt(tx.prefix.outputs.length)) {
-        throw outOfBounds(`outlay_index_to_tx_out_index names no output for outlay ${index}`);
+        throw outOfBounds(`outlay_index_to_tx_out_index has no valid output index for outlay ${index}`);
       }
       return {
         ...outlayFromApi(outlay, outlay.tokenId),
@@ -122,7 +127,7 @@ export function paymentOf({ tx, outlays }: TxProposal): Pick<FinishedTransaction
   return { tx, payees };
 }
 
-/** What sender and receivers ask by what became of a submitted transaction. */
+/** Returns the receipts with which the sender and the receivers query the status of a submitted transaction. */
 export function receiptsToApi({ inputs, outlays, tx }: TxProposal) {
   const { tombstoneBlock: tombstone, outputs } = tx.prefix;
   return {

@@ -14,23 +14,26 @@ import { txOutToApi } from "./api-messages.ts";
 import { failed } from "./refusals.ts";
 import type { SpendAttempt } from "./spend-attempts.ts";
 
-/** An output, and what it takes to spend it beside the account's keys. */
+/** An output with everything that is needed to spend it, apart from the account's keys. */
 export interface UnspentTxOut {
   readonly txOut: TxOut;
   readonly subaddressIndex: bigint;
   /** 32 bytes. */
   readonly keyImage: Uint8Array;
   readonly amount: Amount;
-  /** 66 bytes, as whoever paid wrote them. */
+  /** The decrypted 66-byte memo, exactly as the sender wrote it. */
   readonly memoPayload: Uint8Array;
   readonly attempt: SpendAttempt | undefined;
 }
 
-/** @throws ConnectError INTERNAL for an output that the account cannot spend yet */
+/** Converts an engine output. @throws ConnectError INTERNAL if the account cannot spend it yet. */
 export function unspentTxOutOf(txo: Txo, attempt: SpendAttempt | undefined): UnspentTxOut {
   const { txOut, amount, subaddressIndex, keyImage, sharedSecret } = txo;
   if (subaddressIndex === undefined || keyImage === undefined || sharedSecret === undefined) {
-    throw failed("UtxoIdNotFound", `the output ${txo.id} cannot be spent with what is known of it`);
+    throw failed(
+      "UtxoIdNotFound",
+      `output ${txo.id} cannot be spent: its subaddress, key image or shared secret is unknown`,
+    );
   }
   return {
     txOut,
@@ -42,7 +45,10 @@ export function unspentTxOutOf(txo: Txo, attempt: SpendAttempt | undefined): Uns
   };
 }
 
-/** Opens an output of an account that need not be the engine's. Undefined where it is another account's. */
+/**
+ * Opens an output with the keys of any account, even one outside the engine. Returns undefined if the keys do not
+ * match.
+ */
 export function openUnspentTxOut(
   account: AccountKey,
   txOut: TxOut,
@@ -76,11 +82,14 @@ export function unspentTxOutToApi(utxo: UnspentTxOut) {
   };
 }
 
-/** @throws TransactionError area `conversion`; ConnectError INTERNAL for a key image that is none */
+/**
+ * Converts an API output. @throws TransactionError in the area `conversion`; ConnectError INTERNAL for an invalid key
+ * image.
+ */
 export function unspentTxOutFromApi(message: Api.UnspentTxOut, field: string): UnspentTxOut {
   const { txOut, keyImage, value, tokenId, subaddressIndex, memoPayload } = message;
   if (txOut === undefined) throw failed("ObjectMissing", `${field}.tx_out is missing`);
-  if (keyImage?.data.length !== 32) throw failed("ArrayCastError", `${field}.key_image has not 32 bytes`);
+  if (keyImage?.data.length !== 32) throw failed("ArrayCastError", `${field}.key_image must be 32 bytes`);
   const { attemptedSpendHeight: height, attemptedSpendTombstone: tombstone } = message;
   return {
     txOut: txOutFromApi(txOut, `${field}.tx_out`),
@@ -92,7 +101,7 @@ export function unspentTxOutFromApi(message: Api.UnspentTxOut, field: string): U
   };
 }
 
-/** The memo of a payload; undefined for one of a later kind, or none. */
+/** Parses a memo payload. Returns undefined if it is malformed or of an unknown type. */
 export function readMemo(payload: Uint8Array): Memo | undefined {
   try {
     return parseMemo(payload);

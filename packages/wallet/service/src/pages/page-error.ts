@@ -17,7 +17,7 @@ const STATUSES: Partial<Record<string, number>> = {
 
 interface PageError {
   readonly status: number;
-  /** JSON. */
+  /** The response body, as JSON. */
   readonly body: string;
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { ScriptedEngine } from "../testing/scripted-engine.ts";
 import { Journal } from "./journal.ts";
 
-test("a journal keeps its entries in order over many records, and goes on after a restart", async () => {
+test("a journal keeps its entries in order across many records, and continues after a restart", async () => {
   const { records } = new ScriptedEngine();
   const values = Array.from({ length: 600 }, (_, i) => `entry ${i}`);
   const journal = await Journal.open(records, "test", text);
@@ -22,7 +22,7 @@ test("a journal keeps its entries in order over many records, and goes on after 
   expect(last[0]).toEqual({ position: 501, value: "entry 501" });
 });
 
-test.each([0, 1, 255, 256, 257, 1024])("a journal of %i entries knows its length", async (length) => {
+test.each([0, 1, 255, 256, 257, 1024])("a journal of %i entries reports its length", async (length) => {
   const { records } = new ScriptedEngine();
   const journal = await Journal.open(records, "test", text);
   await Promise.all(Array.from({ length }, () => journal.append("x")));

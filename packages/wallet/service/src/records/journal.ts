@@ -4,30 +4,30 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { jsonLine } from "./shapes.ts";
 import type { EngineRecords } from "./stored-value.ts";
 
-/** Entries that share a record, which is written anew with each of them. */
+/** The number of entries per record. Each append rewrites the last record. */
 const ENTRIES_PER_RECORD = 256;
 const LINE_FEED = 0x0a;
 
 export interface JournalEntry<T> {
-  /** 0 is the first. */
+  /** The zero-based position in the journal. */
   readonly position: number;
   readonly value: T;
 }
 
 interface Batch {
   readonly lines: string[];
-  /** Position of each line, once all are stored. */
+  /** Resolves to the position of each line once all of them are stored. */
   readonly stored: Promise<readonly number[]>;
 }
 
-/** Numbered entries that are only ever added, in the engine's store. One process at a time writes it. */
+/** An append-only list of numbered entries in the engine's store. Only one process may write to it at a time. */
 export class Journal<T> {
   readonly #records: EngineRecords;
   readonly #kind: string;
   readonly #shape: Shape<T>;
   readonly #writes = new TaskQueue();
   #length: number;
-  /** What the next write takes along. */
+  /** The entries that are queued for the next write. */
   #batch: Batch | undefined;
 
   private constructor(records: EngineRecords, kind: string, shape: Shape<T>, length: number) {
@@ -48,7 +48,7 @@ export class Journal<T> {
     return this.#length;
   }
 
-  /** Stores an entry, with all that come at the same time; gives its position when it is durable. */
+  /** Appends an entry, and returns its position once it is durable. Concurrent appends are written together. */
   async append(value: T): Promise<number> {
     const line = jsonLine(this.#shape.write(value));
     if (this.#batch === undefined) {
@@ -62,7 +62,7 @@ export class Journal<T> {
     const { lines, stored } = this.#batch;
     const index = lines.push(line) - 1;
     const position = (await stored)[index];
-    if (position === undefined) throw new RangeError("an entry was not stored");
+    if (position === undefined) throw new RangeError("a journal entry was not stored");
     return position;
   }
 
@@ -73,7 +73,7 @@ export class Journal<T> {
       let written = 0;
       let first = 0;
       await this.#records.update(this.#kind, String(record), (current) => {
-        // A write that failed may have been made nevertheless.
+        // A write that reported a failure may still have been applied.
         const there = countLines(current);
         const added = lines.slice(positions.length, positions.length + ENTRIES_PER_RECORD - there);
         written = added.length;
@@ -86,7 +86,7 @@ export class Journal<T> {
     return positions;
   }
 
-  /** Entries from a position on, in their order. */
+  /** Returns up to `limit` entries in order, starting at a position. */
   async read(from: number, limit: number): Promise<readonly JournalEntry<T>[]> {
     const entries: JournalEntry<T>[] = [];
     for (let record = Math.floor(from / ENTRIES_PER_RECORD); entries.length < limit; record++) {
@@ -102,7 +102,7 @@ export class Journal<T> {
     return entries;
   }
 
-  /** The last entries, as far back as `isWanted` holds, in their order. */
+  /** Returns the longest run of entries at the end of the journal that all satisfy `isWanted`, oldest first. */
   async readBack(isWanted: (value: T) => boolean): Promise<readonly JournalEntry<T>[]> {
     const found: JournalEntry<T>[] = [];
     for (let record = Math.floor((this.#length - 1) / ENTRIES_PER_RECORD); record >= 0; record--) {
@@ -115,7 +115,7 @@ export class Journal<T> {
   }
 }
 
-/** How many records there are from 0 on, by doubling and halving. */
+/** Returns the number of consecutive records from index 0, using exponential search. */
 async function countRecords(isThere: (index: number) => Promise<boolean>): Promise<number> {
   let absent = 0;
   let count = 0;

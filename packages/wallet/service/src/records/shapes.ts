@@ -11,11 +11,11 @@ import {
 } from "@mobilecoin-ts/documents";
 import type { Amount } from "@mobilecoin-ts/transaction";
 
-/** A u64 in a text of decimal digits: programs that read numbers as floats would round it. */
+/** A u64 as a decimal string, because clients that parse numbers as floats would round it. */
 export const decimal: Shape<bigint> = mapped(
   text,
   (digits) => {
-    if (!/^[0-9]{1,20}$/.test(digits)) throw refuseValue("is not a text of decimal digits");
+    if (!/^[0-9]{1,20}$/.test(digits)) throw refuseValue("is not a string of decimal digits");
     return u64.read(BigInt(digits));
   },
   String,
@@ -36,19 +36,19 @@ export function oneOf<const Value extends string>(...values: readonly Value[]): 
   );
 }
 
-/** A text of 1 to `limit` characters. */
+/** Returns the schema of a string of 1 to `limit` characters. */
 export function shortText(limit: number): Shape<string> {
   return mapped(
     text,
     (found) => {
-      if (found.length === 0 || found.length > limit) throw refuseValue(`has not 1 to ${limit} characters`);
+      if (found.length === 0 || found.length > limit) throw refuseValue(`must have 1 to ${limit} characters`);
       return found;
     },
     (value) => value,
   );
 }
 
-/** The same for the same address. */
+/** Returns the canonical printable code of an address, so that equal addresses compare equal. */
 export function printableAddress(address: PublicAddress): string {
   return encodePrintable({ kind: "publicAddress", address });
 }
@@ -58,7 +58,7 @@ export const amount: Shape<Amount> = struct<Amount>({
   tokenId: ["token_id", decimal],
 });
 
-/** Values by token id. */
+/** A map of values by token id. */
 export const valuesByToken: Shape<ReadonlyMap<bigint, bigint>> = mapped(
   record(decimal),
   (values): ReadonlyMap<bigint, bigint> =>
@@ -66,12 +66,12 @@ export const valuesByToken: Shape<ReadonlyMap<bigint, bigint>> = mapped(
   (values) => new Map(Array.from(values, ([tokenId, value]) => [String(tokenId), value])),
 );
 
-/** A document of these members. */
+/** Returns a document with these members. */
 export function membersOf(members: Readonly<Record<string, Document>>): ReadonlyMap<string, Document> {
   return new Map(Object.entries(members));
 }
 
-/** A document in one line of JSON; members that are null are left out. Its integers have to be safe ones. */
+/** Serializes a document as one line of JSON, omitting null members. All integers must be safe integers. */
 export function jsonLine(document: Document): string {
   return JSON.stringify(document, (_name, value: unknown) => {
     if (typeof value === "bigint") return Number(value);

@@ -5,7 +5,7 @@ import { jsonLine } from "./shapes.ts";
 
 export type EngineRecords = WalletEngine["records"];
 
-/** A value in a record of the engine's store. */
+/** A single value that is stored in one record of the engine's store. */
 export class StoredValue<T> {
   readonly #records: EngineRecords;
   readonly #name: readonly [kind: string, id: string];
@@ -21,14 +21,14 @@ export class StoredValue<T> {
     return this.#read(await this.#records.get(...this.#name));
   }
 
-  /** One atomic step, durable when it resolves; where `change` throws, nothing is changed. */
+  /** Updates the value atomically, and resolves once it is durable. If `change` throws, nothing is changed. */
   async update(change: (current: T | undefined) => T): Promise<T> {
     let next: T | undefined;
     await this.#records.update(...this.#name, (current) => {
       next = change(this.#read(current));
       return utf8(jsonLine(this.#shape.write(next)));
     });
-    // `update` has called it.
+    // The cast is safe because `update` has run the callback.
     return next as T;
   }
 

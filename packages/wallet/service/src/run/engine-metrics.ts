@@ -3,16 +3,23 @@ import type { EngineEvent, WalletEngine } from "../engine/engine.ts";
 
 const PREFIX = "wallet_service";
 
-/** Has metrics and log tell how an engine is, without amounts, addresses or ids of payments. Gives what ends that. */
+/**
+ * Reports an engine's state in metrics and logs, without amounts, addresses or payment ids. Returns an unsubscribe
+ * function.
+ */
 export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, logger: Logger): () => void {
   const gauge = (name: string, help: string, value: () => number) =>
     metrics.gauge({ name: `${PREFIX}_${name}`, help, collect: (one) => one.set(value()) });
   const pending = new Set(engine.transactionLogs({ status: "pending" }).map(({ id }) => id));
-  gauge("network_blocks", "Blocks that the network has", () => Number(engine.heights.network));
-  gauge("local_blocks", "Blocks that are read here", () => Number(engine.heights.local));
+  gauge("network_blocks", "Number of blocks that the network has", () => Number(engine.heights.network));
+  gauge("local_blocks", "Number of blocks that are available to this service", () =>
+    Number(engine.heights.local),
+  );
   const status = () => engine.syncStatus;
-  gauge("synced_blocks", "Blocks that every account has scanned", () => Number(status().syncedBlockCount));
-  gauge("blocks_behind", "Blocks of the network that some account has not scanned", () =>
+  gauge("synced_blocks", "Number of blocks that every account has scanned", () =>
+    Number(status().syncedBlockCount),
+  );
+  gauge("blocks_behind", "Number of the network's blocks that some account has not scanned", () =>
     Number(status().blocksBehind),
   );
   gauge("lag_seconds", "Seconds for which a known block has remained unscanned", () => status().lagSeconds);
@@ -35,36 +42,35 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
       "this account has no Fog, so payments to it will not be found: start the service with --ledger-db",
     );
   }
-  gauge("accounts", "Accounts of the service", () => engine.accounts.length);
-  gauge("pending_payments", "Payments that were sent and are in no block yet", () => pending.size);
+  gauge("accounts", "Number of accounts in the service", () => engine.accounts.length);
+  gauge("pending_payments", "Number of submitted payments that are not in a block yet", () => pending.size);
   const deposits = metrics.counter({
     name: `${PREFIX}_deposits_total`,
-    help: "Deposits found since the start",
+    help: "Deposits found since startup",
   });
   const payments = metrics.counter({
     name: `${PREFIX}_payments_total`,
-    help: "Payments that ended since the start",
+    help: "Payments that succeeded or failed since startup",
     labels: ["outcome"],
   });
   const failures = metrics.counter({
     name: `${PREFIX}_network_failures_total`,
-    help: "Questions that ledger or nodes did not answer",
+    help: "Failed requests to the ledger or to nodes",
   });
   let isReachable = true;
   const note = (event: EngineEvent): void => {
     if (event.type === "deposit") deposits.inc();
     else if (event.type === "unreachable") {
       failures.inc();
-      if (isReachable)
-        logger.warn({ err: event.error }, "the network does not answer; it is asked again and again");
+      if (isReachable) logger.warn({ err: event.error }, "the network is unreachable; retrying");
       isReachable = false;
     } else if (event.type === "blocks") {
-      if (!isReachable) logger.info("the network answers again");
+      if (!isReachable) logger.info("the network is reachable again");
       isReachable = true;
     } else {
       const { id, status } = event.log;
       if (status === "pending") pending.add(id);
-      // Logs change for other reasons, too.
+      // Count only transitions out of `pending`, because logs also change for other reasons.
       else if (pending.delete(id)) payments.inc({ outcome: status });
     }
   };

@@ -26,7 +26,7 @@ async function start() {
   return { service, client, [Symbol.asyncDispose]: () => parts.disposeAsync() };
 }
 
-test("a new database is open until it gets a password", async () => {
+test("a new database is unlocked until it gets a password", async () => {
   const password = new Uint8Array(32).fill(9);
   {
     await using first = await start();
@@ -41,7 +41,7 @@ test("a new database is open until it gets a password", async () => {
   expect(second.service.isLocked).toBe(false);
 });
 
-test("a database of the reference's mobilecoind is not passed over, nor taken twice", async () => {
+test("a database of the reference's mobilecoind is migrated exactly once", async () => {
   const fixture = join(import.meta.dirname, "../migration/testing/mobilecoind.mdb.gz");
   writeFileSync(join(folder, "data.mdb"), gunzipSync(readFileSync(fixture)));
   {

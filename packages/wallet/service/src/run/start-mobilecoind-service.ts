@@ -15,7 +15,7 @@ import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind
 import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
 
-/** A database of the reference's mobilecoind, and the sign that it was taken over. */
+/** The database file of the reference's mobilecoind, and the marker file that shows it has been migrated. */
 const FOREIGN_FILE = "data.mdb";
 const TAKEN_OVER = "taken-over";
 
@@ -23,10 +23,13 @@ export interface MobilecoindServiceOptions
   extends Pick<EngineOptions, "network" | "scryptCostLog2">,
     Pick<MobilecoindOptions, "chainId" | "peers">,
     Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins"> {
-  /** What `--mobilecoind-db` names: the reference's, whose monitors are taken over once, or this program's own. */
+  /**
+   * The `--mobilecoind-db` directory. If it holds a database of the reference's mobilecoind, its monitors are migrated
+   * once.
+   */
   readonly folder: string;
   readonly listen: ServiceUri | ListenAddress;
-  /** Is told what the monitors receive. */
+  /** The T3 service to which the monitors' payments are reported. */
   readonly t3?: Pick<T3ReportOptions, "uri" | "apiKey" | "intervalMs">;
   readonly metrics?: MetricsRegistry;
   readonly logger?: Logger;
@@ -34,16 +37,16 @@ export interface MobilecoindServiceOptions
 
 export interface MobilecoindService extends AsyncDisposable {
   readonly uri: ServiceUri;
-  /** Whether a client has to bring the password first. */
+  /** Whether a client must supply the password before the service can be used. */
   readonly isLocked: boolean;
   close(): Promise<void>;
 }
 
 /**
- * Serves mobilecoind's API alone, as the reference's mobilecoind does: a database without a password is open at once, any other when a client
- * has brought it.
+ * Serves only mobilecoind's API. As in the reference's mobilecoind, a database without a password opens immediately,
+ * and any other opens once a client supplies its password.
  *
- * @throws WalletServiceError `InUse`, and as `openEngine`; ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `InUse`, and the errors of `openEngine`; ServiceError `Listen`, `AccessPolicy`
  */
 export async function startMobilecoindService(
   options: MobilecoindServiceOptions,
@@ -64,7 +67,7 @@ export async function startMobilecoindService(
   parts.defer(() => lock.engine?.[Symbol.asyncDispose]());
   await lock.unlock("").catch((error: unknown) => {
     if (!(error instanceof WalletServiceError && error.code === "WrongPassphrase")) throw error;
-    logger.info("the database is locked until a client brings its password: UnlockDb");
+    logger.info("the database is locked until a client calls UnlockDb with its password");
   });
   const mobilecoind = new Mobilecoind({ ...options, engine: lock });
   const server = parts.use(
@@ -92,7 +95,10 @@ export async function startMobilecoindService(
   };
 }
 
-/** What the reference's mobilecoind had in the folder; undefined where it had nothing, or it was taken over. */
+/**
+ * Reads the reference's mobilecoind database in a directory. Returns undefined if there is none, or if it has already
+ * been migrated.
+ */
 function foreignMonitors(folder: string, passphrase: string) {
   if (!existsSync(join(folder, FOREIGN_FILE)) || existsSync(join(folder, TAKEN_OVER))) return undefined;
   return readMobilecoind(folder, hexToBytes(passphrase));

@@ -13,7 +13,7 @@ export interface WalletServiceOptions
   readonly folder: string;
   /** Waits while another service holds the directory, then continues from that service's state. The signal aborts the wait. */
   readonly standby?: { readonly signal?: AbortSignal };
-  /** A wallet to migrate from another program: see `takeOver`. */
+  /** A full-service or mobilecoind wallet to migrate: see `takeOver`. */
   readonly takesOver?: ForeignWallet;
 }
 
@@ -28,7 +28,8 @@ export interface WalletService extends AsyncDisposable {
 /**
  * Starts the whole wallet service: its engine, all its APIs with their guard, feeds, webhooks and metrics.
  *
- * @throws WalletServiceError `InUse` while another process holds the directory, and as `openEngine`; ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `InUse` if another process holds the directory, and the errors of `openEngine`;
+ * ServiceError `Listen`, `AccessPolicy`
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {
   const { folder } = options;

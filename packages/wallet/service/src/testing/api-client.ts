@@ -8,14 +8,14 @@ import { METHODS_V2 } from "../json-rpc/methods-v2.ts";
 import { FULL_SERVICE_RESULTS } from "./full-service-facts.ts";
 import { mismatch } from "./mismatch.ts";
 
-// biome-ignore lint/suspicious/noExplicitAny: the facts say what there is
+// biome-ignore lint/suspicious/noExplicitAny: responses are validated against schemas at runtime
 export type Answer = any;
 
-/** Calls the API over an engine as a program for full-service does. */
+/** A test client that calls an engine's JSON-RPC API the way a full-service client does. */
 export class ApiClient {
-  /** Methods that were answered. */
+  /** The methods that have been called successfully. */
   readonly called = new Set<string>();
-  /** All that was logged, and all errors. */
+  /** All log lines and error responses. */
   readonly output: string[] = [];
   readonly #api: JsonRpcApi;
   readonly #facts: typeof FULL_SERVICE_RESULTS;
@@ -61,7 +61,7 @@ export class ApiClient {
   }
 }
 
-/** The ledger in memory has no headers; those of the service's own have. */
+/** Adds block headers, which a local ledger has but the in-memory ledger lacks. */
 function withHeaders(engine: WalletEngine): WalletEngine {
   const reads = engine.ledger;
   const ledger: WalletEngine["ledger"] = {

@@ -11,7 +11,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { txCodec } from "@mobilecoin-ts/transaction";
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
 
-/** The tables of full-service 2.10 that hold what is taken over. */
+/** The tables of full-service 2.10 that a migration reads. */
 const TABLES = `
   CREATE TABLE gift_codes (id INTEGER NOT NULL PRIMARY KEY, gift_code_b58 VARCHAR NOT NULL, value UNSIGNED BIG INT NOT NULL);
   CREATE TABLE accounts (id VARCHAR NOT NULL PRIMARY KEY, account_key BLOB NOT NULL, entropy BLOB,
@@ -29,7 +29,7 @@ const TABLES = `
   CREATE TABLE transaction_output_txos (transaction_log_id VARCHAR NOT NULL, txo_id VARCHAR NOT NULL,
     recipient_public_address_b58 VARCHAR NOT NULL, is_change BOOLEAN NOT NULL);`;
 
-/** Writes accounts as full-service would have them, with their own transactions. */
+/** Writes an engine's accounts and their transactions in full-service's database format. */
 export async function writeFullServiceDatabase(path: string, engine: WalletEngine): Promise<void> {
   const database = new DatabaseSync(path);
   database.exec(`PRAGMA journal_mode = WAL; ${TABLES}`);
@@ -96,7 +96,7 @@ function insertAccount(
   }
 }
 
-/** 32 bytes as a protobuf message of one field. */
+/** Encodes bytes as a protobuf message with one field. */
 function wrapped(bytes: Uint8Array): Uint8Array {
   return concat(Uint8Array.of(0x0a, bytes.length), bytes);
 }

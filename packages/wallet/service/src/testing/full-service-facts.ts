@@ -1,9 +1,9 @@
 /**
- * What full-service's clients rely on, stated method by method: the names in each result, and how each value is written. Tests compare
- * whole answers with it.
+ * The response format that full-service's clients rely on: the fields in each method's result, and the encoding of each
+ * value. Tests check complete responses against it.
  */
 export type Fact =
-  /** `text`, `bool`, `decimal`, `integer`, `hex`, `hex32` (an id or key of 32 bytes), `key32` (the same after 0a20), `address`. */
+  /** The scalar types. `hex32` is a 32-byte id or key in hex, and `key32` is `hex32` with the prefix `0a20`. */
   | "text"
   | "bool"
   | "decimal"
@@ -14,10 +14,10 @@ export type Fact =
   | "wrapped"
   | "address"
   | "null"
-  /** One of several. */
+  /** A value that matches one of several formats. */
   | { readonly either: readonly Fact[] }
   | { readonly listOf: Fact }
-  /** Names of the service's choice. */
+  /** An object whose keys the service chooses. */
   | { readonly mapOf: Fact }
   | { readonly members: Readonly<Record<string, Fact>> };
 
@@ -90,7 +90,7 @@ const transactionLog = members({
   ...{ value_map: mapOf("decimal"), fee_amount: amount, submitted_block_index: maybe("decimal") },
   ...{ tombstone_block_index: maybe("decimal"), finalized_block_index: maybe("decimal") },
   ...{ status: "text", sent_time: "null", comment: "text" },
-  // Of this service alone.
+  // This field is an addition of this service.
   idempotency_key: "text",
 });
 

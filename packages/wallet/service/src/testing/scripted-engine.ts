@@ -14,15 +14,16 @@ import { WalletServiceError } from "../engine/error.ts";
 const NO_FEE = { value: 0n, tokenId: 0n };
 
 /**
- * What guards and feeds need of an engine, without a ledger: records that are stored for real, one account whose payments succeed at
- * once, and deposits as the test brings them. Another one over the same store knows what that holds.
+ * A fake engine without a ledger, for testing guards and feeds. It has real stored records, one account whose payments
+ * are submitted immediately, and deposits that the test injects. A second instance on the same store sees the same
+ * records.
  */
 export class ScriptedEngine {
   readonly records: SealedStore;
   readonly account: ServiceAccount;
-  /** Payments that were built. */
+  /** The logs of the payments that were built. */
   readonly logs: TransactionLog[] = [];
-  /** What the next call that builds fails with. */
+  /** The error that the next build throws. */
   failure: Error | undefined;
   readonly #deposits: Deposit[] = [];
   readonly #listeners = new Set<(event: EngineEvent) => void>();
@@ -38,11 +39,11 @@ export class ScriptedEngine {
       fee: NO_FEE,
     });
     const secrets = () => ({ name: "", accountKey: "spend key", viewAccountKey: "view key" });
-    // Tests call nothing else of it.
+    // The cast is safe because tests use no other members.
     this.account = { id: "a1", build, pay, submit, secrets, outflowOf } as unknown as ServiceAccount;
   }
 
-  /** As those who use it see it. */
+  /** This fake as a `WalletEngine`. */
   get engine(): WalletEngine {
     const { records, account } = this;
     const engine: Partial<WalletEngine> = {
@@ -66,7 +67,7 @@ export class ScriptedEngine {
     return engine as WalletEngine;
   }
 
-  /** Has deposits come in. */
+  /** Appends deposits to the feed. */
   deposit(...deposits: readonly Deposit[]): void {
     this.#deposits.push(...deposits);
     const waiting = this.#waiting;
@@ -121,7 +122,7 @@ function isOf(log: TransactionLog, { accountId, idempotencyKey }: LogFilter): bo
   );
 }
 
-/** The n-th deposit of a customer. */
+/** Returns the nth test deposit, which belongs to customer `n`. */
 export function depositOf(n: number, value = 1_000_000_000_000n): Deposit {
   return {
     ...{

@@ -4,11 +4,11 @@ import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import type { WalletEngine } from "../engine/engine.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
 
-/** The least fee of payments of MOB in the ledger in memory. */
+/** The minimum MOB fee of the in-memory ledger. */
 export const FEE = 400_000_000n;
 export const MOB = 10n ** 12n;
 
-/** An engine over the SDK's ledger in memory; for tests. */
+/** Opens a test engine on the SDK's in-memory ledger. */
 export function testEngine(
   options: Partial<Omit<EngineOptions, "network">> & { readonly network: MemoryLedger },
 ): Promise<WalletEngine> {
@@ -18,7 +18,7 @@ export function testEngine(
   });
 }
 
-/** A ledger with outputs of strangers to hide among. */
+/** Returns a ledger with unrelated outputs to use as mixins. */
 export function ledgerOfStrangers(outputs = 60): MemoryLedger {
   const ledger = new MemoryLedger();
   ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(outputs).fill(1n));
@@ -31,7 +31,7 @@ export async function synced(engine: WalletEngine, ledger: MemoryLedger): Promis
   while (!engine.syncStatus.isSynced) await new Promise((resolve) => setTimeout(resolve, 2));
 }
 
-/** Resolves when all accounts know all blocks. */
+/** Resolves when all accounts have scanned all blocks. */
 export async function inStep(engine: WalletEngine, ledger: MemoryLedger): Promise<void> {
   const { blockCount } = await ledger.networkState();
   const isReached = () => engine.accounts.every(({ nextBlockIndex }) => nextBlockIndex >= blockCount);

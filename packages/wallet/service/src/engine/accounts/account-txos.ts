@@ -8,11 +8,11 @@ import { txoIdOf } from "./txo-id.ts";
 /** An output that an account received. */
 export class OwnTxo {
   found: AccountOutput;
-  /** The payment under way that spends it. */
+  /** The id of the pending payment that spends this output. */
   heldBy: string | undefined;
   #id: string | undefined;
 
-  /** Public key, in hex. */
+  /** The public key, in hex. */
   readonly name: string;
 
   constructor(found: AccountOutput, name: string) {
@@ -42,7 +42,7 @@ export class OwnTxo {
   }
 }
 
-/** Outputs in the order of the ledger, and what they come to. */
+/** A list of outputs in ledger order, with their totals. */
 class TxoList {
   readonly sheet = new BalanceSheet();
   readonly #txos: OwnTxo[] = [];
@@ -61,17 +61,20 @@ class TxoList {
   }
 }
 
-/** All that an account received, with running sums: what is asked of them takes as long however many outputs there are. */
+/** All outputs that an account received. Running totals make balance queries independent of the number of outputs. */
 export class AccountTxos {
-  /** By public key, in hex. */
+  /** The outputs by public key, in hex. */
   readonly #txos = new Map<string, OwnTxo>();
-  /** Public keys, by key image; both in hex. */
+  /** The public keys by key image, both in hex. */
   readonly #keyImages = new Map<string, string>();
   readonly #held = new Map<string, readonly OwnTxo[]>();
   readonly #all = new TxoList();
   readonly #bySubaddress = new Map<bigint, TxoList>();
 
-  /** Takes what has become of an output, and tells whether it is new, and whether it is known only now which subaddress received it. */
+  /**
+   * Records an output's current state. Returns whether the output is new, and whether its subaddress has just become
+   * known.
+   */
   put(found: AccountOutput): { readonly txo: OwnTxo; readonly isNew: boolean; readonly isPlaced: boolean } {
     const publicKey = bytesToHex(found.output.txOut.publicKey);
     let txo = this.#txos.get(publicKey);
@@ -93,12 +96,12 @@ export class AccountTxos {
     return { txo, isNew, isPlaced };
   }
 
-  /** By public key of 32 bytes. */
+  /** Finds an output by its 32-byte public key. */
   find(publicKey: Uint8Array): OwnTxo | undefined {
     return this.#txos.get(bytesToHex(publicKey));
   }
 
-  /** By key image of 32 bytes. */
+  /** Finds an output by its 32-byte key image. */
   spentBy(keyImage: Uint8Array): OwnTxo | undefined {
     const publicKey = this.#keyImages.get(bytesToHex(keyImage));
     return publicKey === undefined ? undefined : this.#txos.get(publicKey);
@@ -108,7 +111,7 @@ export class AccountTxos {
     return this.#txos.values();
   }
 
-  /** Notes what a payment under way spends, in place of what it spent before; nothing when it has ended. */
+  /** Replaces the outputs that a pending payment reserves. Pass an empty list when the payment has finished. */
   hold(payment: string, txos: readonly OwnTxo[]): void {
     for (const txo of this.#held.get(payment) ?? []) this.#setHolder(txo, undefined);
     for (const txo of txos) this.#setHolder(txo, payment);
@@ -122,7 +125,7 @@ export class AccountTxos {
     this.#count(txo, "add");
   }
 
-  /** Counts what was paid to others, or no longer does. */
+  /** Adds an amount to the total that was paid to others, or removes it. */
   countSecreted(amount: Amount, change: "add" | "remove"): void {
     this.#all.sheet[change]("secreted", amount);
   }
@@ -134,7 +137,7 @@ export class AccountTxos {
     return (this.#bySubaddress.get(subaddress)?.sheet ?? new BalanceSheet()).balances(fees, sheet.tokenIds);
   }
 
-  /** In the order of the ledger, or against it. */
+  /** Yields the matching outputs in ledger order, or in reverse if `newestFirst` is set. */
   *list(filter: TxoFilter): Generator<OwnTxo> {
     const { subaddressIndex, minReceivedBlockIndex: min = 0n, maxReceivedBlockIndex: max } = filter;
     const list = subaddressIndex === undefined ? this.#all : this.#bySubaddress.get(subaddressIndex);
@@ -177,7 +180,7 @@ function isWanted(txo: OwnTxo, { status, tokenId, spentBlockIndex }: TxoFilter):
   );
 }
 
-/** Position of the first output for which the condition holds, as it does for all after it. */
+/** Returns the position of the first output that satisfies a predicate. All later outputs must satisfy it too. */
 function firstThat(txos: readonly OwnTxo[], holds: (txo: OwnTxo) => boolean): number {
   let low = 0;
   let high = txos.length;

@@ -13,7 +13,7 @@ import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs
 import type { AccountKeys } from "../store/account-record.ts";
 import { AccountTxos, type OwnTxo } from "./account-txos.ts";
 
-/** What the accounts of an engine share. */
+/** The dependencies that all accounts of an engine share. */
 export interface AccountContext {
   readonly openWallet: (
     options: Pick<OpenWalletOptions, "account" | "firstBlock" | "readsAnew" | "subaddresses">,
@@ -21,13 +21,13 @@ export interface AccountContext {
   readonly logs: TransactionLogs;
   readonly ledger: LedgerReads;
   readonly heights: () => EngineHeights;
-  /** Told of each output that an account has received. */
+  /** Called for each output that an account receives. */
   readonly onTxo: (txo: OwnTxo) => void;
   readonly onLog: (log: TransactionLog) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
-/** Whose wallet it is, and from where the ledger is read for it. */
+/** The account that owns a wallet, and the block at which its scan starts. */
 export interface WalletOwner {
   readonly id: string;
   readonly keys: AccountKeys;
@@ -38,7 +38,7 @@ export interface WalletOwner {
   readonly subaddresses: readonly Subaddresses[];
 }
 
-/** The wallet of an account, and what follows from all that it tells: outputs with their sums, and transaction logs. */
+/** An account's wallet, with the state that is derived from its events: outputs, balances and transaction logs. */
 export class AccountWallet {
   readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress">;
   readonly wallet: OpenWallet;
@@ -53,7 +53,7 @@ export class AccountWallet {
   #settledCount: BlockCount | undefined;
   /** Counts calls of `lookAt`, so that a sync notices one that happens while it runs. */
   #lookups = 0;
-  /** What callers say of payments that are being made, by idempotency key. */
+  /** The callers' comments on payments in progress, by idempotency key. */
   readonly #comments = new Map<string, string>();
   /** The payments whose logs are out of date because the ledger or the journal could not be read. */
   readonly #outdated = new Set<string>();
@@ -110,7 +110,7 @@ export class AccountWallet {
     this.#needsSync = true;
   }
 
-  /** Reads the blocks that are new. @throws SdkError as `OpenWallet.sync` */
+  /** Scans the new blocks. @throws SdkError The errors of `OpenWallet.sync`. */
   sync(): Promise<void> {
     return this.#syncs.run(async () => {
       if (this.#closing.signal.aborted) return;
@@ -122,7 +122,7 @@ export class AccountWallet {
     });
   }
 
-  /** Logs how a payment stands; resolves when that is stored. */
+  /** Logs a payment's current status, and resolves once the log is stored. */
   note(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
     const { logs, ledger, heights, onLog } = this.#context;
     // By the time that the queue runs, the payment may already be in a block.
@@ -143,11 +143,11 @@ export class AccountWallet {
       });
       this.#outdated.delete(payment.id);
       const isSubmitted = now.status === "pending" || now.status === "succeeded";
-      // Whom a transaction pays that another program has built only its log tells.
+      // If other software built the transaction, only its log records the payees.
       const isBuiltHere = built !== undefined && payment.purpose !== "adopted";
       const isKnown = known !== undefined && (payment.purpose === "adopted" || now.outputs.length === 0);
       const { id, inputs, outputs, change } = isKnown && !isBuiltHere ? known : now;
-      // One that had failed is paid again.
+      // A retry of a failed payment counts as a new submission.
       const submittedBefore = known?.status === "failed" ? undefined : known?.submittedBlockIndex;
       const isSubmittedElsewhere =
         now.status === "succeeded" && (submittedBefore === undefined || known?.isSubmittedElsewhere === true);
@@ -166,10 +166,10 @@ export class AccountWallet {
   }
 
   /**
-   * Goes on with payments of another program.
+   * Resumes the payments of a migrated account.
    *
-   * @param logs of transactions that may still be made
-   * @param added those logs that this wallet has not seen
+   * @param logs The logs of transactions that can still land.
+   * @param added The logs that this wallet has not seen.
    */
   async takeOver(
     logs: readonly { readonly log: LogRecord; readonly tx: Tx }[],
@@ -181,7 +181,7 @@ export class AccountWallet {
     }
   }
 
-  /** Has a payment made, or a step of it, and gives its log with what the caller says of it. */
+  /** Runs a payment, or one step of it, and returns its log with the caller's comment. */
   async logOf(
     idempotencyKey: string,
     comment: string | undefined,
@@ -197,7 +197,7 @@ export class AccountWallet {
     }
   }
 
-  /** The log of a payment, once all is logged that has happened so far. */
+  /** Returns a payment's log once all earlier events have been logged. */
   async #logged(payment: Payment): Promise<LogRecord> {
     await this.#notes.run(async () => {});
     const find = () => this.#context.logs.ofPayment(this.owner.id, payment.id);
@@ -233,7 +233,7 @@ export class AccountWallet {
     await this.#notes.run(async () => {});
   }
 
-  /** Logs how payments ended whose end was stored, but not logged, before the program did. */
+  /** Updates the logs of payments whose outcome was stored, but not yet logged, when the process exited. */
   async #catchUpLogs(): Promise<void> {
     const open = new Set(this.wallet.openPayments.map(({ id }) => id));
     for (const { accountId, idempotencyKey, status } of this.#context.logs.all) {
@@ -256,7 +256,9 @@ export class AccountWallet {
   }
 }
 
-/** View keys alone do not tell an address that names a Fog. */
+/**
+ * Returns the SDK's form of an account. A Fog address cannot be derived from view keys alone, so it is passed along.
+ */
 function walletAccountOf(keys: AccountKeys, address: PublicAddress): OpenWalletOptions["account"] {
   if (keys instanceof AccountKey || address.fogReportUrl === "") return keys;
   return { viewPrivate: keys.viewPrivateKey.toBytes(), spendPublic: keys.spendPublicKey.encode(), address };

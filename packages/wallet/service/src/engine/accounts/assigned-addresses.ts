@@ -8,14 +8,14 @@ import { WalletServiceError } from "../error.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
 
-/** What full-service says of the addresses that it assigns itself. */
+/** The comments that full-service puts on the addresses that it assigns automatically. */
 const FIRST_COMMENTS = ["Main", "Legacy Change"];
 const CHANGE_COMMENT = "Change";
 
-/** Keys derived together. */
+/** The number of keys that are derived in one batch. */
 const BATCH_SIZE = 1024;
 
-/** The subaddress that stands at this position. */
+/** An assigned subaddress. Its row number is its index. */
 interface AddressRow {
   readonly comment: string;
   /** 32 bytes. */
@@ -27,14 +27,14 @@ const addressRowCodec: Codec<AddressRow> = message("Address", {
   spendPublicKey: f.bytes(2),
 });
 
-/** Whose addresses they are. */
+/** The account that owns a set of addresses. */
 export interface AddressOwner {
   readonly id: string;
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
 }
 
-/** The subaddresses of an account that were given to somebody: 0 up to the last one. */
+/** An account's assigned subaddresses, which are consecutive from index 0. */
 export class AssignedAddresses {
   readonly #owner: AddressOwner;
   readonly #table: PagedTable<AddressRow>;
@@ -53,19 +53,19 @@ export class AssignedAddresses {
     return new AssignedAddresses(owner, table);
   }
 
-  /** Of the address to be assigned next. */
+  /** The index of the next address to assign. */
   get next(): bigint {
     return BigInt(this.#table.length);
   }
 
-  /** Assigns the next address, and gives it once that is stored. */
+  /** Assigns the next address, and returns it once it is stored. */
   async assign(comment: string): Promise<AssignedAddress> {
     const index = this.#add(comment, this.#spendPublicKeys(this.next, 1)[0]!);
     await this.#table.flush();
     return this.at(index);
   }
 
-  /** Assigns all before this index that are not yet. */
+  /** Assigns all remaining addresses below `end`. */
   async assignBefore(end: bigint): Promise<void> {
     while (this.next < end) {
       const count = Math.min(Number(end - this.next), BATCH_SIZE);
@@ -77,7 +77,7 @@ export class AssignedAddresses {
     await this.#table.flush();
   }
 
-  /** Notes comments of addresses that have none, which it assigns with all before them. */
+  /** Assigns all addresses up to the highest index in `comments`, and sets the comments of those that have none. */
   async takeOver(comments: ReadonlyMap<bigint, string>): Promise<void> {
     let end = 0n;
     for (const index of comments.keys()) if (index >= end) end = index + 1n;
@@ -102,7 +102,7 @@ export class AssignedAddresses {
       accountId: owner.id,
       subaddressIndex: index,
       comment: row?.comment ?? CHANGE_COMMENT,
-      // Computed when it is asked for: an account may have very many.
+      // Derived lazily, because an account may have a very large number of addresses.
       get address() {
         return addressOf(owner, index);
       },
@@ -120,7 +120,7 @@ export class AssignedAddresses {
     );
   }
 
-  /** The index of an address, by its spend public key of 32 bytes. */
+  /** Returns the index of the address with this 32-byte spend public key. */
   indexOf(spendPublicKey: Uint8Array): bigint | undefined {
     return this.#indices.get(bytesToHex(spendPublicKey));
   }
@@ -149,7 +149,7 @@ export class AssignedAddresses {
   }
 }
 
-/** Any subaddress of an account. */
+/** Returns any subaddress of an account, whether or not it is assigned. */
 export function addressOf({ keys, mainAddress }: AddressOwner, index: bigint): PublicAddress {
   return index === 0n ? mainAddress : keys.subaddress(index);
 }

@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
 import type { ServiceAccount } from "../engine.ts";
 
-test("small outputs are merged for a large payment, no further than fees allow, and none of single subaddresses", async () => {
+test("merges small outputs for a large payment within the fee budget, and skips accounts that require a spend subaddress", async () => {
   const network = ledgerOfStrangers(120);
   const accounts = [AccountKey.random(), AccountKey.random()];
   for (const { defaultSubaddress } of accounts) network.fund(defaultSubaddress, Array<bigint>(50).fill(MOB));
-  // That takes two payments, and the day allows one.
+  // This needs two merges, but the daily budget covers only one.
   const merging = new Map([[0n, { payable: 40n * MOB, dailyFees: FEE }]]);
   await using engine = await testEngine({ network, merging });
   const [merged, kept] = [

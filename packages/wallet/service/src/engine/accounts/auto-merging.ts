@@ -5,21 +5,24 @@ import type { ManagedAccount } from "./managed-account.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
-/** What the ids of payments begin with by which a wallet merges outputs. */
+/** The id prefix of the payments that a wallet makes to merge outputs. */
 const MERGE_ID = "merge ";
 
-/** How far small outputs are merged unasked, so that a large payment need not wait for it. All amounts are in smallest units. */
+/**
+ * The limits on merging small outputs automatically, so that a large payment does not have to wait. Amounts are in
+ * smallest units.
+ */
 export interface MergingLimit {
-  /** As much as an account can always pay at once, as far as it has it. */
+  /** The amount that an account should be able to pay in one transaction, if its balance is sufficient. */
   readonly payable: bigint;
-  /** The most that an account spends on fees for that in 24 hours. */
+  /** The most that an account spends on merge fees in 24 hours. */
   readonly dailyFees: bigint;
 }
 
-/** By token id. */
+/** The merging limits by token id. */
 export type MergingLimits = ReadonlyMap<bigint, MergingLimit>;
 
-/** Merges what accounts have received, within the operator's limits. */
+/** Merges the outputs that accounts have received, within the operator's limits. */
 export class AutoMerging {
   readonly #limits: MergingLimits;
   readonly #logs: TransactionLogs;
@@ -30,9 +33,9 @@ export class AutoMerging {
     this.#logs = logs;
   }
 
-  /** Does what is due for an account. Throws as `OpenWallet.pay`. */
+  /** Merges an account's outputs if that is needed. Throws the errors of `OpenWallet.pay`. */
   async run(account: ManagedAccount, signal: AbortSignal): Promise<void> {
-    // Merged money belongs to no customer's subaddress any more.
+    // Merging would move funds out of the customers' subaddresses.
     const isAllowed = account.kind === "full" && account.isInStep && !account.requiresSpendSubaddress;
     if (!isAllowed || this.#busy.has(account.id)) return;
     this.#busy.add(account.id);
@@ -53,7 +56,7 @@ export class AutoMerging {
         await step.approve();
       }
     } catch (error) {
-      // Fees would eat it up.
+      // The fees would exceed the value of the outputs.
       if (!(error instanceof SdkError && error.is("InsufficientFunds"))) throw error;
     }
   }
@@ -69,7 +72,7 @@ export class AutoMerging {
   }
 }
 
-/** Whether an account has the money, and cannot pay it at once. */
+/** Returns whether an account has the target amount, but cannot pay it in one transaction. */
 function isDue(account: ServiceAccount, tokenId: bigint, { payable }: MergingLimit): boolean {
   const balance = account.balances().get(tokenId);
   return balance !== undefined && balance.maxSpendable < payable && balance.unspent > payable;

@@ -2,16 +2,16 @@ import { type Amount, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { TokenBalance } from "../engine.ts";
 import { SortedValues } from "./sorted-values.ts";
 
-/** What an output counts as. */
+/** The balance category that an output counts towards. */
 export type Standing = Exclude<keyof TokenBalance, "maxSpendable">;
 
 interface TokenSums {
   readonly sums: Record<Standing, bigint>;
-  /** Of what payments can take, as far as is known here. */
+  /** The values of the outputs that are not known to be spent or reserved. */
   readonly spendable: SortedValues;
 }
 
-/** Sums by token that change with each output, so that nothing has to be added up when they are asked for. */
+/** Running totals by token. They are updated with each output, so a query does not have to sum the outputs. */
 export class BalanceSheet {
   readonly #tokens = new Map<bigint, TokenSums>();
 
@@ -21,7 +21,7 @@ export class BalanceSheet {
     if (isSpendable(standing)) spendable.add(value);
   }
 
-  /** Takes back what `add` was told. */
+  /** Reverses an earlier `add`. */
   remove(standing: Standing, { value, tokenId }: Amount): void {
     const { sums, spendable } = this.#sumsOf(tokenId);
     sums[standing] -= value;

@@ -47,7 +47,7 @@ export interface ManagedAccountContext extends AccountContext {
     readonly keys: AccountKeys;
     readonly mainAddress: PublicAddress;
   }) => Promise<AssignedAddresses>;
-  /** Stores what has changed of an account. */
+  /** Persists an account's current record. */
   readonly save: (account: ManagedAccount) => Promise<void>;
 }
 
@@ -101,7 +101,7 @@ export class ManagedAccount implements ServiceAccount {
     return this.#record;
   }
 
-  /** Another one after `resync`. */
+  /** The account's wallet. `resync` replaces it. */
   get opened(): AccountWallet {
     return this.#opened;
   }
@@ -163,7 +163,7 @@ export class ManagedAccount implements ServiceAccount {
     return this.#record.isInStep;
   }
 
-  /** Notes that all blocks are read that there are. */
+  /** Records that the account has scanned all available blocks. */
   async noteInStep(): Promise<void> {
     if (!this.isInStep) await this.#change({ isResyncing: false, isInStep: true });
   }
@@ -333,7 +333,9 @@ function rangeOf(subaddresses: Subaddresses): Range {
   return { first: from, last: to - 1n };
 }
 
-/** The same where they hold the range already; else with it, those that touch it made one. */
+/**
+ * Adds a range, merging it with overlapping and adjacent ones. Returns `ranges` itself if it already covers the range.
+ */
 function withRange(ranges: readonly Range[], { first, last }: Range): readonly Range[] {
   if (ranges.some((range) => range.first <= first && last <= range.last)) return ranges;
   const touches = (range: Range) => range.first <= last + 1n && first <= range.last + 1n;
@@ -346,5 +348,5 @@ function withRange(ranges: readonly Range[], { first, last }: Range): readonly R
 }
 
 function noSubaddress(): WalletServiceError {
-  return new WalletServiceError("InvalidArgument", "subaddresses have indices from 0 to 2^64-1");
+  return new WalletServiceError("InvalidArgument", "a subaddress index must be between 0 and 2^64-1");
 }

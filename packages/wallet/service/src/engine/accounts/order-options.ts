@@ -2,15 +2,17 @@ import type { MemoOptions, Payee, PayOptions } from "@mobilecoin-ts/sdk";
 import type { OrderMemo, ServiceOrder } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 
-/** What an order says to a wallet. */
+/** An order, expressed as the arguments of an SDK payment. */
 export interface WalletOrder {
   readonly payees: readonly Payee[];
   readonly options: PayOptions;
 }
 
 /**
- * @param publicKeyOf finds the output with an id
- * @throws WalletServiceError `InvalidArgument`, and as `publicKeyOf`
+ * Converts an order to the arguments of an SDK payment.
+ *
+ * @param publicKeyOf Returns the public key of the output with an id.
+ * @throws WalletServiceError `InvalidArgument`, and the errors of `publicKeyOf`.
  */
 export function walletOrderOf(
   order: ServiceOrder,
@@ -20,7 +22,7 @@ export function walletOrderOf(
   const { payees, fee, inputs, memo = { kind: "history" } } = order;
   const tokenId = payees[0]?.amount.tokenId;
   if (fee !== undefined && fee.tokenId !== tokenId) {
-    throw new WalletServiceError("InvalidArgument", "the fee of a payment is of the token that it pays");
+    throw new WalletServiceError("InvalidArgument", "the fee must be in the same token as the payment");
   }
   const paymentRequestId = memo.kind === "history" ? memo.paymentRequestId : undefined;
   return {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { SortedValues } from "./sorted-values.ts";
 
-test("tells the sum of the largest, whatever was added and removed", () => {
+test("returns the sum of the largest values after any additions and removals", () => {
   const values = fc.array(fc.bigInt({ min: 0n, max: 50n }), { minLength: 1, maxLength: 1500 });
   fc.assert(
     fc.property(values, fc.nat({ max: 20 }), fc.nat({ max: 3 }), (added, count, kept) => {

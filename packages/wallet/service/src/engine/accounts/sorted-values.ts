@@ -1,9 +1,9 @@
-/** A full chunk is halved. */
+/** A chunk that grows beyond this size is split in half. */
 const CHUNK_SIZE = 512;
 
-/** Values, the largest first, to which any can be added and from which any can be removed quickly, however many there are. */
+/** A multiset of values in descending order. Insertion and removal stay fast at any size. */
 export class SortedValues {
-  /** None is empty. */
+  /** The values in chunks, none of which is empty. */
   readonly #chunks: bigint[][] = [];
 
   add(value: bigint): void {
@@ -17,7 +17,7 @@ export class SortedValues {
     if (chunk.length > CHUNK_SIZE) this.#chunks.splice(index + 1, 0, chunk.splice(CHUNK_SIZE / 2));
   }
 
-  /** Removes one such value; there has to be one. */
+  /** Removes one occurrence of a value, which must be present. */
   remove(value: bigint): void {
     const index = this.#chunkOf(value);
     const chunk = this.#chunks[index];
@@ -26,7 +26,7 @@ export class SortedValues {
     if (chunk.length === 0) this.#chunks.splice(index, 1);
   }
 
-  /** The sum of so many of the largest. */
+  /** Returns the sum of the `count` largest values. */
   largest(count: number): bigint {
     let sum = 0n;
     let left = count;
@@ -39,7 +39,10 @@ export class SortedValues {
     return sum;
   }
 
-  /** Index of the first chunk that holds such a value, or has one that is less; behind the last where there is none. */
+  /**
+   * Returns the index of the first chunk that holds this value or a smaller one, or the number of chunks if there is
+   * none.
+   */
   #chunkOf(value: bigint): number {
     let low = 0;
     let high = this.#chunks.length;
@@ -52,7 +55,7 @@ export class SortedValues {
   }
 }
 
-/** Of the first value that is not larger. */
+/** Returns the position of the first element that is not larger than `value`. */
 function positionIn(chunk: readonly bigint[], value: bigint): number {
   let low = 0;
   let high = chunk.length;

@@ -1,12 +1,12 @@
 import { setImmediate } from "node:timers/promises";
 import type { OwnTxo } from "./account-txos.ts";
 
-/** Ids that are computed before others get a turn; each takes some thirty microseconds. */
+/** The number of ids to compute before yielding to the event loop. Each takes about 30 microseconds. */
 const IDS_PER_TURN = 50;
 
-/** Finds outputs by their ids, which are computed in the background: a large account has very many. */
+/** An index of outputs by id. Ids are computed in the background, because a large account has many outputs. */
 export class TxoIds {
-  /** Public keys of 32 bytes, by id. */
+  /** The 32-byte public keys, by id. */
   readonly #publicKeys = new Map<string, Uint8Array>();
   #waiting: OwnTxo[] = [];
   #isWorking = false;
@@ -16,13 +16,13 @@ export class TxoIds {
     if (!this.#isWorking) void this.#work();
   }
 
-  /** The public key of the output with an id. */
+  /** Returns the public key of the output with this id. */
   find(id: string): Uint8Array | undefined {
     if (!this.#publicKeys.has(id)) this.#compute(this.#waiting.length);
     return this.#publicKeys.get(id);
   }
 
-  /** Leaves what is not computed yet. */
+  /** Discards the outputs whose ids have not been computed yet. */
   close(): void {
     this.#waiting = [];
   }

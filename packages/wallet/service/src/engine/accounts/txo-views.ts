@@ -5,7 +5,10 @@ import type { MadeOutput } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { OwnTxo } from "./account-txos.ts";
 
-/** An output that an account received. Id and shared secret take a while, and are computed when they are asked for. */
+/**
+ * Describes an output that an account received. The id and the shared secret are expensive, so they are computed
+ * lazily.
+ */
 export function receivedTxo(
   { id: accountId, keys }: { readonly id: string; readonly keys: AccountKeys },
   txo: OwnTxo,
@@ -47,7 +50,7 @@ function ownMemo(payload: Uint8Array): Memo | undefined {
   }
 }
 
-/** An output that an account made for others, or that no block holds yet. */
+/** Describes an output that an account created for someone else, or that is not in a block yet. */
 export function madeTxo({ log, output }: MadeOutput): Txo {
   const { txoId: id, txOut, value, tokenId, confirmationNumber } = output;
   return {

@@ -28,7 +28,7 @@ export class AccountDeposits {
   #arrivals: OwnTxo[] = [];
   /** The outputs that each block spent. */
   readonly #spends = new Map<BlockIndex, OwnTxo[]>();
-  /** By `fundsKey`. */
+  /** The funds whose key images are unknown, by `fundsKey`. */
   readonly #unknownFunds = new Map<string, UnknownFunds>();
   readonly #uncertain = new Map<OwnTxo, UncertaintyReason>();
   /** The uncertain outputs that are not already queued to be classified again. */

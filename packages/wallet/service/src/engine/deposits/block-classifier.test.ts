@@ -77,7 +77,7 @@ interface Scenario {
   readonly outputs: readonly Output[];
   readonly deposits: readonly bigint[];
   readonly uncertain?: readonly bigint[];
-  /** What view keys list as deposits before key images are synced, if that is not all of `deposits`. */
+  /** The deposits that a view-only account lists before its key images are synced, if they differ from `deposits`. */
   readonly withoutKeyImages?: readonly bigint[];
 }
 
@@ -101,7 +101,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   "a merge with a memo": { spends: [100n, 50n], outputs: [[2n, 149n, merge]], deposits: [] },
   "a merge without a memo": { spends: [100n, 50n], outputs: [[2n, 149n]], deposits: [], uncertain: [149n] },
-  "an output without value": { spends: [], outputs: [[3n, 0n, fromStranger]], deposits: [] },
+  "a zero-value output": { spends: [], outputs: [[3n, 0n, fromStranger]], deposits: [] },
   "a payment from an address to itself": {
     spends: [100n],
     outputs: [
@@ -128,7 +128,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     deposits: [],
     uncertain: [30n],
   },
-  "change without a memo on another subaddress, beside a tiny deposit": {
+  "change without a memo on another subaddress, in the block of a tiny deposit": {
     spends: [100n],
     outputs: [
       [1n, 89n],
@@ -137,7 +137,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     deposits: [],
     uncertain: [89n, 1n],
   },
-  "change without a memo on another subaddress, beside another withdrawal": {
+  "change without a memo on another subaddress, in the block of another withdrawal": {
     spends: [100n, 70n],
     outputs: [
       [1n, 89n],

@@ -15,7 +15,7 @@ const LEGACY_CHANGE_SUBADDRESS = 1n;
 
 export type Verdict = "deposit" | "internal" | UncertaintyReason;
 
-/** What an account's keys reveal about one token in one block. Amounts are in that token. */
+/** The facts that an account's keys reveal about one token in one block. Amounts are in that token. */
 export interface BlockFacts {
   /** The account's outputs that are known to have been spent in the block. */
   readonly inputs: readonly UnverifiedTxOut[];
@@ -39,7 +39,7 @@ interface ReadOutput {
   readonly memo: Memo | undefined;
 }
 
-/** How the block's inputs are accounted for. */
+/** A breakdown of which outputs explain the block's inputs. */
 interface Accounting {
   /** The value of the inputs that memos on the change subaddress do not explain. */
   readonly unexplained: bigint;
@@ -148,7 +148,7 @@ export class BlockClassifier {
     return value >= remaining || hasOtherChange ? "deposit" : this.#uncertain;
   }
 
-  /** Returns whether a change memo allows that an address paid this output to itself. Offline signers write no sender memos. */
+  /** Returns whether a change memo is consistent with an address having paid this output to itself. Offline signers write no sender memos. */
   #recordsPaymentToSelf(change: ReadOutput, output: ReadOutput): boolean {
     const payer = change.subaddressIndex === CHANGE_SUBADDRESS ? DEFAULT_SUBADDRESS : change.subaddressIndex;
     return payer === output.subaddressIndex && this.#mayHavePaid(change, output);

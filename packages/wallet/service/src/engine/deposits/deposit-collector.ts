@@ -13,7 +13,7 @@ interface Arrival {
   readonly txo: OwnTxo;
 }
 
-/** The number of outputs from earlier blocks that are classified before newer outputs get a turn. */
+/** The number of outputs from earlier blocks that are classified in one batch, before newer outputs are processed. */
 const LATE_PER_TURN = 128;
 
 /** Classifies the outputs that accounts receive, and appends the deposits to the feed in ledger order. */

@@ -79,7 +79,7 @@ export class DepositFeed {
   /** Implements `WalletEngine.nextDeposit`. */
   async next(after: DepositCursor | undefined, signal?: AbortSignal): Promise<void> {
     while (this.#published.read(after, 1).length === 0) {
-      if (this.#isClosed) throw new WalletServiceError("Closed", "the wallet service is being closed");
+      if (this.#isClosed) throw new WalletServiceError("Closed", "the wallet service is shutting down");
       await abortable(this.#wait.promise, signal);
     }
   }

@@ -12,7 +12,7 @@ const other = AccountKey.random();
 
 let network: MemoryLedger;
 let store: Store;
-/** What a reader has seen who keeps its cursor, as amounts. */
+/** A reader that stores its cursor and records the amounts that it has seen. */
 let seen: bigint[];
 let cursor: DepositCursor | undefined;
 
@@ -25,7 +25,7 @@ beforeEach(() => {
 
 const open = () => testEngine({ network, store });
 
-/** Reads on until so many deposits were seen. */
+/** Reads until this many deposits have been seen. */
 async function readOn(engine: WalletEngine, count: number): Promise<void> {
   while (seen.length < count) {
     await engine.nextDeposit(cursor, AbortSignal.timeout(5_000));
@@ -36,7 +36,7 @@ async function readOn(engine: WalletEngine, count: number): Promise<void> {
   }
 }
 
-test("deposits come in the order of the ledger, each once, over restarts and when the ledger is read anew", async () => {
+test("lists each deposit once and in ledger order, across restarts and rescans", async () => {
   const engine = await open();
   const [account, second] = [
     await engine.importAccount({ accountKey: exchange }, { nextSubaddressIndex: 4n }),
@@ -48,7 +48,7 @@ test("deposits come in the order of the ledger, each once, over restarts and whe
   network.fund(other.defaultSubaddress, [3n]);
   network.fund(exchange.subaddress(2n), [4n]);
   await readOn(engine, 4);
-  // For an address that is assigned later.
+  // This pays an address that is assigned later.
   network.fund(exchange.subaddress(4n), [5n]);
   network.fund(exchange.subaddress(2n), [6n]);
   await readOn(engine, 5);

@@ -13,13 +13,13 @@ import {
 import type { DepositRecord } from "./deposit-record.ts";
 import { hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
 
-/** The digest of the feed is cached after every so many rows. */
+/** The number of rows between cached digests of the feed. */
 const CHECKPOINT_INTERVAL = 32;
 
-/** The most cursors from differently ordered feeds whose places are cached. */
+/** The most cursors from differently ordered feeds whose positions are cached. */
 const MAX_CACHED_PLACES = 16;
 
-/** A reader's place: it has received the first `count` rows, in the feed's own order or in that of a detour. */
+/** A reader's position: it has received the first `count` rows, in the feed's own order or in that of a detour. */
 interface Place extends ReceivedSet {
   readonly detour?: Detour & { readonly order: readonly number[] };
 }
@@ -35,7 +35,7 @@ export class FeedOrder {
   readonly #rows: DepositRecord[] = [];
   readonly #checkpoints: bigint[] = [0n];
   #digest = 0n;
-  /** The place of a cursor, or the feed length at which it was not found. */
+  /** The position of a cursor, or the feed length at which it was not found. */
   readonly #places = new LruMap<Place | number>(MAX_CACHED_PLACES);
 
   /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */

@@ -4,7 +4,7 @@ import type { OwnTxo } from "../accounts/account-txos.ts";
 /** Sums outputs whose key images are unknown, and which may therefore have been spent in any later block. */
 export class UnknownFunds {
   readonly #state: "unverified" | "unclaimed";
-  /** In ledger order, unless `#isStale`. */
+  /** The outputs, which are in ledger order unless `#isStale` is set. */
   #txos: OwnTxo[] = [];
   /** The running totals of `#txos`. */
   #totals: bigint[] = [];

@@ -2,7 +2,7 @@ import { randomInt } from "node:crypto";
 import { SdkError } from "@mobilecoin-ts/sdk";
 
 /**
- * So many global indices below `txOutCount`, all different, uniformly from the whole ledger.
+ * Returns `count` distinct global indices below `txOutCount`, sampled uniformly from the whole ledger.
  *
  * @throws SdkError `NotEnoughMixins`
  */

@@ -28,7 +28,7 @@ export class LedgerLookups implements LedgerReads {
   readonly #ranges = new LruMap<OutputRange>(CACHED_RANGES);
   readonly #watcher: SignatureSource | undefined;
 
-  /** @param store the ledger itself, where that is one's own */
+  /** @param store The local ledger, if there is one. */
   constructor(network: PaymentAccess | LedgerAccess, store?: LedgerStore, watcher?: SignatureSource) {
     this.#watcher = watcher;
     this.#network = network;
@@ -55,7 +55,7 @@ export class LedgerLookups implements LedgerReads {
         .sort((a, b) => Number(a - b));
       return { ...block, index, header: data?.block, data, signedAt, signatures };
     }
-    throw noBlock(index, "the ledger does not give it");
+    throw noBlock(index, "the ledger did not return it");
   }
 
   async blockOfTxOut(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
@@ -130,7 +130,7 @@ function noBlocksOverFog(index: bigint): WalletServiceError {
 }
 
 function noBlock(index: bigint, reason: string): WalletServiceError {
-  return new WalletServiceError("BlockNotFound", `there is no block ${index}: ${reason}`, {
+  return new WalletServiceError("BlockNotFound", `block ${index} not found: ${reason}`, {
     data: { index },
   });
 }

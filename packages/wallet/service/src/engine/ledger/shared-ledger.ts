@@ -1,10 +1,12 @@
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { LedgerAccess, ScannedBlock } from "@mobilecoin-ts/sdk";
 
-/** Blocks that are kept, and the most that are read one by one: whoever reads more is catching up on its own. */
+/**
+ * The number of cached blocks. Longer ranges bypass the cache, because they belong to an account that is catching up.
+ */
 const KEPT_BLOCKS = 64;
 
-/** A ledger whose newest blocks are read once, however many accounts look through them. */
+/** Wraps a ledger so that each recent block is fetched once, however many accounts scan it. */
 export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
   const kept = new LruMap<Promise<ScannedBlock>>(KEPT_BLOCKS);
   const read = (index: bigint): Promise<ScannedBlock> => {
@@ -13,7 +15,7 @@ export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
     if (known !== undefined) return known;
     const block = readOne(ledger, index);
     kept.set(name, block);
-    // Whoever comes next asks for it again.
+    // Evict a failed read so that the next caller retries it.
     block.catch(() => {
       kept.take(name);
     });
@@ -34,5 +36,5 @@ export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
 
 async function readOne(ledger: LedgerAccess, index: bigint): Promise<ScannedBlock> {
   for await (const block of ledger.blocks(index, index + 1n)) return block;
-  throw new Error(`the ledger does not give block ${index}`);
+  throw new Error(`the ledger did not return block ${index}`);
 }

@@ -24,7 +24,7 @@ export interface PayingAccount extends AddressOwner {
   readonly ledger: LedgerReads;
 }
 
-/** What a transaction spends of an account. */
+/** Returns the account's outputs that a transaction spends. */
 export function spentBy(
   txos: AccountTxos,
   built: Pick<PreparedPayment, "tx"> | UnsignedPayment,
@@ -36,18 +36,21 @@ export function spentBy(
   return found.filter((txo) => txo !== undefined);
 }
 
-/** The outputs of a transaction. */
+/** Returns the outputs of a transaction. */
 export function txOutsOf(built: BuiltPayment): readonly TxOut[] {
   return ("tx" in built ? built.tx.prefix : built.unsigned.txPrefix).outputs;
 }
 
-/** What an account has made for others, or for itself, by a payment. */
+/** The payee outputs and change outputs of a payment. */
 export interface BuiltOutputs {
   readonly outputs: readonly BuiltOutput[];
   readonly change: readonly BuiltOutput[];
 }
 
-/** The outputs of a payment, with what its account knows of them. Locks, and outputs of swaps that others made, are omitted. */
+/**
+ * Returns a payment's outputs with the details that its account knows. Locks and other parties' swap outputs are
+ * omitted.
+ */
 export function builtOutputsOf(
   account: AddressOwner,
   payment: Payment,
@@ -69,7 +72,7 @@ export function builtOutputsOf(
       if (own !== undefined) change.push({ txOut, recipient: changeAddress, ...own });
     }
   }
-  // In the order in which they were asked for.
+  // Restore the order in which the payees were specified.
   outputs.sort((a, b) => positionOf(paid, a) - positionOf(paid, b));
   return { outputs, change };
 }
@@ -91,7 +94,7 @@ export function openWithViewKey({ keys }: AddressOwner, { maskedAmount, publicKe
   }
 }
 
-/** What is logged of a payment as it stands. */
+/** Returns the log record for a payment's current state. */
 export async function logOfPayment(
   account: PayingAccount,
   payment: Payment,

@@ -2,7 +2,7 @@ import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** What is stored of a transaction that an account has built. */
+/** The stored record of a transaction that an account has built. */
 export interface LogRecord {
   readonly id: string;
   readonly accountId: string;
@@ -35,7 +35,7 @@ export interface LogOutput extends LogInput {
   readonly recipient: PublicAddress;
   /** 32 bytes. */
   readonly confirmationNumber: Uint8Array;
-  /** Whether the account itself received it. */
+  /** Whether the output belongs to the paying account. */
   readonly isOwn: boolean;
 }
 

@@ -5,14 +5,14 @@ import { WalletServiceError } from "../error.ts";
 import { isAddressOf } from "./log-of-payment.ts";
 import type { LogOutput, LogRecord } from "./log-record.ts";
 
-/** What is stored of a transaction that another program has made. @throws WalletServiceError `InvalidArgument` */
+/** Converts a migrated transaction to a log record. @throws WalletServiceError `InvalidArgument` */
 export function takenLog(owner: AddressOwner, { log, tx }: TakenTransaction): LogRecord {
   const txOuts = new Map(tx.prefix.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
   const stored = (output: LoggedOutput): LogOutput => {
     const { txoId, amount, publicKey, recipient, confirmationNumber } = output;
     const txOut = txOuts.get(bytesToHex(publicKey));
     if (txOut === undefined) {
-      throw new WalletServiceError("InvalidArgument", "a logged output is not one of its transaction", {
+      throw new WalletServiceError("InvalidArgument", "a logged output does not belong to its transaction", {
         data: { id: log.id },
       });
     }

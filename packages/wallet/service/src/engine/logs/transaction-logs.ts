@@ -5,7 +5,7 @@ import { hashInKey, isKeyOfClaim, isKeyOfTransaction } from "../payments/payment
 import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
 import { type LogOutput, type LogRecord, logRecordCodec } from "./log-record.ts";
 
-/** An output that an account of the service has made. */
+/** An output that one of the service's accounts has created. */
 export interface MadeOutput {
   readonly log: LogRecord;
   readonly output: LogOutput;
@@ -14,19 +14,19 @@ export interface MadeOutput {
 /** The statuses in the order in which they take precedence among logs with the same payee outputs, lowest first. */
 const PROGRESS: readonly string[] = ["failed", "built", "signed", "pending", "succeeded"];
 
-/** The transactions of all accounts. */
+/** The transaction logs of all accounts. */
 export class TransactionLogs {
   readonly #table: PagedTable<LogRecord>;
   readonly #byId = new Map<string, number>();
-  /** By account and idempotency key. */
+  /** The positions by account and idempotency key. */
   readonly #byKey = new Map<string, number>();
-  /** Positions of those that were submitted, the last one last. */
+  /** The positions of the submitted logs, in submission order. */
   readonly #submitted: number[] = [];
   readonly #unsubmitted = new Set<number>();
   readonly #pending = new Set<number>();
   /** The positions of the logs that are named by their hash because another has their id, by their output keys. */
   readonly #duplicates = new Map<string, Set<number>>();
-  /** By the ids and, in hex, public keys of the outputs. */
+  /** The created outputs, by id and by public key in hex. */
   readonly #made = new Map<string, MadeOutput>();
 
   private constructor(table: PagedTable<LogRecord>) {
@@ -71,7 +71,7 @@ export class TransactionLogs {
     return this.#at(this.#byKey.get(keyOf(accountId, idempotencyKey)));
   }
 
-  /** An output by its id, or by its public key in hex. */
+  /** Finds a created output by its id, or by its public key in hex. */
   made(name: string): MadeOutput | undefined {
     return this.#made.get(name);
   }
@@ -80,7 +80,7 @@ export class TransactionLogs {
     return this.#table.rows.filter((log) => log !== undefined);
   }
 
-  /** Adds a log, or puts it in the place of that of the same payment; resolves when that is stored. */
+  /** Adds a log, or replaces the log of the same payment. Resolves once it is stored. */
   async put(log: LogRecord): Promise<void> {
     const known = this.#byKey.get(keyOf(log.accountId, log.idempotencyKey));
     const holder = this.#byId.get(log.id);
@@ -100,7 +100,7 @@ export class TransactionLogs {
     this.#index(log, position);
   }
 
-  /** Adds the logs of payments that have none; gives those. */
+  /** Adds the logs of payments that have no log yet, and returns the added logs. */
   async addNew(logs: readonly LogRecord[]): Promise<readonly LogRecord[]> {
     const added = logs.filter((log) => {
       const isNew = !this.#byKey.has(keyOf(log.accountId, log.idempotencyKey));
@@ -111,7 +111,7 @@ export class TransactionLogs {
     return added;
   }
 
-  /** Forgets those of an account. */
+  /** Removes all logs of an account. */
   async remove(accountId: string): Promise<void> {
     for (const [position, log] of this.#table.rows.entries()) {
       if (log?.accountId !== accountId) continue;
@@ -121,7 +121,7 @@ export class TransactionLogs {
     await this.#table.flush();
   }
 
-  /** As `WalletEngine.transactionLogs`. */
+  /** Implements `WalletEngine.transactionLogs`. */
   list({ offset = 0, limit = Number.POSITIVE_INFINITY, ...filter }: LogFilter): readonly LogRecord[] {
     const found: LogRecord[] = [];
     let left = offset;
@@ -157,7 +157,7 @@ export class TransactionLogs {
     }
     const isOfPayment = accountId !== undefined && idempotencyKey !== undefined;
     if (!isOfPayment || min !== undefined || max !== undefined) return this.#newestFirst(min, max);
-    // However many logs there are: the guard of payouts asks this at each payment.
+    // The payout guard runs this query for every payment, so it must not scan all logs.
     const log = this.ofPayment(accountId, idempotencyKey);
     return log === undefined ? [] : [log];
   }
@@ -191,7 +191,7 @@ export class TransactionLogs {
     }
     if (log.submittedBlockIndex === undefined) this.#unsubmitted.add(position);
     else {
-      // Nearly always the last.
+      // The new entry nearly always belongs at the end.
       let place = this.#submitted.length;
       while (place > 0 && submissionOf(this.#at(this.#submitted[place - 1])) > log.submittedBlockIndex)
         place--;
@@ -217,12 +217,12 @@ export class TransactionLogs {
 /** @throws WalletServiceError `TransactionLogNotFound` */
 export function required(log: LogRecord | undefined, id: string): LogRecord {
   if (log !== undefined) return log;
-  throw new WalletServiceError("TransactionLogNotFound", "there is no transaction log of this id", {
+  throw new WalletServiceError("TransactionLogNotFound", "no transaction log has this id", {
     data: { id },
   });
 }
 
-/** A log as the APIs get it. */
+/** Converts a stored log to the form that the APIs use. */
 export function transactionLogOf(log: LogRecord): TransactionLog {
   const { fee, feeTokenId, createdAt, status, inputs, ...rest } = log;
   // Claims and merges pay only the account itself. Clients expect every log to have an output.
@@ -231,7 +231,7 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
   for (const { tokenId, value } of outputs) values.set(tokenId, (values.get(tokenId) ?? 0n) + value);
   return {
     ...rest,
-    // Written by this program only.
+    // The cast is safe because only this service writes the status.
     status: status as TransactionStatus,
     inputs: inputs.map(({ txoId, value, tokenId }) => ({ txoId, amount: { value, tokenId } })),
     outputs: outputs.map(loggedOutputOf),

@@ -12,24 +12,24 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 export type AccountKeys = AccountKey | ViewAccountKey;
 
-/** What is stored of an account. */
+/** The stored record of an account. */
 export interface AccountRecord {
   readonly name: string;
-  /** One of the two, as `keysOf` reads them. */
+  /** Exactly one of `accountKey` and `viewAccountKey` is set. `keysOf` decodes it. */
   readonly accountKey: Uint8Array | undefined;
   readonly viewAccountKey: Uint8Array | undefined;
-  /** What the keys came from, where that is known. */
+  /** The mnemonic from which the keys were derived, if it is known. */
   readonly mnemonic: string | undefined;
   /** 32 bytes. */
   readonly rootEntropy: Uint8Array | undefined;
   readonly mainAddress: PublicAddress;
   readonly firstBlockIndex: bigint;
   readonly requiresSpendSubaddress: boolean;
-  /** Subaddresses that are looked at beside the addresses that were assigned, first and last included. */
+  /** The subaddress ranges that are tracked in addition to the assigned addresses. Both bounds are inclusive. */
   readonly lookedAt: readonly { readonly first: bigint; readonly last: bigint }[];
-  /** Whether the ledger is being read anew. */
+  /** Whether a rescan is in progress. */
   readonly isResyncing: boolean;
-  /** Whether all blocks have been read for it since it came, or since the ledger was read anew. */
+  /** Whether the account has caught up with the ledger since it was added or last rescanned. */
   readonly isInStep: boolean;
   /** Whether the keys existed before the account was added, so that it may have funds before its first block. */
   readonly isImported: boolean;

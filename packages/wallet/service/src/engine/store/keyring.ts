@@ -5,7 +5,7 @@ import type { Store } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { WalletServiceError } from "../error.ts";
 
-/** The one record of the store that is not sealed itself. */
+/** The name of the keyring record, which is the only record that is not sealed. */
 const NAME = "keyring";
 
 const VERSION = 1;
@@ -13,18 +13,18 @@ const KEY_LENGTH = 32;
 const SALT_LENGTH = 32;
 const NONCE_LENGTH = 12;
 
-/** Binary logarithm of scrypt's cost: half a second and 128 MiB for each guess. */
+/** The base-2 logarithm of the scrypt cost. Each guess takes half a second and 128 MiB. */
 const COST_LOG2 = 17;
 
-/** More would take more memory than machines have, and is not what this program wrote. */
+/** The service never writes a higher cost, which would need more memory than most machines have. */
 const MAX_COST_LOG2 = 22;
 
-/** The key of all else, encrypted under one that follows from a passphrase. */
+/** The store's master key, encrypted under a key that is derived from the passphrase. */
 interface Keyring {
   readonly version: number;
   readonly salt: Uint8Array;
   readonly costLog2: number;
-  /** Nonce, ciphertext and tag of AES-256-GCM. */
+  /** The AES-256-GCM nonce, ciphertext and tag. */
   readonly sealedKey: Uint8Array;
 }
 
@@ -36,9 +36,9 @@ const keyringCodec: Codec<Keyring> = message("Keyring", {
 });
 
 /**
- * The 32 bytes under which the engine's records are sealed; new ones for an empty store.
+ * Returns the 32-byte key that seals the engine's records. Generates one if the store is empty.
  *
- * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`; SdkError as the store's
+ * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s.
  */
 export async function openKeyring(
   store: Store,
@@ -48,15 +48,15 @@ export async function openKeyring(
   const stored = await store.get(NAME);
   if (stored !== undefined) return unsealed(readKeyring(stored), passphrase);
   const fresh = await sealed(systemRandom(KEY_LENGTH), passphrase, costLog2);
-  // Somebody else may have opened the empty store, too.
+  // Another process may have initialized the empty store in the meantime.
   const kept = await store.update(NAME, (current) => current ?? fresh);
   return unsealed(readKeyring(kept ?? fresh), passphrase);
 }
 
 /**
- * Has another passphrase open the store; nothing else is written anew.
+ * Re-encrypts the master key under a new passphrase. No other record is rewritten.
  *
- * @throws WalletServiceError `WrongPassphrase`; SdkError as the store's
+ * @throws WalletServiceError `WrongPassphrase`, and the store's `SdkError`s.
  */
 export async function changePassphrase(store: Store, current: string, next: string): Promise<void> {
   const stored = await store.get(NAME);
@@ -77,7 +77,7 @@ function readKeyring(bytes: Uint8Array): Keyring {
   if (keyring.version !== VERSION) {
     throw new WalletServiceError(
       "StoreTooNew",
-      `the store's key was written by a later version of this program (format ${keyring.version}, this one knows ${VERSION}): update the program; nothing was changed`,
+      `the store's key was written by a newer version of the service (found format ${keyring.version}, expected ${VERSION}): upgrade the service; nothing was changed`,
     );
   }
   const isSound =
@@ -89,7 +89,7 @@ function readKeyring(bytes: Uint8Array): Keyring {
 function damaged(cause?: unknown): WalletServiceError {
   return new WalletServiceError(
     "StoreDamaged",
-    "the record that holds the store's key is damaged or gone: restore the store from a backup",
+    "the store's key record is damaged or missing: restore the store from a backup",
     { cause },
   );
 }
@@ -109,12 +109,15 @@ async function unsealed({ salt, costLog2, sealedKey }: Keyring, passphrase: stri
   } catch {
     throw new WalletServiceError(
       "WrongPassphrase",
-      "the passphrase does not open the store; try another, as nothing was changed",
+      "wrong passphrase for this store: check it and try again; nothing was changed",
     );
   }
 }
 
-/** The platform's scrypt runs beside the program. The same characters count, however they are composed. */
+/**
+ * Derives a key with Node's scrypt, off the main thread. The passphrase is normalized, so its Unicode composition does
+ * not matter.
+ */
 function keyOf(passphrase: string, salt: Uint8Array, costLog2: number): Promise<Uint8Array> {
   const N = 2 ** costLog2;
   const options: ScryptOptions = { N, r: 8, p: 1, maxmem: 256 * N * 8 };

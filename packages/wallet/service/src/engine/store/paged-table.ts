@@ -3,13 +3,13 @@ import type { SealedStore } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { WalletServiceError } from "../error.ts";
 
-/** Rows that are written together: a change costs one page, and so does a new row. */
+/** The number of rows per page. Changing or adding a row writes one page. */
 const PAGE_SIZE = 64;
 
-/** Pages that are read at the same time. */
+/** The number of pages that are read concurrently. */
 const READ_AHEAD = 32;
 
-/** A later version that older programs cannot read has another number. */
+/** The page format version. It changes when older releases can no longer read the pages. */
 const VERSION = 1;
 
 interface Page<T> {
@@ -20,8 +20,8 @@ interface Page<T> {
 export type EngineRecords = Pick<SealedStore, "get" | "update">;
 
 /**
- * Rows by position, all in memory and stored by pages, of which only changed ones are written. A program may rely on what it has changed
- * once `flush` has resolved.
+ * An in-memory table of rows that are addressed by position. It is stored in pages, and only changed pages are written.
+ * A change is durable once `flush` has resolved.
  */
 export class PagedTable<T> {
   readonly #records: EngineRecords;
@@ -40,7 +40,7 @@ export class PagedTable<T> {
     });
   }
 
-  /** @throws WalletServiceError `StoreTooNew`, `StoreDamaged`; SdkError as the store's */
+  /** Loads a table. @throws WalletServiceError `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s. */
   static async open<T>(records: EngineRecords, kind: string, row: Codec<T>): Promise<PagedTable<T>> {
     const table = new PagedTable(records, kind, row);
     while (await table.#readOn());
@@ -66,43 +66,46 @@ export class PagedTable<T> {
       if (version === VERSION) return rows;
       throw new WalletServiceError(
         "StoreTooNew",
-        `the store was written by a later version of this program (${this.#kind} have format ${version}, this one knows ${VERSION}): update the program; nothing was changed`,
+        `the store was written by a newer version of the service (found format ${version} for ${this.#kind}, expected ${VERSION}): upgrade the service; nothing was changed`,
       );
     } catch (cause) {
       if (!(cause instanceof WireError)) throw cause;
-      throw new WalletServiceError("StoreDamaged", `what is stored of ${this.#kind} cannot be read`, {
+      throw new WalletServiceError("StoreDamaged", `cannot decode the stored records for ${this.#kind}`, {
         cause,
       });
     }
   }
 
-  /** Number of rows, those removed included. */
+  /** The number of rows, including removed ones. */
   get length(): number {
     return this.#rows.length;
   }
 
-  /** By position; undefined for what was removed. */
+  /** The rows by position. Removed rows are undefined. */
   get rows(): readonly (T | undefined)[] {
     return this.#rows;
   }
 
-  /** Gives the position. */
+  /** Appends a row and returns its position. */
   add(row: T): number {
     this.#rows.push(row);
     this.#changed.add(Math.floor((this.#rows.length - 1) / PAGE_SIZE));
     return this.#rows.length - 1;
   }
 
-  /** Replaces a row, or removes it; others keep their positions. */
+  /** Replaces or removes a row. The other rows keep their positions. */
   set(position: number, row: T | undefined): void {
     this.#rows[position] = row;
     this.#changed.add(Math.floor(position / PAGE_SIZE));
   }
 
-  /** Resolves when all changes so far are stored. @throws SdkError as the store's: they are stored by a later call then. */
+  /**
+   * Resolves once all changes so far are stored. @throws SdkError if the store fails. A later call then retries the
+   * writes.
+   */
   flush(): Promise<void> {
     return this.#writes.run(async () => {
-      // In order: what was read of a table that was being written has no gap.
+      // Write the pages in order, so that a concurrent reader never sees a gap.
       for (const page of [...this.#changed].sort((a, b) => a - b)) {
         this.#changed.delete(page);
         const rows = this.#rows.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE).map((row) => ({ row }));
@@ -117,7 +120,7 @@ export class PagedTable<T> {
     });
   }
 
-  /** Removes all that is stored of the table. */
+  /** Deletes all stored pages of the table. */
   clear(): Promise<void> {
     return this.#writes.run(async () => {
       const pages = Math.ceil(this.#rows.length / PAGE_SIZE);

@@ -2,32 +2,32 @@ import { SealedStore, type Store } from "@mobilecoin-ts/sdk";
 import { WalletServiceError } from "../error.ts";
 import type { EngineRecords } from "./paged-table.ts";
 
-/** The name that a damaged record had before `SealedStore` put it aside. */
+/** Extracts the original name of a damaged record that `SealedStore` has quarantined. */
 const KEPT_AS = /^damaged-(.+)-[0-9a-f]{16}$/;
 
 /**
- * The engine's own records, such as the keys of accounts. Nobody can make them anew, so a damaged one never counts as absent: it is
- * left where it is, and whoever needs it is told.
+ * The engine's own records, such as account keys. They cannot be rebuilt, so a damaged record is never treated as
+ * absent: it is left in place, and reading it throws.
  */
 export class StrictRecords implements EngineRecords {
   readonly #store: Store;
   readonly #sealed: SealedStore;
   readonly #damaged: string[] = [];
 
-  /** @param secret 32 bytes */
+  /** @param secret The 32-byte sealing key. */
   constructor(store: Store, secret: Uint8Array) {
     this.#store = store;
     this.#sealed = new SealedStore({ store, secret, onDamage: ({ keptAs }) => this.#damaged.push(keptAs) });
   }
 
-  /** @throws WalletServiceError `StoreDamaged`; SdkError as the store's */
+  /** Reads a record. @throws WalletServiceError `StoreDamaged`, and the store's `SdkError`s. */
   async get(kind: string, id: string): Promise<Uint8Array | undefined> {
     const content = await this.#sealed.get(kind, id);
     await this.#requireSound(kind);
     return content;
   }
 
-  /** As `SealedStore.update`. Throws as `get`. */
+  /** Updates a record like `SealedStore.update`. Throws the errors of `get`. */
   async update(
     kind: string,
     id: string,
@@ -46,7 +46,7 @@ export class StrictRecords implements EngineRecords {
     }
     throw new WalletServiceError(
       "StoreDamaged",
-      `what is stored of ${kind} is damaged, and cannot be made anew from the ledger: restore the store from a backup`,
+      `the stored records for ${kind} are damaged and cannot be rebuilt from the ledger: restore the store from a backup`,
     );
   }
 }

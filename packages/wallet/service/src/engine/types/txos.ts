@@ -39,7 +39,7 @@ export interface TxoFilter extends Page {
   /** Inclusive bounds on `receivedBlockIndex`. */
   readonly minReceivedBlockIndex?: BlockIndex;
   readonly maxReceivedBlockIndex?: BlockIndex;
-  /** Spent in this block. */
+  /** Selects the outputs that were spent in this block. */
   readonly spentBlockIndex?: BlockIndex;
   /** Excludes outputs that the account created but has not received. */
   readonly receivedOnly?: boolean;

@@ -9,7 +9,7 @@ import type { Progress, StoredWebhook } from "./webhook.ts";
 const FIRST_PAUSE_MS = 5_000;
 const LONGEST_PAUSE_MS = 6 * 3_600_000;
 
-/** A receiver that takes nothing for so long is given up until somebody resumes it. */
+/** A webhook that keeps failing for this long is stopped until an operator resumes it. */
 const GIVE_UP_MS = 5 * 86_400_000;
 
 export interface DeliveryOptions {
@@ -17,14 +17,15 @@ export interface DeliveryOptions {
   readonly source: FeedSource;
   readonly stored: StoredValue<Progress>;
   readonly progress: Progress;
-  /** Milliseconds since the Unix epoch. */
+  /** The clock, in milliseconds since the Unix epoch. */
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
 /**
- * Brings events to one receiver, one after the other: the next one only when it has taken the last. What it took is stored; whoever is
- * stopped in between sends the same event again, under the same id.
+ * Delivers events to one receiver in order, and sends the next one only after the previous one is acknowledged.
+ * Progress is stored after each acknowledgment. If the service stops before that, it sends the event again with the
+ * same id.
  */
 export class Delivery {
   readonly webhook: StoredWebhook;
@@ -44,7 +45,7 @@ export class Delivery {
     return this.#progress;
   }
 
-  /** Ends it; the next one goes on from `progress`. */
+  /** Stops delivering. The next `Delivery` resumes from `progress`. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     await this.#ended;
@@ -85,10 +86,10 @@ export class Delivery {
     const nextAttemptAt = now + growingPause(failures, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
     logger.warn(
       { webhook: this.webhook.id, failures, isStopped, reason: lastFailure },
-      "a webhook was not delivered",
+      "webhook delivery failed",
     );
     const failed = { ...this.#progress, failures, failingSince, nextAttemptAt, lastFailure, isStopped };
-    // Also where it cannot be stored: it is only about when to try again.
+    // Keep the state in memory even if it cannot be stored, because it affects only the retry schedule.
     this.#progress = failed;
     await this.#store(failed).catch(() => {});
   }
@@ -98,13 +99,13 @@ export class Delivery {
   }
 }
 
-/** What is to be done for a receiver that has taken all up to a cursor. */
+/** Returns the progress of a receiver that has acknowledged all events up to a cursor. */
 export function startingAfter(cursor: string | undefined): Progress {
   const nothing = { deliveredAt: undefined, failingSince: undefined, nextAttemptAt: undefined };
   return { ...nothing, cursor, failures: 0, lastFailure: undefined, isStopped: false };
 }
 
-/** Errors of several addresses at once have a code only. */
+/** Returns an error's message, or its code if it has none. Connection errors for several addresses have only a code. */
 function describe(error: unknown): string {
   if (!(error instanceof Error)) return "unknown";
   return error.message || ("code" in error ? String(error.code) : error.name);

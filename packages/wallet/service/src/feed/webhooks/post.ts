@@ -4,10 +4,10 @@ import { isIP } from "node:net";
 import { isPrivateAddress, privateAddress, publicLookup } from "./public-lookup.ts";
 import type { Webhook } from "./webhook.ts";
 
-/** Receivers that take longer count as failing. */
+/** A delivery fails if the receiver takes longer than this to respond. */
 const TIMEOUT_MS = 15_000;
 
-/** Redirections that repeat a POST as it is. */
+/** The redirect statuses that preserve the method and body of a POST. */
 const REDIRECTIONS: ReadonlySet<number> = new Set([307, 308]);
 
 interface Answer {
@@ -16,9 +16,9 @@ interface Answer {
 }
 
 /**
- * Sends a message to a webhook, by the way that its operator allows.
+ * Posts a message to a webhook, following its redirect and private network settings.
  *
- * @throws Error that says why it was not taken, without what the receiver answered
+ * @throws Error if the message was not accepted. The error gives the reason, but never includes the response body.
  */
 export async function postTo(
   { url, allowPrivate, redirects }: Pick<Webhook, "url" | "allowPrivate" | "redirects">,
@@ -31,21 +31,25 @@ export async function postTo(
     const { status, location } = await post(target, allowPrivate, headers, body, signal);
     if (status >= 200 && status < 300) return;
     if (!REDIRECTIONS.has(status) || location === undefined)
-      throw new Error(`it answers with status ${status}`);
-    if (left === 0) throw new Error(`it redirects (${status}) further than the webhook allows`);
+      throw new Error(`the receiver responded with status ${status}`);
+    if (left === 0)
+      throw new Error(`the receiver redirected (status ${status}) more often than the webhook allows`);
     target = requireWebUrl(new URL(location, target));
   }
 }
 
-/** @throws TypeError for a URL that is none of the web, or holds a password */
+/** Returns the URL unchanged. @throws TypeError if it is not an HTTP or HTTPS URL, or if it contains credentials. */
 export function requireWebUrl(url: URL): URL {
   if (url.protocol !== "https:" && url.protocol !== "http:")
-    throw new TypeError("it is not at an http or https URL");
-  if (url.username !== "" || url.password !== "") throw new TypeError("its URL has a user name or password");
+    throw new TypeError("the webhook URL must use http or https");
+  if (url.username !== "" || url.password !== "")
+    throw new TypeError("the webhook URL must not contain a user name or password");
   return url;
 }
 
-/** Whether a URL names a private address by itself; other names are looked up when something is sent. */
+/**
+ * Returns whether a URL's host is a private IP address or `localhost`. Other names are checked when they are resolved.
+ */
 export function isPrivateUrl({ hostname }: URL): boolean {
   const address = hostname.replace(/^\[|\]$/g, "");
   return isIP(address) === 0 ? /(^|\.)localhost\.?$/.test(address) : isPrivateAddress(address);
@@ -58,7 +62,7 @@ function post(
   body: string,
   signal: AbortSignal,
 ): Promise<Answer> {
-  // Addresses are not looked up.
+  // IP addresses bypass the DNS lookup, so check them here.
   if (!allowPrivate && isPrivateUrl(url)) throw privateAddress(url.hostname);
   return new Promise((resolve, reject) => {
     const send = url.protocol === "https:" ? requestHttps : requestHttp;
@@ -67,7 +71,7 @@ function post(
       headers: { "content-type": "application/json", "content-length": Buffer.byteLength(body), ...headers },
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
       ...(allowPrivate ? {} : { lookup: publicLookup }),
-      // A connection that is kept may have been looked up for a webhook that allows more.
+      // Do not reuse connections: a pooled one may have been opened for a webhook that allows private addresses.
       agent: false,
     });
     request.on("error", reject);
@@ -76,7 +80,7 @@ function post(
         statusCode: status = 0,
         headers: { location },
       } = response;
-      // Nothing that it says further matters.
+      // The response body is not needed.
       response.destroy();
       resolve({ status, location });
     });

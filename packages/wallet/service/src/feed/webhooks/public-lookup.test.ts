@@ -6,11 +6,12 @@ test.each([
   ...["::1", "::", "fd00::1", "fe80::1", "::ffff:127.0.0.1", "::ffff:7f00:1"],
 ])("%s is a private address", (address) => expect(isPrivateAddress(address)).toBe(true));
 
-test.each(["1.1.1.1", "172.32.0.1", "2606:4700::1111", "::ffff:1.1.1.1"])("%s is a public one", (address) =>
-  expect(isPrivateAddress(address)).toBe(false),
+test.each(["1.1.1.1", "172.32.0.1", "2606:4700::1111", "::ffff:1.1.1.1"])(
+  "%s is a public address",
+  (address) => expect(isPrivateAddress(address)).toBe(false),
 );
 
-test("names that lead to this machine are not looked up for whoever may not go there", async () => {
+test("the public lookup rejects names that resolve to this machine", async () => {
   const error = await new Promise((resolve) => publicLookup("localhost", {}, resolve));
   expect(error).toMatchObject({ message: expect.stringContaining("localhost is in a private network") });
 });

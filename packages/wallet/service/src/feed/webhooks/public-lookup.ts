@@ -1,7 +1,7 @@
 import { lookup as systemLookup } from "node:dns";
 import { BlockList, isIP, type LookupFunction } from "node:net";
 
-/** Addresses that are not of the public internet (IANA's registries of special-purpose addresses). */
+/** The address ranges outside the public internet, from IANA's special-purpose address registries. */
 const PRIVATE_RANGES = [
   ...["0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12"],
   ...["192.0.0.0/24", "192.0.2.0/24", "192.168.0.0/16", "198.18.0.0/15", "198.51.100.0/24"],
@@ -16,15 +16,14 @@ for (const range of PRIVATE_RANGES) {
   privateAddresses.addSubnet(network, Number(bits), network.includes(":") ? "ipv6" : "ipv4");
 }
 
-/** Whether an IP address leads to this machine or into a private network. Those that stand for an IPv4 address count as that. */
+/** Returns whether an IP address is local or private. An IPv4-mapped IPv6 address is checked as its IPv4 address. */
 export function isPrivateAddress(address: string): boolean {
   return privateAddresses.check(address, isIP(address) === 6 ? "ipv6" : "ipv4");
 }
 
 /**
- * Looks names up as the system does, and refuses those that lead to private addresses: the connection goes to what was checked.
- *
- * @throws Error `private address` by its callback
+ * Resolves names with the system resolver, and rejects those that resolve to a private address. The connection uses the
+ * same addresses that were checked. The error of `privateAddress` is passed to the callback.
  */
 export const publicLookup: LookupFunction = (hostname, options, callback) => {
   systemLookup(hostname, { ...options, all: true }, (error, addresses) => {
@@ -39,6 +38,6 @@ export const publicLookup: LookupFunction = (hostname, options, callback) => {
 
 export function privateAddress(hostname: string): Error {
   return new Error(
-    `${hostname} is in a private network or on this machine, and the webhook does not allow that`,
+    `${hostname} is in a private network or on this machine, which this webhook does not allow`,
   );
 }

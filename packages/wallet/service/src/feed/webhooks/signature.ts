@@ -1,25 +1,25 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 
-/** What a webhook's headers say of its body, as Standard Webhooks has them. */
+/** The signature headers of a webhook message, as defined by Standard Webhooks. */
 export interface WebhookHeaders {
-  /** The same for each attempt to deliver the same event. */
+  /** The event's id, which is the same for every delivery attempt. */
   readonly "webhook-id": string;
-  /** Unix seconds of the attempt. */
+  /** The time of the attempt, in Unix seconds. */
   readonly "webhook-timestamp": string;
-  /** `v1,` and the HMAC-SHA-256 of id, timestamp and body, joined by full stops, in Base64. */
+  /** `v1,` followed by the base64 HMAC-SHA-256 of the id, timestamp and body, joined by periods. */
   readonly "webhook-signature": string;
 }
 
 const PREFIX = "whsec_";
 
-/** Older and later messages are no longer taken: somebody may have kept them to send them again. */
+/** To prevent replays, a message is rejected if its timestamp differs from the current time by more than this. */
 const TOLERANCE_SECONDS = 300;
 
 export function newWebhookSecret(): string {
   return PREFIX + randomBytes(32).toString("base64");
 }
 
-/** @param now Unix seconds */
+/** Returns the signature headers for a message. @param now The current time in Unix seconds. */
 export function signWebhook(secret: string, id: string, now: number, body: string): WebhookHeaders {
   return {
     "webhook-id": id,
@@ -29,10 +29,11 @@ export function signWebhook(secret: string, id: string, now: number, body: strin
 }
 
 /**
- * Whether a message is from whoever has the secret, and of now. For receivers, which then look whether they know its id already.
+ * Returns whether a webhook message was signed with `secret` and has a timestamp within five minutes of `now`. A
+ * receiver should then check whether it has already processed the message's id.
  *
- * @param headers by names in lower case, as Node.js has them
- * @param now Unix seconds
+ * @param headers The request headers with lowercase names, as Node.js provides them.
+ * @param now The current time in Unix seconds.
  */
 export function isWebhookGenuine(
   secret: string,

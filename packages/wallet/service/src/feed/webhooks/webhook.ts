@@ -1,19 +1,19 @@
 import { bool, optional, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
 import { milliseconds, oneOf, shortText } from "../../records/shapes.ts";
 
-/** `accounts` is full-service's own: only which accounts have received something, as often as that is so. */
+/** The webhook topics. `accounts` is full-service's format, which reports only which accounts have received funds. */
 export const TOPICS = ["deposits", "approvals", "accounts"] as const;
 export type Topic = (typeof TOPICS)[number];
 
-/** Where events are to be sent, as an operator sets it. */
+/** The settings with which an operator creates a webhook. */
 export interface WebhookSettings {
   readonly url: string;
   readonly topic: Topic;
   /** Whether the receiver may be in a private network, or on this machine. */
   readonly allowPrivate: boolean;
-  /** How many redirections are followed; none unless given. */
+  /** The maximum number of redirects to follow. Defaults to 0. */
   readonly redirects: number;
-  /** The cursor after which it begins; only what is new from now on unless given, and all from the first for an empty text. */
+  /** The cursor to start after. An empty string starts at the first event. By default, only future events are sent. */
   readonly after: string | undefined;
   /** Whether to send all events again, under the same ids, if `after` cannot be resumed exactly. */
   readonly redeliver?: boolean | undefined;
@@ -26,22 +26,22 @@ export interface Webhook extends Omit<WebhookSettings, "after" | "redeliver"> {
 }
 
 export interface StoredWebhook extends Webhook {
-  /** `whsec_…`: what signs. */
+  /** The signing secret, which starts with `whsec_`. */
   readonly secret: string;
 }
 
-/** How far a webhook has come. */
+/** The delivery progress of a webhook. */
 export interface Progress {
-  /** Of the last event that was delivered. */
+  /** The cursor of the last delivered event. */
   readonly cursor: string | undefined;
   /** Milliseconds since the Unix epoch. */
   readonly deliveredAt: number | undefined;
-  /** Attempts in a row that failed, the first of them at `failingSince`. */
+  /** The number of consecutive failed attempts. The first was at `failingSince`. */
   readonly failures: number;
   readonly failingSince: number | undefined;
   readonly nextAttemptAt: number | undefined;
   readonly lastFailure: string | undefined;
-  /** Whether it was given up, and waits to be resumed. */
+  /** Whether delivery has been stopped after repeated failures, and must be resumed. */
   readonly isStopped: boolean;
 }
 

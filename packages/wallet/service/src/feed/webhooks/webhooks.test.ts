@@ -14,11 +14,11 @@ interface Message {
   readonly body: string;
 }
 
-/** A receiver of webhooks, on this machine. */
+/** A local webhook receiver. */
 class Receiver {
-  /** All that came, whether it was taken or not. */
+  /** All received messages, whether or not they were accepted. */
   readonly messages: Message[] = [];
-  /** What the next messages are answered; 200 after that. */
+  /** The responses to the next messages. Later messages get status 200. */
   readonly answers: { readonly status: number; readonly location?: string }[] = [];
   readonly #server: Server;
 
@@ -50,7 +50,7 @@ class Receiver {
   }
 }
 
-/** Time passes when somebody waits for it. */
+/** A clock that advances whenever something waits on it. */
 const clock = {
   time: 0,
   pauses: [] as number[],
@@ -93,7 +93,7 @@ const settings = (some: Partial<WebhookSettings> = {}): WebhookSettings => ({
   ...some,
 });
 
-test("deposits come signed, in their order, from when the webhook was added", async () => {
+test("delivers signed deposits in order, starting from when the webhook was added", async () => {
   scripted.deposit(depositOf(0));
   const { secret } = await webhooks.add(settings());
   scripted.deposit(depositOf(1), depositOf(2));
@@ -107,7 +107,7 @@ test("deposits come signed, in their order, from when the webhook was added", as
   expect(isWebhookGenuine(secret, headers, body, now + 3600)).toBe(false);
 });
 
-test("a receiver that fails gets the same again after growing pauses, and holds up no other", async () => {
+test("retries a failing receiver with backoff, without delaying other receivers", async () => {
   await webhooks.add(settings());
   await webhooks.add(settings({ url: other.url }));
   receiver.answers.push({ status: 500 }, { status: 503 }, { status: 404 });
@@ -118,12 +118,12 @@ test("a receiver that fails gets the same again after growing pauses, and holds 
   await eventually(() => expect(other.cursors).toEqual(["c0", "c1"]));
 });
 
-test("a receiver that fails for days is given up, and gets all once it is resumed", async () => {
+test("stops after days of failures, and delivers everything once resumed", async () => {
   const { webhook } = await webhooks.add(settings());
   receiver.answers.push(...Array.from({ length: 100 }, () => ({ status: 500 })));
   scripted.deposit(depositOf(0));
   await eventually(() => expect(webhooks.all[0]!.progress.isStopped).toBe(true));
-  expect(webhooks.all[0]!.progress.lastFailure).toBe("it answers with status 500");
+  expect(webhooks.all[0]!.progress.lastFailure).toBe("the receiver responded with status 500");
   expect(clock.time - Date.UTC(2026, 0, 5)).toBeGreaterThan(5 * 86_400_000);
   receiver.answers.length = 0;
   receiver.messages.length = 0;
@@ -132,7 +132,7 @@ test("a receiver that fails for days is given up, and gets all once it is resume
   await eventually(() => expect(receiver.cursors).toEqual(["c0", "c1"]));
 });
 
-test("what was delivered is not sent again after a restart, and what came meanwhile is", async () => {
+test("after a restart, sends only the events that were not delivered yet", async () => {
   await webhooks.add(settings());
   scripted.deposit(depositOf(0));
   await eventually(() => expect(webhooks.all[0]!.progress.cursor).toBe("c0"));
@@ -146,7 +146,7 @@ test("what was delivered is not sent again after a restart, and what came meanwh
   expect(webhooks.all).toEqual([]);
 });
 
-test("redirections are followed as far as it was allowed, by the same message", async () => {
+test("follows redirects up to the limit, and resends the same message", async () => {
   receiver.answers.push({ status: 307, location: other.url }, { status: 307, location: other.url });
   await webhooks.add(settings({ redirects: 1 }));
   scripted.deposit(depositOf(0));
@@ -158,7 +158,7 @@ test("redirections are followed as far as it was allowed, by the same message", 
   expect(other.messages).toHaveLength(1);
 });
 
-test("receivers on this machine have to be allowed", async () => {
+test("rejects a receiver on this machine unless it is allowed", async () => {
   await expect(webhooks.add(settings({ allowPrivate: false }))).rejects.toMatchObject({
     code: "InvalidArgument",
   });
@@ -168,7 +168,7 @@ test("receivers on this machine have to be allowed", async () => {
   expect(receiver.messages).toEqual([]);
 });
 
-test("full-service's webhook tells which accounts have received something, while it is configured", async () => {
+test("full-service's webhook reports which accounts received funds, as long as it is configured", async () => {
   await webhooks.close();
   await open(receiver.url);
   scripted.deposit(depositOf(0), depositOf(1));

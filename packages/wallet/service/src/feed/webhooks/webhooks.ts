@@ -22,17 +22,23 @@ import {
 export interface WebhooksOptions {
   readonly records: EngineRecords;
   readonly sources: Readonly<Record<Topic, FeedSource>>;
-  /** Full-service's deposits webhook, for as long as the service is started with it: `{"accounts":["…"]}`. */
+  /**
+   * The URL of full-service's deposits webhook, which receives `{"accounts":["…"]}`. It is not stored, so pass it at
+   * every start.
+   */
   readonly accountsUrl?: string;
-  /** Milliseconds since the Unix epoch. */
+  /** The clock, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
 }
 
-/** The webhook that the service is started with. */
+/** The id of the webhook that `accountsUrl` configures. */
 const ACCOUNTS_WEBHOOK = "accounts";
 
-/** Brings events to receivers, each by its own connection and at its own pace: one that fails holds up no other. */
+/**
+ * Delivers events to webhooks. Each has its own connection and progress, so a failing receiver does not delay the
+ * others.
+ */
 export class Webhooks implements AsyncDisposable {
   readonly #options: Required<Omit<WebhooksOptions, "accountsUrl">>;
   readonly #stored: StoredValue<readonly StoredWebhook[]>;
@@ -43,7 +49,10 @@ export class Webhooks implements AsyncDisposable {
     this.#stored = new StoredValue(options.records, ["webhooks", "all"], list(storedWebhook));
   }
 
-  /** Goes on with what was not delivered yet. @throws WalletServiceError `InvalidArgument` for a URL that is none */
+  /**
+   * Loads the webhooks and resumes their deliveries. @throws WalletServiceError `InvalidArgument` if `accountsUrl` is
+   * invalid.
+   */
   static async open(options: WebhooksOptions): Promise<Webhooks> {
     const webhooks = new Webhooks(options);
     const { accountsUrl } = options;
@@ -58,13 +67,13 @@ export class Webhooks implements AsyncDisposable {
     return webhooks;
   }
 
-  /** In the order in which they were added. */
+  /** The webhooks, in the order in which they were added. */
   get all(): readonly { readonly webhook: Webhook; readonly progress: Progress }[] {
     return Array.from(this.#deliveries.values(), ({ webhook, progress }) => ({ webhook, progress }));
   }
 
   /**
-   * Has events sent to a receiver from now on. The secret signs them, and is told this once.
+   * Adds a webhook and starts delivering to it. Returns its signing secret, which cannot be retrieved later.
    *
    * @throws WalletServiceError `InvalidArgument`, `UnknownCursor`
    */
@@ -95,7 +104,10 @@ export class Webhooks implements AsyncDisposable {
     await this.#progressOf(id).remove();
   }
 
-  /** Tries again at once, also where it was given up: nothing is left out. @throws WalletServiceError `WebhookNotFound` */
+  /**
+   * Retries immediately, even if the webhook was stopped. No event is skipped. @throws WalletServiceError
+   * `WebhookNotFound`
+   */
   async resume(id: string): Promise<void> {
     const delivery = this.#deliveryOf(id);
     await delivery.stop();
@@ -103,7 +115,7 @@ export class Webhooks implements AsyncDisposable {
     await this.#start(delivery.webhook);
   }
 
-  /** Ends what is under way; it goes on when they are opened again. */
+  /** Stops all deliveries. They resume when the webhooks are reopened. */
   async close(): Promise<void> {
     await Promise.all(Array.from(this.#deliveries.values(), (delivery) => delivery.stop()));
   }
@@ -116,7 +128,7 @@ export class Webhooks implements AsyncDisposable {
     const { sources, clock, logger } = this.#options;
     const source = sources[webhook.topic];
     const stored = this.#progressOf(webhook.id);
-    // Only what comes from now on interests who was never told anything.
+    // A webhook without stored progress gets only future events.
     const progress = await stored.update((current) => current ?? startingAfter(source.last()));
     this.#deliveries.set(webhook.id, new Delivery({ webhook, source, stored, progress, clock, logger }));
   }
@@ -137,12 +149,12 @@ function requireUrl({ url, allowPrivate }: Pick<Webhook, "url" | "allowPrivate">
   try {
     parsed = requireWebUrl(new URL(url));
   } catch (cause) {
-    const message = "url is not a webhook's: take https://… or http://…, without user name and password";
+    const message = "invalid webhook url: expected https://… or http://…, without a user name or password";
     throw new WalletServiceError("InvalidArgument", message, { cause });
   }
   if (allowPrivate || !isPrivateUrl(parsed)) return;
   throw new WalletServiceError(
     "InvalidArgument",
-    "url leads into a private network or to this machine: set allow_private if that is meant",
+    "url points to a private network or to this machine: set allow_private if this is intended",
   );
 }

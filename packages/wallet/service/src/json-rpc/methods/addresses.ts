@@ -31,7 +31,7 @@ export function hasSameKeys(a: PublicAddress, b: PublicAddress): boolean {
 export function findAssigned(engine: WalletEngine, address: PublicAddress): AssignedAddress {
   const found = engine.findAddress(address);
   if (found !== undefined && hasSameKeys(found.address, address)) return found;
-  throw new WalletServiceError("AddressNotFound", "no account here has assigned this address", {
+  throw new WalletServiceError("AddressNotFound", "no account in this service has assigned this address", {
     data: { id: formatAddress(address) },
   });
 }

@@ -50,7 +50,7 @@ const outputContextModel = model(
   }),
 );
 
-/** What the outputs will say, as the reference's programs write it. */
+/** The memos that the outputs will carry, in the reference implementation's format. */
 const memoPlanModel: Result<Pick<Blueprint, "account" | "memo">> = {
   schema: z.xor([z.literal("Empty"), z.looseObject({})]).meta({ title: "MemoPlan" }),
   write({ account, memo }): Json {
@@ -86,7 +86,7 @@ const blueprintModel = model(
   }),
 );
 
-/** The transaction waits here; what comes back tells which it is. */
+/** The service stores the transaction, so a returned blueprint is used only to identify it. */
 const blueprintParameter = take.object(
   { payloadTxoContexts: take.listOf(take.object({ txOutPublicKey: take.bytes32 }), 16) },
   blueprintModel.schema,

@@ -42,10 +42,7 @@ export function describeCode(b58Code: string) {
       return { b58Type: "PaymentRequest", data: Object.entries(data) };
     }
     default:
-      throw new RpcError(
-        "Unavailable",
-        "the code is neither an address nor a payment request nor a transfer code",
-      );
+      throw new RpcError("Unavailable", "the code is not an address, a payment request or a transfer code");
   }
 }
 

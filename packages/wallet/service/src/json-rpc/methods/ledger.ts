@@ -13,7 +13,7 @@ import { membershipProofModel, txOutModel, txOutParameter } from "../models/prot
 import * as take from "../values/parameters.ts";
 import { decimal, listOf, nullable, object, text } from "../values/results.ts";
 
-/** Blocks of one answer at most. */
+/** The maximum number of blocks in one response. */
 const MAX_BLOCKS = 100;
 const RECENT_BLOCKS = 10;
 
@@ -36,7 +36,7 @@ async function blockAt(engine: WalletEngine, index: BlockIndex): Promise<WholeBl
   if (header !== undefined) return { ...block, header };
   throw new RpcError(
     "Unavailable",
-    "the service reads the ledger from others, who do not tell the headers of blocks: run it with a ledger of its own",
+    "block headers are unavailable because this service reads a remote ledger: run it with a local ledger",
   );
 }
 
@@ -174,7 +174,7 @@ export const ledgerMethods = [
     params: { numMixins: take.count, excludedOutputs: take.listOf(txOutParameter, 1000) },
     result: { mixins: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },
     async run({ engine }, { numMixins, excludedOutputs }) {
-      if (numMixins > 1000) throw new RpcError("InvalidParams", "num_mixins is more than 1000");
+      if (numMixins > 1000) throw new RpcError("InvalidParams", "num_mixins must be at most 1000");
       const excluded = excludedOutputs.map(({ publicKey }) => publicKey);
       const proven = await engine.ledger.mixins(numMixins, excluded);
       return { mixins: proven.map(({ txOut }) => txOut), membershipProofs: proven.map(({ proof }) => proof) };

@@ -5,7 +5,10 @@ import { balancesModel } from "../models/amounts.ts";
 import { blockHeights, networkStatus, networkStatusModel } from "../models/network-status.ts";
 import { bool, decimal, listOf, model, object, plain, text } from "../values/results.ts";
 
-/** What all accounts have together. One payment is of one account, so the most that one can pay is that of the richest. */
+/**
+ * Returns the total balances of all accounts. A payment comes from one account, so `maxSpendable` is that of the
+ * richest account.
+ */
 export function totalBalances(engine: WalletEngine): ReadonlyMap<bigint, TokenBalance> {
   const totals = new Map<bigint, TokenBalance>();
   for (const account of engine.accounts) {

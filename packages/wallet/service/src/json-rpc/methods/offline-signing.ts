@@ -23,7 +23,7 @@ async function buildUnsigned({ account, order }: AccountOrder) {
   if (unsigned === undefined) {
     throw new RpcError(
       "InvalidParams",
-      "this payment is signed already: get_transaction_log tells what became of it",
+      "this payment is already signed: call get_transaction_log to see its status",
     );
   }
   return { accountId: account.id, unsignedTxProposal: { ...built, unsigned } };
@@ -42,15 +42,14 @@ const syncRequestModel = model(
 
 export const offlineSigningMethods = [
   method("build_unsigned_transaction", {
-    summary: "Builds a payment of an account whose spend key is elsewhere, to be signed there.",
+    summary: "Builds an unsigned payment for offline signing.",
     params: { ...orderParameters, ...payeeParameters },
     result: unsignedResult,
     run: async ({ engine }, params) =>
       buildUnsigned(await orderOf(engine, params, payeesOf(params), { kind: "none" })),
   }),
   method("build_unsigned_burn_transaction", {
-    summary:
-      "Builds a transaction that destroys money of an account whose spend key is elsewhere, to be signed there.",
+    summary: "Builds an unsigned transaction that burns funds, for offline signing.",
     params: { ...orderParameters, ...burnParameters },
     result: unsignedResult,
     async run({ engine }, params) {
@@ -59,7 +58,7 @@ export const offlineSigningMethods = [
     },
   }),
   method("create_view_only_account_sync_request", {
-    summary: "Lists the outputs whose key images are with whoever has the spend key.",
+    summary: "Lists the outputs of a view-only account that need key images from the signer.",
     params: { accountId: take.code },
     result: { txoSyncRequest: syncRequestModel },
     run({ engine }, { accountId }) {
@@ -68,7 +67,7 @@ export const offlineSigningMethods = [
     },
   }),
   method("sync_view_only_account", {
-    summary: "Takes key images, by which a view-only account knows what is spent.",
+    summary: "Imports key images, from which a view-only account learns which outputs are spent.",
     params: {
       accountId: take.code,
       syncedTxos: take.optional(
@@ -86,7 +85,7 @@ export const offlineSigningMethods = [
       if (syncedTxos === undefined) {
         throw new RpcError(
           "Unavailable",
-          "no hardware wallet is connected to this service: give synced_txos, as the signer answers a sync request",
+          "no hardware wallet is connected to this service: pass synced_txos from the signer's response to a sync request",
         );
       }
       await account.acceptKeyImages(syncedTxos);

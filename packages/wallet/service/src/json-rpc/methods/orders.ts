@@ -10,7 +10,7 @@ import * as take from "../values/parameters.ts";
 import { findAssigned } from "./addresses.ts";
 import { settled } from "./settled.ts";
 
-/** What a payment may say of itself, whoever is paid. */
+/** The parameters that all payments share, regardless of their payees. */
 export const orderParameters = {
   accountId: take.code,
   inputTxoIds: take.optional(take.listOf(take.code, 16)),
@@ -97,13 +97,13 @@ export async function orderOf(
     order: {
       ...{ payees, memo },
       ...known({ fee, inputs, spendSubaddress, maxSpendableValue, idempotencyKey }),
-      // 0 leaves it to the service.
+      // A value of 0 selects the default.
       ...known({ tombstoneBlock: tombstoneBlock || undefined }),
     },
   };
 }
 
-/** Nodes take transactions of their own version only. */
+/** Checks the requested block version, because nodes accept only transactions of the current one. */
 async function requireBlockVersion(engine: WalletEngine, wanted: bigint | undefined): Promise<void> {
   if (wanted === undefined) return;
   const { blockVersion } = await engine.networkState();
@@ -122,10 +122,10 @@ function spendSubaddressOf(
   if (address === undefined) return undefined;
   const assigned = findAssigned(engine, address);
   if (assigned.accountId === account.id) return assigned.subaddressIndex;
-  throw new RpcError("InvalidParams", "spend_subaddress is an address of another account");
+  throw new RpcError("InvalidParams", "spend_subaddress belongs to another account");
 }
 
-/** In the token of the payment unless the caller says otherwise; undefined leaves it to the network. */
+/** Returns the requested fee, by default in the payment's token. Returns undefined to use the network's minimum fee. */
 async function feeOf(
   engine: WalletEngine,
   { feeValue, feeTokenId }: Partial<OrderValues>,

@@ -1,6 +1,6 @@
 import type { Page, ServiceAccount } from "../../engine/engine.ts";
 
-/** A page of what all these accounts have together, one account after the other. */
+/** Returns one page of the concatenated lists of several accounts. */
 export function pageOver<T>(
   accounts: readonly ServiceAccount[],
   {

@@ -15,10 +15,12 @@ import { amountModel } from "../models/amounts.ts";
 import { decoded } from "../models/encoded.ts";
 import { hex, text, whereKnown } from "../values/results.ts";
 
-/** Longest proof that is read, bytes; real ones have some 2 KB. */
+/** The maximum size of a proof in bytes. Real proofs are about 2 KB. */
 const MAX_PROOF_BYTES = 64 * 1024;
 
-/** More of a token than there can be, so that nobody can take the offer that a proof is. */
+/**
+ * A proof is an offer that demands this amount. No one can hold that much of a token, so the offer cannot be accepted.
+ */
 const MOST = (1n << 64n) - 1n;
 
 interface ProofCheck {
@@ -34,7 +36,7 @@ interface ProofCheck {
   readonly amount?: Amount;
 }
 
-/** In the order in which full-service looks at it. */
+/** Validates a proof of reserve, running the checks in the same order as full-service. */
 async function check(ledger: LedgerReads, proof: SignedContingentInput): Promise<ProofCheck> {
   try {
     validateSignedContingentInput(proof);
@@ -43,7 +45,7 @@ async function check(ledger: LedgerReads, proof: SignedContingentInput): Promise
     return { status: "invalid_sci", error: error.message };
   }
   const [output, ...others] = proof.txIn.ring;
-  if (output === undefined || others.length > 0) return noProof("it does not say which output it is");
+  if (output === undefined || others.length > 0) return noProof("the ring must contain exactly one output");
   const { publicKey: txOutPublicKey } = output;
   const found = await findOutput(ledger, txOutPublicKey);
   if (found === undefined) return { status: "tx_out_not_found_in_ledger", txOutPublicKey };
@@ -51,9 +53,9 @@ async function check(ledger: LedgerReads, proof: SignedContingentInput): Promise
   const [required, ...further] = proof.requiredOutputAmounts;
   const { value, tokenId } = proof.pseudoOutputAmount;
   if (required?.value !== MOST || required.tokenId !== tokenId || further.length > 0) {
-    return noProof("it asks for something that somebody could pay");
+    return noProof("the proof must require exactly one output, of the maximum amount in the same token");
   }
-  if (proof.txIn.inputRules?.maxTombstoneBlock !== 1n) return noProof("it does not expire in block 1");
+  if (proof.txIn.inputRules?.maxTombstoneBlock !== 1n) return noProof("the proof must expire at block 1");
   return { status: "valid", txOutPublicKey, keyImage: sciKeyImage(proof), amount: { value, tokenId } };
 }
 

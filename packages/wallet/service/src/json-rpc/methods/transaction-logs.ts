@@ -15,7 +15,7 @@ export async function confirmationsOf(engine: WalletEngine, logId: string) {
   const found = await engine.ledger.proofs(outputs.map(({ publicKey }) => publicKey));
   return outputs.map(({ txoId, confirmationNumber: confirmation }, i) => ({
     ...{ txoId, confirmation },
-    // There is one for each that was asked for.
+    // `proofs` returns one result for each requested output.
     txoIndex: found[i]!.index,
   }));
 }

@@ -42,7 +42,7 @@ export const viewAccountKeyModel = model(
   }),
 );
 
-/** What whoever reads it can spend, or watch, the account with. */
+/** The secrets with which anyone can spend from the account, or view it if it is view-only. */
 export const accountSecretsModel = model(
   "AccountSecrets",
   {

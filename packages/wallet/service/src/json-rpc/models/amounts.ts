@@ -3,7 +3,7 @@ import type { TokenBalance } from "../../engine/engine.ts";
 import * as take from "../values/parameters.ts";
 import { decimal, mapOf, model } from "../values/results.ts";
 
-/** In smallest units. */
+/** An amount in smallest units. */
 export const amountModel = model(
   "Amount",
   { value: decimal, tokenId: decimal },
@@ -12,7 +12,7 @@ export const amountModel = model(
 
 export const amountParameter = take.object({ value: take.u64, tokenId: take.u64 }, amountModel.schema);
 
-/** By token id. */
+/** The balances by token id. */
 export const balancesModel = mapOf(
   model(
     "Balance",

@@ -44,7 +44,7 @@ const signatureModel = model(
   }),
 );
 
-/** When a block was signed and by whom, where the ledger tells. */
+/** A block's signing time and signers, if the ledger has them. */
 export const watcherInfoModel = nullable(
   model(
     "WatcherInfo",

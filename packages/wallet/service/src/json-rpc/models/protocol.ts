@@ -13,7 +13,7 @@ import type {
 import * as take from "../values/parameters.ts";
 import { decimal, hex, integer, listOf, model, nullable } from "../values/results.ts";
 
-/** The protocol's own records as mobilecoind's JSON has them: keys in hex, integers as texts. */
+/** The protocol's types in mobilecoind's JSON format: keys are hex, and integers are strings. */
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -35,7 +35,7 @@ export const viewOfTxOut = (txOut: TxOut) => ({ ...txOut, eMemo: txOut.eMemo ?? 
 
 export const txOutModel = model("ProtocolTxOut", txOutFields, viewOfTxOut);
 
-/** An output that callers name: its public key tells which it is. */
+/** An output that a caller specifies. Only its public key is read. */
 export const txOutParameter = take.object({ publicKey: take.bytes32 }, txOutModel.schema);
 
 export const membershipElementModel = model(

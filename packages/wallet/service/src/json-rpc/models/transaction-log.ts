@@ -35,7 +35,7 @@ export const transactionLogModel = model(
       z
         .enum(["built", "pending", "succeeded", "failed"])
         .describe(
-          "`failed` is final: the transaction can never be in the ledger, and the money may be paid again.",
+          "`failed` is final: the transaction can never enter the ledger, so it is safe to pay the amount again.",
         ),
     ),
     sentTime: nullable(text),
@@ -55,7 +55,7 @@ export const transactionLogModel = model(
     finalizedBlockIndex: log.finalizedBlockIndex,
     // full-service reports every unsubmitted transaction as built, whether or not it is signed.
     status: log.status === "signed" ? ("built" as const) : log.status,
-    // Always null, as full-service has it.
+    // Always null, as in full-service.
     sentTime: undefined,
     comment: log.comment,
     idempotencyKey: log.idempotencyKey,

@@ -19,7 +19,7 @@ const viewOfSpent = ({ txOut, amount, subaddressIndex }: Txo) => ({
   txOutProto: txOut,
   txOutPublicKey: txOut.publicKey,
   amount,
-  // What is spent was found on a subaddress.
+  // An input always has a known subaddress.
   subaddressIndex: subaddressIndex ?? 0n,
 });
 
@@ -50,7 +50,7 @@ const outputModel = model(
   }),
 );
 
-/** A transaction that was built, beside what is known of it. */
+/** A built transaction that is signed, with its inputs and outputs. */
 export type SignedTransaction = BuiltTransaction & { readonly tx: Tx };
 
 export const txProposalModel = model(
@@ -92,11 +92,11 @@ export const unsignedTxProposalModel = model(
   }),
 );
 
-/** Sixteen rings with their proofs have some 500 KB. */
+/** Sixteen rings with their proofs take about 500 KB. */
 const MAX_TX_BYTES = 4 * 1024 * 1024;
 const MAX_OUTPUTS = 16;
 
-/** What has to be known of a proposal that comes back. */
+/** The fields that are read from a proposal that a caller sends back. */
 export const txProposalParameter = take.object(
   {
     txProto: decoded(txCodec, MAX_TX_BYTES),
@@ -113,9 +113,9 @@ export const txProposalParameter = take.object(
   txProposalModel.schema,
 );
 
-/** Id of the log of a transaction, by the public keys of what it pays. */
+/** Returns the id of a transaction's log, given the public keys of its payee outputs. */
 export function logIdOf(publicKeys: readonly Uint8Array[]): string {
   const [least] = publicKeys.toSorted(compareBytes);
-  if (least === undefined) throw new RpcError("InvalidParams", "the proposal pays nobody");
+  if (least === undefined) throw new RpcError("InvalidParams", "the proposal has no payee outputs");
   return bytesToHex(least);
 }

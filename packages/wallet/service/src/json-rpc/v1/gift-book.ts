@@ -6,7 +6,7 @@ import { StoredValue } from "../../records/stored-value.ts";
 /** A gift code that was submitted through this service. Anyone who has the code can claim the funds. */
 export interface KeptGift {
   readonly code: string;
-  /** In picoMOB. */
+  /** The gift's value, in picoMOB. */
   readonly value: bigint;
 }
 

@@ -1,4 +1,4 @@
-/** What is written: integers that are `bigint` keep every digit, members that are undefined are left out. */
+/** A value to serialize as JSON. A `bigint` keeps full precision, and undefined members are omitted. */
 export type Json =
   | null
   | boolean
@@ -8,7 +8,7 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json | undefined };
 
-/** JSON in one line. */
+/** Serializes a value as one line of JSON. */
 export function formatJsonLine(value: Json): string {
   if (typeof value === "bigint") return value.toString();
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
@@ -24,7 +24,7 @@ function isList(value: object): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** A name in code as JSON has it: `txoIdHex` is `txo_id_hex`. */
+/** Converts a camelCase name to its JSON form: `txoIdHex` becomes `txo_id_hex`. */
 export function jsonName(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }

@@ -1,7 +1,7 @@
 type Known<T> = { -readonly [Name in keyof T]?: Exclude<T[Name], undefined> };
 
-/** The members that are not undefined. */
+/** Returns a copy of an object without its undefined members. */
 export function known<T extends object>(members: T): Known<T> {
-  // What is left out was undefined.
+  // The cast is safe because only undefined members were removed.
   return Object.fromEntries(Object.entries(members).filter(([, value]) => value !== undefined)) as Known<T>;
 }

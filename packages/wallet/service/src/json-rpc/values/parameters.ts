@@ -99,7 +99,7 @@ export function converted<From, To>(
   });
 }
 
-const NOT_AN_ADDRESS = "is not an address: it is incomplete, or has a wrong character";
+const NOT_AN_ADDRESS = "is not a valid address: it is incomplete or has a wrong character";
 
 export const address: Parameter<PublicAddress> = converted(code, readAddress, NOT_AN_ADDRESS).meta({
   description: "A public address as a printable code.",
@@ -184,7 +184,7 @@ export function object<Fields extends Parameters>(
 
 function missingMessage(key: string, members: ReadonlyMap<string, unknown>): string {
   const [similar] = members.size > 100 || members.has(key) ? [] : nearestNames(key, members.keys());
-  return similar === undefined ? "is missing" : `is missing; is ${similar} meant for it?`;
+  return similar === undefined ? "is missing" : `is missing (is ${similar} a misspelling of it?)`;
 }
 
 /** Parses the `params` of a request. @throws RpcError `InvalidRequest`, naming the first invalid parameter */

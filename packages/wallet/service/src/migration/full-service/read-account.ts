@@ -15,10 +15,10 @@ import type { ForeignAccount } from "../foreign-wallet.ts";
 import { readTransactions } from "./read-transactions.ts";
 import { Row } from "./row.ts";
 
-/** full-service assigns them one after another, and would need weeks for more. */
+/** A sanity limit. full-service assigns addresses one at a time, and would need weeks to exceed it. */
 const MAX_ADDRESSES = 10_000_000n;
 
-/** @param row of the table `accounts` */
+/** Reads an account with its addresses and transactions. @param row A row of the `accounts` table. */
 export function readAccount(database: DatabaseSync, row: Row): ForeignAccount {
   const id = row.text("id");
   const select = (query: string) => {
@@ -33,7 +33,10 @@ export function readAccount(database: DatabaseSync, row: Row): ForeignAccount {
     if (index === 0n) mainAddress = address.address("public_address_b58");
     if (index >= FIRST_RESERVED_SUBADDRESS) continue;
     if (index >= MAX_ADDRESSES) {
-      throw new WalletServiceError("SourceDamaged", `account ${id} cannot have assigned subaddress ${index}`);
+      throw new WalletServiceError(
+        "SourceDamaged",
+        `account ${id} has an implausibly high assigned subaddress index: ${index}`,
+      );
     }
     comments.set(index, address.text("comment"));
   }

@@ -9,11 +9,11 @@ import { Row } from "./row.ts";
 import { decryptDatabase, isPlainDatabase } from "./sqlcipher.ts";
 
 /**
- * Reads the database of full-service 2, which must not be running. Works on a copy in the folder for temporary files, as SQLite would
- * write beside the original; disposing of the result removes that.
+ * Reads the database of full-service 2, which must not be running. It works on a copy in the temporary directory,
+ * because SQLite would create files next to the original. Disposing of the result deletes the copy.
  *
- * @param path of the file that `MC_WALLET_DB` names
- * @param passphrase that `MC_PASSWORD` has, for a database that is encrypted
+ * @param path The file that `MC_WALLET_DB` specifies.
+ * @param passphrase The value of `MC_PASSWORD`, if the database is encrypted.
  * @throws WalletServiceError `WrongPassphrase`, `SourceUnsupported`, `SourceDamaged`
  */
 export function readFullService(path: string, passphrase = ""): ForeignWallet {
@@ -49,8 +49,8 @@ function requireKnownTables(database: DatabaseSync): void {
   throw new WalletServiceError(
     "SourceUnsupported",
     columns.size === 0
-      ? "this is no database of full-service"
-      : "full-service 1 has written this database: start full-service 2 on a copy of it once, which brings it up to date",
+      ? "this file is not a full-service database"
+      : "this database was written by full-service 1: start full-service 2 once on a copy of it to upgrade it",
   );
 }
 

@@ -8,8 +8,8 @@ import { Row } from "./row.ts";
 const KEY_LENGTH = 32;
 
 /**
- * The transactions of an account, one by one, as they are large. Those are left out that were never signed: full-service keeps nothing of
- * them but that they were asked for.
+ * Yields an account's transactions one at a time, because they are large. Transactions that were never signed are
+ * skipped: full-service records only that they were requested.
  */
 export function* readTransactions(database: DatabaseSync, accountId: string): Generator<TakenTransaction> {
   const prepare = (query: string) => {
@@ -41,7 +41,7 @@ export function* readTransactions(database: DatabaseSync, accountId: string): Ge
         submittedBlockIndex: row.optionalU64("submitted_block_index"),
         tombstoneBlockIndex: row.optionalU64("tombstone_block_index"),
         finalizedBlockIndex: row.optionalU64("finalized_block_index"),
-        // full-service does not keep it.
+        // full-service does not store the creation time.
         createdAt: 0,
       },
     };
@@ -54,7 +54,11 @@ function txOf(row: Row): Tx {
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
     const id = row.text("id");
-    throw new WalletServiceError("SourceDamaged", `transaction log ${id} holds no transaction`, { cause });
+    throw new WalletServiceError(
+      "SourceDamaged",
+      `the transaction in transaction log ${id} cannot be decoded`,
+      { cause },
+    );
   }
 }
 
@@ -77,9 +81,12 @@ function outputOf(row: Row): LoggedOutput {
   };
 }
 
-/** 32 bytes, which full-service keeps as a protobuf message of one field. */
+/** Reads a 32-byte key, which full-service stores as a protobuf message with one field. */
 function keyOf(row: Row, column: string): Uint8Array {
   const bytes = row.bytes(column);
   if (bytes.length === KEY_LENGTH + 2) return bytes.subarray(2);
-  throw new WalletServiceError("SourceDamaged", `column ${column} of full-service's database is no key`);
+  throw new WalletServiceError(
+    "SourceDamaged",
+    `column ${column} of full-service's database is not a 32-byte key`,
+  );
 }

@@ -2,7 +2,7 @@ import type { SQLOutputValue } from "node:sqlite";
 import { decodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { WalletServiceError } from "../../engine/error.ts";
 
-/** A row of a database that another program has written: values are what they should be, or it throws `SourceDamaged`. */
+/** A row of full-service's database. Each accessor throws `SourceDamaged` if the value has the wrong type. */
 export class Row {
   readonly #values: Readonly<Record<string, SQLOutputValue>>;
 
@@ -12,7 +12,7 @@ export class Row {
 
   text(name: string): string {
     const value = this.#values[name];
-    if (typeof value !== "string") throw unexpected(name, "a text");
+    if (typeof value !== "string") throw unexpected(name, "a string");
     return value;
   }
 
@@ -22,7 +22,7 @@ export class Row {
     return value;
   }
 
-  /** An unsigned number, which SQLite keeps as a signed one. */
+  /** Reads an unsigned integer, which SQLite stores as a signed one. */
   u64(name: string): bigint {
     const value = this.#values[name];
     if (typeof value !== "bigint") throw unexpected(name, "a number");
@@ -33,14 +33,14 @@ export class Row {
     return this.has(name) ? this.u64(name) : undefined;
   }
 
-  /** A printable code. */
+  /** Reads an address that is stored as a printable code. */
   address(name: string): PublicAddress {
     const content = decodePrintable(this.text(name));
     if (content.kind !== "publicAddress") throw unexpected(name, "an address");
     return content.address;
   }
 
-  /** False for columns that an older version of the program does not have, too. */
+  /** Reads a boolean. Returns false if the column is null, or missing because the database is from an older version. */
   flag(name: string): boolean {
     return this.has(name) && this.u64(name) !== 0n;
   }

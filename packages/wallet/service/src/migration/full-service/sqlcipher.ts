@@ -2,33 +2,33 @@ import { createDecipheriv, createHmac, pbkdf2Sync, timingSafeEqual } from "node:
 import { closeSync, existsSync, openSync, readSync, writeSync } from "node:fs";
 import { WalletServiceError } from "../../engine/error.ts";
 
-/** How SQLCipher 4 encrypts unless told otherwise, as full-service has it do. */
+/** SQLCipher 4's default encryption parameters, which full-service uses. */
 const PAGE_SIZE = 4096;
 const SALT_LENGTH = 16;
 const IV_LENGTH = 16;
 const MAC_LENGTH = 64;
-/** Bytes at the end of each page: IV and MAC. */
+/** The number of bytes at the end of each page that hold the IV and the MAC. */
 const RESERVED = IV_LENGTH + MAC_LENGTH;
 const KEY_LENGTH = 32;
 const KEY_ROUNDS = 256_000;
 const MAC_KEY_ROUNDS = 2;
 const MAC_SALT_MASK = 0x3a;
 
-/** What stands in place of the salt in a database that is not encrypted. */
+/** The header of an unencrypted database. An encrypted one has its salt in this position. */
 const PLAIN_HEAD = Buffer.from("SQLite format 3\0", "latin1");
 
 const LOG_HEADER_LENGTH = 32;
 const FRAME_HEADER_LENGTH = 24;
 
-/** Whether a file holds an SQLite database that is not encrypted. */
+/** Returns whether a file is an unencrypted SQLite database. */
 export function isPlainDatabase(path: string): boolean {
   return readAt(path, 0, PLAIN_HEAD.length).equals(PLAIN_HEAD);
 }
 
 /**
- * Writes a database that SQLCipher has encrypted as one that is not, with what its write-ahead log holds.
+ * Writes a decrypted copy of a SQLCipher database, including the committed changes in its write-ahead log.
  *
- * @throws WalletServiceError `WrongPassphrase`, also for what is no such database; `SourceDamaged`
+ * @throws WalletServiceError `WrongPassphrase`, also if the file is not a SQLCipher database; `SourceDamaged`
  */
 export function decryptDatabase(source: string, target: string, passphrase: string): void {
   const pages = new PageCipher(readAt(source, 0, SALT_LENGTH), passphrase);
@@ -61,7 +61,7 @@ class PageCipher {
     this.#macKey = pbkdf2Sync(this.#key, macSalt, MAC_KEY_ROUNDS, KEY_LENGTH, "sha512");
   }
 
-  /** Undefined for a page that was encrypted under another key, or is damaged. */
+  /** Decrypts a page. Returns undefined if it is damaged or was encrypted under another key. */
   open(page: Buffer, number: number): Buffer | undefined {
     const start = number === 1 ? SALT_LENGTH : 0;
     const end = PAGE_SIZE - RESERVED;
@@ -77,7 +77,7 @@ class PageCipher {
   }
 }
 
-/** The pages of a write-ahead log by number, up to the last transaction that was committed. */
+/** Returns the pages of a write-ahead log by page number, up to the last committed transaction. */
 function committedPages(path: string, pages: PageCipher): ReadonlyMap<number, Buffer> {
   const committed = new Map<number, Buffer>();
   if (!existsSync(path)) return committed;
@@ -86,12 +86,12 @@ function committedPages(path: string, pages: PageCipher): ReadonlyMap<number, Bu
   const frameLength = FRAME_HEADER_LENGTH + PAGE_SIZE;
   for (let offset = LOG_HEADER_LENGTH; ; offset += frameLength) {
     const frame = readAt(path, offset, frameLength);
-    // Frames with other salts are left from before the log was begun anew.
+    // Frames with different salts are left over from before the log was reset.
     const isCurrent = frame.length === frameLength && frame.subarray(8, 16).equals(header.subarray(16, 24));
     if (!isCurrent) return committed;
     const number = frame.readUInt32BE(0);
     const plain = pages.open(frame.subarray(FRAME_HEADER_LENGTH), number);
-    // It was being written when the program was ended.
+    // The process exited while it was writing this frame.
     if (plain === undefined) return committed;
     pending.set(number, plain);
     const isCommit = frame.readUInt32BE(4) !== 0;
@@ -101,7 +101,7 @@ function committedPages(path: string, pages: PageCipher): ReadonlyMap<number, Bu
   }
 }
 
-/** As many bytes as there are. */
+/** Reads up to `length` bytes, or fewer at the end of the file. */
 function readAt(path: string, position: number, length: number): Buffer {
   const file = openSync(path, "r");
   try {
@@ -115,10 +115,13 @@ function readAt(path: string, position: number, length: number): Buffer {
 function wrongPassphrase(): WalletServiceError {
   return new WalletServiceError(
     "WrongPassphrase",
-    "the database is encrypted, and not under this passphrase: give the MC_PASSWORD that full-service runs with",
+    "wrong passphrase for this encrypted database: use the MC_PASSWORD that full-service runs with",
   );
 }
 
 function damaged(file: string, page: number): WalletServiceError {
-  return new WalletServiceError("SourceDamaged", `page ${page} of ${file} is damaged: take a backup of it`);
+  return new WalletServiceError(
+    "SourceDamaged",
+    `page ${page} of ${file} is damaged: migrate from a backup of the database instead`,
+  );
 }

@@ -12,7 +12,7 @@ import type { ForeignMonitor, ForeignWallet } from "../foreign-wallet.ts";
 const MONITORS = "mobilecoind_db:monitor_store:monitor_id_to_monitor_data";
 const UNSPENT = "mobilecoind_db:utxo_store:utxo_id_to_utxo";
 const ENCRYPTION = "db_crypto";
-/** What `ENCRYPTION` holds, encrypted, where the database has a password. */
+/** The plaintext of the test value that `ENCRYPTION` holds if the database has a password. */
 const TEST_VALUE = utf8("true");
 
 const PASSWORD_LENGTH = 32;
@@ -47,8 +47,8 @@ const unspentCodec: Codec<UnspentTxOut> = message("UnspentTxOut", {
 /**
  * Reads the database of mobilecoind, which must not be running.
  *
- * @param folder that `--mobilecoind-db` names
- * @param password 32 bytes, as `UnlockDb` takes it, for a database that is encrypted
+ * @param folder The directory that `--mobilecoind-db` specifies.
+ * @param password The 32 bytes that `UnlockDb` takes, if the database is encrypted.
  * @throws WalletServiceError `WrongPassphrase`, `SourceUnsupported`, `SourceDamaged`
  */
 export function readMobilecoind(folder: string, password: Uint8Array = NOTHING): ForeignWallet {
@@ -58,7 +58,7 @@ export function readMobilecoind(folder: string, password: Uint8Array = NOTHING):
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
     const code = cause.code === "VersionIncompatible" ? "SourceUnsupported" : "SourceDamaged";
-    throw new WalletServiceError(code, `the database of mobilecoind cannot be read: ${cause.message}`, {
+    throw new WalletServiceError(code, `cannot read the mobilecoind database: ${cause.message}`, {
       cause,
     });
   }
@@ -91,7 +91,7 @@ function decryptionOf(file: OldDataFile, password: Uint8Array): (value: Uint8Arr
   if (!isRight) {
     throw new WalletServiceError(
       "WrongPassphrase",
-      `the database is encrypted, and not under this password: give the ${PASSWORD_LENGTH} bytes that clients send by UnlockDb`,
+      `wrong password for this encrypted database: use the ${PASSWORD_LENGTH} bytes that clients send to UnlockDb`,
     );
   }
   return (value) => aesGcm.decrypt(key, nonce, NOTHING, value);

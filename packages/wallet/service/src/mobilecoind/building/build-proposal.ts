@@ -24,7 +24,7 @@ import { chooseUtxos } from "./choose-utxos.ts";
 import { fogResolverFor, type NetworkTerms } from "./network-terms.ts";
 import { credentialsOf, ringsOf } from "./rings.ts";
 
-/** What a transaction is to do (03 section 2.16.6). */
+/** The specification of a transaction to build (03 section 2.16.6). */
 export interface ProposalOrder {
   readonly account: AccountKey;
   readonly outlays: readonly Outlay[];
@@ -32,14 +32,15 @@ export interface ProposalOrder {
   readonly feeTokenId: bigint;
   readonly terms: NetworkTerms;
   readonly changeSubaddress: bigint;
-  /** One for this transaction; unused memos unless given. */
+  /** A memo builder for this transaction only. By default, the outputs get unused memos. */
   readonly memoBuilder?: MemoBuilder;
 }
 
 /**
- * Builds a transaction that spends some of these outputs.
+ * Builds a transaction, selecting its inputs from `utxos`.
  *
- * @throws ConnectError INTERNAL `TxBuild`, and as `chooseUtxos`; TransactionError for an offer that does not hold; as `buildProposal`
+ * @throws ConnectError INTERNAL `TxBuild`; TransactionError for an invalid offer; the errors of `chooseUtxos` and
+ * `buildProposal`.
  */
 export async function buildFromSome(
   engine: WalletEngine,
@@ -51,7 +52,7 @@ export async function buildFromSome(
     throw failed("TxBuild", "Must have at least one destination");
   }
   for (const { offer } of offers) validateSignedContingentInput(offer);
-  // What the rings of offers hide among cannot be spent beside them.
+  // An output that appears in an offer's ring cannot be spent in the same transaction.
   const hiddenAmong = new Set(
     offers.flatMap(({ offer }) => offer.txIn.ring.map(({ publicKey }) => bytesToHex(publicKey))),
   );
@@ -69,9 +70,9 @@ export async function buildFromSome(
 }
 
 /**
- * Builds and signs a transaction that spends all of these outputs. What is left over comes back, one output for each token.
+ * Builds and signs a transaction that spends all of `inputs`. The remainder is returned as one change output per token.
  *
- * @throws SdkError `FogKeyUnavailable`; TransactionError; as `ringsOf`
+ * @throws SdkError `FogKeyUnavailable`; TransactionError; the errors of `ringsOf`.
  */
 export async function buildProposal(
   engine: WalletEngine,
@@ -85,7 +86,7 @@ export async function buildProposal(
     inputs,
     offers.map(({ offer }) => offer),
   );
-  // Change is found by the Fog of the account itself.
+  // The change output needs a hint for the account's own Fog.
   const addresses = [account.defaultSubaddress, ...outlays.map(({ receiver }) => receiver)];
   const builder = new TransactionBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),
@@ -119,7 +120,7 @@ export async function buildProposal(
   };
 }
 
-/** What the account still owes, by token in ascending order; less than nothing is what comes back to it. */
+/** Returns what the account still owes in each token, by ascending token id. A negative value is change. */
 function balance(
   fee: Amount,
   outlays: readonly Outlay[],

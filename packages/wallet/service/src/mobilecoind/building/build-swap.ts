@@ -9,20 +9,20 @@ import { credentialsOf, ringsOf } from "./rings.ts";
 
 export interface SwapOrder {
   readonly account: AccountKey;
-  /** Offered as a whole. */
+  /** The output to offer, in its entirety. */
   readonly input: UnspentTxOut;
-  /** What is asked for it. */
+  /** The amount that is requested in exchange. */
   readonly asked: Amount;
-  /** Where that goes, and what is not taken. */
+  /** The subaddress that receives the requested amount and any unfilled remainder. */
   readonly changeSubaddress: bigint;
-  /** The least that has to be taken, in smallest units of the input's token; undefined where it is all or nothing. */
+  /** The minimum partial fill, in smallest units of the input's token. Undefined for an all-or-nothing offer. */
   readonly minPartialFill: bigint | undefined;
-  /** The first block that cannot hold the swap; undefined where it does not expire. */
+  /** The first block that cannot contain the swap. Undefined if the offer does not expire. */
   readonly tombstoneBlock: bigint | undefined;
   readonly terms: NetworkTerms;
 }
 
-/** Signs an offer of one output for an amount of another token. Throws as `buildProposal`. */
+/** Signs an offer of one output in exchange for an amount of another token. Throws the errors of `buildProposal`. */
 export async function buildSwap(engine: WalletEngine, order: SwapOrder): Promise<SignedContingentInput> {
   const { account, input, asked, changeSubaddress, minPartialFill, tombstoneBlock, terms } = order;
   const reserved = reservedSubaddresses(account, { changeIndex: changeSubaddress });

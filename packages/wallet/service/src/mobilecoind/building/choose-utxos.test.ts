@@ -22,7 +22,7 @@ const utxos = (...values: readonly bigint[]): readonly UnspentTxOut[] =>
 
 const valuesOf = (chosen: readonly UnspentTxOut[]) => chosen.map(({ amount }) => amount.value);
 
-test("the smallest outputs pay, as long as there are few enough of them", () => {
+test("selects the smallest outputs that fit within the input limit", () => {
   const all = utxos(9n, 1n, 3n, 2n);
   expect(valuesOf(chooseUtxos(all, 3n, 3))).toEqual([1n, 2n]);
   expect(valuesOf(chooseUtxos(all, 7n, 3))).toEqual([2n, 3n, 9n]);
@@ -31,7 +31,7 @@ test("the smallest outputs pay, as long as there are few enough of them", () => 
   expect(() => chooseUtxos(all, 16n, 4)).toThrow("InsufficientFunds:");
 });
 
-test("outputs are merged into the largest where that is worth its fee", () => {
+test("merges small outputs into the largest if they are worth more than the fee", () => {
   const small = Array.from({ length: 17 }, (_, i) => BigInt(i + 1));
   expect(valuesOf(chooseUtxosToMerge(utxos(...small, 100n), 119n))).toEqual([...small.slice(0, 15), 100n]);
   expect(valuesOf(chooseUtxosToMerge(utxos(...small, 100n), 134n))).toEqual([...small.slice(1, 16), 100n]);

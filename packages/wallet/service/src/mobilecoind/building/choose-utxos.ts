@@ -3,9 +3,9 @@ import { failed } from "../refusals.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 
 /**
- * Outputs worth at least `need`, the smallest that do (03 section 2.16.7).
+ * Selects the smallest outputs that are together worth at least `need` (03 section 2.16.7).
  *
- * @param utxos of one token
+ * @param utxos The candidates, which must all be in one token.
  * @throws ConnectError INTERNAL `InsufficientFunds`, `InsufficientFundsFragmentedUtxos`
  */
 export function chooseUtxos(
@@ -22,7 +22,7 @@ export function chooseUtxos(
           `Insufficient funds due to UTXO fragmentation: no ${maxInputs} inputs cover the payment; merge some with GenerateOptimizationTx`,
         );
   }
-  // A window that moves up until it is worth enough.
+  // Slide a window towards the larger outputs until it covers the amount.
   let start = 0;
   let end = 0;
   let sum = 0n;
@@ -34,7 +34,7 @@ export function chooseUtxos(
 }
 
 /**
- * Outputs to merge: the largest, and the smallest that are worth more than the fee together.
+ * Selects outputs to merge: the largest one, and the smallest ones that are together worth more than the fee.
  *
  * @throws ConnectError INTERNAL `OptimizationNotBeneficial`
  */

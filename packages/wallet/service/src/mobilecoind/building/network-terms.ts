@@ -4,10 +4,10 @@ import type { FogResolver } from "@mobilecoin-ts/transaction";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { failed } from "../refusals.ts";
 
-/** Blocks that a transaction may take unless a client says otherwise. */
+/** The default number of blocks after which a transaction expires. */
 const TOMBSTONE_DISTANCE = 50n;
 
-/** What the network asks of a transaction that is built now. */
+/** The network state, fee and tombstone block for a transaction that is built now. */
 export interface NetworkTerms {
   readonly network: NetworkState;
   readonly fee: bigint;
@@ -15,9 +15,11 @@ export interface NetworkTerms {
 }
 
 /**
- * @param fee in smallest units, 0 for the least that the network takes
- * @param tombstone 0 for fifty blocks from now
- * @throws ConnectError INTERNAL `TxBuild` for a token that pays no fees; as `networkState`
+ * Queries the network, and resolves the fee and tombstone block of a new transaction.
+ *
+ * @param fee The fee in smallest units, or 0 for the network's minimum.
+ * @param tombstone The tombstone block, or 0 for 50 blocks from now.
+ * @throws ConnectError INTERNAL `TxBuild` if the token cannot pay fees; the errors of `networkState`.
  */
 export async function networkTerms(
   engine: WalletEngine,
@@ -35,7 +37,7 @@ export async function networkTerms(
   };
 }
 
-/** The keys for hints to addresses with Fog. @throws SdkError `FogKeyUnavailable` */
+/** Fetches the keys that encrypt Fog hints for these addresses. @throws SdkError `FogKeyUnavailable` */
 export function fogResolverFor(
   engine: WalletEngine,
   { network, tombstoneBlock }: NetworkTerms,

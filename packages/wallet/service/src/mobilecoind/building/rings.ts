@@ -11,16 +11,16 @@ import type { WalletEngine } from "../../engine/engine.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 
 export interface Rings {
-  /** For each input, itself first. */
+  /** The ring of each input. The real input comes first. */
   readonly rings: readonly (readonly ProvenTxOut[])[];
-  /** For each offer, those of its own ring. */
+  /** The membership proofs for the ring of each offer. */
   readonly offerProofs: readonly (readonly TxOutMembershipProof[])[];
 }
 
 /**
- * Rings from the whole ledger, no output in two of them; all proofs are of one state of it.
+ * Samples disjoint rings from the whole ledger. All proofs refer to the same ledger state.
  *
- * @throws WalletServiceError `TxoNotFound` for an input that the ledger does not have; SdkError `NotEnoughMixins`
+ * @throws WalletServiceError `TxoNotFound` if an input is not in the ledger; SdkError `NotEnoughMixins`
  */
 export async function ringsOf(
   engine: WalletEngine,
@@ -44,7 +44,7 @@ export async function ringsOf(
   };
 }
 
-/** What it takes to spend an output of an account, which is the first of its ring. */
+/** Returns the credentials that spend an account's output, which must be the first member of `ring`. */
 export function credentialsOf(
   account: AccountKey,
   { subaddressIndex }: UnspentTxOut,

@@ -9,7 +9,7 @@ import { failed, invalidArgument } from "../refusals.ts";
 import { readMemo, unspentTxOutFromApi } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 
-/** Keys, and what they open. */
+/** Returns the handlers that generate, derive and use keys. */
 export function accountCalls(daemon: Daemon) {
   return {
     generateRootEntropy: () => ({ rootEntropy: systemRandom(32) }),
@@ -20,7 +20,7 @@ export function accountCalls(daemon: Daemon) {
     },
 
     getAccountKeyFromRootEntropy({ rootEntropy }) {
-      if (rootEntropy.length !== 32) throw invalidArgument("entropy", "has not 32 bytes");
+      if (rootEntropy.length !== 32) throw invalidArgument("entropy", "must be 32 bytes");
       return { accountKey: accountKeyToApi(AccountKey.fromRootEntropy(rootEntropy)) };
     },
 
@@ -60,7 +60,7 @@ export function accountCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-/** Has what a client sent refused as its fault. */
+/** Runs `read`, and converts its coded errors to INVALID_ARGUMENT errors about `field`. */
 export function valid<T>(field: string, read: () => T): T {
   try {
     return read();

@@ -1,5 +1,5 @@
 import type { ServiceImpl } from "@connectrpc/connect";
 import type { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 
-/** Some of the calls of mobilecoind's API. */
+/** A subset of the handlers of mobilecoind's API. */
 export type Calls = Partial<ServiceImpl<typeof MobilecoindAPI>>;

@@ -17,7 +17,7 @@ import type { Calls } from "./calls.ts";
 
 const NO_ADDRESS = "Neither payment request nor public address";
 
-/** Printable codes. */
+/** Returns the handlers that create and parse printable codes. */
 export function codeCalls(daemon: Daemon) {
   return {
     parseRequestCode({ b58Code }) {
@@ -41,7 +41,7 @@ export function codeCalls(daemon: Daemon) {
 
     async parseTransferCode({ b58Code }) {
       const content = decodePrintable(b58Code);
-      if (content.kind !== "transferPayload") throw invalidArgument("b58_code", "is no transfer code");
+      if (content.kind !== "transferPayload") throw invalidArgument("b58_code", "is not a transfer code");
       const { payload } = content;
       const { txOutPublicKey, entropy, memo } = payload;
       const { ledger } = (await daemon.opened()).engine;
@@ -49,7 +49,7 @@ export function codeCalls(daemon: Daemon) {
       const [found] = await ledger.proofs([txOutPublicKey]);
       const utxo = openUnspentTxOut(transferPayloadAccountKey(payload), found!.txOut, 0n);
       if (utxo === undefined)
-        throw failed("InconsistentCommitment", "the output is not that of the code's account");
+        throw failed("InconsistentCommitment", "the output does not belong to the transfer code's account");
       return {
         [entropy.kind]: entropy.bytes,
         txPublicKey: { data: txOutPublicKey },
@@ -61,7 +61,7 @@ export function codeCalls(daemon: Daemon) {
     createTransferCode(request) {
       const txOutPublicKey = request.txPublicKey?.data ?? new Uint8Array(0);
       const entropy = entropyOf(request);
-      if (txOutPublicKey.length !== 32) throw invalidArgument("tx_public_key", "has not 32 bytes");
+      if (txOutPublicKey.length !== 32) throw invalidArgument("tx_public_key", "must be 32 bytes");
       const payload = { entropy, txOutPublicKey, memo: request.memo };
       return { b58Code: encodePrintable({ kind: "transferPayload", payload }) };
     },
@@ -80,11 +80,11 @@ export function codeCalls(daemon: Daemon) {
 
 function entropyOf({ bip39Entropy, rootEntropy }: CreateTransferCodeRequest): TransferEntropy {
   if ((bip39Entropy.length === 0) === (rootEntropy.length === 0)) {
-    throw invalidArgument("bip39_entropy/root_entropy", "one of them is needed");
+    throw invalidArgument("bip39_entropy/root_entropy", "exactly one of them is required");
   }
   if (rootEntropy.length === 32) return { kind: "rootEntropy", bytes: rootEntropy };
   if (!MNEMONIC_ENTROPY_LENGTHS.includes(bip39Entropy.length)) {
-    throw invalidArgument("bip39_entropy/root_entropy", "has another length than an entropy");
+    throw invalidArgument("bip39_entropy/root_entropy", "has an invalid length");
   }
   return { kind: "bip39Entropy", bytes: bip39Entropy };
 }

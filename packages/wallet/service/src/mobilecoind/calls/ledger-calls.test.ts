@@ -26,7 +26,7 @@ class OwnLedger extends StoreAccess {
   }
 
   async propose(): Promise<ProposeOutcome> {
-    throw new Error("nothing is paid here");
+    throw new Error("this test makes no payments");
   }
 }
 
@@ -54,7 +54,7 @@ beforeAll(async () => {
 
 afterAll(() => closing.disposeAsync());
 
-test("blocks of a ledger of one's own are told whole", async () => {
+test("returns complete blocks from a local ledger", async () => {
   expect(await client.getLedgerInfo({})).toMatchObject({ blockCount: 3n, txoCount: 24n });
   expect(await client.getBlockInfo({ block: 1n })).toMatchObject({ keyImageCount: 1n, txoCount: 8n });
   const { block, txos } = await client.getLatestBlock({});
@@ -69,7 +69,7 @@ test("blocks of a ledger of one's own are told whole", async () => {
   expect(blockDataFromApi(results[0]!.blockData!)).toEqual(blocks[1]);
 });
 
-test("outputs are found by their keys, and proven", async () => {
+test("finds outputs by public key, and returns their membership proofs", async () => {
   const [known] = blocks[1]!.contents.outputs.slice(2);
   const keys = [known!.publicKey, new Uint8Array(32)].map((data) => ({ data }));
   const { results } = await client.getTxOutResultsByPubKey({ txOutPublicKeys: keys });

@@ -12,10 +12,10 @@ import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument, notFound } from "../refusals.ts";
 import type { Calls } from "./calls.ts";
 
-/** Stands for a time that is not known. */
+/** The value that represents an unknown timestamp. */
 const NO_TIMESTAMP = (1n << 64n) - 1n;
 
-/** Blocks and outputs, whosoever they are. */
+/** Returns the handlers that query any block or output in the ledger. */
 export function ledgerCalls(daemon: Daemon) {
   const engine = async () => (await daemon.opened()).engine;
 
@@ -48,7 +48,7 @@ export function ledgerCalls(daemon: Daemon) {
     async getBlockIndexByTxPubKey({ txPublicKey }) {
       const publicKey = txPublicKey?.data ?? new Uint8Array(0);
       const block = await (await engine()).ledger.blockOfTxOut(publicKey);
-      if (block === undefined) throw failed("NotFound", "the ledger has no output of this public key");
+      if (block === undefined) throw failed("NotFound", "the ledger has no output with this public key");
       return { block };
     },
 
@@ -56,7 +56,7 @@ export function ledgerCalls(daemon: Daemon) {
       const from = await engine();
       const { ledger } = from;
       if (txOutPublicKeys.some(({ data }) => data.length !== 32)) {
-        throw invalidArgument("tx_out_public_keys", "one has not 32 bytes");
+        throw invalidArgument("tx_out_public_keys", "each key must be 32 bytes");
       }
       const results = [];
       for (const txOutPubkey of txOutPublicKeys) {
@@ -112,7 +112,7 @@ export function ledgerCalls(daemon: Daemon) {
 
 async function latest({ ledger, heights }: Pick<WalletEngine, "ledger" | "heights">) {
   const { local: blockCount } = heights;
-  if (blockCount === 0n) throw failed("NotFound", "no block has been read yet");
+  if (blockCount === 0n) throw failed("NotFound", "the ledger has no blocks yet");
   return { blockCount, block: await ledger.block(blockCount - 1n) };
 }
 
@@ -124,7 +124,7 @@ function headerOf({ header }: LedgerBlock) {
 function untold() {
   return failed(
     "NotFound",
-    "this service reads the ledger from those who do not tell whole blocks; give it a ledger of its own",
+    "complete blocks are unavailable because this service reads a remote ledger; run it with a local ledger",
   );
 }
 

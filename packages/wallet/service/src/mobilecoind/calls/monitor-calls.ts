@@ -11,7 +11,7 @@ import type { Calls } from "./calls.ts";
 
 const MAX_U64 = (1n << 64n) - 1n;
 
-/** Monitors, and what they found. */
+/** Returns the handlers that manage monitors and report their outputs. */
 export function monitorCalls(daemon: Daemon) {
   return {
     async addMonitor({ accountKey, firstSubaddress, numSubaddresses, firstBlock, name }) {
@@ -56,7 +56,7 @@ export function monitorCalls(daemon: Daemon) {
 
     async getBalance({ monitorId, subaddressIndex, tokenId }) {
       const { engine, monitors } = await daemon.opened();
-      if (monitorId.length !== 32) throw failed("KeyDeserialization", "monitor_id has not 32 bytes");
+      if (monitorId.length !== 32) throw failed("KeyDeserialization", "monitor_id must be 32 bytes");
       const monitor = monitors.find(monitorId);
       const balance = monitor === undefined ? 0n : balanceOf(engine, monitor, subaddressIndex, tokenId);
       if (balance > MAX_U64) {
@@ -82,10 +82,10 @@ export function monitorCalls(daemon: Daemon) {
       const monitor = monitors.get(monitorId);
       const account = monitors.accountOf(monitor);
       if (block < monitor.firstBlock) {
-        throw failed("BlockIndexTooSmall", `the monitor begins with block ${monitor.firstBlock}`);
+        throw failed("BlockIndexTooSmall", `the monitor starts at block ${monitor.firstBlock}`);
       }
       if (block >= account.nextBlockIndex) {
-        throw failed("BlockNotYetProcessed", `block ${account.nextBlockIndex} is to be processed next`);
+        throw failed("BlockNotYetProcessed", `the next block to be processed is ${account.nextBlockIndex}`);
       }
       const toApi = (direction: ProcessedTxOutDirection) => (txo: Txo) => {
         const { txOut, keyImage, amount, subaddressIndex = 0n } = txo;
@@ -116,7 +116,7 @@ export function monitorCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-/** Nothing for a monitor that is not there, as the reference. */
+/** Returns a monitor's unspent outputs. As in the reference, an unknown monitor has none. */
 async function outputsOf(
   daemon: Daemon,
   monitorId: Uint8Array,
@@ -132,5 +132,5 @@ async function outputsOf(
 }
 
 function requireId(monitorId: Uint8Array): void {
-  if (monitorId.length !== 32) throw invalidArgument("monitor_id", "has not 32 bytes");
+  if (monitorId.length !== 32) throw invalidArgument("monitor_id", "must be 32 bytes");
 }

@@ -30,7 +30,7 @@ import type { Calls } from "./calls.ts";
 
 type PaymentOptions = Omit<SendPaymentRequest, "$typeName" | "$unknown" | "outlayList">;
 
-/** Calls that pay. */
+/** Returns the handlers that send payments. */
 export function paymentCalls(daemon: Daemon) {
   // These payments select their own inputs, which are reserved only when they are submitted.
   const keyedPayments = new TaskQueue();
@@ -40,7 +40,7 @@ export function paymentCalls(daemon: Daemon) {
     const monitor = open.monitors.get(options.senderMonitorId);
     if (outlays.length === 0) throw failed("TxBuild", "Must have at least one destination");
     if (!isWatched(monitor, options.senderSubaddress)) {
-      throw failed("InsufficientFunds", "sender_subaddress is none of the monitor's");
+      throw failed("InsufficientFunds", "sender_subaddress is outside the monitor's range");
     }
     const sender = defaultSender(open.monitors.keyOf(monitor), options.senderSubaddress, outlays);
     const memo = memoFromApi(options.memo, sender);
@@ -98,7 +98,10 @@ async function pay(
   return proposalOf(engine, log, outlays);
 }
 
-/** Outlays with private keys of the client's choice are paid once by those, whoever submits them how often. */
+/**
+ * Pays outlays that have a `tx_private_key`. That key determines the output, so the ledger accepts each outlay only
+ * once, however often it is submitted.
+ */
 async function payOnce(
   open: OpenDaemon,
   payer: WalletEngine,
@@ -140,14 +143,14 @@ async function payOnce(
   return proposal;
 }
 
-/** A payment of the engine as its client knows it. */
+/** Returns the `TxProposal` for a payment that the engine made. */
 async function proposalOf(
   engine: WalletEngine,
   log: TransactionLog,
   outlays: readonly Outlay[],
 ): Promise<TxProposal> {
   const tx = await engine.transaction(log.id);
-  if (tx === undefined) throw new TypeError("a payment that was accepted has a transaction");
+  if (tx === undefined) throw new TypeError("expected the accepted payment to have a transaction");
   const outputs = [...log.outputs];
   return {
     inputs: log.inputs.map(({ txoId: id }) => unspentTxOutOf(engine.txo({ id }), undefined)),
@@ -157,7 +160,7 @@ async function proposalOf(
         (output) => output.amount.value === amount.value && addressesEqual(output.recipient, receiver),
       );
       const [output] = outputs.splice(place, 1);
-      if (output === undefined) throw new TypeError("a payment has an output for each of its payees");
+      if (output === undefined) throw new TypeError("expected the payment to have an output for each payee");
       const { publicKey, confirmationNumber } = output;
       const txOutIndex = tx.prefix.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
       return { ...outlay, txOutIndex, confirmationNumber };

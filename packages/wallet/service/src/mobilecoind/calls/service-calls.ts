@@ -7,11 +7,11 @@ import type { Calls } from "./calls.ts";
 
 export interface NetworkFacts {
   readonly chainId: string;
-  /** Consensus nodes (`mc://…`) whose heights are told; none unless given. */
+  /** The consensus nodes (`mc://…`) whose heights are reported. Defaults to none. */
   readonly peers?: readonly ServiceUri[];
 }
 
-/** The service itself, its network and its store. */
+/** Returns the handlers for the service's version, network status and database password. */
 export function serviceCalls(daemon: Daemon, { chainId, peers = [] }: NetworkFacts) {
   const heights = new PeerHeights(peers, chainId);
   return {
@@ -54,6 +54,6 @@ function lockOf({ lock }: Daemon) {
   if (lock !== undefined) return lock;
   throw failed(
     "AlreadyUnlocked",
-    "the database is open, and its password is set where the service is started",
+    "the database is already unlocked, and its password can be set only in the service's startup options",
   );
 }

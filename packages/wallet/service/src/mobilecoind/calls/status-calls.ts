@@ -6,7 +6,7 @@ import type { Daemon } from "../daemon.ts";
 import { invalidArgument } from "../refusals.ts";
 import type { Calls } from "./calls.ts";
 
-/** What became of a payment (03 section 2.16.8). */
+/** Returns the handlers that report the status of a payment (03 section 2.16.8). */
 export function statusCalls(daemon: Daemon) {
   return {
     async getTxStatusAsSender({ senderTxReceipt, receiverTxReceiptList }) {
@@ -66,7 +66,7 @@ async function anySpent(ledger: LedgerReads, keyImages: readonly Uint8Array[]): 
   return false;
 }
 
-/** Whether the ledger has the output with this public key and hash. */
+/** Returns whether the ledger has the output with this public key and hash. */
 async function hasTxOut(ledger: LedgerReads, publicKey: Uint8Array, hash: Uint8Array): Promise<boolean> {
   const block = await ledger.blockOfTxOut(publicKey);
   if (block === undefined) return false;

@@ -38,13 +38,13 @@ import {
 import { openUnspentTxOut, type UnspentTxOut, unspentTxOutOf } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 
-/** What the calls have in common that spend some of the outputs they are given. */
+/** The fields that are common to all requests that select their inputs from a list. */
 type SpendingRequest = Pick<
   Api.GenerateTxRequest,
   "senderMonitorId" | "changeSubaddress" | "inputList" | "fee" | "tombstone" | "tokenId"
 >;
 
-/** Calls that build transactions and leave it to the client to submit them. */
+/** Returns the handlers that build transactions for the client to submit. */
 export function transactionCalls(daemon: Daemon) {
   const generate = async (
     request: SpendingRequest,
@@ -151,7 +151,8 @@ export function transactionCalls(daemon: Daemon) {
         if (txOut === undefined) throw failed("ObjectMissing", `input_list[${i}].tx_out is missing`);
         const field = `input_list[${i}]`;
         const utxo = openUnspentTxOut(account, txOutFromApi(txOut, `${field}.tx_out`), subaddressIndex);
-        if (utxo === undefined) throw failed("InconsistentCommitment", `${field} is not the account's`);
+        if (utxo === undefined)
+          throw failed("InconsistentCommitment", `${field} does not belong to the account`);
         if (utxo.amount.tokenId !== tokenId) throw invalidArgument(`${field}.token_id`);
         return utxo;
       });
@@ -183,7 +184,7 @@ export function transactionCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-/** Pays all that the inputs are worth, less the fee, to one address. */
+/** Builds a transaction that pays the total of the inputs, minus the fee, to one address. */
 async function spendAll(
   engine: WalletEngine,
   from: Pick<ProposalOrder, "account" | "terms" | "changeSubaddress" | "memoBuilder"> & {
@@ -199,7 +200,9 @@ async function spendAll(
   return buildProposal(engine, { ...order, terms, outlays, feeTokenId: tokenId }, inputs);
 }
 
-/** Has a signed transaction checked against the caller's limits and stored. This must precede handing it to the caller. */
+/**
+ * Checks a signed transaction against the caller's limits and stores it. Call this before returning it to the caller.
+ */
 async function release(
   engine: WalletEngine,
   monitor: Monitor,
@@ -209,7 +212,7 @@ async function release(
   await engine.account(monitor.accountId).register({ ...paymentOf(proposal), ...details, origin: "service" });
 }
 
-/** Who spends, where change is to go to one of the monitor's subaddresses. */
+/** Returns the paying monitor and its keys, after checking that the monitor covers the change subaddress. */
 async function senderOf(
   daemon: Daemon,
   request: Pick<SpendingRequest, "senderMonitorId" | "changeSubaddress">,
@@ -220,7 +223,9 @@ async function senderOf(
   return { open, monitor, account: open.monitors.keyOf(monitor) };
 }
 
-/** The monitor's own outputs among its clients'; what is told of them is what the engine knows. */
+/**
+ * Resolves a client's inputs to the monitor's unspent outputs. Their details come from the engine, not from the client.
+ */
 function ownOutputs(
   { engine, attempts }: OpenDaemon,
   monitor: Monitor,
@@ -231,10 +236,10 @@ function ownOutputs(
     const publicKey = txOut?.publicKey?.data ?? new Uint8Array(0);
     const txo = findTxo(engine, publicKey);
     if (txo === undefined || txo.status === "spent") {
-      throw failed("UtxoIdNotFound", `input_list[${i}] is no unspent output of a monitor`);
+      throw failed("UtxoIdNotFound", `input_list[${i}] is not an unspent output of any monitor`);
     }
     if (txo.accountId !== monitor.accountId || !isWatched(monitor, txo.subaddressIndex)) {
-      throw invalidArgument(`input_list[${i}]`, "is another monitor's");
+      throw invalidArgument(`input_list[${i}]`, "belongs to another monitor");
     }
     if (tokenId !== undefined && txo.amount.tokenId !== tokenId)
       throw invalidArgument(`input_list[${i}].token_id`);

@@ -57,7 +57,7 @@ async function settled(): Promise<void> {
   await eventually(async () => expect((await get(monitor)).next_block).toBe(Number(blockCount)));
 }
 
-test("a payment is made and looked up as the gateway's manual has it", async () => {
+test("makes and looks up a payment as the gateway's manual describes", async () => {
   expect(await get(`${monitor}/subaddresses/0/balance`)).toEqual({ balance: String(3n * MOB) });
   const { b58_address_code } = await get(`${monitor}/subaddresses/4/public-address`);
   const payment = await post(`${monitor}/subaddresses/0/pay-address-code`, {
@@ -73,7 +73,7 @@ test("a payment is made and looked up as the gateway's manual has it", async () 
   expect(await get(`${monitor}/subaddresses/2/balance`)).toEqual({ balance: String(2n * MOB - FEE) });
 });
 
-test("a transaction goes through JSON and back before it is submitted", async () => {
+test("submits a transaction after a round trip through JSON", async () => {
   const { receiver } = await get(
     `/codes/address/${(await get(`${monitor}/subaddresses/6/public-address`)).b58_address_code}`,
   );
@@ -96,7 +96,7 @@ test("a transaction goes through JSON and back before it is submitted", async ()
   ]);
 });
 
-test("what cannot be done is told in words", async () => {
+test("reports failures as plain text", async () => {
   const failure = await fetch(`${url}/monitors/${"00".repeat(32)}`);
   expect([failure.status, await failure.text()]).toEqual([200, expect.stringContaining("MonitorIdNotFound")]);
   const unread = await fetch(`${url}/monitors`, { method: "POST", body: "{}" });

@@ -21,7 +21,7 @@ export const addressJson = messageJson(Api.PublicAddressSchema, {
   fogReportId: ["fog_report_id", noText],
 });
 
-/** The version is a member beside the amount's fields, and defaults to 1. */
+/** A masked amount. Its JSON form has an additional `version` field, which defaults to 1. */
 const maskedAmountJson: z.ZodType<Api.TxOut["maskedAmount"]> = z.codec(
   z
     .object({

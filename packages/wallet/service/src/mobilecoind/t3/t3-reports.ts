@@ -11,7 +11,7 @@ import type { Mobilecoind } from "../mobilecoind.ts";
 import { isWatched } from "../monitor.ts";
 import { transparentTransaction } from "./transparent-transaction.ts";
 
-/** Reports between two pauses. */
+/** The maximum number of reports per polling interval. */
 const MAX_REPORTS = 10;
 const CALL_TIMEOUT_MS = 30_000;
 
@@ -20,16 +20,16 @@ export interface T3ReportOptions {
   readonly mobilecoind?: Mobilecoind;
   /** Reports the payments that this engine's accounts receive, as full-service does. */
   readonly engine?: WalletEngine;
-  /** `t3://…` */
+  /** The URI of the T3 service, of the form `t3://…`. */
   readonly uri: ServiceUri;
-  /** As secret as the account at T3. */
+  /** The API key of the T3 account. It is a secret. */
   readonly apiKey: string;
-  /** Milliseconds between looks at what is new; 5,000 unless given. */
+  /** The interval between checks for new payments, in milliseconds. Defaults to 5,000. */
   readonly intervalMs?: number;
   readonly logger?: Logger;
 }
 
-/** Which outputs of a source were reported, or need not be: those before this block, and so many of it. */
+/** The outputs of a source that have been handled: all before `block`, and the first `outputs` of that block. */
 interface Progress {
   readonly block: BlockIndex;
   readonly outputs: number;

@@ -6,9 +6,10 @@ import type { Txo } from "../../engine/engine.ts";
 import { readMemo } from "../unspent-tx-out.ts";
 
 /**
- * What is reported of a received output, where its memo says who paid or who was paid (03 section 2.16.9).
+ * Returns the T3 report for a received output, or undefined if its memo identifies neither the sender nor the recipient
+ * (03 section 2.16.9).
  *
- * @param address that received it
+ * @param address The address that received the output.
  */
 export function transparentTransaction({ txOut, amount, sharedSecret }: Txo, address: PublicAddress) {
   const memo = sharedSecret && readMemo(decryptMemo(txOut.eMemo, sharedSecret));

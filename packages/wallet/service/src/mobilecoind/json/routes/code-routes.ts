@@ -11,7 +11,7 @@ export const requestedJson = messageJson(Api.ParseRequestCodeResponseSchema, {
   memo: ["memo", orElse(z.string(), "")],
 });
 
-/** Printable codes. */
+/** Routes that create and parse printable codes. */
 export const codeRoutes: readonly Route[] = [
   posted(
     "/codes/request",

@@ -32,7 +32,7 @@ const processedJson = messageJson(Api.ProcessedTxOutSchema, {
   direction: ["direction", enumJson(["invalid", "received", "spent"])],
 });
 
-/** The members of an encoded address, with its code beside them. */
+/** The members of an encoded address, together with its printable code. */
 const addressWithCodeJson = z.record(z.string(), z.unknown());
 
 /** Routes that manage monitors and return what they found. */

@@ -90,7 +90,7 @@ export const paymentRoutes: readonly Route[] = [
   ),
 ];
 
-/** The receipts alone. */
+/** Returns only the receipts of a payment. */
 async function paid(payment: Promise<Api.SendPaymentResponse>): Promise<Api.SubmitTxResponse> {
   const { senderTxReceipt, receiverTxReceiptList } = await payment;
   return create(Api.SubmitTxResponseSchema, {
