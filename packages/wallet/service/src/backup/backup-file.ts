@@ -57,21 +57,21 @@ export async function* readBackupFile(path: string): AsyncGenerator<StoredRecord
     if (length > 0 && readSync(file, bytes, 0, length, null) !== length) throw damaged(path);
     return bytes;
   };
-  const readOn = (length: number) => {
+  const readAndHash = (length: number) => {
     const bytes = read(length);
     hash.update(bytes);
     return bytes;
   };
   try {
-    if (!equalBytes(readOn(HEAD.length), HEAD)) throw damaged(path);
+    if (!equalBytes(readAndHash(HEAD.length), HEAD)) throw damaged(path);
     let last: StoredRecord | undefined;
     for (;;) {
-      const lengths = new DataView(readOn(LENGTHS).buffer);
+      const lengths = new DataView(readAndHash(LENGTHS).buffer);
       const [nameLength, length] = [lengths.getUint32(0, true), lengths.getUint32(4, true)];
       if (nameLength > MAX_LENGTH || length > MAX_LENGTH) throw damaged(path);
       if (nameLength === 0) break;
       if (last !== undefined) yield last;
-      last = { name: new TextDecoder().decode(readOn(nameLength)), bytes: readOn(length) };
+      last = { name: new TextDecoder().decode(readAndHash(nameLength)), bytes: readAndHash(length) };
     }
     if (!equalBytes(read(DIGEST_LENGTH), hash.digest())) throw damaged(path);
     if (last !== undefined) yield last;

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { startWalletService } from "../run/start-wallet-service.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
 import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./maintenance.ts";
-import { storeFolderOf } from "./service-directory.ts";
+import { storeDirectoryOf } from "./service-directory.ts";
 
 const exchange = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
@@ -27,7 +27,7 @@ afterEach(() => rmSync(parent, { recursive: true }));
 const left = (payments: bigint) => 12n * MOB - payments * (MOB + FEE);
 
 async function openOn(folder: string, passphrase = "correct horse") {
-  const store = lmdbStore(storeFolderOf(folder));
+  const store = lmdbStore(storeDirectoryOf(folder));
   const engine = await testEngine({ network, store, passphrase });
   const close = async () => {
     await engine.close();

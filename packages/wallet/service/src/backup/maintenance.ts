@@ -3,7 +3,7 @@ import { fillLmdbStore, lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/file
 import { WalletServiceError } from "../engine/error.ts";
 import { changePassphrase } from "../engine/store/keyring.ts";
 import { readBackupFile, writeBackupFile } from "./backup-file.ts";
-import { storeFolderOf, takeFolder } from "./service-directory.ts";
+import { lockDirectory, storeDirectoryOf } from "./service-directory.ts";
 
 /**
  * Writes a consistent snapshot of a service's store to a file. The service may be running. The file is encrypted like
@@ -12,9 +12,9 @@ import { storeFolderOf, takeFolder } from "./service-directory.ts";
  * @returns The number of records.
  * @throws WalletServiceError `FolderEmpty`
  */
-export async function backUpWalletService(folder: string, file: string): Promise<number> {
-  requireStore(folder);
-  return writeBackupFile(file, readLmdbStore(storeFolderOf(folder)));
+export async function backUpWalletService(directory: string, file: string): Promise<number> {
+  requireStore(directory);
+  return writeBackupFile(file, readLmdbStore(storeDirectoryOf(directory)));
 }
 
 /**
@@ -23,14 +23,14 @@ export async function backUpWalletService(folder: string, file: string): Promise
  *
  * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`
  */
-export async function restoreWalletService(file: string, folder: string): Promise<void> {
+export async function restoreWalletService(file: string, directory: string): Promise<void> {
   using lock = new DisposableStack();
-  lock.adopt(takeFolder(folder), (taken) => taken.close());
-  const target = storeFolderOf(folder);
+  lock.adopt(lockDirectory(directory), (taken) => taken.close());
+  const target = storeDirectoryOf(directory);
   if (existsSync(target)) {
     throw new WalletServiceError(
       "FolderTaken",
-      `${folder} already contains a wallet: choose another directory, or move ${target} elsewhere`,
+      `${directory} already contains a wallet: choose another directory, or move ${target} elsewhere`,
     );
   }
   const partial = `${target}.partial`;
@@ -46,12 +46,12 @@ export async function restoreWalletService(file: string, folder: string): Promis
  * @throws WalletServiceError `WrongPassphrase`, `FolderEmpty`
  */
 export async function changeWalletServicePassphrase(
-  folder: string,
+  directory: string,
   current: string,
   next: string,
 ): Promise<void> {
-  requireStore(folder);
-  const store = lmdbStore(storeFolderOf(folder));
+  requireStore(directory);
+  const store = lmdbStore(storeDirectoryOf(directory));
   try {
     await changePassphrase(store, current, next);
   } finally {
@@ -60,10 +60,10 @@ export async function changeWalletServicePassphrase(
 }
 
 /** @throws WalletServiceError `FolderEmpty` */
-function requireStore(folder: string): void {
-  if (existsSync(storeFolderOf(folder))) return;
+function requireStore(directory: string): void {
+  if (existsSync(storeDirectoryOf(directory))) return;
   throw new WalletServiceError(
     "FolderEmpty",
-    `no wallet service store found in ${folder}: pass the service's directory as --wallet-db`,
+    `no wallet service store found in ${directory}: pass the service's directory as --wallet-db`,
   );
 }

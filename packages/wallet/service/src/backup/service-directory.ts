@@ -5,24 +5,24 @@ import { FileLock } from "@mobilecoin-ts/runtime/files";
 import { WalletServiceError } from "../engine/error.ts";
 
 /** The interval between checks for whether the other service has exited, in milliseconds. */
-const LOOK_INTERVAL_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 /** Returns the path of the store inside a service's directory. */
-export function storeFolderOf(folder: string): string {
-  return join(folder, "wallet");
+export function storeDirectoryOf(directory: string): string {
+  return join(directory, "wallet");
 }
 
 /**
  * Locks the directory for one service. The operating system releases the lock when the process exits. @throws
  * WalletServiceError `InUse`
  */
-export function takeFolder(folder: string): FileLock {
-  const lock = lockOf(folder);
+export function lockDirectory(directory: string): FileLock {
+  const lock = lockOf(directory);
   if (lock.take()) return lock;
   lock.close();
   throw new WalletServiceError(
     "InUse",
-    `another wallet service is using ${folder}: stop it, or choose another directory`,
+    `another wallet service is using ${directory}: stop it, or choose another directory`,
   );
 }
 
@@ -30,13 +30,13 @@ export function takeFolder(folder: string): FileLock {
  * Waits until no other service holds the directory, then locks it. A standby uses this. @throws The signal's reason.
  */
 export async function waitForFolder(
-  folder: string,
+  directory: string,
   { signal, clock = systemClock }: { readonly signal?: AbortSignal | undefined; readonly clock?: Clock } = {},
 ): Promise<FileLock> {
-  const lock = lockOf(folder);
+  const lock = lockOf(directory);
   try {
     while (!lock.take()) {
-      await pause(clock, LOOK_INTERVAL_MS, signal);
+      await pause(clock, POLL_INTERVAL_MS, signal);
       signal?.throwIfAborted();
     }
     return lock;
@@ -46,7 +46,7 @@ export async function waitForFolder(
   }
 }
 
-function lockOf(folder: string): FileLock {
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  return new FileLock(join(folder, "service.lock"));
+function lockOf(directory: string): FileLock {
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  return new FileLock(join(directory, "service.lock"));
 }

@@ -11,7 +11,7 @@ import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
 import { accountIdOf } from "./accounts/txo-id.ts";
 import { TxoIds } from "./accounts/txo-ids.ts";
-import { madeTxo, receivedTxo } from "./accounts/txo-views.ts";
+import { createdTxo, receivedTxo } from "./accounts/txo-views.ts";
 import { DepositCollector } from "./deposits/deposit-collector.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
 import type { DepositRecord } from "./deposits/deposit-record.ts";
@@ -35,7 +35,7 @@ import type {
 import { WalletServiceError } from "./error.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import type { LogRecord } from "./logs/log-record.ts";
-import { takenLog } from "./logs/taken-log.ts";
+import { migratedLog } from "./logs/taken-log.ts";
 import { required, TransactionLogs, transactionLogOf } from "./logs/transaction-logs.ts";
 import {
   type AccountKeys,
@@ -93,7 +93,7 @@ export class OpenedEngine implements WalletEngine {
   #work: Promise<unknown> = Promise.resolve();
   #state: NetworkState | undefined;
   #local = 0n;
-  #told = 0n;
+  #publishedBlockCount = 0n;
   #late: Promise<void> | undefined;
 
   private constructor(
@@ -180,8 +180,8 @@ export class OpenedEngine implements WalletEngine {
     if (this.#isOverFog) requireVisibleToFog(owner);
     const logs: LogRecord[] = [];
     const open: { readonly log: LogRecord; readonly tx: Tx }[] = [];
-    for (const { log: told, tx } of transactions) {
-      const log = takenLog(owner, { log: told, tx });
+    for (const { log: source, tx } of transactions) {
+      const log = migratedLog(owner, { log: source, tx });
       logs.push(log);
       if (log.status === "pending" || log.status === "signed") open.push({ log, tx });
     }
@@ -222,7 +222,7 @@ export class OpenedEngine implements WalletEngine {
       const txo = account.opened.txos.find(publicKey);
       if (txo !== undefined) return receivedTxo(account, txo, made);
     }
-    if (made !== undefined) return madeTxo(made);
+    if (made !== undefined) return createdTxo(made);
     throw noTxo(bytesToHex(publicKey));
   }
 
@@ -354,7 +354,7 @@ export class OpenedEngine implements WalletEngine {
       ledger: this.ledger,
       heights: () => this.heights,
       currentHeights: async () => {
-        await this.networkState().catch((error) => this.#noteFailure(error));
+        await this.networkState().catch((error) => this.#reportFailure(error));
         return this.heights;
       },
       fees: () => this.#state?.minimumFees ?? new Map(),
@@ -362,7 +362,7 @@ export class OpenedEngine implements WalletEngine {
       openAddresses: (owner) => AssignedAddresses.open(records, owner),
       onTxo: (txo) => this.#ids.add(txo),
       onLog: (log) => this.#emit({ type: "transactionLog", log }),
-      onFailure: (error) => this.#noteFailure(error),
+      onFailure: (error) => this.#reportFailure(error),
       save: async (account) => {
         this.#table.set(this.#positionOf(account), account.record);
         await this.#table.flush();
@@ -385,7 +385,7 @@ export class OpenedEngine implements WalletEngine {
     for (const listener of this.#listeners) listener(event);
   }
 
-  #noteFailure(error: unknown): void {
+  #reportFailure(error: unknown): void {
     if (!this.#closing.signal.aborted) this.#emit({ type: "unreachable", error });
   }
 
@@ -393,7 +393,7 @@ export class OpenedEngine implements WalletEngine {
   async #followNetwork(): Promise<void> {
     const { signal } = this.#closing;
     while (!signal.aborted) {
-      await this.networkState().catch((error) => this.#noteFailure(error));
+      await this.networkState().catch((error) => this.#reportFailure(error));
       await pause(this.#options.clock, STATE_INTERVAL_MS, signal);
     }
   }
@@ -416,9 +416,9 @@ export class OpenedEngine implements WalletEngine {
           const { blockCount, needsSync } = account.opened;
           if (blockCount < this.#local || needsSync || !account.isInStep) void this.#sync(account);
         }
-        await this.#tell();
+        await this.#publishProgress();
       } catch (error) {
-        this.#noteFailure(error);
+        this.#reportFailure(error);
       }
       this.#updateSyncStatus();
       await pause(clock, pollInterval, signal);
@@ -432,42 +432,42 @@ export class OpenedEngine implements WalletEngine {
     try {
       await account.opened.sync();
       const tolerance = this.#isOverFog ? USUAL_FOG_LAG : 0n;
-      if (account.opened.blockCount + tolerance >= this.#local) await account.noteInStep();
-      await this.#tell();
-      this.#merging.run(account, this.#closing.signal).catch((error) => this.#noteFailure(error));
+      if (account.opened.blockCount + tolerance >= this.#local) await account.markCaughtUp();
+      await this.#publishProgress();
+      this.#merging.run(account, this.#closing.signal).catch((error) => this.#reportFailure(error));
     } catch (error) {
-      this.#noteFailure(error);
+      this.#reportFailure(error);
     } finally {
       this.#syncing.delete(account);
     }
   }
 
-  async #tellDeposits(): Promise<void> {
-    const deposits = await this.#collector.collect(this.accounts, this.#told);
+  async #publishDeposits(): Promise<void> {
+    const deposits = await this.#collector.collect(this.accounts, this.#publishedBlockCount);
     for (const deposit of deposits) this.#emit({ type: "deposit", deposit });
   }
 
   /** Publishes deposits from earlier blocks in batches, so that they do not delay newer deposits. */
-  async #tellLate(): Promise<void> {
+  async #publishLateDeposits(): Promise<void> {
     while (this.#collector.hasLate && !this.#closing.signal.aborted) {
-      await this.#tellDeposits().catch((error) => this.#noteFailure(error));
+      await this.#publishDeposits().catch((error) => this.#reportFailure(error));
       await setImmediate();
     }
   }
 
   /** Publishes the deposits and the block count that all synced accounts have reached. */
-  async #tell(): Promise<void> {
+  async #publishProgress(): Promise<void> {
     const { accounts } = this;
-    await this.#tellDeposits();
-    this.#late ??= this.#tellLate().finally(() => {
+    await this.#publishDeposits();
+    this.#late ??= this.#publishLateDeposits().finally(() => {
       this.#late = undefined;
     });
     let blockCount = this.#local;
     for (const { isInStep, nextBlockIndex } of accounts) {
       if (isInStep && nextBlockIndex < blockCount) blockCount = nextBlockIndex;
     }
-    if (blockCount <= this.#told) return;
-    this.#told = blockCount;
+    if (blockCount <= this.#publishedBlockCount) return;
+    this.#publishedBlockCount = blockCount;
     this.#emit({ type: "blocks", blockCount });
   }
 }

@@ -3,7 +3,7 @@ import type { Deposit, UncertaintyReason, WalletEngine } from "../engine/engine.
 import type { FeedSource } from "./feed-source.ts";
 
 /** The maximum number of deposits that one message to full-service's webhook covers. */
-const MAX_AT_ONCE = 1000;
+const MAX_DEPOSITS_PER_MESSAGE = 1000;
 
 const REASONS: Readonly<Record<UncertaintyReason, string>> = {
   unknownSpends: "unknown_spends",
@@ -33,7 +33,7 @@ export function accountSource(engine: WalletEngine): FeedSource {
     ...depositSource(engine),
     name: "account",
     read(after) {
-      const deposits = engine.deposits(after, MAX_AT_ONCE);
+      const deposits = engine.deposits(after, MAX_DEPOSITS_PER_MESSAGE);
       const last = deposits.at(-1);
       if (last === undefined) return [];
       const accounts = [...new Set(deposits.map(({ accountId }) => accountId))];

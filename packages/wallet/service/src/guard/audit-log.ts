@@ -5,7 +5,7 @@ import type { EngineRecords } from "../records/stored-value.ts";
 import type { Approval } from "./approval.ts";
 import { type GuardEntry, guardEntry } from "./guard-entry.ts";
 import type { Payout } from "./payout.ts";
-import { MEMORY_MS, PayoutBook } from "./payout-book.ts";
+import { MEMORY_MS, PayoutTracker } from "./payout-book.ts";
 
 /** The state of an approval after a change. */
 export interface ApprovalChange {
@@ -18,7 +18,7 @@ export interface ApprovalChange {
  * The permanent record of who did what. It also derives today's payout totals and approvals from its recent entries.
  */
 export class AuditLog {
-  readonly payouts = new PayoutBook();
+  readonly payouts = new PayoutTracker();
   readonly #journal: Journal<GuardEntry>;
   readonly #clock: Clock;
   readonly #events = new EventEmitter().setMaxListeners(0);
@@ -34,7 +34,7 @@ export class AuditLog {
     const journal = await Journal.open(records, "audit-log", guardEntry);
     const log = new AuditLog(journal, clock);
     const since = clock.now() - MEMORY_MS;
-    for (const entry of await journal.readBack(({ at }) => at >= since)) log.#take(entry);
+    for (const entry of await journal.readBack(({ at }) => at >= since)) log.#apply(entry);
     return log;
   }
 
@@ -42,11 +42,11 @@ export class AuditLog {
   async add(entry: Omit<GuardEntry, "at">): Promise<number> {
     const value = { ...entry, at: this.#clock.now() };
     const position = await this.#journal.append(value);
-    this.#take({ position, value });
+    this.#apply({ position, value });
     return position;
   }
 
-  #take(entry: JournalEntry<GuardEntry>): void {
+  #apply(entry: JournalEntry<GuardEntry>): void {
     const approval = this.payouts.add(entry);
     if (approval === undefined) return;
     const since = entry.value.at - MEMORY_MS;

@@ -13,7 +13,7 @@ interface Allowance {
 /**
  * A token bucket rate limiter for each API key. A bucket holds one minute's worth of calls, and refills continuously.
  */
-export class CallRates {
+export class RateLimiter {
   readonly #clock: Clock;
   readonly #allowances = new Map<string, Allowance>();
 

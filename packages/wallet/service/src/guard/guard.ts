@@ -13,7 +13,7 @@ import {
 import { ApiKeys, type NewApiKey } from "./api-keys.ts";
 import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
-import { CallRates } from "./call-rates.ts";
+import { RateLimiter } from "./call-rates.ts";
 import { engineForKey } from "./engine-for-key.ts";
 import type { GuardEntry } from "./guard-entry.ts";
 import { accessOf } from "./method-access.ts";
@@ -54,7 +54,7 @@ export class Guard implements Disposable {
   readonly #payouts: PayoutGuard;
   readonly #payments: PaymentService;
   readonly #offlineSpending: OfflineSpending;
-  readonly #rates: CallRates;
+  readonly #rates: RateLimiter;
   /** The restricted view of the engine for each key. Changing a key's settings creates a new view. */
   readonly #engines = new WeakMap<ApiKey, WalletEngine>();
   readonly #unwatch: () => void;
@@ -73,10 +73,10 @@ export class Guard implements Disposable {
     this.#payouts = new PayoutGuard(engine, log, offlineSpending);
     this.#payments = new PaymentService(engine, this.#payouts);
     this.#offlineSpending = offlineSpending;
-    this.#rates = new CallRates(clock);
+    this.#rates = new RateLimiter(clock);
     this.#unwatch = engine.watch((event) => {
       if (event.type !== "transactionLog" || event.log.status !== "failed") return;
-      this.#payouts.voidUnmade(event.log).catch((error: unknown) => {
+      this.#payouts.releaseIfUnpaid(event.log).catch((error: unknown) => {
         logger.warn(
           { err: error },
           "could not release a failed payment; it counts towards its key's limits until the service restarts",
@@ -96,7 +96,7 @@ export class Guard implements Disposable {
     const hasLimits = keys.all.some((key) => key.revokedAt === undefined && dependsOnHistory(key));
     const offlineSpending = await OfflineSpending.open({ engine, log, clock, hasLimits });
     const guard = new Guard(engine, keys, log, offlineSpending, clock, logger);
-    await guard.#payouts.voidFailed();
+    await guard.#payouts.releaseFailed();
     return guard;
   }
 
@@ -112,7 +112,7 @@ export class Guard implements Disposable {
    */
   async admit(call: GuardedCall): Promise<WalletEngine> {
     const key = await this.identify(call);
-    await this.#noteCall(key, call);
+    await this.#logCall(key, call);
     const known = this.#engines.get(key) ?? engineForKey(this.#engine, this.#payments, key);
     this.#engines.set(key, known);
     return known;
@@ -145,11 +145,11 @@ export class Guard implements Disposable {
   async admitOwner(call: GuardedCall): Promise<ApiKey> {
     const key = await this.identify(call);
     if (call.scope !== "read") requireUnrestricted(key, `call ${call.method}`);
-    await this.#noteCall(key, call);
+    await this.#logCall(key, call);
     return key;
   }
 
-  async #noteCall({ id }: ApiKey, { method, scope }: GuardedCall): Promise<void> {
+  async #logCall({ id }: ApiKey, { method, scope }: GuardedCall): Promise<void> {
     if (scope !== "read") await this.log.add({ by: id, action: "called", method });
   }
 

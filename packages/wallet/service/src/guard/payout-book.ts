@@ -23,7 +23,7 @@ export interface CountedPayout {
 }
 
 /** The payouts that count towards limits, and the requested approvals, as derived from the recent audit log. */
-export class PayoutBook {
+export class PayoutTracker {
   readonly #counted = new Map<string, CountedPayout>();
   /** The totals of `#counted` by API key, day and token. */
   readonly #spent = new Map<string, bigint>();

@@ -35,7 +35,7 @@ export class PayoutGuard {
   readonly #offlineSpending: OfflineSpending;
   readonly #decisions = new TaskQueue();
   /** The number of calls in progress for each payment. */
-  readonly #underWay = new Map<string, number>();
+  readonly #callsInProgress = new Map<string, number>();
 
   constructor(engine: WalletEngine, log: AuditLog, offlineSpending: OfflineSpending) {
     this.#offlineSpending = offlineSpending;
@@ -80,16 +80,16 @@ export class PayoutGuard {
       const mayBeSent = error instanceof SdkError && error.code === "OutcomeUnknown";
       // If this cannot be stored, the payment continues to count, which errs on the safe side.
       // An earlier call's payment may have been made even if it has no log, because removing an account deletes its logs.
-      if (isFirstCount && !mayBeSent) await this.voidUnmade(payment).catch(() => {});
+      if (isFirstCount && !mayBeSent) await this.releaseIfUnpaid(payment).catch(() => {});
       throw error;
     }
   }
 
   /** Stops counting a payment if nothing was built for it, or if all its transactions have failed permanently. */
-  async voidUnmade(payout: Pick<Payout, "accountId" | "idempotencyKey">): Promise<void> {
+  async releaseIfUnpaid(payout: Pick<Payout, "accountId" | "idempotencyKey">): Promise<void> {
     await this.#decisions.run(async () => {
       if (
-        this.#underWay.has(nameOf(payout)) ||
+        this.#callsInProgress.has(nameOf(payout)) ||
         this.#logsOf(payout).some(({ status }) => status !== "failed")
       ) {
         return;
@@ -100,7 +100,7 @@ export class PayoutGuard {
   }
 
   /** Stops counting the payments that failed while the service was not running. */
-  async voidFailed(): Promise<void> {
+  async releaseFailed(): Promise<void> {
     await this.#decisions.run(() => this.#discountFailed());
   }
 
@@ -110,7 +110,7 @@ export class PayoutGuard {
       const logs = this.#logsOf(payout);
       // Without a log, the service may have stopped while building it, or its account may have been removed.
       const hasFailed = logs.length > 0 && logs.every(({ status }) => status === "failed");
-      return hasFailed && !this.#underWay.has(nameOf(payout));
+      return hasFailed && !this.#callsInProgress.has(nameOf(payout));
     });
     for (const one of failed) await this.#discount(one);
     return failed.length > 0;
@@ -196,9 +196,9 @@ export class PayoutGuard {
 
   #countCalls(payout: Pick<Payout, "accountId" | "idempotencyKey">, change: number): void {
     const name = nameOf(payout);
-    const calls = (this.#underWay.get(name) ?? 0) + change;
-    if (calls === 0) this.#underWay.delete(name);
-    else this.#underWay.set(name, calls);
+    const calls = (this.#callsInProgress.get(name) ?? 0) + change;
+    if (calls === 0) this.#callsInProgress.delete(name);
+    else this.#callsInProgress.set(name, calls);
   }
 }
 

@@ -3,7 +3,7 @@ import { type Counter, type Logger, silentLogger } from "@mobilecoin-ts/service"
 import { errorLocation, HttpError, parseJsonDocument } from "@mobilecoin-ts/service/http";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Caller, Guard } from "../guard/guard.ts";
-import { errorAnswer, RpcError } from "./error.ts";
+import { errorResponse, RpcError } from "./error.ts";
 import type { Method } from "./method.ts";
 import type { ServiceFacts } from "./service-facts.ts";
 import { isIdempotencyKeyName } from "./values/idempotency-key.ts";
@@ -26,7 +26,7 @@ export interface ApiOptions {
 }
 
 /** A response with its HTTP status. */
-export interface ApiAnswer {
+export interface ApiResponse {
   readonly status: number;
   readonly body: string;
 }
@@ -40,7 +40,7 @@ const MAX_BATCH = 1000;
 /** Syncing a view-only account takes five elements for each output. */
 const MAX_ELEMENTS = 1_000_000;
 
-interface RequestAnswer {
+interface RequestResponse {
   readonly status: number;
   readonly body: Json;
 }
@@ -58,7 +58,7 @@ export class JsonRpcApi {
   }
 
   /** Returns the response for a caller without a valid API key, or undefined if the request may be read. */
-  authenticate(caller: Caller): ApiAnswer | undefined {
+  authenticate(caller: Caller): ApiResponse | undefined {
     try {
       this.#options.guard.authenticate?.(caller);
       return undefined;
@@ -69,11 +69,11 @@ export class JsonRpcApi {
   }
 
   /** Handles a request, or a batch of requests in order. Never rejects. */
-  async answer(text: string, caller: Caller, options: CallOptions = {}): Promise<ApiAnswer> {
-    return serialized(await this.#answerText(text, caller, options));
+  async answer(text: string, caller: Caller, options: CallOptions = {}): Promise<ApiResponse> {
+    return serialized(await this.#handleBody(text, caller, options));
   }
 
-  async #answerText(text: string, caller: Caller, options: CallOptions): Promise<RequestAnswer> {
+  async #handleBody(text: string, caller: Caller, options: CallOptions): Promise<RequestResponse> {
     let requests: Document;
     try {
       requests = parseJsonDocument(text, MAX_ELEMENTS);
@@ -83,17 +83,17 @@ export class JsonRpcApi {
         {},
       );
     }
-    if (!Array.isArray(requests)) return this.#answerOne(requests, caller, options);
+    if (!Array.isArray(requests)) return this.#handleRequest(requests, caller, options);
     if (requests.length === 0 || requests.length > MAX_BATCH) {
       const reason = `a batch must have 1 to ${MAX_BATCH} requests, but this one has ${requests.length}`;
       return this.#rejection(new RpcError("InvalidRequest", reason), {});
     }
     const answers: Json[] = [];
-    for (const request of requests) answers.push((await this.#answerOne(request, caller, options)).body);
+    for (const request of requests) answers.push((await this.#handleRequest(request, caller, options)).body);
     return { status: 200, body: answers };
   }
 
-  async #answerOne(request: Document, caller: Caller, options: CallOptions): Promise<RequestAnswer> {
+  async #handleRequest(request: Document, caller: Caller, options: CallOptions): Promise<RequestResponse> {
     const known: { id?: Json; method?: string } = {};
     try {
       if (!isObject(request)) throw new RpcError("InvalidRequest", "a request must be a JSON object");
@@ -133,8 +133,8 @@ export class JsonRpcApi {
   #rejection(
     error: unknown,
     { id = null, method }: { readonly id?: Json; readonly method?: string },
-  ): RequestAnswer {
-    const { status, error: body, code } = errorAnswer(readingFault(error));
+  ): RequestResponse {
+    const { status, error: body, code } = errorResponse(asInvalidRequest(error));
     const isKnown = method !== undefined && this.methods.has(method);
     const call = { method: isKnown ? method : undefined, code };
     if (code === "Internal")
@@ -144,7 +144,7 @@ export class JsonRpcApi {
   }
 }
 
-function serialized({ status, body }: RequestAnswer): ApiAnswer {
+function serialized({ status, body }: RequestResponse): ApiResponse {
   return { status, body: formatJsonLine(body) };
 }
 
@@ -165,7 +165,7 @@ function misplacedKeyError(): RpcError {
 }
 
 /** A document that a method could not read is the caller's mistake. */
-function readingFault(error: unknown): unknown {
+function asInvalidRequest(error: unknown): unknown {
   return error instanceof DocumentError ? new RpcError("InvalidRequest", error.message) : error;
 }
 

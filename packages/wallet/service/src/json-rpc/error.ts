@@ -52,7 +52,7 @@ export class RpcError extends CodedError<RpcErrorCode> {
   }
 }
 
-export interface ErrorAnswer {
+export interface RpcErrorResponse {
   /** The HTTP status. */
   readonly status: number;
   /** The value of `data.code`. */
@@ -65,9 +65,9 @@ export interface ErrorAnswer {
  * If full-service has the same error, `data.server_error` is its variant and `data.details` starts with its text.
  * The message of an unexpected exception is withheld, because it may quote a secret.
  */
-export function errorAnswer(error: unknown): ErrorAnswer {
+export function errorResponse(error: unknown): RpcErrorResponse {
   if (!(error instanceof CodedError)) {
-    return errorAnswer(new RpcError("Internal", "the service failed unexpectedly; see its log"));
+    return errorResponse(new RpcError("Internal", "the service failed unexpectedly; see its log"));
   }
   const known: CodedError<string> = error;
   const [code, message] = Object.entries(KINDS).find(([name]) => name === known.code)?.[1] ?? INTERNAL;

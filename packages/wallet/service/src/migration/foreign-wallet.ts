@@ -1,12 +1,12 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { TakenAccount } from "../engine/engine.ts";
-import type { KeptGift } from "../json-rpc/v1/gift-book.ts";
+import type { StoredGift } from "../json-rpc/v1/gift-book.ts";
 import type { SpentInput } from "../mobilecoind/spend-attempts.ts";
 
 /** The contents of a full-service or mobilecoind database. They include private keys. */
 export interface ForeignWallet extends Disposable {
   readonly accounts: readonly ForeignAccount[];
-  readonly gifts: readonly KeptGift[];
+  readonly gifts: readonly StoredGift[];
   readonly monitors: readonly ForeignMonitor[];
   /** The outputs that mobilecoind has tried to spend. */
   readonly attempts: readonly SpentInput[];

@@ -7,16 +7,16 @@ import { join } from "node:path";
  * it.
  */
 export class PrivateCopy implements Disposable {
-  readonly folder = mkdtempSync(join(tmpdir(), "mobilecoin-take-over-"));
+  readonly directory = mkdtempSync(join(tmpdir(), "mobilecoin-take-over-"));
 
   /** Copies a file if it exists, and returns the path of the copy. */
   add(source: string, name: string): string {
-    const path = join(this.folder, name);
+    const path = join(this.directory, name);
     if (existsSync(source)) copyFileSync(source, path, constants.COPYFILE_FICLONE);
     return path;
   }
 
   [Symbol.dispose](): void {
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 }

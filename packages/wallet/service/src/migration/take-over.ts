@@ -1,5 +1,5 @@
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
-import { GiftBook } from "../json-rpc/v1/gift-book.ts";
+import { GiftStore } from "../json-rpc/v1/gift-book.ts";
 import { Monitors } from "../mobilecoind/monitors.ts";
 import { SpendAttempts } from "../mobilecoind/spend-attempts.ts";
 import type { ForeignWallet } from "./foreign-wallet.ts";
@@ -17,7 +17,7 @@ export async function takeOver(
 ): Promise<readonly ServiceAccount[]> {
   const accounts: ServiceAccount[] = [];
   for (const account of wallet.accounts) accounts.push(await engine.takeOver(account));
-  const gifts = new GiftBook(engine);
+  const gifts = new GiftStore(engine);
   for (const gift of wallet.gifts) await gifts.add(gift);
   if (wallet.monitors.length === 0) return accounts;
   const monitors = await Monitors.load(engine);

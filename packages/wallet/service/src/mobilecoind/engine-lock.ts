@@ -17,7 +17,7 @@ const PASSWORD_LENGTH = 32;
  */
 export class EngineLock {
   readonly #options: EngineLockOptions;
-  readonly #turns = new TaskQueue();
+  readonly #queue = new TaskQueue();
   readonly #opened = Promise.withResolvers<WalletEngine>();
   #current: { readonly engine: WalletEngine; readonly passphrase: string } | undefined;
 
@@ -39,7 +39,7 @@ export class EngineLock {
    * Opens the engine. @throws WalletServiceError `WrongPassphrase`; ConnectError INTERNAL if it is already unlocked.
    */
   unlock(passphrase: string | Uint8Array): Promise<WalletEngine> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       if (this.#current !== undefined) throw failed("AlreadyUnlocked", "already unlocked");
       const text = typeof passphrase === "string" ? passphrase : passphraseOf(passphrase);
       const engine = await this.#options.open(text);
@@ -53,7 +53,7 @@ export class EngineLock {
    * Changes the password. @throws ConnectError INTERNAL if the engine is locked or the password has the wrong length.
    */
   setPassword(password: Uint8Array): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       if (this.#current === undefined) {
         throw failed("PasswordNeeded", "must unlock before changing current password");
       }

@@ -16,7 +16,7 @@ export const REDEMPTION_MEMO_LENGTH = 64;
 
 /**
  * Returns the subaddress that a payment's memos name unless the client chooses one. As in the reference, that is the default
- * one, except within the account: the deposit feed needs the real source to tell a merge from a transfer.
+ * one, except within the account: the deposit feed needs the real source to distinguish a merge from a transfer.
  */
 export function defaultSender(account: AccountKey, source: bigint, outlays: readonly Outlay[]): bigint {
   const isInternal = outlays.some(({ receiver }) => isAddressOf({ keys: account }, receiver));

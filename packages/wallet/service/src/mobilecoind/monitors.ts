@@ -16,7 +16,7 @@ export class Monitors {
   /** The monitors by id, in hex. */
   readonly #monitors: Map<string, { readonly monitor: Monitor; readonly account: ServiceAccount }> =
     new Map();
-  readonly #turns = new TaskQueue();
+  readonly #queue = new TaskQueue();
 
   private constructor(engine: WalletEngine) {
     this.#engine = engine;
@@ -75,7 +75,7 @@ export class Monitors {
       );
     }
     const id = monitorIdOf({ ...range, address: key.defaultSubaddress });
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       if (this.find(id) !== undefined) return { id, isNew: false };
       const { account, isNew } = await this.#accountOf(key, firstBlock);
       const siblings = this.list.filter(({ accountId }) => accountId === account.id);
@@ -94,7 +94,7 @@ export class Monitors {
    * `get`.
    */
   remove(id: Uint8Array): Promise<void> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       const { accountId, ownsAccount } = this.get(id);
       this.#monitors.delete(bytesToHex(id));
       await this.#store();

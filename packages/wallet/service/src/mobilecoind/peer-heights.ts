@@ -12,7 +12,7 @@ const MAX_AGE_MS = 5_000;
 export class PeerHeights {
   readonly #peers: readonly ServiceUri[];
   readonly #chainId: string;
-  #asked: { readonly at: number; readonly heights: Promise<ReadonlyMap<string, BlockIndex>> } | undefined;
+  #cached: { readonly at: number; readonly heights: Promise<ReadonlyMap<string, BlockIndex>> } | undefined;
 
   constructor(peers: readonly ServiceUri[], chainId: string) {
     this.#peers = peers;
@@ -22,13 +22,13 @@ export class PeerHeights {
   /** Returns the last block index of every node that responds, by responder id. */
   get(): Promise<ReadonlyMap<string, BlockIndex>> {
     const now = performance.now();
-    if (this.#asked === undefined || now - this.#asked.at > MAX_AGE_MS) {
-      this.#asked = { at: now, heights: this.#ask() };
+    if (this.#cached === undefined || now - this.#cached.at > MAX_AGE_MS) {
+      this.#cached = { at: now, heights: this.#query() };
     }
-    return this.#asked.heights;
+    return this.#cached.heights;
   }
 
-  async #ask(): Promise<ReadonlyMap<string, BlockIndex>> {
+  async #query(): Promise<ReadonlyMap<string, BlockIndex>> {
     const answers = await Promise.allSettled(
       this.#peers.map(async (peer) => {
         using transport = grpcTransport(peer, { chainId: this.#chainId, timeoutMs: CALL_TIMEOUT_MS });

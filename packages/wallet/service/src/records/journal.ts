@@ -116,16 +116,16 @@ export class Journal<T> {
 }
 
 /** Returns the number of consecutive records from index 0, using exponential search. */
-async function countRecords(isThere: (index: number) => Promise<boolean>): Promise<number> {
+async function countRecords(exists: (index: number) => Promise<boolean>): Promise<number> {
   let absent = 0;
   let count = 0;
-  while (await isThere(absent)) {
+  while (await exists(absent)) {
     count = absent + 1;
     absent = 2 * absent + 1;
   }
   while (count < absent) {
     const middle = Math.floor((count + absent) / 2);
-    if (await isThere(middle)) count = middle + 1;
+    if (await exists(middle)) count = middle + 1;
     else absent = middle;
   }
   return count;

@@ -4,7 +4,7 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { type ListenAddress, type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { storeFolderOf, takeFolder } from "../backup/service-directory.ts";
+import { lockDirectory, storeDirectoryOf } from "../backup/service-directory.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
@@ -16,8 +16,8 @@ import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
 
 /** The database file of the reference's mobilecoind, and the marker file that shows it has been migrated. */
-const FOREIGN_FILE = "data.mdb";
-const TAKEN_OVER = "taken-over";
+const REFERENCE_DATABASE_FILE = "data.mdb";
+const MIGRATED_MARKER = "taken-over";
 
 export interface MobilecoindServiceOptions
   extends Pick<EngineOptions, "network" | "scryptCostLog2">,
@@ -53,14 +53,14 @@ export async function startMobilecoindService(
 ): Promise<MobilecoindService> {
   const { folder, listen, allowedHosts, allowedOrigins, t3, metrics, logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
-  parts.adopt(takeFolder(folder), (taken) => taken.close());
-  const store = lmdbStore(storeFolderOf(folder));
+  parts.adopt(lockDirectory(folder), (taken) => taken.close());
+  const store = lmdbStore(storeDirectoryOf(folder));
   parts.defer(() => store.close());
   const lock = new EngineLock({
     async open(passphrase) {
-      const foreign = foreignMonitors(folder, passphrase);
+      const foreign = readUnmigratedDatabase(folder, passphrase);
       const engine = await openEngine({ ...options, store, passphrase });
-      if (foreign !== undefined) await finishTakeOver(engine, foreign, folder);
+      if (foreign !== undefined) await finishMigration(engine, foreign, folder);
       return engine;
     },
   });
@@ -99,19 +99,20 @@ export async function startMobilecoindService(
  * Reads the reference's mobilecoind database in a directory. Returns undefined if there is none, or if it has already
  * been migrated.
  */
-function foreignMonitors(folder: string, passphrase: string) {
-  if (!existsSync(join(folder, FOREIGN_FILE)) || existsSync(join(folder, TAKEN_OVER))) return undefined;
+function readUnmigratedDatabase(folder: string, passphrase: string) {
+  if (!existsSync(join(folder, REFERENCE_DATABASE_FILE)) || existsSync(join(folder, MIGRATED_MARKER)))
+    return undefined;
   return readMobilecoind(folder, hexToBytes(passphrase));
 }
 
-async function finishTakeOver(
+async function finishMigration(
   engine: WalletEngine,
   foreign: ReturnType<typeof readMobilecoind>,
   folder: string,
 ): Promise<void> {
   try {
     await takeOver(engine, foreign);
-    writeFileSync(join(folder, TAKEN_OVER), "");
+    writeFileSync(join(folder, MIGRATED_MARKER), "");
   } catch (error) {
     await engine[Symbol.asyncDispose]();
     throw error;

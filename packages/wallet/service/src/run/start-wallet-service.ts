@@ -1,5 +1,5 @@
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
-import { storeFolderOf, takeFolder, waitForFolder } from "../backup/service-directory.ts";
+import { lockDirectory, storeDirectoryOf, waitForFolder } from "../backup/service-directory.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
 import type { ForeignWallet } from "../migration/foreign-wallet.ts";
@@ -35,9 +35,9 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   const { folder } = options;
   await using parts = new AsyncDisposableStack();
   const lock =
-    options.standby === undefined ? takeFolder(folder) : await waitForFolder(folder, options.standby);
+    options.standby === undefined ? lockDirectory(folder) : await waitForFolder(folder, options.standby);
   parts.adopt(lock, (taken) => taken.close());
-  const store = lmdbStore(storeFolderOf(folder));
+  const store = lmdbStore(storeDirectoryOf(folder));
   parts.defer(() => store.close());
   const engine = parts.use(await openEngine({ ...options, store }));
   if (options.takesOver !== undefined) await takeOver(engine, options.takesOver);

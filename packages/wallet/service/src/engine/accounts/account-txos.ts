@@ -2,14 +2,14 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { AccountOutput } from "@mobilecoin-ts/sdk";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { TokenBalance, TxoFilter, TxoStatus } from "../engine.ts";
-import { BalanceSheet, type Standing } from "./balance-sheet.ts";
+import { type BalanceCategory, BalanceSheet } from "./balance-sheet.ts";
 import { txoIdOf } from "./txo-id.ts";
 
 /** An output that an account received. */
 export class OwnTxo {
   found: AccountOutput;
   /** The id of the pending payment that spends this output. */
-  heldBy: string | undefined;
+  reservedBy: string | undefined;
   #id: string | undefined;
 
   /** The public key, in hex. */
@@ -33,11 +33,11 @@ export class OwnTxo {
     return this.found.state === "owned" ? this.found.output.spentIn : undefined;
   }
 
-  get standing(): Exclude<Standing, "secreted"> {
+  get category(): Exclude<BalanceCategory, "secreted"> {
     const { state } = this.found;
     if (state === "unclaimed") return "orphaned";
     if (this.spentIn !== undefined) return "spent";
-    if (this.heldBy !== undefined) return "pending";
+    if (this.reservedBy !== undefined) return "pending";
     return state === "owned" ? "unspent" : "unverified";
   }
 }
@@ -67,7 +67,7 @@ export class AccountTxos {
   readonly #txos = new Map<string, OwnTxo>();
   /** The public keys by key image, both in hex. */
   readonly #keyImages = new Map<string, string>();
-  readonly #held = new Map<string, readonly OwnTxo[]>();
+  readonly #reservations = new Map<string, readonly OwnTxo[]>();
   readonly #all = new TxoList();
   readonly #bySubaddress = new Map<bigint, TxoList>();
 
@@ -113,15 +113,15 @@ export class AccountTxos {
 
   /** Replaces the outputs that a pending payment reserves. Pass an empty list when the payment has finished. */
   hold(payment: string, txos: readonly OwnTxo[]): void {
-    for (const txo of this.#held.get(payment) ?? []) this.#setHolder(txo, undefined);
-    for (const txo of txos) this.#setHolder(txo, payment);
-    if (txos.length > 0) this.#held.set(payment, txos);
-    else this.#held.delete(payment);
+    for (const txo of this.#reservations.get(payment) ?? []) this.#setReservation(txo, undefined);
+    for (const txo of txos) this.#setReservation(txo, payment);
+    if (txos.length > 0) this.#reservations.set(payment, txos);
+    else this.#reservations.delete(payment);
   }
 
-  #setHolder(txo: OwnTxo, payment: string | undefined): void {
+  #setReservation(txo: OwnTxo, payment: string | undefined): void {
     this.#count(txo, "remove");
-    txo.heldBy = payment;
+    txo.reservedBy = payment;
     this.#count(txo, "add");
   }
 
@@ -142,8 +142,9 @@ export class AccountTxos {
     const { subaddressIndex, minReceivedBlockIndex: min = 0n, maxReceivedBlockIndex: max } = filter;
     const list = subaddressIndex === undefined ? this.#all : this.#bySubaddress.get(subaddressIndex);
     const txos = list?.sorted ?? [];
-    const from = firstThat(txos, (txo) => txo.found.output.blockIndex >= min);
-    const to = max === undefined ? txos.length : firstThat(txos, (txo) => txo.found.output.blockIndex > max);
+    const from = partitionPoint(txos, (txo) => txo.found.output.blockIndex >= min);
+    const to =
+      max === undefined ? txos.length : partitionPoint(txos, (txo) => txo.found.output.blockIndex > max);
     for (let i = 0; i < to - from; i++) {
       const txo = txos[filter.newestFirst ? to - 1 - i : from + i]!;
       if (isWanted(txo, filter)) yield txo;
@@ -151,10 +152,10 @@ export class AccountTxos {
   }
 
   #count(txo: OwnTxo, change: "add" | "remove"): void {
-    const { subaddressIndex, standing } = txo;
+    const { subaddressIndex, category } = txo;
     const { amount } = txo.found.output;
-    this.#all.sheet[change](standing, amount);
-    if (subaddressIndex !== undefined) this.#listOf(subaddressIndex).sheet[change](standing, amount);
+    this.#all.sheet[change](category, amount);
+    if (subaddressIndex !== undefined) this.#listOf(subaddressIndex).sheet[change](category, amount);
   }
 
   #listOf(subaddress: bigint): TxoList {
@@ -172,16 +173,16 @@ function placeOf({ found }: OwnTxo): bigint {
 }
 
 function isWanted(txo: OwnTxo, { status, tokenId, spentBlockIndex }: TxoFilter): boolean {
-  const standing: TxoStatus = txo.standing;
+  const category: TxoStatus = txo.category;
   return (
-    (status === undefined || standing === status) &&
+    (status === undefined || category === status) &&
     (tokenId === undefined || txo.found.output.amount.tokenId === tokenId) &&
     (spentBlockIndex === undefined || txo.spentIn === spentBlockIndex)
   );
 }
 
 /** Returns the position of the first output that satisfies a predicate. All later outputs must satisfy it too. */
-function firstThat(txos: readonly OwnTxo[], holds: (txo: OwnTxo) => boolean): number {
+function partitionPoint(txos: readonly OwnTxo[], holds: (txo: OwnTxo) => boolean): number {
   let low = 0;
   let high = txos.length;
   while (low < high) {

@@ -8,7 +8,7 @@ import type { EngineHeights, TransactionLog } from "../engine.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import { type BuiltPayment, logOfPayment, spentBy } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
-import { paidOtherwiseIn } from "../logs/paid-otherwise.ts";
+import { blockOfEquivalentPayment } from "../logs/paid-otherwise.ts";
 import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import { AccountTxos, type OwnTxo } from "./account-txos.ts";
@@ -73,12 +73,12 @@ export class AccountWallet {
         const previous = this.txos.find(found.output.txOut.publicKey)?.found;
         const { txo, isNew } = this.txos.put(found);
         this.deposits.note(txo, previous);
-        this.#hasUnexplainedSpend ||= txo.spentIn !== undefined && txo.heldBy === undefined;
+        this.#hasUnexplainedSpend ||= txo.spentIn !== undefined && txo.reservedBy === undefined;
         if (isNew) context.onTxo(txo);
       },
       payment: (payment, built) => {
-        const isUnderWay = payment.status.state === "underWay" && built !== undefined;
-        this.txos.hold(payment.id, isUnderWay ? spentBy(this.txos, built) : []);
+        const isPending = payment.status.state === "underWay" && built !== undefined;
+        this.txos.hold(payment.id, isPending ? spentBy(this.txos, built) : []);
         this.note(payment, built).catch(context.onFailure);
       },
     });
@@ -132,7 +132,7 @@ export class AccountWallet {
       const read = async () => {
         const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
         const isLost = log.status === "failed" && known !== undefined;
-        const finalizedBlockIndex = isLost ? await paidOtherwiseIn(ledger, known) : undefined;
+        const finalizedBlockIndex = isLost ? await blockOfEquivalentPayment(ledger, known) : undefined;
         if (finalizedBlockIndex === undefined) return log;
         // The transaction that landed has its own inputs and change.
         return { ...log, status: "succeeded", finalizedBlockIndex, inputs: [], change: [] };
@@ -212,7 +212,8 @@ export class AccountWallet {
     try {
       for (const log of logs.all) {
         if (log.accountId !== this.owner.id || log.status !== "failed") continue;
-        if ((await paidOtherwiseIn(ledger, log)) !== undefined) this.#outdated.add(log.idempotencyKey);
+        if ((await blockOfEquivalentPayment(ledger, log)) !== undefined)
+          this.#outdated.add(log.idempotencyKey);
       }
     } catch (error) {
       this.#hasUnexplainedSpend = this.#needsSync = true;

@@ -3,10 +3,10 @@ import type { TokenBalance } from "../engine.ts";
 import { SortedValues } from "./sorted-values.ts";
 
 /** The balance category that an output counts towards. */
-export type Standing = Exclude<keyof TokenBalance, "maxSpendable">;
+export type BalanceCategory = Exclude<keyof TokenBalance, "maxSpendable">;
 
 interface TokenSums {
-  readonly sums: Record<Standing, bigint>;
+  readonly sums: Record<BalanceCategory, bigint>;
   /** The values of the outputs that are not known to be spent or reserved. */
   readonly spendable: SortedValues;
 }
@@ -15,17 +15,17 @@ interface TokenSums {
 export class BalanceSheet {
   readonly #tokens = new Map<bigint, TokenSums>();
 
-  add(standing: Standing, { value, tokenId }: Amount): void {
+  add(category: BalanceCategory, { value, tokenId }: Amount): void {
     const { sums, spendable } = this.#sumsOf(tokenId);
-    sums[standing] += value;
-    if (isSpendable(standing)) spendable.add(value);
+    sums[category] += value;
+    if (isSpendable(category)) spendable.add(value);
   }
 
   /** Reverses an earlier `add`. */
-  remove(standing: Standing, { value, tokenId }: Amount): void {
+  remove(category: BalanceCategory, { value, tokenId }: Amount): void {
     const { sums, spendable } = this.#sumsOf(tokenId);
-    sums[standing] -= value;
-    if (isSpendable(standing)) spendable.remove(value);
+    sums[category] -= value;
+    if (isSpendable(category)) spendable.remove(value);
   }
 
   /** The tokens that were ever counted, in ascending order. */
@@ -63,6 +63,6 @@ function emptySums(): TokenSums {
 }
 
 /** Unverified outputs count toward `maxSpendable`, as in full-service: an unsigned transaction can spend them. */
-function isSpendable(standing: Standing): boolean {
-  return standing === "unspent" || standing === "unverified";
+function isSpendable(category: BalanceCategory): boolean {
+  return category === "unspent" || category === "unverified";
 }

@@ -2,7 +2,7 @@ import type { Txo, TxoFilter } from "../engine.ts";
 import type { TransactionLogs } from "../logs/transaction-logs.ts";
 import type { AccountTxos } from "./account-txos.ts";
 import type { AddressOwner } from "./assigned-addresses.ts";
-import { madeTxo, receivedTxo } from "./txo-views.ts";
+import { createdTxo, receivedTxo } from "./txo-views.ts";
 
 /** Returns one page of an account's outputs. */
 export function listTxos(
@@ -35,7 +35,7 @@ function* txoViews(
     for (const output of status === "secreted" ? log.outputs : [...log.outputs, ...log.change]) {
       if (txos.find(output.txOut.publicKey) !== undefined) continue;
       if (tokenId !== undefined && output.tokenId !== tokenId) continue;
-      const txo = madeTxo({ log, output });
+      const txo = createdTxo({ log, output });
       if (status === undefined || txo.status === status) yield () => txo;
     }
   }

@@ -59,7 +59,7 @@ export class ManagedAccount implements ServiceAccount {
   readonly assigned: AssignedAddresses;
   readonly #context: ManagedAccountContext;
   readonly #payments: AccountPayments;
-  readonly #turns = new TaskQueue();
+  readonly #queue = new TaskQueue();
   #record: AccountRecord;
   #opened: AccountWallet;
 
@@ -156,7 +156,7 @@ export class ManagedAccount implements ServiceAccount {
   }
 
   resync(): Promise<void> {
-    return this.#turns.run(() => this.#readAnew({}));
+    return this.#queue.run(() => this.#rescan({}));
   }
 
   get isInStep(): boolean {
@@ -164,7 +164,7 @@ export class ManagedAccount implements ServiceAccount {
   }
 
   /** Records that the account has scanned all available blocks. */
-  async noteInStep(): Promise<void> {
+  async markCaughtUp(): Promise<void> {
     if (!this.isInStep) await this.#change({ isResyncing: false, isInStep: true });
   }
 
@@ -187,9 +187,9 @@ export class ManagedAccount implements ServiceAccount {
 
   async lookAt(subaddresses: Subaddresses, firstBlockIndex = this.firstBlockIndex): Promise<void> {
     const range = rangeOf(subaddresses);
-    await this.#turns.run(async () => {
+    await this.#queue.run(async () => {
       const lookedAt = withRange(this.#record.lookedAt, range);
-      if (firstBlockIndex < this.firstBlockIndex) return this.#readAnew({ lookedAt, firstBlockIndex });
+      if (firstBlockIndex < this.firstBlockIndex) return this.#rescan({ lookedAt, firstBlockIndex });
       this.#opened.lookAt(subaddresses);
       if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
     });
@@ -293,7 +293,7 @@ export class ManagedAccount implements ServiceAccount {
     await this.#context.save(this);
   }
 
-  async #readAnew(changes: Partial<AccountRecord>): Promise<void> {
+  async #rescan(changes: Partial<AccountRecord>): Promise<void> {
     await this.#opened.close();
     await this.#change({ ...changes, isResyncing: true, isInStep: false });
     const owner = walletOwner(this.#record, this, this.assigned);

@@ -1,7 +1,7 @@
 import { Point } from "@mobilecoin-ts/curve";
 import { type Memo, parseMemo, recoverSharedSecret, TransactionError } from "@mobilecoin-ts/transaction";
 import type { Txo, TxoStatus } from "../engine.ts";
-import type { MadeOutput } from "../logs/transaction-logs.ts";
+import type { CreatedOutput } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { OwnTxo } from "./account-txos.ts";
 
@@ -12,7 +12,7 @@ import type { OwnTxo } from "./account-txos.ts";
 export function receivedTxo(
   { id: accountId, keys }: { readonly id: string; readonly keys: AccountKeys },
   txo: OwnTxo,
-  made: MadeOutput | undefined,
+  made: CreatedOutput | undefined,
 ): Txo {
   const { state, output } = txo.found;
   const { txOut, amount, blockIndex, receivedAt } = output;
@@ -20,7 +20,7 @@ export function receivedTxo(
     get id() {
       return txo.id;
     },
-    status: txo.standing,
+    status: txo.category,
     amount: { value: amount.value, tokenId: amount.tokenId },
     txOut,
     accountId,
@@ -51,7 +51,7 @@ function ownMemo(payload: Uint8Array): Memo | undefined {
 }
 
 /** Describes an output that an account created for someone else, or that is not in a block yet. */
-export function madeTxo({ log, output }: MadeOutput): Txo {
+export function createdTxo({ log, output }: CreatedOutput): Txo {
   const { txoId: id, txOut, value, tokenId, confirmationNumber } = output;
   return {
     ...{ id, txOut, confirmationNumber, status: statusOf(log.status), amount: { value, tokenId } },

@@ -4,11 +4,11 @@ import type { LedgerAccess, ScannedBlock } from "@mobilecoin-ts/sdk";
 /**
  * The number of cached blocks. Longer ranges bypass the cache, because they belong to an account that is catching up.
  */
-const KEPT_BLOCKS = 64;
+const CACHED_BLOCKS = 64;
 
 /** Wraps a ledger so that each recent block is fetched once, however many accounts scan it. */
 export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
-  const kept = new LruMap<Promise<ScannedBlock>>(KEPT_BLOCKS);
+  const kept = new LruMap<Promise<ScannedBlock>>(CACHED_BLOCKS);
   const read = (index: bigint): Promise<ScannedBlock> => {
     const name = String(index);
     const known = kept.get(name);
@@ -22,7 +22,7 @@ export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
     return block;
   };
   async function* blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
-    if (to - from > KEPT_BLOCKS) yield* ledger.blocks(from, to);
+    if (to - from > CACHED_BLOCKS) yield* ledger.blocks(from, to);
     else for (let index = from; index < to; index++) yield read(index);
   }
   return new Proxy(ledger, {

@@ -7,7 +7,7 @@ import type { LogRecord } from "./log-record.ts";
  * Returns the block in which another transaction created all payee outputs of a log, if there is one. Transactions that were
  * built under one idempotency key share those outputs, so a saved one can fail although its payees were paid. Over Fog, this cannot be checked.
  */
-export async function paidOtherwiseIn(
+export async function blockOfEquivalentPayment(
   ledger: LedgerReads,
   { id, outputs }: LogRecord,
 ): Promise<BlockIndex | undefined> {

@@ -6,7 +6,7 @@ import { isAddressOf } from "./log-of-payment.ts";
 import type { LogOutput, LogRecord } from "./log-record.ts";
 
 /** Converts a migrated transaction to a log record. @throws WalletServiceError `InvalidArgument` */
-export function takenLog(owner: AddressOwner, { log, tx }: TakenTransaction): LogRecord {
+export function migratedLog(owner: AddressOwner, { log, tx }: TakenTransaction): LogRecord {
   const txOuts = new Map(tx.prefix.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
   const stored = (output: LoggedOutput): LogOutput => {
     const { txoId, amount, publicKey, recipient, confirmationNumber } = output;

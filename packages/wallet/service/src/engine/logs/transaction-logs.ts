@@ -6,7 +6,7 @@ import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
 import { type LogOutput, type LogRecord, logRecordCodec } from "./log-record.ts";
 
 /** An output that one of the service's accounts has created. */
-export interface MadeOutput {
+export interface CreatedOutput {
   readonly log: LogRecord;
   readonly output: LogOutput;
 }
@@ -27,7 +27,7 @@ export class TransactionLogs {
   /** The positions of the logs that are named by their hash because another has their id, by their output keys. */
   readonly #duplicates = new Map<string, Set<number>>();
   /** The created outputs, by id and by public key in hex. */
-  readonly #made = new Map<string, MadeOutput>();
+  readonly #createdOutputs = new Map<string, CreatedOutput>();
 
   private constructor(table: PagedTable<LogRecord>) {
     this.#table = table;
@@ -72,8 +72,8 @@ export class TransactionLogs {
   }
 
   /** Finds a created output by its id, or by its public key in hex. */
-  made(name: string): MadeOutput | undefined {
-    return this.#made.get(name);
+  made(name: string): CreatedOutput | undefined {
+    return this.#createdOutputs.get(name);
   }
 
   get all(): Iterable<LogRecord> {
@@ -125,7 +125,7 @@ export class TransactionLogs {
   list({ offset = 0, limit = Number.POSITIVE_INFINITY, ...filter }: LogFilter): readonly LogRecord[] {
     const found: LogRecord[] = [];
     let left = offset;
-    for (const log of this.#wanted(filter)) {
+    for (const log of this.#matching(filter)) {
       if (found.length >= limit) break;
       if (left > 0) left--;
       else found.push(log);
@@ -133,7 +133,7 @@ export class TransactionLogs {
     return found;
   }
 
-  *#wanted(filter: LogFilter): Generator<LogRecord> {
+  *#matching(filter: LogFilter): Generator<LogRecord> {
     const { accountId, status, idempotencyKey } = filter;
     for (const log of this.#candidates(filter)) {
       if (accountId !== undefined && log.accountId !== accountId) continue;
@@ -187,7 +187,7 @@ export class TransactionLogs {
     this.#byKey.set(keyOf(log.accountId, log.idempotencyKey), position);
     for (const output of [...log.outputs, ...log.change]) {
       const made = { log, output };
-      this.#made.set(output.txoId, made).set(bytesToHex(output.txOut.publicKey), made);
+      this.#createdOutputs.set(output.txoId, made).set(bytesToHex(output.txOut.publicKey), made);
     }
     if (log.submittedBlockIndex === undefined) this.#unsubmitted.add(position);
     else {
@@ -204,8 +204,8 @@ export class TransactionLogs {
     this.#byId.delete(log.id);
     this.#byKey.delete(keyOf(log.accountId, log.idempotencyKey));
     for (const { txoId, txOut } of [...log.outputs, ...log.change]) {
-      this.#made.delete(txoId);
-      this.#made.delete(bytesToHex(txOut.publicKey));
+      this.#createdOutputs.delete(txoId);
+      this.#createdOutputs.delete(bytesToHex(txOut.publicKey));
     }
     this.#unsubmitted.delete(position);
     this.#pending.delete(position);

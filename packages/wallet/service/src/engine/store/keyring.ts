@@ -80,9 +80,9 @@ function readKeyring(bytes: Uint8Array): Keyring {
       `the store's key was written by a newer version of the service (found format ${keyring.version}, expected ${VERSION}): upgrade the service; nothing was changed`,
     );
   }
-  const isSound =
+  const isValid =
     keyring.costLog2 <= MAX_COST_LOG2 && keyring.sealedKey.length === NONCE_LENGTH + KEY_LENGTH + 16;
-  if (!isSound) throw damaged();
+  if (!isValid) throw damaged();
   return keyring;
 }
 

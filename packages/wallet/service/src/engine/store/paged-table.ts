@@ -43,11 +43,11 @@ export class PagedTable<T> {
   /** Loads a table. @throws WalletServiceError `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s. */
   static async open<T>(records: EngineRecords, kind: string, row: Codec<T>): Promise<PagedTable<T>> {
     const table = new PagedTable(records, kind, row);
-    while (await table.#readOn());
+    while (await table.#readNextPages());
     return table;
   }
 
-  async #readOn(): Promise<boolean> {
+  async #readNextPages(): Promise<boolean> {
     const first = this.#rows.length / PAGE_SIZE;
     const ids = Array.from({ length: READ_AHEAD }, (_, i) => String(first + i));
     const pages = await Promise.all(ids.map((id) => this.#records.get(this.#kind, id)));

@@ -3,7 +3,7 @@ import { WalletServiceError } from "../error.ts";
 import type { EngineRecords } from "./paged-table.ts";
 
 /** Extracts the original name of a damaged record that `SealedStore` has quarantined. */
-const KEPT_AS = /^damaged-(.+)-[0-9a-f]{16}$/;
+const QUARANTINED_NAME = /^damaged-(.+)-[0-9a-f]{16}$/;
 
 /**
  * The engine's own records, such as account keys. They cannot be rebuilt, so a damaged record is never treated as
@@ -23,7 +23,7 @@ export class StrictRecords implements EngineRecords {
   /** Reads a record. @throws WalletServiceError `StoreDamaged`, and the store's `SdkError`s. */
   async get(kind: string, id: string): Promise<Uint8Array | undefined> {
     const content = await this.#sealed.get(kind, id);
-    await this.#requireSound(kind);
+    await this.#throwIfDamaged(kind);
     return content;
   }
 
@@ -37,10 +37,10 @@ export class StrictRecords implements EngineRecords {
     return this.#sealed.update(kind, id, change);
   }
 
-  async #requireSound(kind: string): Promise<void> {
+  async #throwIfDamaged(kind: string): Promise<void> {
     if (this.#damaged.length === 0) return;
     for (const keptAs of this.#damaged.splice(0)) {
-      const [, name] = KEPT_AS.exec(keptAs) ?? [];
+      const [, name] = QUARANTINED_NAME.exec(keptAs) ?? [];
       const bytes = await this.#store.get(keptAs);
       if (name !== undefined && bytes !== undefined) await this.#store.update(name, () => bytes);
     }

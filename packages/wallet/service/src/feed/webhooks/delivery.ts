@@ -6,8 +6,8 @@ import { postTo } from "./post.ts";
 import { signWebhook } from "./signature.ts";
 import type { Progress, StoredWebhook } from "./webhook.ts";
 
-const FIRST_PAUSE_MS = 5_000;
-const LONGEST_PAUSE_MS = 6 * 3_600_000;
+const INITIAL_BACKOFF_MS = 5_000;
+const MAX_BACKOFF_MS = 6 * 3_600_000;
 
 /** A webhook that keeps failing for this long is stopped until an operator resumes it. */
 const GIVE_UP_MS = 5 * 86_400_000;
@@ -64,7 +64,7 @@ export class Delivery {
         if (item === undefined) await source.next(cursor, signal);
         else await this.#deliver(item, signal);
       } catch (error) {
-        if (!signal.aborted) await this.#noteFailure(error);
+        if (!signal.aborted) await this.#reportFailure(error);
       }
     }
   }
@@ -76,14 +76,14 @@ export class Delivery {
     await this.#store({ ...startingAfter(cursor), deliveredAt: clock.now() });
   }
 
-  async #noteFailure(error: unknown): Promise<void> {
+  async #reportFailure(error: unknown): Promise<void> {
     const { clock, logger } = this.#options;
     const now = clock.now();
     const failures = this.#progress.failures + 1;
     const failingSince = this.#progress.failingSince ?? now;
     const isStopped = now - failingSince >= GIVE_UP_MS;
     const lastFailure = describe(error);
-    const nextAttemptAt = now + growingPause(failures, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
+    const nextAttemptAt = now + growingPause(failures, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
     logger.warn(
       { webhook: this.webhook.id, failures, isStopped, reason: lastFailure },
       "webhook delivery failed",

@@ -8,7 +8,7 @@ import type { Webhook } from "./webhook.ts";
 const TIMEOUT_MS = 15_000;
 
 /** The redirect statuses that preserve the method and body of a POST. */
-const REDIRECTIONS: ReadonlySet<number> = new Set([307, 308]);
+const REDIRECT_STATUSES: ReadonlySet<number> = new Set([307, 308]);
 
 interface Answer {
   readonly status: number;
@@ -30,7 +30,7 @@ export async function postTo(
   for (let left = redirects; ; left--) {
     const { status, location } = await post(target, allowPrivate, headers, body, signal);
     if (status >= 200 && status < 300) return;
-    if (!REDIRECTIONS.has(status) || location === undefined)
+    if (!REDIRECT_STATUSES.has(status) || location === undefined)
       throw new Error(`the receiver responded with status ${status}`);
     if (left === 0)
       throw new Error(`the receiver redirected (status ${status}) more often than the webhook allows`);

@@ -13,7 +13,7 @@ import type { LedgerReads } from "../../engine/ledger-reads.ts";
 import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
 import { decoded } from "../models/encoded.ts";
-import { hex, text, whereKnown } from "../values/results.ts";
+import { hex, omitIfUndefined, text } from "../values/results.ts";
 
 /** The maximum size of a proof in bytes. Real proofs are about 2 KB. */
 const MAX_PROOF_BYTES = 64 * 1024;
@@ -21,7 +21,7 @@ const MAX_PROOF_BYTES = 64 * 1024;
 /**
  * A proof is an offer that demands this amount. No one can hold that much of a token, so the offer cannot be accepted.
  */
-const MOST = (1n << 64n) - 1n;
+const MAX_AMOUNT = (1n << 64n) - 1n;
 
 interface ProofCheck {
   readonly status:
@@ -52,7 +52,7 @@ async function check(ledger: LedgerReads, proof: SignedContingentInput): Promise
   if (!txOutEquals(found, output)) return { status: "tx_out_mismatch", txOutPublicKey };
   const [required, ...further] = proof.requiredOutputAmounts;
   const { value, tokenId } = proof.pseudoOutputAmount;
-  if (required?.value !== MOST || required.tokenId !== tokenId || further.length > 0) {
+  if (required?.value !== MAX_AMOUNT || required.tokenId !== tokenId || further.length > 0) {
     return noProof("the proof must require exactly one output, of the maximum amount in the same token");
   }
   if (proof.txIn.inputRules?.maxTombstoneBlock !== 1n) return noProof("the proof must expire at block 1");
@@ -77,10 +77,10 @@ export const reserveMethods = [
     params: { sciProto: decoded(signedContingentInputCodec, MAX_PROOF_BYTES) },
     result: {
       status: text,
-      txOutPublicKey: whereKnown(hex),
-      keyImage: whereKnown(hex),
-      amount: whereKnown(amountModel),
-      error: whereKnown(text),
+      txOutPublicKey: omitIfUndefined(hex),
+      keyImage: omitIfUndefined(hex),
+      amount: omitIfUndefined(amountModel),
+      error: omitIfUndefined(text),
     },
     async run({ engine }, { sciProto }) {
       const { status, txOutPublicKey, keyImage, amount, error } = await check(engine.ledger, sciProto);

@@ -5,7 +5,7 @@ import { accountOptions } from "../methods/account-keys.ts";
 import { recoveryPhrase, viewAccountKeyModel } from "../models/account-secrets.ts";
 import type { ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, hex, model, nullable, text, whereKnown, wrappedHex } from "../values/results.ts";
+import { decimal, hex, model, nullable, omitIfUndefined, text, wrappedHex } from "../values/results.ts";
 import { accountV1Model } from "./models-v1.ts";
 
 const createParameters = {
@@ -60,8 +60,8 @@ const accountSecretsModel = model(
     entropy: nullable(hex),
     mnemonic: nullable(recoveryPhrase),
     keyDerivationVersion: decimal,
-    accountKey: whereKnown(accountKeyModel),
-    viewAccountKey: whereKnown(viewAccountKeyModel),
+    accountKey: omitIfUndefined(accountKeyModel),
+    viewAccountKey: omitIfUndefined(viewAccountKeyModel),
   },
   (account: ServiceAccount) => {
     const { name, rootEntropy, mnemonic, accountKey, viewAccountKey } = account.secrets();

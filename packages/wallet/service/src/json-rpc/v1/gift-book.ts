@@ -4,30 +4,30 @@ import { decimal } from "../../records/shapes.ts";
 import { StoredValue } from "../../records/stored-value.ts";
 
 /** A gift code that was submitted through this service. Anyone who has the code can claim the funds. */
-export interface KeptGift {
+export interface StoredGift {
   readonly code: string;
   /** The gift's value, in picoMOB. */
   readonly value: bigint;
 }
 
-const gifts: Shape<readonly KeptGift[]> = list(
-  struct<KeptGift>({ code: ["code", text], value: ["value", decimal] }),
+const gifts: Shape<readonly StoredGift[]> = list(
+  struct<StoredGift>({ code: ["code", text], value: ["value", decimal] }),
 );
 
 /** Stores the service's gift codes in the engine's encrypted store. */
-export class GiftBook {
-  readonly #gifts: StoredValue<readonly KeptGift[]>;
+export class GiftStore {
+  readonly #gifts: StoredValue<readonly StoredGift[]>;
 
   constructor({ records }: Pick<WalletEngine, "records">) {
     this.#gifts = new StoredValue(records, ["gift-codes", ""], gifts);
   }
 
-  async list(): Promise<readonly KeptGift[]> {
+  async list(): Promise<readonly StoredGift[]> {
     return (await this.#gifts.get()) ?? [];
   }
 
   /** Adds a gift, replacing any entry with the same code. */
-  async add(gift: KeptGift): Promise<void> {
+  async add(gift: StoredGift): Promise<void> {
     await this.#gifts.update((kept = []) => [...without(kept, gift.code), gift]);
   }
 
@@ -36,6 +36,6 @@ export class GiftBook {
   }
 }
 
-function without(gifts: readonly KeptGift[], unwanted: string): readonly KeptGift[] {
+function without(gifts: readonly StoredGift[], unwanted: string): readonly StoredGift[] {
   return gifts.filter(({ code }) => code !== unwanted);
 }

@@ -6,7 +6,7 @@ import { buildSigned } from "../methods/transactions.ts";
 import * as take from "../values/parameters.ts";
 import { bool, decimal, hex, integer, listOf, model, nullable, text } from "../values/results.ts";
 import { claimGift } from "./claim-gift.ts";
-import { GiftBook, type KeptGift } from "./gift-book.ts";
+import { GiftStore, type StoredGift } from "./gift-book.ts";
 import { giftLabel, openGift, readTransferCode, statusOfGift } from "./gift-status.ts";
 import { inMob } from "./mob.ts";
 import { orderOfV1, orderParametersV1 } from "./payments-v1.ts";
@@ -18,7 +18,7 @@ const NO_BYTES = new Uint8Array(0);
 const giftCodeModel = model(
   "GiftCode",
   { object: text, giftCodeB58: text, rootEntropy: hex, bip39Entropy: hex, valuePmob: decimal, memo: text },
-  ({ code, value }: KeptGift) => {
+  ({ code, value }: StoredGift) => {
     const { entropy, memo } = readTransferCode(code);
     return {
       object: "gift_code",
@@ -34,7 +34,7 @@ const giftCodeModel = model(
 // A gift code contains its memo, so it can be longer than other codes.
 const giftCodeB58 = take.text;
 
-async function findGift(book: GiftBook, wanted: string): Promise<KeptGift> {
+async function findGift(book: GiftStore, wanted: string): Promise<StoredGift> {
   const found = (await book.list()).find(({ code }) => code === wanted);
   if (found !== undefined) return found;
   throw new RpcError(
@@ -71,7 +71,7 @@ export const giftCodeMethods = [
       const payload = readTransferCode(code);
       const gift = { code, value: openGift(payload, txProposal.tx.prefix.outputs).amount.value };
       // Store the code first, because the funds are lost without it.
-      await new GiftBook(engine).add(gift);
+      await new GiftStore(engine).add(gift);
       await submitTransaction(engine, { ...txProposal, accountId, comment: giftLabel(payload) });
       return { giftCode: gift };
     },
@@ -81,7 +81,7 @@ export const giftCodeMethods = [
     params: { giftCodeB58 },
     result: { giftCode: giftCodeModel },
     run: async ({ engine }, { giftCodeB58 }) => ({
-      giftCode: await findGift(new GiftBook(engine), giftCodeB58),
+      giftCode: await findGift(new GiftStore(engine), giftCodeB58),
     }),
   }),
   method("get_all_gift_codes", {
@@ -89,7 +89,7 @@ export const giftCodeMethods = [
     params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
     result: { giftCodes: listOf(giftCodeModel) },
     async run({ engine }, { offset, limit }) {
-      const gifts = await new GiftBook(engine).list();
+      const gifts = await new GiftStore(engine).list();
       return { giftCodes: gifts.slice(offset, limit === undefined ? undefined : offset + limit) };
     },
   }),
@@ -116,7 +116,7 @@ export const giftCodeMethods = [
     params: { giftCodeB58 },
     result: { removed: bool },
     async run({ engine }, { giftCodeB58 }) {
-      const book = new GiftBook(engine);
+      const book = new GiftStore(engine);
       await findGift(book, giftCodeB58);
       await book.remove(giftCodeB58);
       return { removed: true };

@@ -12,7 +12,7 @@ import { documentedAs } from "./json-schema.ts";
 export interface Result<T> {
   readonly schema: z.ZodType;
   /** Whether an object omits this member if its value is undefined. */
-  readonly isLeftOut?: boolean;
+  readonly omitsUndefined?: boolean;
   readonly write: (value: T) => Json;
 }
 
@@ -72,8 +72,8 @@ export function nullable<T>({ schema, write }: Result<T>): Result<T | undefined>
 }
 
 /** Omits the member from its object if the value is undefined. */
-export function whereKnown<T>(inner: Result<T>): Result<T | undefined> {
-  return { ...nullable(inner), schema: inner.schema.optional(), isLeftOut: true };
+export function omitIfUndefined<T>(inner: Result<T>): Result<T | undefined> {
+  return { ...nullable(inner), schema: inner.schema.optional(), omitsUndefined: true };
 }
 
 export function listOf<T>({ schema, write }: Result<T>): Result<readonly T[]> {
@@ -95,10 +95,10 @@ export function object<Fields extends Results>(fields: Fields): Result<WrittenBy
     schema: z.object(Object.fromEntries(entries.map(([, key, { schema }]) => [key, schema]))),
     write(value) {
       const members: Record<string, Json> = {};
-      for (const [name, key, { write, isLeftOut }] of entries) {
+      for (const [name, key, { write, omitsUndefined }] of entries) {
         // The cast is safe because each member goes to the serializer of the same name.
         const member = value[name] as never;
-        if (member !== undefined || isLeftOut !== true) members[key] = write(member);
+        if (member !== undefined || omitsUndefined !== true) members[key] = write(member);
       }
       return members;
     },

@@ -1,7 +1,7 @@
 import { realpathSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { WalletServiceError } from "../../engine/error.ts";
-import type { KeptGift } from "../../json-rpc/v1/gift-book.ts";
+import type { StoredGift } from "../../json-rpc/v1/gift-book.ts";
 import type { ForeignWallet } from "../foreign-wallet.ts";
 import { PrivateCopy } from "../private-copy.ts";
 import { readAccount } from "./read-account.ts";
@@ -19,7 +19,7 @@ import { decryptDatabase, isPlainDatabase } from "./sqlcipher.ts";
 export function readFullService(path: string, passphrase = ""): ForeignWallet {
   using parts = new DisposableStack();
   const copy = parts.use(new PrivateCopy());
-  const file = `${copy.folder}/wallet.db`;
+  const file = `${copy.directory}/wallet.db`;
   // SQLite resolves symbolic links, so the write-ahead log is next to the target.
   const source = realpathSync(path);
   if (isPlainDatabase(source)) {
@@ -34,7 +34,7 @@ export function readFullService(path: string, passphrase = ""): ForeignWallet {
     readAccount(database, row),
   );
   const gifts = rowsOf(database, "SELECT gift_code_b58, value FROM gift_codes ORDER BY id").map(
-    (row): KeptGift => ({ code: row.text("gift_code_b58"), value: row.u64("value") }),
+    (row): StoredGift => ({ code: row.text("gift_code_b58"), value: row.u64("value") }),
   );
   const opened = parts.move();
   return { accounts, gifts, monitors: [], attempts: [], [Symbol.dispose]: () => opened.dispose() };

@@ -47,13 +47,13 @@ const unspentCodec: Codec<UnspentTxOut> = message("UnspentTxOut", {
 /**
  * Reads the database of mobilecoind, which must not be running.
  *
- * @param folder The directory that `--mobilecoind-db` specifies.
+ * @param directory The directory that `--mobilecoind-db` specifies.
  * @param password The 32 bytes that `UnlockDb` takes, if the database is encrypted.
  * @throws WalletServiceError `WrongPassphrase`, `SourceUnsupported`, `SourceDamaged`
  */
-export function readMobilecoind(folder: string, password: Uint8Array = NOTHING): ForeignWallet {
+export function readMobilecoind(directory: string, password: Uint8Array = NOTHING): ForeignWallet {
   try {
-    using file = new OldDataFile(join(folder, "data.mdb"));
+    using file = new OldDataFile(join(directory, "data.mdb"));
     return readTables(file, password);
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;

@@ -53,10 +53,10 @@ export async function buildFromSome(
   }
   for (const { offer } of offers) validateSignedContingentInput(offer);
   // An output that appears in an offer's ring cannot be spent in the same transaction.
-  const hiddenAmong = new Set(
+  const offerRingKeys = new Set(
     offers.flatMap(({ offer }) => offer.txIn.ring.map(({ publicKey }) => bytesToHex(publicKey))),
   );
-  const free = utxos.filter(({ txOut }) => !hiddenAmong.has(bytesToHex(txOut.publicKey)));
+  const free = utxos.filter(({ txOut }) => !offerRingKeys.has(bytesToHex(txOut.publicKey)));
   const chosen: UnspentTxOut[] = [];
   const needs = balance({ value: terms.fee, tokenId: feeTokenId }, outlays, offers, []);
   for (const { tokenId, value } of needs) {

@@ -30,9 +30,9 @@ export function ledgerCalls(daemon: Daemon) {
       return { keyImageCount: BigInt(keyImages.length), txoCount: BigInt(outputs.length) };
     },
 
-    getBlock: async ({ block }) => blockAnswer(await (await engine()).ledger.block(block)),
+    getBlock: async ({ block }) => blockResponse(await (await engine()).ledger.block(block)),
 
-    getLatestBlock: async () => blockAnswer((await latest(await engine())).block),
+    getLatestBlock: async () => blockResponse((await latest(await engine())).block),
 
     async getBlocksData({ blocks }) {
       const from = await engine();
@@ -117,18 +117,18 @@ async function latest({ ledger, heights }: Pick<WalletEngine, "ledger" | "height
 }
 
 function headerOf({ header }: LedgerBlock) {
-  if (header === undefined) throw untold();
+  if (header === undefined) throw blocksUnavailable();
   return header;
 }
 
-function untold() {
+function blocksUnavailable() {
   return failed(
     "NotFound",
     "complete blocks are unavailable because this service reads a remote ledger; run it with a local ledger",
   );
 }
 
-function blockAnswer(block: LedgerBlock) {
+function blockResponse(block: LedgerBlock) {
   return {
     block: blockToApi(headerOf(block)),
     keyImages: block.keyImages.map((data) => ({ data })),
@@ -138,7 +138,7 @@ function blockAnswer(block: LedgerBlock) {
 }
 
 function archived(block: LedgerBlock) {
-  if (block.data === undefined) throw untold();
+  if (block.data === undefined) throw blocksUnavailable();
   return { blockData: fromBinary(ArchiveBlockSchema, encodeArchiveBlock(block.data)), ...timestampOf(block) };
 }
 
@@ -151,8 +151,8 @@ function timestampOf({ signedAt }: LedgerBlock) {
 /** @throws ConnectError NOT_FOUND */
 async function requireInLedger(ledger: WalletEngine["ledger"], txOuts: readonly TxOut[]): Promise<void> {
   for (const [i, txOut] of txOuts.entries()) {
-    const isThere = (await ledger.blockOfTxOut(txOut.publicKey)) !== undefined;
-    const [found] = isThere ? await ledger.proofs([txOut.publicKey]) : [];
+    const exists = (await ledger.blockOfTxOut(txOut.publicKey)) !== undefined;
+    const [found] = exists ? await ledger.proofs([txOut.publicKey]) : [];
     if (found === undefined || !txOutEquals(found.txOut, txOut)) throw notFound(`tx_out ${i} not found`);
   }
 }
