@@ -4,19 +4,25 @@ import type { ProofErrorCodes } from "./proofs/error-codes.ts";
 import type { TxErrorCodes } from "./tx/error-codes.ts";
 import type { TxOutErrorCodes } from "./tx-out/error-codes.ts";
 
-/** Every rejection rule of part 02, by area; each code is named as the protocol names it. */
+/** All error codes from part 02 of the protocol, grouped by area. Each code uses the protocol's name. */
 export type TransactionErrorCodes = TxOutErrorCodes & ProofErrorCodes & TxErrorCodes & BuilderErrorCodes;
 
 export type TransactionErrorArea = keyof TransactionErrorCodes;
 
 export interface TransactionErrorOptions {
-  /** The inner rejection, where one rule reports another (`InvalidTransactionSignature` of a ring signature, ...). */
+  /**
+   * The underlying error, if this error wraps another. For example, `InvalidTransactionSignature` can wrap a ring
+   * signature error.
+   */
   readonly cause?: unknown;
-  /** Counts, indices and versions that explain the rejection; never a secret, an address or an amount. */
+  /** Counts, indices and versions that explain the error. Never contains a secret, an address or an amount. */
   readonly data?: Readonly<Record<string, number | bigint | string>>;
 }
 
-/** A rejection by the rules of part 02: `area` names the rule book, `code` the rule. */
+/**
+ * A violation of a rule in part 02 of the protocol. `area` identifies the group of rules, and `code` identifies the
+ * rule.
+ */
 export class TransactionError<Area extends TransactionErrorArea = TransactionErrorArea> extends CodedError<
   TransactionErrorCodes[Area]
 > {

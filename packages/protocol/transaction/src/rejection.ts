@@ -1,6 +1,9 @@
 import { TransactionError, type TransactionErrorArea, type TransactionErrorCodes } from "./error.ts";
 
-/** Runs `attempt` and reports a rejection inside it as `code` of `area`, the inner rejection as its cause. */
+/**
+ * Returns the result of `attempt`. If it throws a TransactionError, throws a new one with `area` and `code` that has
+ * the original as its cause.
+ */
 export function rejectedAs<Area extends TransactionErrorArea, T>(
   area: Area,
   code: TransactionErrorCodes[Area],
@@ -14,7 +17,9 @@ export function rejectedAs<Area extends TransactionErrorArea, T>(
   }
 }
 
-/** The rejection inside `attempt`, or undefined where there is none. Other failures pass through. */
+/**
+ * Runs `attempt` and returns the TransactionError that it throws, or undefined if it succeeds. Other errors propagate.
+ */
 export function rejectionOf(attempt: () => void): TransactionError | undefined {
   try {
     attempt();

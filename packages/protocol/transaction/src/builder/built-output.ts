@@ -9,16 +9,16 @@ import { type CreatedTxOut, createTxOut } from "../tx-out/create-tx-out.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import type { TxOutSummaryUnblindingData } from "./unblinding-data.ts";
 
-/** A new output, and what its sender keeps of it. */
+/** A newly built output and the values that its sender should store. */
 export interface BuiltOutput {
   readonly txOut: TxOut;
-  /** 32 bytes: proves to the recipient who made the output (02 section 2.4). */
+  /** The 32-byte confirmation number, which proves to the recipient who created the output (02 section 2.4). */
   readonly confirmationNumber: Uint8Array;
-  /** 32 bytes: opens amount and memo; keep it as secret as the recipient's view key would. */
+  /** The 32-byte shared secret, which decrypts the amount and the memo. Protect it like a view private key. */
   readonly sharedSecret: Uint8Array;
 }
 
-/** An output in the making and what opens it. */
+/** An output held by a builder, together with its unblinding data. */
 export interface OutputWithSecrets {
   readonly txOut: TxOut;
   readonly unblinding: TxOutSummaryUnblindingData;
@@ -28,7 +28,7 @@ export interface MakeOutputOptions {
   readonly blockVersion: BlockVersion;
   readonly amount: Amount;
   readonly recipient: PublicAddress;
-  /** 84 bytes. */
+  /** The 84-byte encrypted Fog hint. */
   readonly eFogHint: Uint8Array;
   readonly memo: (context: MemoContext) => Uint8Array;
   readonly txPrivateKey?: Scalar | undefined;
@@ -36,10 +36,10 @@ export interface MakeOutputOptions {
 }
 
 /**
- * Makes an output for a builder.
+ * Creates an output for a builder, and returns it with its confirmation number and unblinding data.
  *
- * @throws TransactionError area `builder`: `NewTx` (cause of area `txOut`: `Memo`, `Amount`), `KeyError` (an address
- * whose keys are no points).
+ * @throws TransactionError in area `builder`: `NewTx` (caused by `Memo` or `Amount` in area `txOut`), or `KeyError` if
+ * a key in the recipient's address is not a valid point.
  */
 export function makeOutput(options: MakeOutputOptions): BuiltOutput & OutputWithSecrets & CreatedTxOut {
   let created: CreatedTxOut;
@@ -48,7 +48,7 @@ export function makeOutput(options: MakeOutputOptions): BuiltOutput & OutputWith
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
     const code = cause.area === "txOut" && cause.code === "Key" ? "KeyError" : "NewTx";
-    throw new TransactionError("builder", code, `the output cannot be made: ${cause.message}`, { cause });
+    throw new TransactionError("builder", code, `cannot create the output: ${cause.message}`, { cause });
   }
   return {
     ...created,

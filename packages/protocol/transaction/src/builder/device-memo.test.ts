@@ -32,7 +32,7 @@ test("a device authenticates memos for a wallet without the spend key", () => {
   ).toEqual(payload.slice(50));
 });
 
-test("a transaction built without the sender's key proves who paid once a device has made the MACs", async () => {
+test("sender memos built without the sender's key validate after a device adds the MACs", async () => {
   const world = new TestWorld(blockVersion(3), "memos");
   const [sender, recipient] = [world.account(), world.account()];
   const memoBuilder = new RthMemoBuilder({

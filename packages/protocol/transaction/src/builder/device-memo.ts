@@ -7,24 +7,26 @@ import { decodeKey } from "../tx-out/onetime-keys.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import type { UnsignedTx } from "./unsigned-tx.ts";
 
-/** A sender memo that a device with the spend keys is asked to authenticate (02 section 2.20). */
+/** A sender memo to be authenticated by a device that holds the spend keys (02 section 2.20). */
 export interface DeviceMemo {
-  /** Of the sender that the memo names. */
+  /** The index of the subaddress that the memo names as the sender. */
   readonly senderSubaddress: bigint;
-  /** Public key of the output that carries the memo, 32 bytes. */
+  /** The 32-byte public key of the output that carries the memo. */
   readonly txOutPublicKey: Uint8Array;
-  /** View public key of the subaddress paid, 32 bytes. */
+  /** The 32-byte view public key of the recipient's subaddress. */
   readonly recipientViewPublicKey: Uint8Array;
-  /** Two bytes, of category 01. */
+  /** The two memo type bytes. The category is 01. */
   readonly memoType: Uint8Array;
-  /** The first 48 bytes of memo data, those before the MAC. */
+  /** The first 48 bytes of the memo data, which precede the MAC. */
   readonly memoData: Uint8Array;
 }
 
 /**
- * The 16 bytes of MAC of a sender memo, from the keys that a view-only wallet lacks (02 section 2.7.3).
+ * Computes the 16-byte MAC of a sender memo. This requires a spend key, which a view-only wallet does not have (02
+ * section 2.7.3).
  *
- * @throws TransactionError `Key` (area `txOut`); CryptoError `LengthMismatch` for a type or data of a wrong length.
+ * @throws TransactionError `Key` (area `txOut`) if the recipient's view public key is invalid.
+ * @throws CryptoError `LengthMismatch` if the memo type or data has the wrong length.
  */
 export function deviceMemoMac(account: AccountKey, memo: DeviceMemo): Uint8Array {
   const recipient = decodeKey(memo.recipientViewPublicKey, "view_public_key");
@@ -38,11 +40,13 @@ export function deviceMemoMac(account: AccountKey, memo: DeviceMemo): Uint8Array
 }
 
 /**
- * Puts the MACs into the sender memos of a transaction that was built without the sender's key (see `SenderMemoCredential`).
+ * Adds the MACs to the sender memos of a transaction that was built without the sender's key, and returns the updated
+ * transaction. See `SenderMemoCredential`.
  *
- * @param senderSubaddress that the memos name
- * @param macOf gives the 16 bytes that `deviceMemoMac` would, or undefined to leave the memo out: without a MAC it proves nothing
- * @throws TransactionError `BadLength` (area `memo`) for a MAC of another length; what `macOf` throws
+ * @param senderSubaddress The index of the subaddress that the memos name as the sender.
+ * @param macOf Returns the 16-byte MAC, as computed by `deviceMemoMac`. If it returns undefined, the memo is replaced
+ * with an unused memo, because a sender memo without a MAC proves nothing.
+ * @throws TransactionError `BadLength` (area `memo`) if a MAC has the wrong length. Errors from `macOf` propagate.
  */
 export async function authenticateMemos(
   unsigned: UnsignedTx,
@@ -69,7 +73,7 @@ export async function authenticateMemos(
       memoType: payload.slice(0, 2),
       memoData: payload.slice(2, macAt),
     });
-    // An unused memo is all zero.
+    // An unused memo is all zeros.
     const authentic =
       mac === undefined ? new Uint8Array(payload.length) : concat(payload.subarray(0, macAt), mac);
     return { ...txOut, eMemo: encryptMemo(authentic, sharedSecret) };

@@ -1,6 +1,6 @@
-/** Rejections of the builders, the summary verifier and the offline signer (02 sections 2.18 to 2.20). */
+/** The error codes of the builders, the summary verifier and the offline signer (02 sections 2.18 to 2.20). */
 export interface BuilderErrorCodes {
-  /** Input credentials and the transaction builder; wrapped rejections are the cause. */
+  /** Errors from input credentials and the transaction builder. A wrapped error is available as `cause`. */
   builder:
     | "BlockVersionTooNew"
     | "FeatureNotSupportedAtBlockVersion"
@@ -17,7 +17,7 @@ export interface BuilderErrorCodes {
     | "Memo"
     | "RingSignatureFailed"
     | "Signer";
-  /** Signed contingent inputs: building, checking and filling them. */
+  /** Errors from building, validating and filling signed contingent inputs. */
   sci:
     | "BlockVersionTooOld"
     | "BlockVersionTooNew"
@@ -41,11 +41,11 @@ export interface BuilderErrorCodes {
     | "PartialFillValueTooLarge"
     | "TokenIdMismatch"
     | "ChangeLimitExceeded";
-  /** Records of unsigned transactions as received from outside (02 sections 2.20 and 2.22). */
+  /** Errors from decoding untrusted unsigned transactions (02 sections 2.20 and 2.22). */
   unsignedTx: "MissingField" | "InvalidContents" | "BlockVersion";
-  /** Funding, redeeming and cancelling gift codes. */
+  /** Errors from funding, redeeming and cancelling gift codes. */
   giftCode: "InsufficientFunds";
-  /** What a signing device says of a transaction it is shown. */
+  /** Errors from verifying a transaction summary on a signing device. */
   txSummary:
     | "ZipExact"
     | "BlockVersion"
@@ -62,7 +62,7 @@ export interface BuilderErrorCodes {
     | "UnexpectedInput"
     | "StillExpectingMoreOutputs"
     | "StillExpectingMoreInputs";
-  /** JSON of the offline signer and its hand-over; `data.field` names the place. */
+  /** Errors from the offline signer and its JSON requests and responses. `data.field` identifies the invalid field. */
   offlineSigner:
     | "InvalidJson"
     | "InvalidField"

@@ -3,35 +3,38 @@ import type { Point, RandomBytes } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 import { encryptFogHint, fakeFogHint } from "../tx-out/fog-hint.ts";
 
-/** The largest block index: what stands for "no tombstone" and "never expires". */
+/** The largest block index. It represents "no tombstone" and "never expires". */
 export const MAX_TOMBSTONE_BLOCK = (1n << 64n) - 1n;
 
-/** What the Fog report server says of a recipient's Fog, after its report was verified. */
+/** The key of a recipient's Fog service, taken from a verified Fog report. */
 export interface FogPublicKey {
-  /** The ingest enclave's key, to which hints are encrypted. */
+  /** The ingest enclave's public key, which is used to encrypt Fog hints. */
   readonly ingressPublicKey: Point;
-  /** Block index from which the key must no longer be used: a transaction's tombstone may not lie beyond. */
+  /** The block index at which the key expires. A transaction's tombstone block must not exceed it. */
   readonly expiry: bigint;
 }
 
-/** Finds the Fog key of an address that has a Fog report URL; reports are fetched and verified beforehand. */
+/** A source of Fog keys for addresses that have a Fog report URL. Reports must be fetched and verified in advance. */
 export interface FogResolver {
-  /** Throws where there is no verified report; the builder wraps it as `FogPublicKey`. */
+  /**
+   * Returns the Fog key for an address. Throws if there is no verified report, in which case the builder wraps the
+   * error as `FogPublicKey`.
+   */
   resolve(address: PublicAddress): FogPublicKey;
 }
 
-/** A Fog hint and the expiry of the key it is encrypted to; 2^64-1 for a hint to nobody. */
+/** An encrypted Fog hint and the expiry of its encryption key. A fake hint has an expiry of 2^64-1. */
 export interface ResolvedFogHint {
-  /** 84 bytes. */
+  /** The 84-byte encrypted Fog hint. */
   readonly eFogHint: Uint8Array;
   readonly expiry: bigint;
 }
 
 /**
- * The hint of an output for an address: real where the address has a Fog report URL, else a fake one of equal looks
- * (02 section 2.18).
+ * Returns the Fog hint for an output to `address` (02 section 2.18). If the address has no Fog report URL, returns a
+ * fake hint that is indistinguishable from a real one.
  *
- * @throws TransactionError `FogPublicKey` (area `builder`; the resolver's rejection is the cause).
+ * @throws TransactionError `FogPublicKey` (area `builder`), with the resolver's error as the cause.
  */
 export function resolveFogHint(
   address: PublicAddress,
@@ -39,12 +42,13 @@ export function resolveFogHint(
   random: RandomBytes,
 ): ResolvedFogHint {
   if (address.fogReportUrl === "") return { eFogHint: fakeFogHint(random), expiry: MAX_TOMBSTONE_BLOCK };
-  if (resolver === undefined) throw fogRefusal("the recipient uses Fog and there is no Fog resolver");
+  if (resolver === undefined)
+    throw fogRefusal("the recipient uses Fog, but no Fog resolver was provided: set the fogResolver option");
   let key: FogPublicKey;
   try {
     key = resolver.resolve(address);
   } catch (cause) {
-    throw fogRefusal("there is no Fog key for the recipient", cause);
+    throw fogRefusal("cannot resolve the recipient's Fog public key", cause);
   }
   return { eFogHint: encryptFogHint(key.ingressPublicKey, address, random), expiry: key.expiry };
 }

@@ -21,7 +21,7 @@ function options(realIndex = 3): InputCredentialsOptions {
 }
 
 describe("input credentials", () => {
-  test("sort the ring with its proofs and find the real output again", () => {
+  test("sorts the ring with its proofs and tracks the real index", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 10 }), (realIndex) => {
         const credentials = inputCredentials(options(realIndex));
@@ -38,18 +38,18 @@ describe("input credentials", () => {
     );
   });
 
-  test("open the real output with its shared secret too", () => {
+  test("unmasks the real output with its shared secret", () => {
     const opening = { sharedSecret: owned.sharedSecret };
     expect(inputCredentials({ ...options(), opening }).amount).toMatchObject({ value: 42n, tokenId: 9n });
   });
 
-  test("cut ring and proofs to the shorter list", () => {
+  test("truncates the ring and the proofs to the same length", () => {
     const { proofs, ...rest } = options(0);
     expect(inputCredentials({ ...rest, proofs: proofs.slice(0, 5) }).ring.length).toBe(5);
     expect(inputCredentials({ ...rest, proofs: [...proofs, ...proofs] }).ring.length).toBe(11);
   });
 
-  test("of two equal real outputs, the first counts", () => {
+  test("uses the first match if the real output appears twice", () => {
     const { ring, proofs, ...rest } = options(0);
     const twice = { ...rest, ring: [ring[0]!, ring[0]!], proofs: [proofs[0]!, proofs[1]!] };
     const credentials = inputCredentials({ ...twice, realIndex: 1 });
@@ -57,7 +57,7 @@ describe("input credentials", () => {
     expect(credentials.proofs).toEqual(twice.proofs);
   });
 
-  test("InvalidRingSize: no ring, a real index beyond its end, a real output without a proof", () => {
+  test("throws InvalidRingSize for an empty ring, an out-of-range real index or a real output without a proof", () => {
     const { ring, proofs, ...rest } = options(5);
     for (const wrong of [
       { ring: [], proofs: [], realIndex: 0 },
@@ -69,13 +69,13 @@ describe("input credentials", () => {
     }
   });
 
-  test("NoInputs: a real index at the end of the ring", () => {
+  test("throws NoInputs if the real index equals the ring size", () => {
     expect(rejections(() => inputCredentials({ ...options(), realIndex: 11 }))).toEqual([
       "builder: NoInputs",
     ]);
   });
 
-  test("KeyError, TxOutConversion: a real output without a point for a key, without an amount", () => {
+  test("throws KeyError for an invalid public key and TxOutConversion for a missing amount", () => {
     const { ring, ...rest } = options(0);
     const [real, ...others] = ring;
     const withReal = (change: object) =>
@@ -88,7 +88,7 @@ describe("input credentials", () => {
     expect(withReal({ maskedAmount: undefined })).toEqual(["builder: TxOutConversion"]);
   });
 
-  test("BadAmount: an output of somebody else", () => {
+  test("throws BadAmount for another account's output", () => {
     const opening = { viewPrivateKey: Scalar.fromBigInt(5n) };
     expect(rejections(() => inputCredentials({ ...options(), opening }))).toEqual([
       "builder: BadAmount",

@@ -10,48 +10,54 @@ import { recoverAmount } from "../tx-out/masked-amount.ts";
 import { decodeKey, recoverSharedSecret } from "../tx-out/onetime-keys.ts";
 import { type TxOut, txOutEquals } from "../tx-out/tx-out.ts";
 
-/** An output of ours to spend, among the outputs it hides with (02 section 2.18). Made by `inputCredentials`. */
+/** An output to spend and the ring that hides it (02 section 2.18). Use `inputCredentials` to create one. */
 export interface InputCredentials {
-  /** Ascending by public key. */
+  /** The ring members, sorted by public key in ascending order. */
   readonly ring: readonly TxOut[];
-  /** One for each ring member, in the same order. */
+  /** One membership proof per ring member, in ring order. */
   readonly proofs: readonly TxOutMembershipProof[];
   readonly realIndex: number;
   readonly onetimeKeyDeriveData: OnetimeKeyDeriveData;
-  /** What the real output holds, with the blinding of its commitment. */
+  /** The amount of the real output and the blinding factor of its commitment. */
   readonly amount: UnmaskedAmount;
 }
 
 export interface InputCredentialsOptions {
   /** The real output and its mixins, in any order. */
   readonly ring: readonly TxOut[];
-  /** Membership proofs in ring order; the longer list is cut to the shorter. */
+  /** The membership proofs, in ring order. If `ring` and `proofs` differ in length, the longer list is truncated. */
   readonly proofs: readonly TxOutMembershipProof[];
-  /** Place of the real output in `ring`. */
+  /** The position of the real output in `ring`. */
   readonly realIndex: number;
-  /** The one-time private key, or the subaddress index by which a signer derives it. */
+  /** The one-time private key, or the subaddress index from which a signer derives it. */
   readonly onetimeKeyDeriveData: OnetimeKeyDeriveData;
-  /** What opens the real output: the account's view private key, or (for a gift code) the shared secret, 32 bytes. */
+  /**
+   * The secret that unmasks the real output: the account's view private key or, for a gift code, the 32-byte shared
+   * secret.
+   */
   readonly opening: { readonly viewPrivateKey: Scalar } | { readonly sharedSecret: Uint8Array };
 }
 
 /**
- * Makes the credentials of an input: sorts the ring with its proofs and opens the real output.
+ * Creates the credentials for an input by sorting the ring with its proofs and unmasking the real output.
  *
- * @throws TransactionError area `builder`: `InvalidRingSize` (empty ring, or real index beyond its end), `NoInputs`
- * (real index at its end), `KeyError` (public key of the real output), `TxOutConversion` (no amount), `BadAmount`
- * (the amount does not open; cause of area `amount`).
+ * @throws TransactionError in area `builder`:
+ * - `InvalidRingSize` if the ring is empty, the real index is out of range, or the real output has no proof.
+ * - `NoInputs` if the real index equals the ring size.
+ * - `KeyError` if the real output's public key is invalid.
+ * - `TxOutConversion` if the real output has no masked amount.
+ * - `BadAmount` if the amount cannot be unmasked. The cause is an error in area `amount`.
  */
 export function inputCredentials(options: InputCredentialsOptions): InputCredentials {
   const { ring, proofs, realIndex, onetimeKeyDeriveData, opening } = options;
   if (ring.length === 0 || realIndex > ring.length || realIndex < 0 || !Number.isInteger(realIndex)) {
-    throw new TransactionError("builder", "InvalidRingSize", "the real index lies outside the ring", {
+    throw new TransactionError("builder", "InvalidRingSize", "the real index is out of range for the ring", {
       data: { realIndex, ringSize: ring.length },
     });
   }
   const real = ring[realIndex];
   if (real === undefined) {
-    throw new TransactionError("builder", "NoInputs", "the ring ends before the real index");
+    throw new TransactionError("builder", "NoInputs", "the real index must be less than the ring size");
   }
   const publicKey = rejectedAs("builder", "KeyError", () => decodeKey(real.publicKey, "public_key"));
 
@@ -63,7 +69,7 @@ export function inputCredentials(options: InputCredentialsOptions): InputCredent
   members.sort(([a], [b]) => compareBytes(a.publicKey, b.publicKey));
   const sortedRealIndex = members.findIndex(([txOut]) => txOutEquals(txOut, real));
   if (sortedRealIndex < 0) {
-    // The reference aborts here: fewer proofs than members cut the real output off.
+    // There are fewer proofs than members, and truncation removed the real output. The reference panics in this case.
     throw new TransactionError("builder", "InvalidRingSize", "the real ring member has no membership proof", {
       data: { realIndex, proofs: proofs.length },
     });
@@ -71,7 +77,11 @@ export function inputCredentials(options: InputCredentialsOptions): InputCredent
 
   const { maskedAmount } = real;
   if (maskedAmount === undefined) {
-    throw new TransactionError("builder", "TxOutConversion", "the real output has no amount that we know");
+    throw new TransactionError(
+      "builder",
+      "TxOutConversion",
+      "the real output has no masked amount of a known version",
+    );
   }
   const sharedSecret =
     "sharedSecret" in opening ? opening.sharedSecret : recoverSharedSecret(opening.viewPrivateKey, publicKey);
@@ -84,7 +94,10 @@ export function inputCredentials(options: InputCredentialsOptions): InputCredent
   };
 }
 
-/** The ring in the form that a ring signer takes. Throws `TxOutConversion` for a member without an amount. */
+/**
+ * Converts credentials to the ring format that a ring signer accepts. Throws `TxOutConversion` if a member has no
+ * masked amount.
+ */
 export function signableRing(credentials: InputCredentials): SignableInputRing {
   const { amount } = credentials;
   return {

@@ -4,7 +4,7 @@ import { selectInputs } from "./input-selection.ts";
 
 const values = fc.array(fc.bigInt({ min: 0n, max: 40n }), { maxLength: 9 });
 
-/** Sums of every choice of at most `count` values. */
+/** Returns the sums of all subsets of at most `count` values. */
 function sums(values: readonly bigint[], count: number): bigint[] {
   const choices = Array.from({ length: 2 ** values.length }, (_, mask) =>
     values.filter((_, i) => (mask >> i) & 1),
@@ -14,7 +14,7 @@ function sums(values: readonly bigint[], count: number): bigint[] {
     .map((choice) => choice.reduce((a, b) => a + b, 0n));
 }
 
-test("agrees with trying every choice", () => {
+test("agrees with an exhaustive search", () => {
   fc.assert(
     fc.property(
       values,
@@ -43,7 +43,7 @@ test("agrees with trying every choice", () => {
   );
 });
 
-test("never more than 16 inputs, at least one", () => {
+test("selects at least 1 and at most 16 inputs", () => {
   const ones = new Array<bigint>(30).fill(1n);
   expect(selectInputs(ones, 16n, 30)).toMatchObject({ result: "selected" });
   expect(selectInputs(ones, 17n, 30)).toEqual({
@@ -53,7 +53,7 @@ test("never more than 16 inputs, at least one", () => {
   expect(() => selectInputs(ones, 1n, 0)).toThrow(RangeError);
 });
 
-test("of very many, the oldest are taken with which the younger ones still reach the target", () => {
+test("selects the oldest outputs that still allow the target to be reached in a large wallet", () => {
   const many = fc.array(fc.bigInt({ min: 0n, max: 1000n }), { minLength: 250, maxLength: 800 });
   const best = (values: readonly bigint[], count: number) =>
     [...values]

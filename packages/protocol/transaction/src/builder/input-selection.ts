@@ -1,32 +1,35 @@
-/** Which unspent outputs to pay an amount with (07 section 2.14.5). */
+/** The result of coin selection: the unspent outputs to spend, or the reason for failure (07 section 2.14.5). */
 export type InputSelection =
   | {
       readonly result: "selected";
-      /** Positions in the list of values, ascending. */
+      /** The positions of the selected outputs in the list of values, in ascending order. */
       readonly positions: readonly number[];
     }
-  /** All outputs together are worth less than the target. */
+  /** The total value of all outputs is less than the target. */
   | { readonly result: "insufficientFunds" }
-  /** The outputs are worth the target, but no `maxInputs` of them are: merge some first. */
+  /** The balance covers the target, but reaching it takes more than `maxInputs` outputs. Merge some outputs first. */
   | {
       readonly result: "wouldNeedDefragmentation";
-      /** The most that one transaction can pay now, its fee included. */
+      /** The largest amount that a single transaction can currently spend, including the fee. */
       readonly largestPossibleAmount: bigint;
     };
 
-/** Inputs that a transaction may have. */
+/** The maximum number of inputs in a transaction. */
 const MAX_SELECTED = 16;
 
-/** Inputs of the transaction that merges outputs, as the reference counts them. */
+/** The number of inputs that the reference uses in a defragmentation transaction. */
 const DEFRAGMENTATION_INPUTS = 3;
 
 /**
- * Selects outputs worth at least `target` (amount and fee), preferring the oldest: each output, oldest first, is
- * taken when the best choice among the younger ones still reaches the target. Old small outputs get used up, and
- * the change is larger than it need be.
+ * Selects outputs worth at least `target` (the amount plus the fee), preferring the oldest.
  *
- * @param values of unspent outputs of one token, by ascending index in the ledger (oldest first).
- * @param maxInputs 1 to 16 (larger is taken as 16); the reference uses 3 for a payment.
+ * Outputs are considered from oldest to newest. An output is selected if the target can still be reached by adding the
+ * largest of the newer outputs. This consumes small old outputs, at the cost of producing more change than necessary.
+ *
+ * @param values The values of the unspent outputs of one token, sorted by ledger index (oldest first).
+ * @param maxInputs The maximum number of inputs, from 1 to 16. Larger values are treated as 16. The reference uses 3
+ * for a payment.
+ * @throws RangeError if `maxInputs` is not a positive integer.
  */
 export function selectInputs(values: readonly bigint[], target: bigint, maxInputs: number): InputSelection {
   if (!Number.isInteger(maxInputs) || maxInputs < 1) throw new RangeError("maxInputs must be at least 1");
@@ -52,12 +55,12 @@ export function selectInputs(values: readonly bigint[], target: bigint, maxInput
   return { result: "selected", positions };
 }
 
-/** Values between two positions whose best sums are kept; those between are computed when they are asked for. */
+/** The distance between positions whose best sums are cached. The sums in between are computed on demand. */
 const STRIDE = 256;
 
-/** For each position and count: the largest sum of at most `count` values from `position` on. */
+/** Returns a function that computes the largest sum of at most `count` values at or after `position`. */
 function bestSums(values: readonly bigint[], maxCount: number): (position: number, count: number) => bigint {
-  /** The largest values from each `STRIDE`th position on, in descending order. */
+  /** The largest values at or after every `STRIDE`th position, in descending order. */
   const largest: (readonly bigint[])[] = [];
   let younger: bigint[] = [];
   for (let i = values.length - 1; i >= 0; i--) {
@@ -83,7 +86,9 @@ function bestSums(values: readonly bigint[], maxCount: number): (position: numbe
   };
 }
 
-/** Adds a value to the largest, which are in descending order, where it is one of them. */
+/**
+ * Inserts `value` into the descending list `largest` if it is among the `maxCount` largest values. Returns the list.
+ */
 function withValue(largest: bigint[], value: bigint, maxCount: number): bigint[] {
   const isFull = largest.length === maxCount;
   if (isFull && largest[maxCount - 1]! >= value) return largest;
@@ -93,7 +98,7 @@ function withValue(largest: bigint[], value: bigint, maxCount: number): bigint[]
   return largest;
 }
 
-/** Sums of the first 0, 1, 2 … values. */
+/** Returns the prefix sums of `values`, starting with 0. */
 function sumsOf(values: readonly bigint[]): readonly bigint[] {
   let sum = 0n;
   return [0n, ...values.map((value) => (sum += value))];

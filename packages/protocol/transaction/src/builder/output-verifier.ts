@@ -16,7 +16,7 @@ import type { TxOutSummaryUnblindingData } from "./unblinding-data.ts";
 /** Subaddresses below this index are searched if an output opens with the view key but matches no known subaddress. */
 const SEARCHED_SUBADDRESSES = 10_000n;
 
-/** The keys that identify the signing account's own outputs. A `ViewAccountKey` has this shape. */
+/** The keys that identify the signing account's own outputs. A `ViewAccountKey` satisfies this interface. */
 export interface SigningAccount {
   readonly viewPrivateKey: Scalar;
   /**
@@ -57,8 +57,8 @@ export class OutputVerifier {
   verify(output: TxOutSummary, data: TxOutSummaryUnblindingData): VerifiedOutput {
     const opened = this.#open(output);
     if (opened !== undefined) {
-      // Anyone who has the view key can create an output that opens with the view key
-      // and is spent with their own key. Only the spend key in the target key shows who can spend it.
+      // Anyone who has the view key can create an output that opens with that key but is spendable with their own spend
+      // key. Only the spend key embedded in the target key shows who can spend the output.
       const subaddress = this.#subaddresses?.find(opened.spendKey);
       if (subaddress !== undefined) return { kind: "own", subaddress, amount: opened.amount };
     }

@@ -7,20 +7,25 @@ import {
 import type { ReservedSubaddresses } from "../memos/memo-builders/memo-builder.ts";
 
 export interface ReservedSubaddressOptions {
-  /** Where change goes; 2^64-2 unless given. Another index hides change from wallets that look there. */
+  /**
+   * The subaddress index for change. Defaults to 2^64-2. Wallets that scan only the default will miss change sent to
+   * any other index.
+   */
   readonly changeIndex?: bigint;
-  /** Where gift codes are funded; 2^64-3 unless given. */
+  /** The subaddress index for funding gift codes. Defaults to 2^64-3. */
   readonly giftCodeIndex?: bigint;
 }
 
-/** Whoever knows an account's addresses: an `AccountKey`, or the `ViewAccountKey` of an account without Fog. */
+/** A source of an account's addresses: an `AccountKey`, or the `ViewAccountKey` of an account that does not use Fog. */
 export interface AddressSource {
   subaddress(index: bigint): PublicAddress;
 }
 
 /**
- * The addresses an account pays itself on (02 section 2.18): primary is subaddress 0, whose view key goes into the Fog
- * hints of change and gift code outputs. Throws AccountError `IndexOutOfRange` for an index that is no u64.
+ * Returns the addresses that an account uses to pay itself (02 section 2.18). The primary address is subaddress 0. Its
+ * view key is encrypted in the Fog hints of change and gift code outputs.
+ *
+ * @throws AccountError `IndexOutOfRange` if an index is not a u64.
  */
 export function reservedSubaddresses(
   account: AddressSource,

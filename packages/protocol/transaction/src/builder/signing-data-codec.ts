@@ -4,7 +4,7 @@ import { TransactionError } from "../error.ts";
 import type { SigningData } from "../tx/ring-ct-sign.ts";
 import { compressedRistrettoCodec } from "../tx-out/key-codecs.ts";
 
-/** As it stands on the wire: blindings are not yet known to be canonical. */
+/** The wire representation of signing data, whose blinding factors have not yet been checked to be canonical. */
 type SigningDataMessage = Omit<SigningData, "pseudoOutputBlindings"> & {
   readonly pseudoOutputBlindings: readonly Uint8Array[];
 };
@@ -19,17 +19,20 @@ const signingDataCodec: Codec<SigningDataMessage> = message<SigningDataMessage>(
   outputTokenIds: f.packedFixed64(7),
 });
 
-/** `SigningData`: what goes to a signer that holds nothing but spend keys (02 section 2.13), in its one form, the API's. */
+/**
+ * Encodes `SigningData` for a signer that holds only spend keys (02 section 2.13). This message has only an API
+ * encoding.
+ */
 export function encodeSigningData(data: SigningData): Uint8Array {
   const pseudoOutputBlindings = data.pseudoOutputBlindings.map((blinding) => blinding.toBytes());
   return signingDataCodec.encode({ ...data, pseudoOutputBlindings }, "wire");
 }
 
 /**
- * Reads signing data from outside.
+ * Decodes signing data from an untrusted source.
  *
- * @throws WireError for bytes that are no such message; TransactionError `InvalidContents` (area `unsignedTx`) for a
- * blinding that is not canonical.
+ * @throws WireError if the bytes are not a valid `SigningData` message.
+ * @throws TransactionError `InvalidContents` (area `unsignedTx`) if a blinding factor is not canonical.
  */
 export function decodeSigningData(bytes: Uint8Array, limits?: Partial<DecodeLimits>): SigningData {
   const data = signingDataCodec.decode(bytes, { ...limits, form: "wire" });
@@ -41,7 +44,10 @@ export function decodeSigningData(bytes: Uint8Array, limits?: Partial<DecodeLimi
   };
 }
 
-/** Throws `InvalidContents` (area `unsignedTx`), naming `field`. */
+/**
+ * Decodes a canonical scalar. Throws `InvalidContents` (area `unsignedTx`) with the name of the field if it is not
+ * canonical.
+ */
 export function canonicalScalar(bytes: Uint8Array, field: string): Scalar {
   try {
     return Scalar.fromBytes(bytes);

@@ -1,16 +1,16 @@
 import { TransactionError } from "../error.ts";
 
-/** What `call` throws; for tests. */
+/** Returns the error that `call` throws. For use in tests. */
 export function thrown(call: () => unknown): unknown {
   try {
     call();
   } catch (error) {
     return error;
   }
-  throw new Error("nothing was thrown");
+  throw new Error("expected the call to throw");
 }
 
-/** `area: code` of the rejection that `call` throws, then of its causes; for tests. */
+/** Returns `area: code` for the error that `call` throws and for each error in its cause chain. For use in tests. */
 export function rejections(call: () => unknown): string[] {
   const list: string[] = [];
   let current = thrown(call);

@@ -17,19 +17,19 @@ import { fakeFogHint } from "../tx-out/fog-hint.ts";
 import { ENCRYPTED_FOG_HINT_LENGTH, type TxOut, txOutMerkleLeaf } from "../tx-out/tx-out.ts";
 import { type InputCredentials, inputCredentials } from "./input-credentials.ts";
 
-/** A source of bytes that is the same for every run; for tests. */
+/** Returns a deterministic source of random bytes. For use in tests. */
 export function seededRandom(seed: string | number): RandomBytes {
   const rng = new Hc128Rng(blake2b512("mobilecoin-ts test", utf8(String(seed))).slice(0, 32));
   return (length) => rng.bytes(length);
 }
 
-/** A Merkle tree of outputs in memory, enough to make the membership proofs of small ledgers; for tests. */
+/** An in-memory Merkle tree of outputs that builds membership proofs for small test ledgers. */
 class TestLedger {
-  /** Leaves of outputs of any ledger: hashing them is most of the work of a proof. */
+  /** A cache of leaf hashes shared by all ledgers. Hashing the leaves dominates the cost of a proof. */
   static readonly #leaves = new WeakMap<TxOut, Uint8Array>();
   readonly txOuts: TxOut[] = [];
 
-  /** Index of the output in the ledger. */
+  /** Appends an output and returns its ledger index. */
   append(txOut: TxOut): number {
     return this.txOuts.push(txOut) - 1;
   }
@@ -40,7 +40,7 @@ class TestLedger {
     return leaf;
   }
 
-  /** A proof for the output at `index` in the ledger as it is now. */
+  /** Returns a membership proof for the output at `index`, against the current state of the ledger. */
   proof(index: number): TxOutMembershipProof {
     const count = this.txOuts.length;
     let level = this.txOuts.map(TestLedger.#leaf);
@@ -76,7 +76,7 @@ export interface OwnedOutput {
   readonly sharedSecret: Uint8Array;
 }
 
-/** A ledger of one block version with outputs to hide among; for tests. */
+/** A test ledger at a fixed block version, prefilled with decoy outputs. */
 export class TestWorld {
   readonly blockVersion: BlockVersion;
   readonly random: RandomBytes;
@@ -95,7 +95,7 @@ export class TestWorld {
     return AccountKey.random(this.random);
   }
 
-  /** Puts an output of this amount into the ledger. */
+  /** Adds an output of the given amount to the ledger and returns it. */
   fund(account: AccountKey, amount: Amount, subaddress = DEFAULT_SUBADDRESS): OwnedOutput {
     const { txOut, sharedSecret } = createTxOut({
       blockVersion: this.blockVersion,
@@ -107,7 +107,7 @@ export class TestWorld {
     return { account, subaddress, txOut, amount, sharedSecret, index: this.ledger.append(txOut) };
   }
 
-  /** The output and 10 decoys that no earlier ring of this world used, with proofs; the real one at `realIndex`. */
+  /** Returns a ring, with proofs, that has the real output at `realIndex` and the next 10 decoys in rotation. */
   ring(
     realLedgerIndex: number,
     realIndex = 3,
@@ -129,7 +129,7 @@ export class TestWorld {
     };
   }
 
-  /** Credentials by which the account's signer derives the key from the subaddress. */
+  /** Returns credentials from which the account's signer derives the one-time key by subaddress index. */
   credentials(owned: OwnedOutput): InputCredentials {
     return inputCredentials({
       ...this.ring(owned.index),
@@ -138,7 +138,7 @@ export class TestWorld {
     });
   }
 
-  /** Fresh proofs for outputs of the ledger, in their order. */
+  /** Returns current membership proofs for the given ledger indices, in the same order. */
   proofsOf(globalIndices: readonly bigint[]): readonly TxOutMembershipProof[] {
     return globalIndices.map((index) => this.ledger.proof(Number(index)));
   }
@@ -155,7 +155,7 @@ export class TestWorld {
     });
   }
 
-  /** An output of nobody, of random points. */
+  /** Returns an unowned output built from random points. */
   #decoy(): TxOut {
     const point = (): Uint8Array => Point.fromUniformBytes(this.random(64)).encode();
     const memos = supports(this.blockVersion, "encryptedMemos");

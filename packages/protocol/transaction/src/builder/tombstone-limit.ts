@@ -1,25 +1,28 @@
 import { MAX_TOMBSTONE_BLOCK } from "./fog-resolver.ts";
 
 /**
- * A tombstone block and what bounds it (02 section 2.18). Whatever was asked for, the tombstone stays at or below the
- * expiry of every Fog key used and every limit of an input's rules, those that come later included.
+ * Tracks a tombstone block and its upper bound (02 section 2.18). Regardless of the requested value, the tombstone
+ * never exceeds the expiry of any Fog key used or the limit in any input's rules, even if those are added later.
  */
 export class TombstoneLimit {
   #tombstone = MAX_TOMBSTONE_BLOCK;
   #limit = MAX_TOMBSTONE_BLOCK;
 
-  /** 2^64-1 until something set or bounded it; validation refuses that as too far. */
+  /**
+   * The current tombstone block. It is 2^64-1 until it is set or limited, and validation rejects that value as too far
+   * ahead.
+   */
   get value(): bigint {
     return this.#tombstone;
   }
 
-  /** Asks for a tombstone; returns what it is now. */
+  /** Requests a tombstone block and returns the effective value. */
   request(tombstone: bigint): bigint {
     this.#tombstone = min(tombstone, this.#limit);
     return this.#tombstone;
   }
 
-  /** Bounds the tombstone from now on. */
+  /** Applies an upper bound to the current tombstone block and to all later requests. */
   impose(limit: bigint): void {
     this.#limit = min(this.#limit, limit);
     this.#tombstone = min(this.#tombstone, this.#limit);

@@ -101,7 +101,7 @@ const V1 = blockVersion(1);
 const V2 = blockVersion(2);
 const V3 = blockVersion(3);
 
-/** A world, its spender, and a builder of a transaction of one input. */
+/** Returns a test ledger, a funded account and a transaction builder with one input. */
 function setUp(
   version: BlockVersion,
   options: Partial<TransactionBuilderOptions> = {},
@@ -121,8 +121,8 @@ function setUp(
   return { world, alice, bob, credentials, builder, signer: new LocalRingSigner(alice) };
 }
 
-describe("what the builder does", () => {
-  test("mixes tokens from block version 3 on, the fee in another token than the payment", () => {
+describe("transaction builder", () => {
+  test("mixes tokens from block version 3, with the fee and the payment in different tokens", () => {
     const { world, alice, bob, credentials, builder, signer } = setUp(V3);
     builder.addInput(credentials);
     builder.addInput(world.credentials(world.fund(alice, { value: 55n, tokenId: 8192n })));
@@ -136,7 +136,7 @@ describe("what the builder does", () => {
     expect(new Set(tx.signature.outputTokenIds)).toEqual(new Set([0n, 8192n]));
   });
 
-  test("pays the fee in another token than MOB from block version 2 on", () => {
+  test("pays the fee in a token other than MOB from block version 2", () => {
     const fee = { value: 1_024n, tokenId: 1n };
     const { world, bob, credentials, builder, signer } = setUp(V2, { fee }, 5_024n);
     builder.addInput(credentials);
@@ -147,7 +147,7 @@ describe("what the builder does", () => {
     world.validate(tx, V2, 1_024n);
   });
 
-  test("gives the memo builder the fee first, and takes its value from setFee", () => {
+  test("passes the initial fee and setFee updates to the memo builder", () => {
     const { alice, bob, builder } = setUp(V3, { memoBuilder: new RthMemoBuilder({ destinationMemo: true }) });
     builder.setFee(500_000_000n);
     expect(builder.fee).toEqual({ value: 500_000_000n, tokenId: 0n });
@@ -162,7 +162,7 @@ describe("what the builder does", () => {
     expect(builder.fee.value).toBe(500_000_000n);
   });
 
-  test("uses the transaction private key it is given", () => {
+  test("uses the supplied transaction private key", () => {
     const { alice, bob, builder } = setUp(V3);
     const txPrivateKey = Scalar.fromBigInt(77n);
     const spendKey = Point.decode(bob.spendPublicKey);
@@ -172,7 +172,7 @@ describe("what the builder does", () => {
     expect(matchViewKey(gift.txOut, alice.viewPrivateKey)).toMatchObject({ matches: true });
   });
 
-  test("encrypts hints of change and gift codes to the primary address", () => {
+  test("encrypts the Fog hints of change and gift code outputs for the primary address", () => {
     const { world, builder } = setUp(V3);
     const ingress = Scalar.fromBigInt(9n);
     const carol = AccountKey.random(world.random, {
@@ -206,7 +206,7 @@ describe("what the builder does", () => {
     expect(rejection(() => builder.addChangeOutput(mob(1n), reserved))).toBe("builder: FogPublicKey");
   });
 
-  test("reserved subaddresses can be others than the usual ones", () => {
+  test("supports custom reserved subaddresses", () => {
     const { alice } = setUp(V3);
     const reserved = reservedSubaddresses(alice, { changeIndex: 5n, giftCodeIndex: 6n });
     expect(reserved.changeSubaddress).toEqual(alice.subaddress(5n));
@@ -238,8 +238,8 @@ describe("what the builder does", () => {
   });
 });
 
-describe("what the builder refuses", () => {
-  test("FogPublicKey: no report, with the resolver's reason", () => {
+describe("transaction builder errors", () => {
+  test("throws FogPublicKey with the resolver's error as the cause if there is no report", () => {
     const cause = new Error("no report");
     const { builder, bob } = setUp(V3, {
       fogResolver: {
@@ -252,7 +252,7 @@ describe("what the builder refuses", () => {
     expect(error).toMatchObject({ area: "builder", code: "FogPublicKey", cause });
   });
 
-  test("MixedTransactionsNotAllowed: an output or input of another token before block version 3", () => {
+  test("throws MixedTransactionsNotAllowed for an input or output in another token before block version 3", () => {
     const { world, alice, builder, bob } = setUp(V2);
     expect(rejection(() => builder.addOutput({ value: 1n, tokenId: 1n }, bob))).toBe(
       "builder: MixedTransactionsNotAllowed",
@@ -261,7 +261,7 @@ describe("what the builder refuses", () => {
     expect(rejection(() => builder.buildUnsigned())).toBe("builder: MixedTransactionsNotAllowed");
   });
 
-  test("the hint comes before the token, the token before the output", () => {
+  test("resolves the Fog hint, then checks the token, then creates the output", () => {
     const { builder, bob } = setUp(V2);
     const withFog = { ...bob, fogReportUrl: "fog://fog.example" };
     const badKey = { ...bob, viewPublicKey: new Uint8Array(32).fill(255) };
@@ -274,7 +274,7 @@ describe("what the builder refuses", () => {
     expect(rejection(() => builder.addOutput(mob(1n), badKey))).toBe("builder: KeyError");
   });
 
-  test("NewTx: a memo that is refused, a token before block version 2", () => {
+  test("throws NewTx for a rejected memo, or a nonzero token id before block version 2", () => {
     const memos = setUp(V3, { memoBuilder: new GiftCodeSenderMemoBuilder("") });
     expect(rejections(() => memos.builder.addOutput(mob(1n), memos.bob))).toEqual([
       "builder: NewTx",
@@ -289,17 +289,17 @@ describe("what the builder refuses", () => {
     ]);
   });
 
-  test("Memo: a fee the memo builder has no room for", () => {
+  test("throws Memo if the fee is too large for the memo", () => {
     const options = { fee: mob(1n << 56n), memoBuilder: new GiftCodeSenderMemoBuilder("") };
     expect(rejections(() => setUp(V3, options))).toEqual(["builder: Memo", "memoBuilder: MaxFeeExceeded"]);
   });
 
-  test("BlockVersionTooNew, before anything else", () => {
+  test("throws BlockVersionTooNew before any other error", () => {
     const { builder } = setUp(V3, { blockVersion: 5 as BlockVersion });
     expect(rejection(() => builder.buildUnsigned())).toBe("builder: BlockVersionTooNew");
   });
 
-  test("FeatureNotSupportedAtBlockVersion: a fee token before block version 2, before NoInputs", () => {
+  test("throws FeatureNotSupportedAtBlockVersion ahead of NoInputs for a fee token before block version 2", () => {
     const { builder } = setUp(V1, { fee: { value: 1n, tokenId: 3n } });
     expect(thrown(() => builder.buildUnsigned())).toMatchObject({
       code: "FeatureNotSupportedAtBlockVersion",
@@ -312,7 +312,7 @@ describe("what the builder refuses", () => {
     expect(rejection(() => builder.buildUnsigned())).toBe("builder: NoInputs");
   });
 
-  test("InvalidRingSize: rings of two sizes, or without members", () => {
+  test("throws InvalidRingSize for empty rings or rings of different sizes", () => {
     const { builder, credentials } = setUp(V3);
     builder.addInput(credentials);
     builder.addInput({ ...credentials, ring: credentials.ring.slice(1) });
@@ -328,14 +328,14 @@ describe("what the builder refuses", () => {
     expect(rejection(() => builder.buildUnsigned())).toBe("builder: MissingMembershipProofs");
   });
 
-  test("TxOutConversion: a ring member without an amount", () => {
+  test("throws TxOutConversion for a ring member without an amount", () => {
     const { builder, credentials } = setUp(V3);
     const [first, ...others] = credentials.ring;
     builder.addInput({ ...credentials, ring: [{ ...first!, maskedAmount: undefined }, ...others] });
     expect(rejection(() => builder.buildUnsigned())).toBe("builder: TxOutConversion");
   });
 
-  test("SignedInputRulesNotAllowed: an offer before block version 3", () => {
+  test("throws SignedInputRulesNotAllowed for an offer before block version 3", () => {
     const { world, credentials, signer } = setUp(V3);
     const offer = new SignedContingentInputBuilder({ blockVersion: V3, credentials, random: world.random });
     const sci = withMembershipProofs(offer.build(signer), credentials.proofs);
@@ -344,7 +344,7 @@ describe("what the builder refuses", () => {
     expect(rejection(() => builder.buildUnsigned())).toBe("builder: SignedInputRulesNotAllowed");
   });
 
-  test("RingSignatureFailed: a signer without the keys, or with others", () => {
+  test("throws RingSignatureFailed if the signer has no keys or the wrong keys", () => {
     const { world, builder, credentials, bob } = setUp(V3);
     builder.addInput(credentials);
     builder.addOutput(mob(600_000_000n), bob);
@@ -365,7 +365,7 @@ describe("amounts", () => {
   const versions = fc.constantFrom(...VERSIONS);
   const values = fc.array(fc.bigInt({ min: 0n, max: 1n << 60n }), { minLength: 1, maxLength: 3 });
 
-  test("that balance make a valid transaction, whatever they are", () => {
+  test("produce a valid transaction whenever they balance", () => {
     fc.assert(
       fc.property(versions, values, values, fc.nat(1000), (version, inputs, outputs, seed) => {
         const paid = outputs.reduce((sum, value) => sum + value, FEE.value);
@@ -382,7 +382,7 @@ describe("amounts", () => {
     );
   });
 
-  test("of several tokens that balance each make a valid transaction", () => {
+  test("produce a valid transaction if each of several tokens balances", () => {
     const tokens = fc.constantFrom(0n, 1n, 8192n, (1n << 64n) - 1n);
     const payments = fc.array(fc.record({ value: fc.bigInt({ min: 0n, max: 1n << 61n }), tokenId: tokens }), {
       minLength: 1,
@@ -406,7 +406,7 @@ describe("amounts", () => {
     );
   });
 
-  test("that do not balance are refused when signing", () => {
+  test("are rejected at signing if they do not balance", () => {
     fc.assert(
       fc.property(versions, fc.bigInt({ min: -600_000_000n, max: 1n << 40n }), (version, error) => {
         fc.pre(error !== 0n);
@@ -422,7 +422,7 @@ describe("amounts", () => {
     );
   });
 
-  test("that balance over all tokens but not in each are refused", () => {
+  test("are rejected if they balance in total but not per token", () => {
     const { world, alice, bob, builder, credentials, signer } = setUp(V3);
     builder.addInput(credentials);
     builder.addInput(world.credentials(world.fund(alice, { value: 10n, tokenId: 1n })));

@@ -22,21 +22,24 @@ import { signUnsignedTx, type UnsignedTx } from "./unsigned-tx.ts";
 
 export interface TransactionBuilderOptions {
   readonly blockVersion: BlockVersion;
-  /** The value can be changed until the change output is added, the token cannot. */
+  /** The fee. Its value can be changed until the change output is added, but its token is fixed. */
   readonly fee: Amount;
-  /** Unused memos unless given. A memo builder serves one transaction. */
+  /** The memo builder. Defaults to writing unused memos. Do not reuse a memo builder across transactions. */
   readonly memoBuilder?: MemoBuilder | undefined;
-  /** Needed where a recipient, or the sender's own account, uses Fog. */
+  /** The source of Fog keys. Required if a recipient or the sender's own account uses Fog. */
   readonly fogResolver?: FogResolver | undefined;
-  /** The network's fees: the transaction then names their digest, which a node compares with its own. */
+  /** The network's minimum fees. If set, the transaction includes their digest, which a node compares with its own. */
   readonly feeMap?: FeeMap | undefined;
   readonly random?: RandomBytes | undefined;
 }
 
 export interface AddOutputOptions {
-  /** Random unless given; never to be used twice. */
+  /** The transaction private key for the output. Defaults to a random key. Never reuse a key. */
   readonly txPrivateKey?: Scalar | undefined;
-  /** Whose Fog finds the output: the recipient's unless given. Only the primary address of an account names its Fog. */
+  /**
+   * The address used for the Fog hint. Defaults to the recipient. Only an account's primary address identifies its Fog
+   * service.
+   */
   readonly fogHintAddress?: PublicAddress | undefined;
 }
 
@@ -45,9 +48,12 @@ type BuilderInput =
   | { readonly kind: "presigned"; readonly sci: SignedContingentInput };
 
 /**
- * Makes a transaction of any block version (02 section 2.18): inputs, outputs, change last, then `build`. It does not
- * choose inputs or mixins, compute change, or refuse what validation refuses by count or minimum fee; amounts that do
- * not balance fail when signing. Not rolled back when a call fails in the memo builder.
+ * Builds a transaction for any block version (02 section 2.18). Add the inputs and outputs, add the change output last,
+ * then call `build`.
+ *
+ * The builder does not select inputs or mixins, compute change, or enforce the validation limits on counts and the
+ * minimum fee. Unbalanced amounts cause an error at signing. State is not rolled back if a call fails in the memo
+ * builder.
  */
 export class TransactionBuilder {
   readonly #blockVersion: BlockVersion;
@@ -60,7 +66,7 @@ export class TransactionBuilder {
   readonly #outputs: OutputWithSecrets[] = [];
   #fee: Amount;
 
-  /** Throws TransactionError `Memo` (area `builder`) where the memo builder refuses the fee. */
+  /** Creates a builder. Throws TransactionError `Memo` (area `builder`) if the memo builder rejects the fee. */
   constructor(options: TransactionBuilderOptions) {
     this.#blockVersion = options.blockVersion;
     this.#memoBuilder = options.memoBuilder ?? new EmptyMemoBuilder();
@@ -75,33 +81,39 @@ export class TransactionBuilder {
     return this.#fee;
   }
 
-  /** 2^64-1 until something set or bounded it. */
+  /** The effective tombstone block. It is 2^64-1 until it is set or limited. */
   get tombstoneBlock(): bigint {
     return this.#tombstone.value;
   }
 
-  /** Changes the fee's value. Throws `Memo` where the memo builder refuses (a memo with the old fee is written). */
+  /**
+   * Sets the value of the fee. Throws `Memo` if the memo builder rejects it, for example because a memo already records
+   * the old fee.
+   */
   setFee(value: bigint): void {
     const fee = { value, tokenId: this.#fee.tokenId };
     rejectedAs("builder", "Memo", () => this.#memoBuilder.setFee(fee));
     this.#fee = fee;
   }
 
-  /** Asks for a tombstone block; returns the one in force, lower where a Fog key or an input's rules demand it. */
+  /**
+   * Requests a tombstone block and returns the effective value, which is lower if a Fog key or an input's rules limit
+   * it.
+   */
   setTombstoneBlock(tombstoneBlock: bigint): bigint {
     return this.#tombstone.request(tombstoneBlock);
   }
 
-  /** Spends an output of ours. */
+  /** Adds an input that spends one of the sender's outputs. */
   addInput(credentials: InputCredentials): void {
     this.#inputs.push({ kind: "own", credentials });
   }
 
   /**
-   * Fills a signed contingent input as a whole: its required outputs come along. Validate it first
-   * (`validateSignedContingentInput`), and give it fresh membership proofs (`withMembershipProofs`).
+   * Fills a signed contingent input completely and adds its required outputs. Before calling this method, validate the
+   * input with `validateSignedContingentInput` and attach current membership proofs with `withMembershipProofs`.
    *
-   * @throws TransactionError area `sci`: `PartialFillInputNotAllowedHere`, `BlockVersionMismatch`, `MissingProofs`,
+   * @throws TransactionError in area `sci`: `PartialFillInputNotAllowedHere`, `BlockVersionMismatch`, `MissingProofs`,
    * `MissingRules`, `WrongNumberOfRequiredOutputAmounts`.
    */
   addPresignedInput(sci: SignedContingentInput): void {
@@ -109,12 +121,12 @@ export class TransactionBuilder {
   }
 
   /**
-   * Fills a part of a signed contingent input, returning `change` of its offer to whoever signed it. Validate it first.
+   * Partially fills a signed contingent input and sends `change` back to the input's signer. Validate the input first.
    *
-   * @returns what each partial fill output takes, in the order of the rules.
-   * @throws TransactionError area `sci`: `FeatureNotSupportedAtBlockVersion`, `MissingProofs`, `MissingRules`,
+   * @returns The amount paid to each partial fill output, in the order of the input rules.
+   * @throws TransactionError in area `sci`: `FeatureNotSupportedAtBlockVersion`, `MissingProofs`, `MissingRules`,
    * `MissingPartialFillChange`, `RevealedTxOut`, `ZeroPartialFillChange`, `MinPartialFillValueExceedsPartialChange`,
-   * `TokenIdMismatch`, `ChangeLimitExceeded`, then as `addPresignedInput`.
+   * `TokenIdMismatch`, `ChangeLimitExceeded`, followed by the errors of `addPresignedInput`.
    */
   addPresignedPartialFillInput(sci: SignedContingentInput, change: Amount): readonly Amount[] {
     const fill = fillPartially(sci, change, this.#blockVersion);
@@ -122,16 +134,19 @@ export class TransactionBuilder {
     return fill.fractionalAmounts;
   }
 
-  /** Adds a signed contingent input as it is: no check, none of the outputs its rules demand. */
+  /** Adds a signed contingent input without checking it and without adding the outputs that its rules require. */
   addPresignedInputRaw(sci: SignedContingentInput): void {
     this.#inputs.push({ kind: "presigned", sci });
   }
 
   /**
-   * Pays an address.
+   * Adds an output that pays `recipient`, and returns it.
    *
-   * @throws TransactionError area `builder`: `FogPublicKey`, `MixedTransactionsNotAllowed` (before block version 3, a
-   * token other than the fee's), `NewTx` (the memo builder refuses, or the token before block version 2), `KeyError`.
+   * @throws TransactionError in area `builder`:
+   * - `FogPublicKey` if the recipient's Fog key cannot be resolved.
+   * - `MixedTransactionsNotAllowed` if the token differs from the fee token before block version 3.
+   * - `NewTx` if the memo builder rejects the output, or the token id is nonzero before block version 2.
+   * - `KeyError` if a key in the recipient's address is invalid.
    */
   addOutput(amount: Amount, recipient: PublicAddress, options: AddOutputOptions = {}): BuiltOutput {
     return this.#addOutput(amount, recipient, options.fogHintAddress ?? recipient, options, (context) =>
@@ -139,7 +154,10 @@ export class TransactionBuilder {
     );
   }
 
-  /** Pays ourselves what is left over; add it after the other outputs. Throws as `addOutput`. */
+  /**
+   * Adds the change output and returns it. Call this after adding all other outputs. Throws the same errors as
+   * `addOutput`.
+   */
   addChangeOutput(
     amount: Amount,
     reserved: ReservedSubaddresses,
@@ -150,7 +168,7 @@ export class TransactionBuilder {
     );
   }
 
-  /** Puts an amount aside as a gift code: an output to our gift code subaddress. Throws as `addOutput`. */
+  /** Adds an output to the sender's gift code subaddress and returns it. Throws the same errors as `addOutput`. */
   addGiftCodeOutput(
     amount: Amount,
     reserved: ReservedSubaddresses,
@@ -163,11 +181,11 @@ export class TransactionBuilder {
   }
 
   /**
-   * The transaction without its signatures, for a signer elsewhere.
+   * Returns the unsigned transaction, for use with an external signer.
    *
-   * @throws TransactionError area `builder`: `BlockVersionTooNew`, `FeatureNotSupportedAtBlockVersion`, `NoInputs`,
-   * `InvalidRingSize`, `MixedTransactionsNotAllowed`, `SignedInputRulesNotAllowed`, `MissingMembershipProofs`,
-   * `TxOutConversion` (a ring member without an amount).
+   * @throws TransactionError in area `builder`: `BlockVersionTooNew`, `FeatureNotSupportedAtBlockVersion`, `NoInputs`,
+   * `InvalidRingSize`, `MixedTransactionsNotAllowed`, `SignedInputRulesNotAllowed`, `MissingMembershipProofs`, or
+   * `TxOutConversion` if a ring member has no masked amount.
    */
   buildUnsigned(): UnsignedTx {
     this.#check();
@@ -190,9 +208,10 @@ export class TransactionBuilder {
   }
 
   /**
-   * The signed transaction. Inputs whose credentials hold a subaddress index need a signer with the account's keys.
+   * Builds, signs and returns the transaction. If an input's credentials hold a subaddress index instead of a one-time
+   * key, `signer` must have the account's keys.
    *
-   * @throws TransactionError as `buildUnsigned` and `signUnsignedTx`.
+   * @throws TransactionError with any of the codes of `buildUnsigned` and `signUnsignedTx`.
    */
   build(signer?: RingSigner): Tx {
     const tx = signUnsignedTx(this.buildUnsigned(), { signer, random: this.#random });
@@ -224,7 +243,7 @@ export class TransactionBuilder {
 
   #contribute({ sci, outputs, tombstoneLimit }: SciContribution): void {
     for (const output of outputs) {
-      // Two inputs may demand the very same output; one is enough for both.
+      // If two inputs require an identical output, a single copy satisfies both.
       const present = this.#outputs.some(({ txOut }) => txOutEquals(txOut, output.txOut));
       if (output.kind === "fractional" || !present) this.#outputs.push(output);
     }
@@ -235,16 +254,24 @@ export class TransactionBuilder {
   #check(): void {
     const version = this.#blockVersion;
     if (version > MAX_BLOCK_VERSION) {
-      throw refuse("BlockVersionTooNew", `block version ${version} is newer than ${MAX_BLOCK_VERSION}`, {
-        version,
-        newest: MAX_BLOCK_VERSION,
-      });
+      throw refuse(
+        "BlockVersionTooNew",
+        `block version ${version} is not supported: the maximum is ${MAX_BLOCK_VERSION}`,
+        {
+          version,
+          newest: MAX_BLOCK_VERSION,
+        },
+      );
     }
     if (!supports(version, "maskedTokenId") && this.#fee.tokenId !== 0n) {
-      throw refuse("FeatureNotSupportedAtBlockVersion", `block version ${version} has no nonzero token id`, {
-        version,
-        feature: "nonzero token id",
-      });
+      throw refuse(
+        "FeatureNotSupportedAtBlockVersion",
+        `block version ${version} does not support nonzero token ids`,
+        {
+          version,
+          feature: "nonzero token id",
+        },
+      );
     }
     const [first] = this.#inputs;
     if (first === undefined) throw refuse("NoInputs", "the transaction has no inputs");
@@ -252,22 +279,33 @@ export class TransactionBuilder {
     for (const input of this.#inputs) {
       const found = membersOf(input).ring.length;
       if (found !== ringSize || found === 0) {
-        throw refuse("InvalidRingSize", "the rings are empty or not all of one size", { ringSize, found });
+        throw refuse("InvalidRingSize", "all rings must be non-empty and have the same size", {
+          ringSize,
+          found,
+        });
       }
     }
     for (const input of this.#inputs) {
       this.#requireFeeToken(tokenIdOf(input));
       if (input.kind === "presigned" && !supports(version, "inputRules")) {
-        throw refuse("SignedInputRulesNotAllowed", `block version ${version} has no signed input rules`, {
-          version,
-        });
+        throw refuse(
+          "SignedInputRulesNotAllowed",
+          `block version ${version} does not support signed input rules`,
+          {
+            version,
+          },
+        );
       }
       const { ring, proofs } = membersOf(input);
       if (ring.length !== proofs.length) {
-        throw refuse("MissingMembershipProofs", "an input has not one membership proof a ring member", {
-          ringSize: ring.length,
-          proofs: proofs.length,
-        });
+        throw refuse(
+          "MissingMembershipProofs",
+          `expected ${ring.length} membership proofs (one per ring member), got ${proofs.length}`,
+          {
+            ringSize: ring.length,
+            proofs: proofs.length,
+          },
+        );
       }
     }
   }
@@ -275,9 +313,13 @@ export class TransactionBuilder {
   #requireFeeToken(tokenId: bigint): void {
     const version = this.#blockVersion;
     if (supports(version, "mixedTransactions") || tokenId === this.#fee.tokenId) return;
-    throw refuse("MixedTransactionsNotAllowed", `block version ${version} allows the fee's token only`, {
-      version,
-    });
+    throw refuse(
+      "MixedTransactionsNotAllowed",
+      `block version ${version} requires all inputs and outputs to use the fee token`,
+      {
+        version,
+      },
+    );
   }
 }
 
@@ -302,7 +344,7 @@ function ringOf(input: BuilderInput): InputRing {
 }
 
 function firstPublicKey(txIn: TxIn): Uint8Array {
-  // Empty rings were refused before.
+  // Empty rings have already been rejected.
   return txIn.ring[0]!.publicKey;
 }
 

@@ -1,49 +1,55 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { TransactionError } from "../error.ts";
 
-/** Whose balance a record is about: the account that signs, the address with this short hash (16 bytes), or a swap. */
+/**
+ * The party whose balance changes: the signing account, an address identified by its 16-byte short hash, or a swap
+ * counterparty.
+ */
 export type TransactionEntity =
   | { readonly kind: "ourself" }
   | { readonly kind: "address"; readonly addressHash: Uint8Array }
   | { readonly kind: "swap" };
 
-/** What a transaction does to one entity's balance of one token. */
+/** The net change that a transaction causes in one entity's balance of one token. */
 export interface TransactionBalance {
   readonly entity: TransactionEntity;
   readonly tokenId: bigint;
-  /** Smallest units, an i64: negative is paid. */
+  /** The change in the token's smallest unit, as an i64. A negative value means that the entity pays. */
   readonly value: bigint;
 }
 
-/** What a transaction does, as a signing device shows it before it signs (02 section 2.20). */
+/** The effects of a transaction, as displayed by a signing device before it signs (02 section 2.20). */
 export interface TxSummaryReport {
-  /** Ourself first, then addresses in the order of their hashes, then swaps; within each by token id. */
+  /**
+   * The balance changes: the signing account first, then addresses sorted by hash, then swaps. Each entity's entries
+   * are sorted by token id.
+   */
   readonly balances: readonly TransactionBalance[];
   readonly fee: { readonly value: bigint; readonly tokenId: bigint };
   readonly tombstoneBlock: bigint;
 }
 
-/** Records a report holds at most: devices keep it in fixed memory. */
+/** The maximum number of balances in a report. Devices store the report in a fixed-size buffer. */
 export const MAX_REPORT_BALANCES = 32;
 
 const I64_MIN = -(1n << 63n);
 const I64_MAX = (1n << 63n) - 1n;
 
-/** Adds up what a transaction does to each entity, within the limits of a device. */
+/** Accumulates a transaction's balance changes per entity, within the limits of a signing device. */
 export class TxSummaryBalances {
   readonly #balances = new Map<string, { entity: TransactionEntity; tokenId: bigint; value: bigint }>();
 
-  /** An entity receives `value` (a u64). Throws `NumericOverflow`, `BufferOverflow` (area `txSummary`). */
+  /** Credits `value` (a u64) to an entity. Throws `NumericOverflow` or `BufferOverflow` (area `txSummary`). */
   credit(entity: TransactionEntity, tokenId: bigint, value: bigint): void {
     this.#change(entity, tokenId, inRange(value));
   }
 
-  /** An entity pays `value` (a u64). Throws `NumericOverflow`, `BufferOverflow` (area `txSummary`). */
+  /** Debits `value` (a u64) from an entity. Throws `NumericOverflow` or `BufferOverflow` (area `txSummary`). */
   debit(entity: TransactionEntity, tokenId: bigint, value: bigint): void {
     this.#change(entity, tokenId, -inRange(value));
   }
 
-  /** The balances in report order. */
+  /** Returns the balances in report order. */
   sorted(): TransactionBalance[] {
     return [...this.#balances.values()].sort(
       (a, b) => compareEntities(a.entity, b.entity) || (a.tokenId < b.tokenId ? -1 : 1),
@@ -58,9 +64,14 @@ export class TxSummaryBalances {
       return;
     }
     if (this.#balances.size >= MAX_REPORT_BALANCES) {
-      throw new TransactionError("txSummary", "BufferOverflow", "the report holds no more balances", {
-        data: { max: MAX_REPORT_BALANCES },
-      });
+      throw new TransactionError(
+        "txSummary",
+        "BufferOverflow",
+        `the report cannot hold more than ${MAX_REPORT_BALANCES} balances`,
+        {
+          data: { max: MAX_REPORT_BALANCES },
+        },
+      );
     }
     this.#balances.set(key, { entity, tokenId, value: difference });
   }
@@ -68,7 +79,11 @@ export class TxSummaryBalances {
 
 function inRange(value: bigint): bigint {
   if (value >= I64_MIN && value <= I64_MAX) return value;
-  throw new TransactionError("txSummary", "NumericOverflow", "a balance does not fit 64 bits with sign");
+  throw new TransactionError(
+    "txSummary",
+    "NumericOverflow",
+    "a balance does not fit in a signed 64-bit integer",
+  );
 }
 
 const ENTITY_ORDER = { ourself: 0, address: 1, swap: 2 };

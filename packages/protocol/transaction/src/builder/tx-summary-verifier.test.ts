@@ -36,7 +36,9 @@ const mob = (value: bigint) => ({ value, tokenId: 0n });
 const usd = (value: bigint) => ({ value, tokenId: 1n });
 const code = (name: string) => [`txSummary: ${name}`];
 
-/** Bob pays Carol, and takes Alice's offer of 1000 dollars, of which he leaves 400, for 5 units of MOB each. */
+/**
+ * Builds a swap in which Bob pays Carol and fills 600 of the 1000 dollars that Alice offers, at 5 units of MOB each.
+ */
 function swap(version: BlockVersion = V3) {
   const world = new TestWorld(version, "summary");
   const [alice, bob, carol] = [world.account(), world.account(), world.account().defaultSubaddress];
@@ -78,7 +80,7 @@ const world = swap();
 const verify = (summary: TxSummary, data: TxSummaryUnblindingData) =>
   verifyTxSummary(world.digest, summary, data, world.bob.viewAccountKey());
 
-/** The swap with output `index` and its data changed. */
+/** Returns the swap with output `index` and its unblinding data modified. */
 function withOutput(
   index: number,
   change: Partial<TxOutSummary>,
@@ -89,15 +91,15 @@ function withOutput(
   return rejections(() => verify({ ...world.summary, outputs }, { ...world.data, outputs: data }));
 }
 
-/** Index of the output to this address, and of the first that the offer demands. */
+/** The indices of the output to a given address and of the first output that the offer requires. */
 const outputTo = (address: PublicAddress): number =>
   world.data.outputs.findIndex((data) => data.address === address);
 const toCarol = outputTo(world.carol);
 const demanded = world.summary.outputs.findIndex(({ associatedToInputRules }) => associatedToInputRules);
 const ownInput = world.summary.inputs.findIndex(({ inputRulesDigest }) => inputRulesDigest.length === 0);
 
-describe("the report of a transaction", () => {
-  test("says who pays and gets what, and speaks for the digest that is signed", () => {
+describe("transaction summary report", () => {
+  test("lists each party's balance changes and returns the signing digest", () => {
     const { report, signingDigest } = verify(world.summary, world.data);
     expect(signingDigest).toEqual(world.signing.ringSigningMessage);
     expect(report).toEqual({
@@ -117,12 +119,12 @@ describe("the report of a transaction", () => {
     });
   });
 
-  test("follows from unblinding data that was encoded and decoded", () => {
+  test("is unchanged after the unblinding data is encoded and decoded", () => {
     const received = txSummaryUnblindingDataCodec.decode(txSummaryUnblindingDataCodec.encode(world.data));
     expect(verify(world.summary, received)).toEqual(verify(world.summary, world.data));
   });
 
-  test("seen by somebody else's device credits everybody by address", () => {
+  test("credits every recipient by address on an unrelated account's device", () => {
     const stranger = Scalar.fromBigInt(3n);
     const { report } = verifyTxSummary(world.digest, world.summary, world.data, stranger);
     const addresses = report.balances.flatMap(({ entity }) =>
@@ -149,7 +151,7 @@ describe("the report of a transaction", () => {
     expect(creditedToAlice(world.bob.viewAccountKey().spendPublicKey)).toBeUndefined();
   });
 
-  test("changes its digest with every field", () => {
+  test("has a digest that depends on every field", () => {
     const digest = (change: Partial<TxSummary>) =>
       verify({ ...world.summary, ...change }, world.data).signingDigest;
     const seen = [{}, { fee: 1n }, { feeTokenId: 1n }, { tombstoneBlock: 1n }].map((change) =>
@@ -159,7 +161,7 @@ describe("the report of a transaction", () => {
   });
 });
 
-describe("what the summary verifier refuses", () => {
+describe("summary verifier errors", () => {
   test("ZipExact, before BlockVersion", () => {
     const { outputs, inputs } = world.data;
     expect(
@@ -174,7 +176,7 @@ describe("what the summary verifier refuses", () => {
     ]);
   });
 
-  test("Key and MissingMaskedAmount, in that order", () => {
+  test("throws Key before MissingMaskedAmount", () => {
     const noPoint = new Uint8Array(32).fill(255);
     expect(withOutput(0, { publicKey: noPoint, maskedAmount: undefined })).toEqual([
       "txSummary: Key",
@@ -187,7 +189,7 @@ describe("what the summary verifier refuses", () => {
     ]);
   });
 
-  test("Amount: a masked token id of a wrong length", () => {
+  test("throws Amount for a masked token id of the wrong length", () => {
     const maskedAmount = { ...world.summary.outputs[0]!.maskedAmount!, maskedTokenId: new Uint8Array(7) };
     expect(withOutput(0, { maskedAmount })).toEqual([
       "txSummary: Amount",
@@ -196,7 +198,7 @@ describe("what the summary verifier refuses", () => {
     ]);
   });
 
-  test("Amount: a token that the block version of the data does not have", () => {
+  test("throws Amount for a token that the block version does not support", () => {
     expect(rejections(() => verify(world.summary, { ...world.data, blockVersion: 1 }))).toEqual([
       "txSummary: Amount",
       "amount: TokenIdNotSupportedAtBlockVersion",
@@ -207,7 +209,7 @@ describe("what the summary verifier refuses", () => {
     expect(withOutput(toCarol, {}, { txPrivateKey: undefined })).toEqual(code("MissingTxPrivateKey"));
   });
 
-  test("AddressVerificationFailed: whatever does not follow from address and key", () => {
+  test("throws AddressVerificationFailed if the output does not match the address and key", () => {
     const failed = code("AddressVerificationFailed");
     const output = world.summary.outputs[toCarol]!;
     const data = world.data.outputs[toCarol]!;
@@ -231,7 +233,7 @@ describe("what the summary verifier refuses", () => {
     expect(withOutput(toCarol, { maskedAmount: { ...maskedAmount!, version: 1 } })).toEqual(failed);
   });
 
-  test("the blinding stated for an output with an address is not used", () => {
+  test("ignores the stated blinding factor of an output that has an address", () => {
     const { unmaskedAmount } = world.data.outputs[toCarol]!;
     const outputs = world.data.outputs.with(toCarol, {
       ...world.data.outputs[toCarol]!,
@@ -240,7 +242,7 @@ describe("what the summary verifier refuses", () => {
     expect(verify(world.summary, { ...world.data, outputs })).toEqual(verify(world.summary, world.data));
   });
 
-  test("MissingDataRequiredToVerifyTxOutRecipient: no address, and no offer demands the output", () => {
+  test("throws MissingDataRequiredToVerifyTxOutRecipient for an output with no address that no offer requires", () => {
     expect(withOutput(toCarol, {}, { address: undefined })).toEqual(
       code("MissingDataRequiredToVerifyTxOutRecipient"),
     );
@@ -249,7 +251,7 @@ describe("what the summary verifier refuses", () => {
     );
   });
 
-  test("AmountVerificationFailed: an output of an offer, an input", () => {
+  test("throws AmountVerificationFailed for a misstated offer output or input", () => {
     const data = world.data.outputs[demanded]!;
     expect(
       withOutput(demanded, {}, { unmaskedAmount: { ...data.unmaskedAmount, value: 1n << 62n } }),
@@ -260,7 +262,7 @@ describe("what the summary verifier refuses", () => {
     );
   });
 
-  /** An output to an address, and an input, of any amount. */
+  /** Helpers that create an output to an address, or an input, with an arbitrary amount. */
   function piece(value: bigint, tokenId = 0n) {
     const txPrivateKey = Scalar.fromBigInt(11n);
     const recipient = world.carol;
@@ -296,7 +298,7 @@ describe("what the summary verifier refuses", () => {
     });
   }
 
-  test("NumericOverflow: a single amount of 2^63, or sums beyond", () => {
+  test("throws NumericOverflow if an amount or a sum reaches 2^63", () => {
     const large = piece(1n << 63n);
     expect(rejections(() => verifier(1, 0).addOutput(large.output, large.outputData))).toEqual(
       code("NumericOverflow"),
@@ -307,7 +309,7 @@ describe("what the summary verifier refuses", () => {
     expect(rejections(() => two.addOutput(half.output, half.outputData))).toEqual(code("NumericOverflow"));
   });
 
-  test("BufferOverflow: the 33rd balance", () => {
+  test("throws BufferOverflow on the 33rd balance", () => {
     const many = verifier(33, 0);
     for (let token = 0n; token < 32n; token++) {
       const { output, outputData } = piece(0n, token);
@@ -317,7 +319,7 @@ describe("what the summary verifier refuses", () => {
     expect(rejections(() => many.addOutput(output, outputData))).toEqual(code("BufferOverflow"));
   });
 
-  test("a transaction without outputs or without inputs", () => {
+  test("rejects a transaction with no outputs or no inputs", () => {
     const rest = { fee: 0n, feeTokenId: 0n, tombstoneBlock: 0n };
     expect(rejections(() => verifier(0, 0).finish(rest))).toEqual(code("StillExpectingMoreOutputs"));
     const { output, outputData } = piece(5n);
@@ -326,7 +328,7 @@ describe("what the summary verifier refuses", () => {
     expect(rejections(() => noInputs.finish(rest))).toEqual(code("StillExpectingMoreInputs"));
   });
 
-  test("pieces out of order", () => {
+  test("rejects inputs and outputs that arrive out of order", () => {
     const { output, outputData, input, inputAmount } = piece(5n);
     const rest = { fee: 0n, feeTokenId: 0n, tombstoneBlock: 0n };
     const pieces = verifier(1, 1);
@@ -349,7 +351,7 @@ describe("what the summary verifier refuses", () => {
 });
 
 describe("balances", () => {
-  test("sort by entity, then token, and keep zero amounts", () => {
+  test("are sorted by entity and then by token, and include zero amounts", () => {
     const entity = fc.oneof(
       fc.constant({ kind: "ourself" as const }),
       fc.constant({ kind: "swap" as const }),
@@ -384,7 +386,7 @@ describe("balances", () => {
     );
   });
 
-  test("the recipient of our own output is us, whatever address the data states", () => {
+  test("credit the account for its own output regardless of the stated address", () => {
     const own = world.data.outputs.findIndex(
       ({ address, unmaskedAmount }) => address !== undefined && unmaskedAmount.value === 350n,
     );

@@ -29,16 +29,16 @@ export interface TxSummaryVerifierOptions extends SigningAccount {
   readonly inputCount: number;
 }
 
-/** What a signing device shows, and what it then signs. */
+/** The report that a signing device displays and the digest that it signs. */
 export interface VerifiedTxSummary {
   readonly report: TxSummaryReport;
-  /** 32 bytes: the only digest the report speaks for (block version 3 and later). */
+  /** The 32-byte signing digest (block version 3 and later). The report is valid only for this digest. */
   readonly signingDigest: Uint8Array;
 }
 
 /**
- * Reads a transaction's summary piece by piece, as a device without much memory does, checking that each piece is what
- * the unblinding data says, and computes the digest to sign along the way (02 section 2.20). All outputs come first,
+ * Verifies a transaction summary incrementally, as a device with little memory does (02 section 2.20). It checks each
+ * output and input against its unblinding data and computes the signing digest along the way. Add all outputs first,
  * then all inputs, in prefix order.
  */
 export class TxSummaryVerifier {
@@ -61,15 +61,15 @@ export class TxSummaryVerifier {
   }
 
   /**
-   * Takes the next output.
+   * Verifies the next output and adds it to the report.
    *
-   * @throws TransactionError area `txSummary`: `UnexpectedOutput`, `Key`, `MissingMaskedAmount`, `Amount`,
+   * @throws TransactionError in area `txSummary`: `UnexpectedOutput`, `Key`, `MissingMaskedAmount`, `Amount`,
    * `MissingTxPrivateKey`, `AddressVerificationFailed`, `MissingDataRequiredToVerifyTxOutRecipient`,
    * `AmountVerificationFailed`, `NumericOverflow`, `BufferOverflow`.
    */
   addOutput(summary: TxOutSummary, data: TxOutSummaryUnblindingData): void {
     if (this.#outputs >= this.#outputCount)
-      throw summaryError("UnexpectedOutput", "more outputs than announced");
+      throw summaryError("UnexpectedOutput", "received more outputs than declared");
     this.#verifyOutput(summary, data);
     appendDigestible(this.#transcript, "", txOutSummaryDigestible, summary);
     this.#outputs += 1;
@@ -77,14 +77,15 @@ export class TxSummaryVerifier {
   }
 
   /**
-   * Takes the next input.
+   * Verifies the next input and adds it to the report.
    *
-   * @throws TransactionError area `txSummary`: `StillExpectingMoreOutputs`, `UnexpectedInput`,
+   * @throws TransactionError in area `txSummary`: `StillExpectingMoreOutputs`, `UnexpectedInput`,
    * `AmountVerificationFailed`, `NumericOverflow`, `BufferOverflow`.
    */
   addInput(summary: TxInSummary, amount: UnmaskedAmount): void {
     this.#requireAllOutputs();
-    if (this.#inputs >= this.#inputCount) throw summaryError("UnexpectedInput", "more inputs than announced");
+    if (this.#inputs >= this.#inputCount)
+      throw summaryError("UnexpectedInput", "received more inputs than declared");
     requireCommitment(summary.pseudoOutputCommitment, amount);
     const payer: TransactionEntity = summary.inputRulesDigest.length === 0 ? OURSELF : SWAP;
     this.#balances.debit(payer, amount.tokenId, amount.value);
@@ -95,13 +96,13 @@ export class TxSummaryVerifier {
   /**
    * Returns the report and the digest that it describes.
    *
-   * @throws TransactionError area `txSummary`: `StillExpectingMoreOutputs`, `StillExpectingMoreInputs`. Both are also thrown if
-   * the announced count is zero, because every transaction has an output and an input.
+   * @throws TransactionError in area `txSummary`: `StillExpectingMoreOutputs` or `StillExpectingMoreInputs`. These are
+   * also thrown if a declared count is zero, because every transaction has at least one output and one input.
    */
   finish(rest: Pick<TxSummary, "fee" | "feeTokenId" | "tombstoneBlock">): VerifiedTxSummary {
     this.#requireAllOutputs();
     if (this.#inputs < this.#inputCount) {
-      throw summaryError("StillExpectingMoreInputs", "fewer inputs than announced");
+      throw summaryError("StillExpectingMoreInputs", "received fewer inputs than declared");
     }
     if (this.#outputCount === 0)
       throw summaryError("StillExpectingMoreOutputs", "the transaction has no outputs");
@@ -146,7 +147,7 @@ export class TxSummaryVerifier {
 
   #requireAllOutputs(): void {
     if (this.#outputs < this.#outputCount) {
-      throw summaryError("StillExpectingMoreOutputs", "fewer outputs than announced");
+      throw summaryError("StillExpectingMoreOutputs", "received fewer outputs than declared");
     }
   }
 
@@ -157,12 +158,12 @@ export class TxSummaryVerifier {
 }
 
 /**
- * Verifies a whole summary and returns its report and signing digest.
+ * Verifies a complete summary and returns its report and signing digest.
  *
- * @param account the signing account, usually `accountKey.viewAccountKey()`. A bare view private key is accepted but cannot prove
- * ownership, so change is then reported as a payment to its address.
- * @throws TransactionError area `txSummary`: `BlockVersion`, `ZipExact` (as many unblinding records as outputs and
- * inputs), then as `TxSummaryVerifier`.
+ * @param account The signing account, usually `accountKey.viewAccountKey()`. A bare view private key is accepted but
+ * cannot prove ownership, so change is then reported as a payment to its address.
+ * @throws TransactionError in area `txSummary`: `BlockVersion`, `ZipExact` if there is not exactly one unblinding
+ * record per output and input, or any error from `TxSummaryVerifier`.
  */
 export function verifyTxSummary(
   extendedMessageDigest: Uint8Array,
@@ -195,6 +196,6 @@ function knownBlockVersion(version: number): BlockVersion {
   try {
     return blockVersion(version);
   } catch (cause) {
-    throw summaryError("BlockVersion", "the unblinding data is of an unknown block version", cause);
+    throw summaryError("BlockVersion", "the unblinding data has an unknown block version", cause);
   }
 }

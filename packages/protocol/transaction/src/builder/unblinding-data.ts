@@ -3,27 +3,27 @@ import type { Scalar } from "@mobilecoin-ts/curve";
 import type { InputRing } from "../tx/input-ring.ts";
 import type { UnmaskedAmount } from "../tx-out/amount.ts";
 
-/** What a signing device needs to know of an output to say what it does (02 section 2.20). */
+/** The data that a signing device needs to verify an output's recipient and amount (02 section 2.20). */
 export interface TxOutSummaryUnblindingData {
   readonly unmaskedAmount: UnmaskedAmount;
-  /** Whom the output pays; absent for outputs that a signed contingent input demands. */
+  /** The recipient. Undefined for outputs that a signed contingent input requires. */
   readonly address: PublicAddress | undefined;
-  /** The key the output was made with; absent where the address is. */
+  /** The private key used to create the output. Undefined if `address` is undefined. */
   readonly txPrivateKey: Scalar | undefined;
 }
 
-/** What a signing device needs to know of a transaction beside its summary (02 section 2.20). */
+/** The data that a signing device needs to verify a transaction summary (02 section 2.20). */
 export interface TxSummaryUnblindingData {
   readonly blockVersion: number;
-  /** In prefix order. */
+  /** The unblinding data for each output, in prefix order. */
   readonly outputs: readonly TxOutSummaryUnblindingData[];
-  /** The amount of each pseudo-output with its blinding, in prefix order. */
+  /** The amount and blinding factor of each pseudo-output, in prefix order. */
   readonly inputs: readonly UnmaskedAmount[];
 }
 
 /**
- * Puts together what a device needs to check a summary: the transaction's rings and outputs, and the blindings of the
- * pseudo-outputs (one a ring) that its signing data was made with.
+ * Returns the data that a device needs to verify a summary. It is assembled from the transaction's rings and outputs,
+ * and from the pseudo-output blinding factors (one per ring) that were used to create the signing data.
  */
 export function txSummaryUnblindingData(
   unsigned: {

@@ -24,7 +24,7 @@ const V3 = blockVersion(3);
 const usd = (value: bigint) => ({ value, tokenId: 1n });
 const mob = (value: bigint) => ({ value, tokenId: 0n });
 
-/** An unsigned transaction with every kind of ring, key and output. */
+/** Returns an unsigned transaction with every kind of ring, key and output. */
 function unsignedSwap() {
   const world = new TestWorld(V3, "unsigned");
   const [alice, bob] = [world.account(), world.account()];
@@ -56,7 +56,7 @@ function unsignedSwap() {
 const { world, bob, unsigned } = unsignedSwap();
 const encoded = encodeUnsignedTx(unsigned);
 
-/** A length-delimited field. */
+/** Encodes a length-delimited field. */
 function field(tag: number, ...content: Uint8Array[]): Uint8Array {
   const bytes = concat(...content);
   const head = [(tag << 3) | 2];
@@ -66,13 +66,13 @@ function field(tag: number, ...content: Uint8Array[]): Uint8Array {
   }
 }
 
-describe("unsigned transactions as bytes", () => {
-  test("are read as they were written", () => {
+describe("encoded unsigned transactions", () => {
+  test("round-trip", () => {
     expect(decodeUnsignedTx(encoded)).toEqual(unsigned);
     expect(encodeUnsignedTx(decodeUnsignedTx(encoded))).toEqual(encoded);
   });
 
-  test("can be signed by whoever reads them", () => {
+  test("can be signed after decoding", () => {
     const builder = new TransactionBuilder({ blockVersion: V3, fee: mob(DEFAULT_MINIMUM_FEE) });
     builder.addInput(world.credentials(world.fund(bob, mob(400_000_001n))));
     builder.addOutput(mob(1n), bob.defaultSubaddress);
@@ -81,13 +81,13 @@ describe("unsigned transactions as bytes", () => {
     world.validate(signUnsignedTx(received, { signer: new LocalRingSigner(bob) }));
   });
 
-  test("subaddress index 0 is on the wire: its member of the oneof is what says so", () => {
+  test("include subaddress index 0 explicitly, because it selects the oneof case", () => {
     const [ring] = unsigned.rings.filter(({ kind }) => kind === "signable");
     const lone = { ...unsigned, rings: [ring!] };
     expect(decodeUnsignedTx(encodeUnsignedTx(lone)).rings).toEqual([ring]);
   });
 
-  test("are the message of the published protobuf definition", () => {
+  test("match the published protobuf definition", () => {
     const api = fromBinary(UnsignedTxSchema, encoded);
     expect(api.$unknown).toBeUndefined();
     expect(api.rings.map(({ ring }) => ring.case).toSorted()).toEqual(["presigned", "signable", "signable"]);
@@ -95,7 +95,7 @@ describe("unsigned transactions as bytes", () => {
     expect(decodeUnsignedTx(toBinary(UnsignedTxSchema, api))).toEqual(unsigned);
   });
 
-  test("MissingField, naming it", () => {
+  test("are rejected with MissingField and the name of the field", () => {
     const prefix = field(1);
     const fieldOf = (bytes: Uint8Array) => {
       const error = thrown(() => decodeUnsignedTx(bytes));
@@ -121,7 +121,7 @@ describe("unsigned transactions as bytes", () => {
     expect(fieldOf(concat(prefix, field(5)))).toEqual([missing, "tx_out_unblinding_data[0].unmasked_amount"]);
   });
 
-  test("InvalidContents: a blinding that is not canonical", () => {
+  test("are rejected with InvalidContents if a blinding factor is not canonical", () => {
     const secret = concat(
       Uint8Array.of((2 << 3) | 1, 0, 0, 0, 0, 0, 0, 0, 0),
       field(3),
@@ -131,11 +131,11 @@ describe("unsigned transactions as bytes", () => {
     expect(rejections(() => decodeUnsignedTx(bytes))).toEqual(["unsignedTx: InvalidContents"]);
   });
 
-  test("BlockVersion: a version nobody knows", () => {
+  test("are rejected with BlockVersion if the version is unknown", () => {
     expect(rejections(() => decodeUnsignedTx(Uint8Array.of(4 << 3, 5)))[0]).toBe("unsignedTx: BlockVersion");
   });
 
-  test("of a oneof, the last member counts", () => {
+  test("use the last member of a oneof", () => {
     const secret = (...keys: Uint8Array[]) =>
       concat(
         field(1),
@@ -150,7 +150,7 @@ describe("unsigned transactions as bytes", () => {
     expect(kinds).toEqual(["subaddressIndex", "onetimeKey"]);
   });
 
-  test("bytes from anywhere give a typed error or a record that encodes again", () => {
+  test("either fail with a typed error or can be re-encoded, for arbitrary bytes", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(encoded.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
@@ -173,7 +173,7 @@ describe("unsigned transactions as bytes", () => {
   });
 });
 
-describe("signing data as bytes", () => {
+describe("encoded signing data", () => {
   const data = makeSigningData({
     blockVersion: V3,
     prefix: unsigned.txPrefix,
@@ -181,11 +181,11 @@ describe("signing data as bytes", () => {
     outputSecrets: outputSecretsOf(unsigned.txOutUnblindingData),
   });
 
-  test("are read as they were written", () => {
+  test("round-trips", () => {
     expect(decodeSigningData(encodeSigningData(data))).toEqual(data);
   });
 
-  test("InvalidContents: a blinding that is not canonical", () => {
+  test("is rejected with InvalidContents if a blinding factor is not canonical", () => {
     const bytes = field(2, field(1, new Uint8Array(32).fill(255)));
     expect(rejections(() => decodeSigningData(bytes))).toEqual(["unsignedTx: InvalidContents"]);
   });

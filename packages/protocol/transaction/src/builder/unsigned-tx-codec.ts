@@ -14,11 +14,11 @@ import type { TxOutSummaryUnblindingData, TxSummaryUnblindingData } from "./unbl
 import { knownBlockVersion, type UnsignedTx } from "./unsigned-tx.ts";
 
 /**
- * `UnsignedTx` on the wire (02 section 2.20). Messages are read as they stand first; what they lack, or hold and must
- * not, is refused when they become records (02 section 2.22).
+ * The wire encoding of `UnsignedTx` (02 section 2.20). Messages are first decoded without validation. Missing and
+ * invalid fields are rejected when the messages are converted to records (02 section 2.22).
  */
 
-/** A scalar not yet known to be canonical. */
+/** The codec for a scalar that has not yet been checked to be canonical. */
 const scalarBytesCodec = fixedBytes("CurveScalar", 32);
 
 type KeyDeriveMessage =
@@ -128,7 +128,7 @@ const unblindingDataCodec: Codec<TxOutSummaryUnblindingData> = message<TxOutSumm
   },
 );
 
-/** `TxSummaryUnblindingData`: what a device is handed with a summary (02 section 2.20). */
+/** The codec for `TxSummaryUnblindingData`, which is sent to a device along with a summary (02 section 2.20). */
 export const txSummaryUnblindingDataCodec: Codec<TxSummaryUnblindingData> = message<TxSummaryUnblindingData>(
   "TxSummaryUnblindingData",
   {
@@ -138,17 +138,18 @@ export const txSummaryUnblindingDataCodec: Codec<TxSummaryUnblindingData> = mess
   },
 );
 
-/** The message has but one form, that of the API. */
+/** Encodes an unsigned transaction. This message has only an API encoding. */
 export function encodeUnsignedTx(unsigned: UnsignedTx): Uint8Array {
   const rings = unsigned.rings.map((ring) => ({ ring: ringMessage(ring) }));
   return unsignedTxCodec.encode({ ...unsigned, rings }, "wire");
 }
 
 /**
- * Reads an unsigned transaction from outside.
+ * Decodes an unsigned transaction from an untrusted source.
  *
- * @throws WireError for bytes that are no such message; TransactionError area `unsignedTx`: `MissingField` (naming
- * it), `InvalidContents` (a blinding that is not canonical), `BlockVersion`.
+ * @throws WireError if the bytes are not a valid `UnsignedTx` message.
+ * @throws TransactionError in area `unsignedTx`: `MissingField` (with the field's name), `InvalidContents` if a
+ * blinding factor is not canonical, or `BlockVersion`.
  */
 export function decodeUnsignedTx(bytes: Uint8Array, limits?: Partial<DecodeLimits>): UnsignedTx {
   const unsigned = unsignedTxCodec.decode(bytes, { ...limits, form: "wire" });

@@ -7,12 +7,12 @@ import type { Tx, TxPrefix } from "../tx/tx.ts";
 import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
 import type { TxOutSummaryUnblindingData } from "./unblinding-data.ts";
 
-/** A transaction without its signatures, and all that a signer with the spend keys needs (02 section 2.20). */
+/** An unsigned transaction, with everything that a signer needs apart from the spend keys (02 section 2.20). */
 export interface UnsignedTx {
   readonly txPrefix: TxPrefix;
-  /** In the order of the prefix's inputs. */
+  /** One ring per input, in prefix order. */
   readonly rings: readonly InputRing[];
-  /** In the order of the prefix's outputs. */
+  /** The unblinding data for each output, in prefix order. */
   readonly txOutUnblindingData: readonly TxOutSummaryUnblindingData[];
   readonly blockVersion: number;
 }
@@ -26,7 +26,7 @@ export interface SignTxOptions {
   readonly random?: RandomBytes | undefined;
 }
 
-/** Amount and blinding of each output. */
+/** Returns the amount and blinding factor of each output. */
 export function outputSecretsOf(data: readonly TxOutSummaryUnblindingData[]): OutputSecret[] {
   return data.map(({ unmaskedAmount: { value, tokenId, blinding } }) => ({
     amount: { value, tokenId },
@@ -35,10 +35,10 @@ export function outputSecretsOf(data: readonly TxOutSummaryUnblindingData[]): Ou
 }
 
 /**
- * Signs a transaction; its fee map digest is empty.
+ * Signs a transaction and returns it with an empty fee map digest.
  *
- * @throws TransactionError area `unsignedTx`: `BlockVersion`; area `builder`: `RingSignatureFailed` (cause of area
- * `ringCt`: amounts that do not balance are `ValueNotConserved`; a signer's refusal is `Signer`).
+ * @throws TransactionError `BlockVersion` (area `unsignedTx`) or `RingSignatureFailed` (area `builder`). The latter has
+ * a cause in area `ringCt`, such as `ValueNotConserved` if the amounts do not balance or `Signer` if the signer fails.
  */
 export function signTx(options: SignTxOptions): Tx {
   const { txPrefix, rings, outputSecrets } = options;
@@ -58,7 +58,7 @@ export function signTx(options: SignTxOptions): Tx {
     throw new TransactionError(
       "builder",
       "RingSignatureFailed",
-      `the transaction cannot be signed: ${cause.message}`,
+      `cannot sign the transaction: ${cause.message}`,
       {
         cause,
       },
@@ -67,8 +67,8 @@ export function signTx(options: SignTxOptions): Tx {
 }
 
 /**
- * Signs an unsigned transaction; its fee map digest is empty. Without a signer, only inputs that bring their one-time
- * key can be signed. Throws as `signTx`.
+ * Signs an `UnsignedTx` and returns the transaction with an empty fee map digest. Without a signer, only inputs that
+ * include their one-time key can be signed. Throws the same errors as `signTx`.
  */
 export function signUnsignedTx(
   unsigned: UnsignedTx,
@@ -83,7 +83,7 @@ export function signUnsignedTx(
   });
 }
 
-/** Throws `BlockVersion` (area `unsignedTx`). */
+/** Returns `version` as a `BlockVersion`. Throws `BlockVersion` (area `unsignedTx`) if the version is unknown. */
 export function knownBlockVersion(version: number): BlockVersion {
   try {
     return blockVersion(version);
@@ -91,7 +91,7 @@ export function knownBlockVersion(version: number): BlockVersion {
     throw new TransactionError(
       "unsignedTx",
       "BlockVersion",
-      "the unsigned transaction is of an unknown version",
+      "the unsigned transaction has an unknown block version",
       {
         cause,
         data: { version },

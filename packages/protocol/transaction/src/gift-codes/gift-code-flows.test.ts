@@ -23,7 +23,7 @@ const FEE = DEFAULT_MINIMUM_FEE;
 const mob = (value: bigint) => ({ value, tokenId: 0n });
 const memoOf = ({ txOut, sharedSecret }: BuiltOutput) => parseMemo(decryptMemo(txOut.eMemo, sharedSecret));
 
-/** A gift of 5·10^9 units in the ledger, its memo with change. */
+/** Funds a gift of 5·10^9 units in the ledger. The change output carries the funding memo. */
 function funded(version: BlockVersion) {
   const world = new TestWorld(version, "gift");
   const [funder, redeemer] = [world.account(), world.account()];
@@ -67,12 +67,12 @@ describe("gift codes", () => {
       random: world.random,
     });
     redemption.builder.setTombstoneBlock(150n);
-    // The code holds the key: no account signs.
+    // The gift code contains the one-time key, so no account is needed to sign.
     world.validate(redemption.builder.build());
     expect(memoOf(redemption.change)).toEqual({ kind: "giftCodeSender", fee: FEE, note: "thanks" });
   });
 
-  test("are taken back by the funder, who has the same key image to burn", () => {
+  test("can be cancelled by the funder, which spends the same key image", () => {
     const { world, funder, gift, giftIndex } = funded(blockVersion(3));
     const code = giftCodeOf(gift, BigInt(giftIndex), funder);
     const cancel = (credentials: ReturnType<typeof inputCredentials>) => {
@@ -103,14 +103,14 @@ describe("gift codes", () => {
     expect(cancel(byKeys)).toEqual(cancel(giftCodeCredentials(code, ring, proofs, realIndex)));
   });
 
-  test("BadAmount: the output at the index is another one", () => {
+  test("throw BadAmount if a different output is at the index", () => {
     const { world, funder, gift, giftIndex } = funded(blockVersion(3));
     const { ring, proofs } = world.ring(giftIndex, 3);
     const code = giftCodeOf(gift, BigInt(giftIndex), funder);
     expect(rejections(() => giftCodeCredentials(code, ring, proofs, 4))[0]).toBe("builder: BadAmount");
   });
 
-  test("InsufficientFunds, and BadInputs for notes that are too long", () => {
+  test("throw InsufficientFunds for small inputs and BadInputs for long notes", () => {
     const { world, funder, redeemer } = funded(blockVersion(3));
     const small = world.credentials(world.fund(funder, mob(FEE - 1n)));
     const fund = (giftValue: bigint, note: string) =>

@@ -14,36 +14,36 @@ import type { TxOut } from "../tx-out/tx-out.ts";
 import type { TxOutGiftCode } from "./gift-code.ts";
 
 /**
- * The three transactions in the life of a gift code (MCIP 32, 02 section 2.18). Each function prepares a builder:
- * set its tombstone block and build.
+ * The three gift code transactions: funding, redemption and cancellation (MCIP 32, 02 section 2.18). Each function
+ * returns a prepared builder. The caller sets the tombstone block and calls `build`.
  */
 
 type BuilderOptions = Omit<TransactionBuilderOptions, "memoBuilder" | "fee">;
 
 export interface GiftCodeFundingOptions extends BuilderOptions {
-  /** Its token is that of the gift. */
+  /** The fee. The gift uses the same token. */
   readonly fee: Amount;
-  /** At most 53 bytes of UTF-8, read by nobody but us. */
+  /** A note of at most 53 bytes of UTF-8. Only the funder can read it. */
   readonly note: string;
   readonly inputs: readonly InputCredentials[];
-  /** Smallest units of the fee's token. */
+  /** The value of the gift, in the smallest unit of the fee token. */
   readonly giftValue: bigint;
-  /** The funder's. */
+  /** The funder's reserved subaddresses. */
   readonly reserved: ReservedSubaddresses;
 }
 
 export interface PreparedGiftCode {
   readonly builder: TransactionBuilder;
-  /** Keep it: with its place in the ledger it becomes the gift code (`giftCodeOf`). */
+  /** The gift output. Store it, and pass it to `giftCodeOf` with its ledger index to obtain the gift code. */
   readonly gift: BuiltOutput;
   readonly change: BuiltOutput;
 }
 
 /**
- * Puts an amount aside for whoever will hold the gift code, and the rest into change that remembers the gift.
+ * Prepares a transaction that funds a gift code. The remainder goes to a change output whose memo refers to the gift.
  *
- * @throws TransactionError area `giftCode`: `InsufficientFunds`; area `memoBuilder`: `BadInputs` (note too long);
- * area `builder` as the builder's own functions.
+ * @throws TransactionError `InsufficientFunds` (area `giftCode`), `BadInputs` (area `memoBuilder`) if the note is too
+ * long, or any error from the transaction builder (area `builder`).
  */
 export function prepareGiftCode(options: GiftCodeFundingOptions): PreparedGiftCode {
   const { note, inputs, giftValue, reserved, ...rest } = options;
@@ -60,8 +60,8 @@ export function prepareGiftCode(options: GiftCodeFundingOptions): PreparedGiftCo
 }
 
 /**
- * The gift code of an output that `prepareGiftCode` made, once the ledger holds it at `globalIndex`. Whoever has it can
- * spend the output.
+ * Returns the gift code for an output from `prepareGiftCode`, once that output is in the ledger at `globalIndex`.
+ * Anyone who has the gift code can spend the output.
  */
 export function giftCodeOf(
   gift: Pick<BuiltOutput, "sharedSecret">,
@@ -78,8 +78,10 @@ export function giftCodeOf(
 }
 
 /**
- * Credentials to spend a gift code with: the ring holds the output that the ledger has at the code's index, at
- * `realIndex`. Throws as `inputCredentials`: `BadAmount` where that output is not the code's.
+ * Returns the input credentials for spending a gift code. `ring[realIndex]` must be the ledger output at the gift
+ * code's global index.
+ *
+ * Throws the same errors as `inputCredentials`, including `BadAmount` if that output does not match the gift code.
  */
 export function giftCodeCredentials(
   giftCode: TxOutGiftCode,
@@ -97,23 +99,23 @@ export function giftCodeCredentials(
 }
 
 export interface GiftCodeSpendingOptions extends BuilderOptions {
-  /** Smallest units of the gift's token. */
+  /** The fee, in the smallest unit of the gift's token. */
   readonly fee: bigint;
-  /** From `giftCodeCredentials`, or the funder's own. */
+  /** The credentials for the gift output, either from `giftCodeCredentials` or from the funder's own keys. */
   readonly credentials: InputCredentials;
-  /** Of whoever gets the amount. */
+  /** The reserved subaddresses of the account that receives the funds. */
   readonly reserved: ReservedSubaddresses;
 }
 
 export interface PreparedGiftCodeSpending {
   readonly builder: TransactionBuilder;
-  /** The gift, less the fee, on the change subaddress, where its memo is believed. */
+  /** The output that holds the gift minus the fee. It goes to the change subaddress so that its memo is trusted. */
   readonly change: BuiltOutput;
 }
 
 /**
- * Takes a gift: all of it but the fee goes to our change subaddress, with a note for ourselves (at most 57 bytes of
- * UTF-8). Throws as `prepareGiftCode`.
+ * Prepares a transaction that redeems a gift code. The gift minus the fee goes to the redeemer's change subaddress,
+ * with a private note of at most 57 bytes of UTF-8. Throws the same errors as `prepareGiftCode`.
  */
 export function prepareGiftCodeRedemption(
   options: GiftCodeSpendingOptions & { readonly note: string },
@@ -122,7 +124,10 @@ export function prepareGiftCodeRedemption(
   return prepareSpending(rest, new GiftCodeSenderMemoBuilder(note));
 }
 
-/** Takes a gift back that nobody redeemed; `globalIndex` is its output's. Throws as `prepareGiftCode`. */
+/**
+ * Prepares a transaction that cancels an unredeemed gift code. `globalIndex` is the ledger index of the gift output.
+ * Throws the same errors as `prepareGiftCode`.
+ */
 export function prepareGiftCodeCancellation(
   options: GiftCodeSpendingOptions & { readonly globalIndex: bigint },
 ): PreparedGiftCodeSpending {
@@ -143,5 +148,5 @@ function prepareSpending(
 
 function remainder(value: bigint, spent: bigint): bigint {
   if (spent <= value) return value - spent;
-  throw new TransactionError("giftCode", "InsufficientFunds", "the inputs are worth less than gift and fee");
+  throw new TransactionError("giftCode", "InsufficientFunds", "the inputs do not cover the gift and the fee");
 }

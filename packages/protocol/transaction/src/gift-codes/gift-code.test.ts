@@ -26,7 +26,7 @@ const giftCode: TxOutGiftCode = {
   sharedSecret,
 };
 
-test("whoever holds the code can open and spend the output", () => {
+test("the holder of a gift code can unmask and spend the output", () => {
   const found = txOutGiftCodeCodec.decode(txOutGiftCodeCodec.encode(giftCode));
   expect(found.globalIndex).toBe(300n);
   expect(recoverAmount(txOut.maskedAmount!, found.sharedSecret)).toEqual(amount);
@@ -34,7 +34,7 @@ test("whoever holds the code can open and spend the output", () => {
 });
 
 describe("codec", () => {
-  test("writes every field, zero too", () => {
+  test("writes every field, including zero values", () => {
     const zero = { globalIndex: 0n, onetimePrivateKey: Scalar.ZERO, sharedSecret: new Uint8Array(32) };
     const key = `220a20${"00".repeat(32)}`;
     expect(bytesToHex(txOutGiftCodeCodec.encode(zero))).toBe(`080012${key}1a${key}`);
@@ -42,8 +42,8 @@ describe("codec", () => {
 
   test.each([
     ["private key that is not reduced", `12220a20${"ff".repeat(32)}`, "TxOutGiftCode.onetimePrivateKey"],
-    ["shared secret that is no point", `1a220a20${"ff".repeat(32)}`, "TxOutGiftCode.sharedSecret"],
-  ])("refuses a %s", (_, encoded, path) => {
+    ["shared secret that is not a valid point", `1a220a20${"ff".repeat(32)}`, "TxOutGiftCode.sharedSecret"],
+  ])("rejects a %s", (_, encoded, path) => {
     try {
       txOutGiftCodeCodec.decode(hexToBytes(encoded));
       expect.unreachable();
@@ -54,7 +54,7 @@ describe("codec", () => {
   });
 });
 
-test("the short hash names the output", () => {
+test("the short hash identifies the output", () => {
   expect(giftCodeShortHash(txOut.publicKey)).toHaveLength(4);
   expect(giftCodeShortHash(txOut.publicKey)).not.toEqual(giftCodeShortHash(txOut.targetKey));
 });

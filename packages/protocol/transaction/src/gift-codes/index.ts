@@ -1,4 +1,4 @@
-/** Gift codes: outputs that whoever has the code may spend; funding, redeeming and cancelling them. */
+/** Funding, redeeming and cancelling gift codes. A gift code lets anyone who holds it spend a specific output. */
 
 export {
   GIFT_CODE_SHORT_HASH_LENGTH,

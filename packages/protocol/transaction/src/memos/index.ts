@@ -1,4 +1,4 @@
-/** Memos: their kinds, their encryption and authentication, and the builders that write them into a transaction. */
+/** Memo types, memo encryption and authentication, and the builders that add memos to a transaction. */
 
 export {
   type AuthenticatedSender,

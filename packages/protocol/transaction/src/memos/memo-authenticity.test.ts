@@ -2,7 +2,7 @@ import { CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import { isTrustedByLocation, memoAuthentication } from "./memo-authenticity.ts";
 
-test("destination, defragmentation and gift code memos are believed on the change subaddress only", () => {
+test("destination, defragmentation and gift code memos are trusted only on the change subaddress", () => {
   for (const kind of [
     "destination",
     "destinationWithPaymentRequestId",
@@ -19,7 +19,7 @@ test("destination, defragmentation and gift code memos are believed on the chang
   }
 });
 
-test("location proves no sender", () => {
+test("sender memos are never trusted based on their subaddress", () => {
   expect(memoAuthentication("authenticatedSender")).toBe("senderMac");
   expect(isTrustedByLocation("authenticatedSender", CHANGE_SUBADDRESS)).toBe(false);
   expect(memoAuthentication("burnRedemption")).toBe("none");

@@ -2,8 +2,10 @@ import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { MemoKind } from "./memo.ts";
 
 /**
- * What makes a memo's statements believable (02 sections 2.7.3 and 2.7.4): nothing (they are whatever the sender
- * wrote), the MAC (`validateSenderMemo`), or lying on the owner's change subaddress, whose address nobody else knows.
+ * The mechanism that authenticates a memo (02 sections 2.7.3 and 2.7.4):
+ * - `none`: the sender can write anything.
+ * - `senderMac`: the memo has a MAC, which `validateSenderMemo` checks.
+ * - `changeSubaddress`: the memo is trusted if it was received on the change subaddress, which only the owner knows.
  */
 export type MemoAuthentication = "none" | "senderMac" | "changeSubaddress";
 
@@ -22,14 +24,14 @@ const AUTHENTICATION: { readonly [Kind in MemoKind]: MemoAuthentication } = {
   destinationWithPaymentIntentId: "changeSubaddress",
 };
 
-/** How a kind of memo is authenticated. */
+/** Returns the mechanism that authenticates the given kind of memo. */
 export function memoAuthentication(kind: MemoKind): MemoAuthentication {
   return AUTHENTICATION[kind];
 }
 
 /**
- * Whether a memo found on an output of this subaddress of ours is to be believed for lying there. False for kinds
- * that another rule or none authenticates.
+ * Returns whether a memo can be trusted because it was received on the account's change subaddress. Returns false for
+ * memo kinds that are unauthenticated or that use a MAC.
  */
 export function isTrustedByLocation(
   kind: MemoKind,

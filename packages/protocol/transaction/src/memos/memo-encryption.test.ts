@@ -7,7 +7,7 @@ import { decryptMemo, encryptMemo } from "./memo-encryption.ts";
 
 const sharedSecret = hexToBytes("2a66952de8e18efb038d27fb8bb2e9be45fdcbe7f98174642774c6f1f609fb47");
 
-test("decrypts the main-network memo of 02 section 5.1", () => {
+test("decrypts the mainnet memo from 02 section 5.1", () => {
   const eMemo = hexToBytes(
     "c4277d6a49b752fd39666d1317216e41d8f0bc6ed2d74fc06f36c9f07b6d9954c26d2ce7c3ff4aa95dc1c2e26f50e025d57534258a327f6c5ddd3916acdfa174e2f3",
   );
@@ -16,7 +16,7 @@ test("decrypts the main-network memo of 02 section 5.1", () => {
   );
 });
 
-test("decryption undoes encryption", () => {
+test("decryption reverses encryption", () => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 66, maxLength: 66 }), (payload) => {
       expect(decryptMemo(encryptMemo(payload, sharedSecret), sharedSecret)).toEqual(payload);
@@ -24,7 +24,7 @@ test("decryption undoes encryption", () => {
   );
 });
 
-test("an unused memo is encrypted like any other; no memo reads as unused", () => {
+test("encrypts an unused memo normally and treats a missing memo as unused", () => {
   expect(encryptMemo(new Uint8Array(66), sharedSecret)).not.toEqual(new Uint8Array(66));
   expect(parseMemo(decryptMemo(undefined, sharedSecret))).toEqual({ kind: "unused" });
 });

@@ -1,45 +1,51 @@
 import { readU64be, u64be, utf8 } from "@mobilecoin-ts/crypto";
 import { TransactionError } from "../error.ts";
 
-/** Bytes of memo data behind the two type bytes (02 section 2.7.1). */
+/** The number of data bytes that follow a memo's two type bytes (02 section 2.7.1). */
 export const MEMO_DATA_LENGTH = 64;
 
-/** The largest fee that a memo can state: 7 bytes. */
+/** The largest fee that fits in a memo's 7-byte fee field. */
 export const MAX_MEMO_FEE = (1n << 56n) - 1n;
 
-/** One value at a fixed place in the 64 bytes of memo data. Integers are big-endian (02 section 2.7.2). */
+/** A field at a fixed offset in the 64 bytes of memo data. Integers are big-endian (02 section 2.7.2). */
 export interface MemoField<T> {
   read(data: Uint8Array): T;
   write(data: Uint8Array, value: T): void;
 }
 
-/** `length` raw bytes at `offset`. Throws `BadLength` when given another number of bytes. */
+/** Defines a field of `length` raw bytes at `offset`. Writing a value of any other length throws `BadLength`. */
 export function bytesField(offset: number, length: number): MemoField<Uint8Array> {
   return {
     read: (data) => data.slice(offset, offset + length),
     write(data, value) {
       if (value.length !== length) {
-        throw new TransactionError("memo", "BadLength", `memo field takes ${length} bytes`, {
-          data: { found: value.length, required: length },
-        });
+        throw new TransactionError(
+          "memo",
+          "BadLength",
+          `expected ${length} bytes for the memo field, got ${value.length}`,
+          {
+            data: { found: value.length, required: length },
+          },
+        );
       }
       data.set(value, offset);
     },
   };
 }
 
-/** One byte, 0 to 255, at `offset`. */
+/** Defines a one-byte field (0 to 255) at `offset`. */
 export function byteField(offset: number): MemoField<number> {
   return {
     read: (data) => data[offset]!,
     write(data, value) {
-      if (!Number.isInteger(value) || value < 0 || value > 255) throw new RangeError("not a byte");
+      if (!Number.isInteger(value) || value < 0 || value > 255)
+        throw new RangeError("expected an integer from 0 to 255");
       data[offset] = value;
     },
   };
 }
 
-/** A u64 at `offset`. */
+/** Defines a u64 field at `offset`. */
 export function u64Field(offset: number): MemoField<bigint> {
   return {
     read: (data) => readU64be(data, offset),
@@ -47,7 +53,7 @@ export function u64Field(offset: number): MemoField<bigint> {
   };
 }
 
-/** A fee of at most 56 bits at `offset`; larger fees are refused with `refusal`. */
+/** Defines a 56-bit fee field at `offset`. Writing a larger fee throws an error with the given code. */
 export function feeField(offset: number, refusal: "FeeTooLarge" | "MaxFeeExceeded"): MemoField<bigint> {
   return {
     read(data) {
@@ -57,7 +63,7 @@ export function feeField(offset: number, refusal: "FeeTooLarge" | "MaxFeeExceede
     },
     write(data, value) {
       if (value > MAX_MEMO_FEE) {
-        throw new TransactionError("memo", refusal, "fee does not fit the 56 bits a memo has for it", {
+        throw new TransactionError("memo", refusal, "the fee does not fit in the memo's 56-bit field", {
           data: { max: MAX_MEMO_FEE },
         });
       }
@@ -67,11 +73,11 @@ export function feeField(offset: number, refusal: "FeeTooLarge" | "MaxFeeExceede
 }
 
 /**
- * UTF-8 text from `offset` to the end of the data. It ends at the first zero byte or at the end, so a note with a
- * zero character in it reads back shorter, as it does for every other implementation.
+ * Defines a UTF-8 text field from `offset` to the end of the data. Reading stops at the first zero byte, so a note that
+ * contains a NUL character is truncated, as in every other implementation.
  *
- * Writing throws `BadLength` for too many bytes and `Utf8Decoding` for unpaired surrogates; reading throws
- * `Utf8Decoding`.
+ * Writing throws `BadLength` if the note is too long and `Utf8Decoding` if it has unpaired surrogates. Reading throws
+ * `Utf8Decoding` if the bytes are not valid UTF-8.
  */
 export function noteField(offset: number): MemoField<string> {
   const max = MEMO_DATA_LENGTH - offset;
@@ -81,7 +87,7 @@ export function noteField(offset: number): MemoField<string> {
       try {
         return strictUtf8.decode(data.subarray(offset, end < 0 ? data.length : end));
       } catch (cause) {
-        throw new TransactionError("memo", "Utf8Decoding", "memo note is not UTF-8", { cause });
+        throw new TransactionError("memo", "Utf8Decoding", "the memo note is not valid UTF-8", { cause });
       }
     },
     write(data, value) {
@@ -90,15 +96,22 @@ export function noteField(offset: number): MemoField<string> {
   };
 }
 
-/** UTF-8 bytes of a note of at most `max` bytes. Throws `BadLength` or `Utf8Decoding` (unpaired surrogates). */
+/**
+ * Encodes a note as UTF-8. Throws `BadLength` if it exceeds `max` bytes, or `Utf8Decoding` if it has unpaired
+ * surrogates.
+ */
 export function encodeNote(note: string, max: number): Uint8Array {
-  // TextEncoder would replace an unpaired surrogate without a word.
+  // TextEncoder would silently replace an unpaired surrogate.
   if (UNPAIRED_SURROGATE.test(note)) {
-    throw new TransactionError("memo", "Utf8Decoding", "memo note has no UTF-8 form");
+    throw new TransactionError(
+      "memo",
+      "Utf8Decoding",
+      "the memo note has an unpaired surrogate and cannot be encoded as UTF-8",
+    );
   }
   const bytes = utf8(note);
   if (bytes.length > max) {
-    throw new TransactionError("memo", "BadLength", `memo note is longer than ${max} bytes of UTF-8`, {
+    throw new TransactionError("memo", "BadLength", `the memo note is longer than ${max} bytes of UTF-8`, {
       data: { found: bytes.length, max },
     });
   }

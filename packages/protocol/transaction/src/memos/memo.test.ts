@@ -42,7 +42,7 @@ const anyMemo = fc.oneof(
   kind("destinationWithPaymentIntentId", { ...destination, paymentIntentId: u64 }),
 ) as fc.Arbitrary<Memo>;
 
-test("every memo reads back", () => {
+test("every kind of memo round-trips", () => {
   fc.assert(
     fc.property(anyMemo, (memo) => {
       const payload = formatMemo(memo);
@@ -53,7 +53,7 @@ test("every memo reads back", () => {
   );
 });
 
-test("no 66 bytes do more than parse or be refused by a memo code", () => {
+test("any 66-byte payload either parses or fails with a memo error", () => {
   fc.assert(
     fc.property(bytes(66), fc.integer({ min: 0, max: 2 }), fc.integer({ min: 0, max: 5 }), (data, a, b) => {
       data[0] = a;
@@ -65,7 +65,7 @@ test("no 66 bytes do more than parse or be refused by a memo code", () => {
   );
 });
 
-describe("layouts, byte for byte", () => {
+describe("memo byte layouts", () => {
   const hash = Uint8Array.from({ length: 16 }, (_, i) => 0xa0 + i);
   const hashHex = "a0a1a2a3a4a5a6a7a8a9aaabacadaeaf";
   const rows: readonly (readonly [Memo, string])[] = [
@@ -140,7 +140,7 @@ describe("layouts, byte for byte", () => {
     expect(parseMemo(payload)).toEqual({ kind: "giftCodeCancellation", globalIndex: 1n, fee: 2n });
   });
 
-  test("notes end at the first zero byte, or at the end", () => {
+  test("notes end at the first zero byte or at the end of the data", () => {
     const payload = formatMemo({ kind: "giftCodeSender", fee: 0n, note: "ab\0cd" });
     expect(parseMemo(payload)).toMatchObject({ note: "ab" });
     expect(parseMemo(formatMemo({ kind: "giftCodeSender", fee: 0n, note: "x".repeat(57) }))).toMatchObject({
@@ -153,7 +153,7 @@ describe("rejections", () => {
   const hash = new Uint8Array(16);
   const shortHash = new Uint8Array(4);
 
-  test("BadLength of payloads, hashes and notes", () => {
+  test("throws BadLength for payloads, hashes and notes of the wrong length", () => {
     for (const length of [0, 65, 67]) {
       expect(rejection(() => parseMemo(new Uint8Array(length)))).toBe("memo: BadLength");
     }
@@ -192,7 +192,7 @@ describe("rejections", () => {
     );
   });
 
-  test("a fee of 2^56 is MaxFeeExceeded in gift code memos, FeeTooLarge in the others", () => {
+  test("a fee of 2^56 throws MaxFeeExceeded in gift code memos and FeeTooLarge in other memos", () => {
     const fee = 1n << 56n;
     const giftCodeMemos: Memo[] = [
       { kind: "giftCodeSender", fee, note: "" },

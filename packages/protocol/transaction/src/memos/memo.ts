@@ -9,41 +9,47 @@ import {
   u64Field,
 } from "./memo-field.ts";
 
-/** Bytes of a memo payload: two type bytes and 64 bytes of data (02 section 2.7.1). */
+/** The length of a memo payload: 2 type bytes and 64 data bytes (02 section 2.7.1). */
 export const MEMO_PAYLOAD_LENGTH = 2 + MEMO_DATA_LENGTH;
 
-/** Bytes of UTF-8 in the note of a gift code sender memo. */
+/** The maximum length of the note in a gift code sender memo, in bytes of UTF-8. */
 export const GIFT_CODE_SENDER_NOTE_MAX_BYTES = 57;
 
-/** Bytes of UTF-8 in the note of a gift code funding memo. */
+/** The maximum length of the note in a gift code funding memo, in bytes of UTF-8. */
 export const GIFT_CODE_FUNDING_NOTE_MAX_BYTES = 53;
 
-/** Who says to have sent this; true only when the MAC validates (`validateSenderMemo`). */
+/** The claimed sender of an output. Trust it only if `validateSenderMemo` accepts the MAC. */
 export interface AuthenticatedSender {
-  /** Short address hash of the sender's subaddress, 16 bytes. */
+  /** The 16-byte short address hash of the sender's subaddress. */
   readonly senderHash: Uint8Array;
-  /** 16 bytes. It covers the payload's raw bytes, so it is checked on the payload, not on this record. */
+  /**
+   * The 16-byte MAC. It covers the raw payload bytes, so it must be checked against the payload rather than this
+   * record.
+   */
   readonly mac: Uint8Array;
 }
 
-/** Written by a sender to their own change output; true only there (`isTrustedByLocation`). */
+/**
+ * A payment record that senders write to their own change output. Trust it only on that output (see
+ * `isTrustedByLocation`).
+ */
 export interface Destination {
-  /** Short address hash of the last recipient, 16 bytes. */
+  /** The 16-byte short address hash of the last recipient. */
   readonly recipientHash: Uint8Array;
-  /** 0 to 255. */
+  /** The number of recipients, from 0 to 255. */
   readonly recipientCount: number;
-  /** Below 2^56. */
+  /** The fee, which must be less than 2^56. */
   readonly fee: bigint;
-  /** What the payment took from the sender, fee included. */
+  /** The total amount that the sender spent, including the fee. */
   readonly totalOutlay: bigint;
 }
 
-/** The fields of each kind of memo (02 section 2.7.2). Amounts are in smallest units of the output's token. */
+/** The fields of each kind of memo (02 section 2.7.2). Amounts are in the smallest unit of the output's token. */
 export interface MemoFields {
   unused: object;
-  /** 64 bytes free-form (MCIP 39). */
+  /** 64 bytes of free-form data (MCIP 39). */
   burnRedemption: { readonly data: Uint8Array };
-  /** Of who redeemed a gift code (MCIP 32). */
+  /** The memo written by the account that redeems a gift code (MCIP 32). */
   giftCodeSender: { readonly fee: bigint; readonly note: string };
   /** `totalOutlay` includes the fee (MCIP 61). */
   defragmentation: { readonly fee: bigint; readonly totalOutlay: bigint; readonly defragId: bigint };
@@ -51,9 +57,9 @@ export interface MemoFields {
   authenticatedSenderWithPaymentRequestId: AuthenticatedSender & { readonly paymentRequestId: bigint };
   authenticatedSenderWithPaymentIntentId: AuthenticatedSender & { readonly paymentIntentId: bigint };
   destination: Destination;
-  /** `giftCodeHash`: 4 bytes, see `giftCodeShortHash`. */
+  /** `giftCodeHash` is the 4-byte hash from `giftCodeShortHash`. */
   giftCodeFunding: { readonly giftCodeHash: Uint8Array; readonly fee: bigint; readonly note: string };
-  /** `globalIndex`: of the gift code's output in the ledger. */
+  /** `globalIndex` is the ledger index of the gift code's output. */
   giftCodeCancellation: { readonly globalIndex: bigint; readonly fee: bigint };
   destinationWithPaymentRequestId: Destination & { readonly paymentRequestId: bigint };
   destinationWithPaymentIntentId: Destination & { readonly paymentIntentId: bigint };
@@ -63,11 +69,11 @@ export type MemoKind = keyof MemoFields;
 
 export type MemoOf<Kind extends MemoKind> = { readonly kind: Kind } & MemoFields[Kind];
 
-/** A memo in clear, by kind (02 section 2.7.2). */
+/** A decrypted and parsed memo, discriminated by `kind` (02 section 2.7.2). */
 export type Memo = { [Kind in MemoKind]: MemoOf<Kind> }[MemoKind];
 
 interface MemoLayout<Fields> {
-  /** The two type bytes as one number; the upper byte is the category. */
+  /** The two type bytes as a single number. The high byte is the category. */
   readonly type: number;
   readonly fields: { readonly [Name in keyof Fields]: MemoField<Fields[Name]> };
 }
@@ -119,17 +125,19 @@ const LAYOUTS: { readonly [Kind in MemoKind]: MemoLayout<MemoFields[Kind]> } = {
 
 const KIND_OF_TYPE = new Map((Object.keys(LAYOUTS) as MemoKind[]).map((kind) => [LAYOUTS[kind].type, kind]));
 
-/** The two type bytes of a kind of memo as one big-endian number, 0x0200 for a destination memo. */
+/** Returns the two type bytes of a memo kind as a big-endian number, such as 0x0200 for a destination memo. */
 export function memoTypeOf(kind: MemoKind): number {
   return LAYOUTS[kind].type;
 }
 
 /**
- * The 66-byte payload of a memo. Bytes that the layout does not name are zero.
+ * Serializes a memo to its 66-byte payload. Unused bytes are zero.
  *
- * @throws TransactionError area `memo`: `BadLength` (hash, data or note of a wrong length), `Utf8Decoding` (note with
- * unpaired surrogates), `FeeTooLarge` (destination, defragmentation) or `MaxFeeExceeded` (gift codes) for a fee of
- * 2^56 or more.
+ * @throws TransactionError in area `memo`:
+ * - `BadLength` if a hash, the data or the note has the wrong length.
+ * - `Utf8Decoding` if the note has unpaired surrogates.
+ * - `FeeTooLarge` (destination and defragmentation memos) or `MaxFeeExceeded` (gift code memos) if the fee is 2^56 or
+ *   more.
  */
 export function formatMemo(memo: Memo): Uint8Array {
   return format(memo.kind, memo);
@@ -146,20 +154,20 @@ function format<Kind extends MemoKind>(kind: Kind, memo: MemoFields[Kind]): Uint
 }
 
 /**
- * Reads a 66-byte memo payload. Bytes that the layout does not name are ignored, so formatting the result need not
- * give the same payload; keep the payload where a MAC is to be checked.
+ * Parses a 66-byte memo payload. Unused bytes are ignored, so formatting the result may not reproduce the payload. Keep
+ * the original payload if you need to check its MAC.
  *
- * @throws TransactionError area `memo`: `BadLength` (payload is not 66 bytes), `UnknownMemoType`, `Utf8Decoding`
- * (note of a gift code memo).
+ * @throws TransactionError in area `memo`: `BadLength` if the payload is not 66 bytes, `UnknownMemoType`, or
+ * `Utf8Decoding` if a gift code memo has an invalid note.
  */
 export function parseMemo(payload: Uint8Array): Memo {
   requirePayload(payload);
   const type = (payload[0]! << 8) | payload[1]!;
   const kind = KIND_OF_TYPE.get(type);
   if (kind === undefined) {
-    throw new TransactionError("memo", "UnknownMemoType", "memo type is not known", { data: { type } });
+    throw new TransactionError("memo", "UnknownMemoType", "unknown memo type", { data: { type } });
   }
-  // Distributing over the union of kinds is beyond the checker; `LAYOUTS` ties each kind to its fields.
+  // The type checker cannot distribute over the union of kinds, but `LAYOUTS` ties each kind to its fields.
   return { kind, ...readFields(kind, payload.subarray(2)) } as Memo;
 }
 
@@ -170,11 +178,16 @@ function readFields<Kind extends MemoKind>(kind: Kind, data: Uint8Array): Partia
   return values;
 }
 
-/** Throws `BadLength` (area `memo`) unless the payload has 66 bytes. */
+/** Throws `BadLength` (area `memo`) if the payload is not 66 bytes long. */
 export function requirePayload(payload: Uint8Array): void {
   if (payload.length !== MEMO_PAYLOAD_LENGTH) {
-    throw new TransactionError("memo", "BadLength", `memo payload takes ${MEMO_PAYLOAD_LENGTH} bytes`, {
-      data: { found: payload.length, required: MEMO_PAYLOAD_LENGTH },
-    });
+    throw new TransactionError(
+      "memo",
+      "BadLength",
+      `expected a memo payload of ${MEMO_PAYLOAD_LENGTH} bytes, got ${payload.length}`,
+      {
+        data: { found: payload.length, required: MEMO_PAYLOAD_LENGTH },
+      },
+    );
   }
 }

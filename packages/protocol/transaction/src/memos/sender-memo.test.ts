@@ -21,7 +21,7 @@ const statements: SenderMemoStatement[] = [
   { kind: "authenticatedSenderWithPaymentIntentId", paymentIntentId: 24n },
 ];
 
-test.each(statements)("$kind validates, and nothing altered does", (statement) => {
+test.each(statements)("$kind validates, and fails validation if altered", (statement) => {
   const viewPublicKey = Point.decode(bob.defaultSubaddress.viewPublicKey);
   const payload = createSenderMemo(statement, credential, viewPublicKey, publicKey);
   expect(parseMemo(payload)).toMatchObject({ ...statement, senderHash: credential.addressHash });
@@ -37,7 +37,7 @@ test.each(statements)("$kind validates, and nothing altered does", (statement) =
   expect(validateSenderMemo(payload, aliceAddress, bobView, aliceAddress.viewPublicKey)).toBe(false);
 });
 
-test("memos of other kinds prove no sender", () => {
+test("other kinds of memo do not authenticate a sender", () => {
   expect(validateSenderMemo(new Uint8Array(66), aliceAddress, bobView, publicKey)).toBe(false);
 });
 

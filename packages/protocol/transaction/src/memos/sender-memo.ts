@@ -4,15 +4,18 @@ import type { Point, Scalar } from "@mobilecoin-ts/curve";
 import { decodeKey } from "../tx-out/onetime-keys.ts";
 import { formatMemo, type MemoOf, requirePayload } from "./memo.ts";
 
-/** What proves a sender: the key of the subaddress that sender memos name (02 section 2.7.3). */
+/** The address hash and key that authenticate a sender in sender memos (02 section 2.7.3). */
 export interface SenderMemoCredential {
-  /** Short hash of the sender's subaddress, 16 bytes. */
+  /** The 16-byte short hash of the sender's subaddress. */
   readonly addressHash: Uint8Array;
-  /** Undefined where the key is elsewhere: the MAC is zero until `authenticateMemos` puts it in. */
+  /**
+   * The subaddress spend key, or undefined if an external signer holds it. In that case the MAC is zero until
+   * `authenticateMemos` fills it in.
+   */
   readonly subaddressSpendPrivateKey: Scalar | undefined;
 }
 
-/** What a sender memo states beside the sender. */
+/** The contents of a sender memo, excluding the sender's hash and the MAC. */
 export type SenderMemoStatement = {
   [Kind in SenderMemoKind]: Omit<MemoOf<Kind>, "senderHash" | "mac">;
 }[SenderMemoKind];
@@ -23,8 +26,8 @@ type SenderMemoKind =
   | "authenticatedSenderWithPaymentIntentId";
 
 /**
- * The 66-byte payload of a sender memo with its MAC, for the output with this public key (32 bytes) to the
- * subaddress with this view public key.
+ * Returns the 66-byte payload of a sender memo, including its MAC. The MAC binds the memo to the output's 32-byte
+ * public key and to the view public key of the recipient's subaddress.
  */
 export function createSenderMemo(
   statement: SenderMemoStatement,
@@ -42,12 +45,12 @@ export function createSenderMemo(
 }
 
 /**
- * Whether a payload of category 01 (66 bytes) was made by `sender` for the output with this public key (32 bytes):
- * it names the sender's address and its MAC holds under the recipient **subaddress** view private key. False for
- * payloads of other categories.
+ * Returns whether `sender` created a 66-byte sender memo (category 01) for the output with the given 32-byte public
+ * key. The memo must name the sender's address, and its MAC must be valid under the view private key of the recipient's
+ * **subaddress**. Returns false for other memo categories.
  *
- * @throws TransactionError `Key` (area `txOut`) where the sender's spend public key does not decode; `BadLength`
- * (area `memo`).
+ * @throws TransactionError `Key` (area `txOut`) if the sender's spend public key is invalid, or `BadLength` (area
+ * `memo`).
  */
 export function validateSenderMemo(
   payload: Uint8Array,
@@ -64,11 +67,11 @@ export function validateSenderMemo(
     payload.subarray(payload.length - MEMO_MAC_LENGTH),
     macOf(payload, sharedSecret, txOutPublicKey),
   );
-  // Both are computed before either is looked at: the time does not tell which one failed.
+  // Both checks run before either result is used, so timing does not reveal which one failed.
   return namesSender && macHolds;
 }
 
-/** First type byte of sender memos. */
+/** The first type byte of every sender memo. */
 export const SENDER_CATEGORY = 0x01;
 
 function macOf(payload: Uint8Array, sharedSecret: Uint8Array, txOutPublicKey: Uint8Array): Uint8Array {

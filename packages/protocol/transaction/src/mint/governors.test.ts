@@ -16,7 +16,7 @@ const governors = (seed: number): SignerSet => ({
   threshold: 1,
 });
 
-/** The digest written out by hand for governors in this order. */
+/** Computes the expected digest step by step, for governors in the given order. */
 function digestInOrder(entries: readonly (readonly [bigint, SignerSet])[]): string {
   const transcript = new Transcript("digestible");
   const prim = (context: string, type: string, data: Uint8Array): void => {
@@ -43,7 +43,7 @@ function digestInOrder(entries: readonly (readonly [bigint, SignerSet])[]): stri
   return bytesToHex(transcript.challenge("digest32", 32));
 }
 
-test("governors are hashed by ascending token id, as a number, in whatever order they were set", () => {
+test("hashes governors in ascending numeric order of token id, regardless of insertion order", () => {
   const entries = [
     [2n, governors(2)],
     [10n, governors(1)],

@@ -1,4 +1,4 @@
-/** Minting: its transactions and configurations, their validation, and the governors that allow it. */
+/** Mint transactions, mint configurations, their validation, and the governors who authorize minting. */
 
 export {
   MAX_MINT_CONFIG_TXS_PER_BLOCK,

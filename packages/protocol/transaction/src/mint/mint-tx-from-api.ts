@@ -19,14 +19,16 @@ function ed25519Public(message: ApiBytes, field: string): Uint8Array {
     checkEd25519PublicKey(bytes);
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;
-    throw refuseApi("ArrayCastError", field, "is no Ed25519 key", cause);
+    throw refuseApi("ArrayCastError", field, "is not a valid Ed25519 public key", cause);
   }
   return bytes;
 }
 
 /**
- * @throws TransactionError area `conversion`: `ArrayCastError`, `Other` (nested more deeply than the
- * ledger form allows).
+ * Converts an API message to a `SignerSet`.
+ *
+ * @throws TransactionError in area `conversion`: `ArrayCastError`, or `Other` if the set is nested more deeply than the
+ * ledger encoding allows.
  */
 export function signerSetFromApi(message: Api.Ed25519SignerSet | undefined, field = "signer_set"): SignerSet {
   return signerSetAtDepth(message, field, 1);
@@ -56,7 +58,11 @@ function multiSig(message: Api.Ed25519MultiSig | undefined, field: string): Uint
   );
 }
 
-/** @throws TransactionError area `conversion`: `ArrayCastError`. An empty hint counts as absent. */
+/**
+ * Converts an API message to a `MintTx`. An empty Fog hint is treated as absent.
+ *
+ * @throws TransactionError `ArrayCastError` (area `conversion`).
+ */
 export function mintTxFromApi({ prefix, signature }: Api.MintTx): MintTx {
   return {
     prefix: {
@@ -72,7 +78,7 @@ export function mintTxFromApi({ prefix, signature }: Api.MintTx): MintTx {
   };
 }
 
-/** @throws TransactionError area `conversion`: `ArrayCastError`, `Other`. */
+/** Converts an API message to a `MintConfigTx`. Throws `ArrayCastError` or `Other` (area `conversion`). */
 export function mintConfigTxFromApi(message: Api.MintConfigTx | undefined, field = ""): MintConfigTx {
   const { prefix, signature } = message ?? {};
   return {
@@ -91,7 +97,7 @@ export function mintConfigTxFromApi(message: Api.MintConfigTx | undefined, field
   };
 }
 
-/** @throws TransactionError area `conversion`: `ArrayCastError`, `Other`. */
+/** Converts an API message to a `ValidatedMintConfigTx`. Throws `ArrayCastError` or `Other` (area `conversion`). */
 export function validatedMintConfigTxFromApi(message: Api.ValidatedMintConfigTx): ValidatedMintConfigTx {
   return {
     mintConfigTx: mintConfigTxFromApi(message.mintConfigTx, "mint_config_tx."),

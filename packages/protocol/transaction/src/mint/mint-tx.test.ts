@@ -27,7 +27,7 @@ import {
 const SEED = new Uint8Array(32).fill(1);
 const KEY = ed25519PublicKey(SEED);
 const G = Point.BASE.encode();
-/** No point of either curve. */
+/** Bytes that are not a valid point on either curve. */
 const NO_KEY = new Uint8Array(32);
 NO_KEY[0] = 7;
 const signatures = [ed25519Sign(SEED, new Uint8Array(32))];
@@ -70,7 +70,7 @@ const mintConfigTx: fc.Arbitrary<MintConfigTx> = fc.record({
 const validated: fc.Arbitrary<ValidatedMintConfigTx> = fc.record({ mintConfigTx, signerSet });
 
 describe("mint transactions", () => {
-  test("encode to bytes that decode to them, also by way of the API", () => {
+  test("round-trip through both the ledger and API encodings", () => {
     fc.assert(
       fc.property(mintTx, (tx) => {
         const bytes = mintTxCodec.encode(tx);
@@ -100,7 +100,7 @@ describe("mint transactions", () => {
     );
   });
 
-  test("must hold points when they are decoded, unlike outputs", () => {
+  test("must contain valid points when decoded, unlike outputs", () => {
     const [tx] = fc.sample(mintTx, 1);
     for (const key of ["viewPublicKey", "spendPublicKey"] as const) {
       const bent = mintTxCodec.encode({ ...tx!, prefix: { ...tx!.prefix, [key]: NO_KEY } });
@@ -112,19 +112,19 @@ describe("mint transactions", () => {
 describe("signer sets", () => {
   const one: SignerSet = { individualSigners: [KEY], multiSigners: [], threshold: 1 };
 
-  test("write nested sets after the threshold, whose tag is lower", () => {
+  test("encode nested sets after the threshold, which has a lower tag", () => {
     const nested = { individualSigners: [], multiSigners: [one], threshold: 1 };
     expect(bytesToHex(signerSetCodec.encode(nested)).slice(0, 8)).toBe("10011a26");
   });
 
-  test("must hold Ed25519 keys when they are decoded", () => {
+  test("must contain valid Ed25519 keys when decoded", () => {
     const bent = signerSetCodec.encode({ ...one, individualSigners: [NO_KEY] });
     expect(() => signerSetCodec.decode(bent)).toThrow(WireError);
     const message = fromBinary(Api.Ed25519SignerSetSchema, bent);
     expect(() => signerSetFromApi(message)).toThrow(expect.objectContaining({ code: "ArrayCastError" }));
   });
 
-  test("are nested no more deeply than the decoder allows", () => {
+  test("are rejected if nested beyond the decoder's depth limit", () => {
     let nested = one;
     for (let depth = 1; depth < 101; depth++) nested = { ...one, multiSigners: [nested] };
     expect(() => signerSetCodec.decode(signerSetCodec.encode(nested))).toThrow(
@@ -139,7 +139,7 @@ describe("signer sets", () => {
   });
 });
 
-describe("the API is stricter", () => {
+describe("strict API conversion", () => {
   const prefix = { viewPublicKey: { data: G }, spendPublicKey: { data: G } };
   const refusal = (convert: () => unknown): unknown => {
     try {
@@ -153,7 +153,7 @@ describe("the API is stricter", () => {
   const mint = (init: Parameters<typeof create<typeof Api.MintTxSchema>>[1]): unknown =>
     refusal(() => mintTxFromApi(create(Api.MintTxSchema, init)));
 
-  test("keys must be there, 32 bytes, and points", () => {
+  test("requires keys to be present, 32 bytes long and valid points", () => {
     expect(mint({})).toEqual(["conversion", "ArrayCastError", "prefix.view_public_key"]);
     expect(mint({ prefix: { viewPublicKey: { data: G } } })).toEqual([
       "conversion",
@@ -167,7 +167,7 @@ describe("the API is stricter", () => {
     ]);
   });
 
-  test("hints have 84 bytes; an empty one counts as absent", () => {
+  test("requires 84-byte hints and treats an empty hint as absent", () => {
     expect(mint({ prefix: { ...prefix, eFogHint: { data: new Uint8Array(83) } } })).toEqual([
       "conversion",
       "ArrayCastError",
@@ -176,7 +176,7 @@ describe("the API is stricter", () => {
     expect(mint({ prefix: { ...prefix, eFogHint: {} } })).toMatchObject({ prefix: { eFogHint: undefined } });
   });
 
-  test("signatures and signers have their lengths", () => {
+  test("checks the lengths of signatures and signer keys", () => {
     expect(mint({ prefix, signature: { signatures: [{ data: new Uint8Array(63) }] } })).toEqual([
       "conversion",
       "ArrayCastError",

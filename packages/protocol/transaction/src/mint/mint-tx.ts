@@ -10,51 +10,51 @@ import { type Codec, type Field, f, fixedBytes, message } from "@mobilecoin-ts/w
 import { ed25519PublicCodec, ristrettoPublicCodec } from "../tx-out/key-codecs.ts";
 import { encryptedFogHintCodec } from "../tx-out/tx-out.ts";
 
-/** Mints an amount of a token to an address, under an active mint configuration (02 section 2.21; MCIP 37, 53). */
+/** A request to mint tokens to an address under an active mint configuration (02 section 2.21; MCIP 37, 53). */
 export interface MintTxPrefix {
   readonly tokenId: bigint;
-  /** In smallest units of the token. */
+  /** The amount to mint, in the token's smallest unit. */
   readonly amount: bigint;
-  /** 32 bytes compressed; a valid point. */
+  /** The recipient's view public key, as a valid 32-byte compressed point. */
   readonly viewPublicKey: Uint8Array;
-  /** 32 bytes compressed; a valid point. */
+  /** The recipient's spend public key, as a valid 32-byte compressed point. */
   readonly spendPublicKey: Uint8Array;
-  /** 64 bytes, used once a token. */
+  /** A 64-byte nonce that can be used only once per token. */
   readonly nonce: Uint8Array;
-  /** Block index from which on the transaction is invalid. */
+  /** The first block index at which the transaction is no longer valid. */
   readonly tombstoneBlock: bigint;
-  /** 84 bytes; from block version 3 on. */
+  /** The 84-byte encrypted Fog hint. Requires block version 3 or later. */
   readonly eFogHint: Uint8Array | undefined;
 }
 
 export interface MintTx {
   readonly prefix: MintTxPrefix;
-  /** Ed25519 signatures of 64 bytes over the prefix digest. */
+  /** The 64-byte Ed25519 signatures over the prefix digest. */
   readonly signature: readonly Uint8Array[];
 }
 
-/** Who may mint, and how much. */
+/** The signers who may mint a token, and their limit. */
 export interface MintConfig {
   readonly tokenId: bigint;
   readonly signerSet: SignerSet;
-  /** In smallest units of the token, over the life of the configuration. */
+  /** The lifetime mint limit of this configuration, in the token's smallest unit. */
   readonly mintLimit: bigint;
 }
 
-/** Replaces the mint configurations of a token; with no configuration, minting stops (02 section 2.21). */
+/** A request to replace a token's mint configurations. An empty list disables minting (02 section 2.21). */
 export interface MintConfigTxPrefix {
   readonly tokenId: bigint;
   readonly configs: readonly MintConfig[];
-  /** 64 bytes, used once a token; apart from the nonces of mint transactions. */
+  /** A 64-byte nonce that can be used only once per token. It is tracked separately from mint transaction nonces. */
   readonly nonce: Uint8Array;
   readonly tombstoneBlock: bigint;
-  /** Over all configurations together. */
+  /** The combined mint limit across all configurations. */
   readonly totalMintLimit: bigint;
 }
 
 export interface MintConfigTx {
   readonly prefix: MintConfigTxPrefix;
-  /** Ed25519 signatures of 64 bytes over the prefix digest, by the token's governors. */
+  /** The 64-byte Ed25519 signatures of the token's governors over the prefix digest. */
   readonly signature: readonly Uint8Array[];
 }
 
@@ -107,17 +107,17 @@ export const validatedMintConfigTxDigestible: Digestible<ValidatedMintConfigTx> 
     ["signer_set", signerSetDigestible],
   ]);
 
-/** What the minters sign, 32 bytes. */
+/** Returns the 32-byte digest that the minters sign. */
 export function mintTxPrefixHash(prefix: MintTxPrefix): Uint8Array {
   return digest32("mc_mint_tx_prefix", mintTxPrefixDigestible, prefix);
 }
 
-/** What the governors sign, 32 bytes. */
+/** Returns the 32-byte digest that the governors sign. */
 export function mintConfigTxPrefixHash(prefix: MintConfigTxPrefix): Uint8Array {
   return digest32("mc_mint_config_tx_prefix", mintConfigTxPrefixDigestible, prefix);
 }
 
-/** Decoding bounds the nesting of signer sets by the limit on depth. */
+/** The codec for signer sets. The decoder's depth limit bounds how deeply they can be nested. */
 export const signerSetCodec: Codec<SignerSet> = message<SignerSet>("Ed25519SignerSet", {
   individualSigners: f.repeated(1, ed25519PublicCodec),
   multiSigners: f.repeated(3, () => signerSetCodec),
@@ -128,7 +128,7 @@ const multiSigCodec = message<{ readonly signatures: readonly Uint8Array[] }>("E
   signatures: f.repeated(1, fixedBytes("Ed25519Signature", 64)),
 });
 
-/** A multi-signature is a message around a list; records hold the list alone. */
+/** Defines a multi-signature field. On the wire it is a message that wraps a list, but records store only the list. */
 function multiSigField(tag: number): Field<readonly Uint8Array[]> {
   const inner = f.message(tag, multiSigCodec);
   return {

@@ -84,7 +84,7 @@ const code = (name: string): string[] => [`mint: ${name}`];
 const TOO_FAR = 6n + MAX_TOMBSTONE_BLOCKS;
 
 describe("a mint transaction", () => {
-  test("is valid from block version 2, up to the limit", () => {
+  test("is valid from block version 2, for amounts up to the limit", () => {
     for (const version of [V2, V3, V4]) expect(mint({ context: { blockVersion: version } })).toEqual([]);
     expect(mint({ prefix: { amount: 100n } })).toEqual([]);
     expect(mint({ prefix: { amount: 0n } })).toEqual([]);
@@ -92,7 +92,7 @@ describe("a mint transaction", () => {
     expect(mint({ prefix: { tombstoneBlock: 5n + MAX_TOMBSTONE_BLOCKS } })).toEqual([]);
   });
 
-  test("is refused by the first rule that does not hold", () => {
+  test("is rejected with the first rule that it breaks", () => {
     // Each case also breaks every later rule.
     const all: MintCase[] = [
       { context: { blockVersion: V1 } },
@@ -126,17 +126,17 @@ describe("a mint transaction", () => {
     }
   });
 
-  test("is refused with a tombstone block too far ahead, where the current block is known", () => {
+  test("is rejected if the block index is known and the tombstone block is too far ahead", () => {
     expect(mint({ prefix: { tombstoneBlock: TOO_FAR } })).toEqual(code("TombstoneBlockTooFar"));
     expect(mint({ prefix: { tombstoneBlock: TOO_FAR }, context: { blockIndex: undefined } })).toEqual([]);
     expect(mint({ prefix: { tombstoneBlock: 0n }, context: { blockIndex: undefined } })).toEqual([]);
   });
 
-  test("is refused at a block version that is not known", () => {
+  test("is rejected at an unknown block version", () => {
     expect(mint({ context: { blockVersion: 5 as BlockVersion } })).toEqual(code("InvalidBlockVersion"));
   });
 
-  test("to a Fog address is refused before block version 3, after its signature is checked", () => {
+  test("is rejected for a Fog address before block version 3, after the signature check", () => {
     const toFog = { eFogHint: new Uint8Array(84) };
     expect(mint({ prefix: toFog })).toEqual([]);
     expect(mint({ prefix: toFog, context: { blockVersion: V2 } })).toEqual(code("MintingToFogNotSupported"));
@@ -145,8 +145,8 @@ describe("a mint transaction", () => {
     );
   });
 
-  test("is refused where a key of small order would satisfy a permissive verifier", () => {
-    // With the identity as key and R, and s = 0, the equation holds for every message.
+  test("is rejected if it uses a small-order key that a permissive verifier would accept", () => {
+    // If the key and R are both the identity and s = 0, the equation holds for every message.
     const identity = new Uint8Array(32);
     identity[0] = 1;
     const tx = { prefix, signature: [concat(identity, new Uint8Array(32))] };
@@ -157,7 +157,7 @@ describe("a mint transaction", () => {
     expect(rejectionsOf(() => validateMintTx(tx, anyone, context))).toEqual(code("InvalidSignature"));
   });
 
-  test("is refused under an invalid signer set", () => {
+  test("is rejected if the signer set is invalid", () => {
     expect(mint({ config: { signerSet: { ...signers, threshold: 0 } } })).toEqual(code("InvalidSignature"));
     expect(mint({ config: { signerSet: { ...signers, threshold: 4 } }, signatures: 3 })).toEqual(
       code("InvalidSignature"),
@@ -166,13 +166,13 @@ describe("a mint transaction", () => {
 });
 
 describe("a mint configuration transaction", () => {
-  test("is valid from block version 2, whatever the limits, with no configuration too", () => {
+  test("is valid from block version 2, with any limits and even with no configurations", () => {
     for (const version of [V2, V3, V4]) expect(configure({ context: { blockVersion: version } })).toEqual([]);
     expect(configure({ prefix: { configs: [] } })).toEqual([]);
     expect(configure({ prefix: { totalMintLimit: 0n } })).toEqual([]);
   });
 
-  test("is refused by the first rule that does not hold", () => {
+  test("is rejected with the first rule that it breaks", () => {
     const all: ConfigCase[] = [
       { context: { blockVersion: V1 } },
       { prefix: { tokenId: 0n, configs: [] } },
@@ -204,7 +204,7 @@ describe("a mint configuration transaction", () => {
     }
   });
 
-  test("is refused for a signer set that is invalid at any level", () => {
+  test("is rejected if a signer set is invalid at any level", () => {
     const bad = (signerSet: SignerSet): string[] =>
       configure({ prefix: { configs: [config, { ...config, signerSet }] } });
     expect(bad({ individualSigners: [], multiSigners: [], threshold: 0 })).toEqual(code("InvalidSignerSet"));
@@ -213,18 +213,18 @@ describe("a mint configuration transaction", () => {
     expect(bad({ ...nested, multiSigners: [{ ...signers, threshold: 4 }] })).toEqual(
       code("InvalidSignerSet"),
     );
-    // Duplicates count for validity, though nobody can satisfy such a set.
+    // Duplicate signers count toward validity, even though such a set can never be satisfied.
     expect(bad({ individualSigners: [KEYS[0]!, KEYS[0]!], multiSigners: [], threshold: 2 })).toEqual([]);
   });
 
-  test("is refused with nested sets before block version 3, the governors' aside", () => {
+  test("is rejected for nested sets before block version 3, except in the governors", () => {
     const bent = { prefix: { configs: [{ ...config, signerSet: nested }] } };
     expect(configure(bent)).toEqual([]);
     expect(configure({ ...bent, context: { blockVersion: V2 } })).toEqual(code("InvalidSignerSet"));
     expect(configure({ governors: nested, context: { blockVersion: V2 } })).toEqual([]);
   });
 
-  test("is refused with a tombstone block too far ahead, where the current block is known", () => {
+  test("is rejected if the block index is known and the tombstone block is too far ahead", () => {
     expect(configure({ prefix: { tombstoneBlock: TOO_FAR } })).toEqual(code("TombstoneBlockTooFar"));
     expect(configure({ prefix: { tombstoneBlock: TOO_FAR }, context: { blockIndex: undefined } })).toEqual(
       [],
@@ -232,8 +232,8 @@ describe("a mint configuration transaction", () => {
   });
 });
 
-describe("digests of prefixes", () => {
-  test("are those of 02 section 2.21", () => {
+describe("prefix digests", () => {
+  test("match 02 section 2.21", () => {
     expect(bytesToHex(mintTxPrefixHash(prefix))).toBe(
       "5ab3f4905ff85471d19b988c67244bbd0d5d78a4ae1216cbb3cfd7934842893c",
     );

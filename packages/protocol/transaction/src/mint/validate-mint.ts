@@ -12,10 +12,10 @@ import {
   mintTxPrefixHash,
 } from "./mint-tx.ts";
 
-/** What a node knows when it validates a mint or mint configuration transaction. */
+/** The ledger state needed to validate a mint or mint configuration transaction. */
 export interface MintValidationContext {
   readonly blockVersion: BlockVersion;
-  /** Index of the block it would go into; undefined where the tombstone block is not to be checked. */
+  /** The index of the block that would include the transaction. If undefined, the tombstone block is not checked. */
   readonly blockIndex?: bigint | undefined;
 }
 
@@ -29,7 +29,7 @@ function refuse(
 
 function requireBlockVersion(blockVersion: BlockVersion): void {
   if (!supports(blockVersion, "mintTransactions") || blockVersion > MAX_BLOCK_VERSION) {
-    throw refuse("InvalidBlockVersion", `block version ${blockVersion} has no minting`, {
+    throw refuse("InvalidBlockVersion", `block version ${blockVersion} does not support minting`, {
       blockVersion,
       since: firstVersionWith("mintTransactions"),
     });
@@ -42,9 +42,13 @@ function requireTokenId(tokenId: bigint): void {
 
 function requireNonce(nonce: Uint8Array): void {
   if (nonce.length !== MINT_NONCE_LENGTH) {
-    throw refuse("InvalidNonceLength", `the nonce has ${nonce.length} bytes, needs ${MINT_NONCE_LENGTH}`, {
-      nonceLength: nonce.length,
-    });
+    throw refuse(
+      "InvalidNonceLength",
+      `expected a nonce of ${MINT_NONCE_LENGTH} bytes, got ${nonce.length}`,
+      {
+        nonceLength: nonce.length,
+      },
+    );
   }
 }
 
@@ -60,10 +64,10 @@ function requireSignature(signerSet: SignerSet, digest: Uint8Array, signature: r
 }
 
 /**
- * Validates a mint configuration transaction against its token's governors (02 section 2.21); returns where it holds.
- * No configuration at all is allowed: it ends minting. How the limits relate to one another is not looked at.
+ * Validates a mint configuration transaction against its token's governors (02 section 2.21). An empty list of
+ * configurations is valid and disables minting. The limits are not checked against each other.
  *
- * @throws TransactionError area `mint`: `InvalidBlockVersion`, `InvalidTokenId`, `InvalidSignerSet`,
+ * @throws TransactionError in area `mint`: `InvalidBlockVersion`, `InvalidTokenId`, `InvalidSignerSet`,
  * `InvalidNonceLength`, `TombstoneBlockExceeded`, `TombstoneBlockTooFar`, `InvalidSignature`.
  */
 export function validateMintConfigTx(
@@ -76,7 +80,7 @@ export function validateMintConfigTx(
   requireTokenId(prefix.tokenId);
   for (const { tokenId, signerSet } of prefix.configs) {
     if (tokenId !== prefix.tokenId) {
-      throw refuse("InvalidTokenId", "a configuration is for another token than the transaction", {
+      throw refuse("InvalidTokenId", "a mint configuration's token id does not match the transaction's", {
         tokenId,
       });
     }
@@ -89,10 +93,10 @@ export function validateMintConfigTx(
 }
 
 /**
- * Validates a mint transaction against one active mint configuration (02 section 2.21); returns where it holds. An
- * amount of 0 is allowed. What was minted before is the ledger's business.
+ * Validates a mint transaction against one active mint configuration (02 section 2.21). An amount of 0 is valid.
+ * Previously minted amounts are not considered here, because the ledger tracks them.
  *
- * @throws TransactionError area `mint`: `InvalidBlockVersion`, `InvalidTokenId`, `InvalidNonceLength`,
+ * @throws TransactionError in area `mint`: `InvalidBlockVersion`, `InvalidTokenId`, `InvalidNonceLength`,
  * `TombstoneBlockExceeded`, `TombstoneBlockTooFar`, `AmountExceedsMintLimit`, `InvalidSignature`,
  * `MintingToFogNotSupported`.
  */
@@ -103,15 +107,17 @@ export function validateMintTx(tx: MintTx, config: MintConfig, context: MintVali
   requireNonce(prefix.nonce);
   requireTombstone(prefix.tombstoneBlock, context.blockIndex);
   if (config.tokenId !== prefix.tokenId) {
-    throw refuse("InvalidTokenId", "the configuration is for another token", { tokenId: prefix.tokenId });
+    throw refuse("InvalidTokenId", "the mint configuration is for a different token", {
+      tokenId: prefix.tokenId,
+    });
   }
   if (prefix.amount > config.mintLimit)
-    throw refuse("AmountExceedsMintLimit", "more than the configuration allows");
+    throw refuse("AmountExceedsMintLimit", "the amount exceeds the configuration's mint limit");
   requireSignature(config.signerSet, mintTxPrefixHash(prefix), signature);
   if (prefix.eFogHint !== undefined && !supports(context.blockVersion, "mintToFog")) {
     throw refuse(
       "MintingToFogNotSupported",
-      `block version ${context.blockVersion} cannot mint to Fog addresses`,
+      `block version ${context.blockVersion} does not support minting to Fog addresses`,
     );
   }
 }

@@ -1,4 +1,6 @@
-/** Signing where the keys are and no network: unsigned transactions, summaries for devices, the offline signer and its files. */
+/**
+ * Offline signing: unsigned transactions, summaries for signing devices, and the offline signer and its file formats.
+ */
 
 export { authenticateMemos, type DeviceMemo, deviceMemoMac } from "../builder/device-memo.ts";
 export { decodeSigningData, encodeSigningData } from "../builder/signing-data-codec.ts";

@@ -36,7 +36,7 @@ const PHRASE =
   "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon art";
 
 describe("the account", () => {
-  test("is created, kept and imported as a phrase of 24 words", () => {
+  test("is created, stored and imported as a 24-word mnemonic", () => {
     const secrets = createSignerSecrets(seededRandom("secrets"));
     expect(secrets.mnemonic.split(" ").length).toBe(24);
     expect(importSignerSecrets(secrets.mnemonic)).toEqual(secrets);
@@ -47,7 +47,7 @@ describe("the account", () => {
     expect(rejections(() => signerAccount({ mnemonic: "no phrase" }))).toEqual(code("InvalidMnemonic"));
   });
 
-  test("is shown without what spends", () => {
+  test("is exported without its spend private key", () => {
     const info = signerAccountInfo({ mnemonic: PHRASE }, 3);
     const account = AccountKey.fromMnemonic(PHRASE, 3);
     expect(info).toEqual({
@@ -66,7 +66,7 @@ describe("the account", () => {
 });
 
 describe("key images", () => {
-  test("are those of later spends, for outputs of any subaddress", () => {
+  test("match the key images of later spends, for any subaddress", () => {
     const { account, unsigned } = payment();
     const real = unsigned.rings.map((ring) => {
       if (ring.kind !== "signable") throw new Error("unexpected ring");
@@ -94,7 +94,7 @@ describe("key images", () => {
     }
   });
 
-  test("subaddress indices are decimal strings of the whole u64", () => {
+  test("use decimal strings for subaddress indices across the full u64 range", () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), (subaddress) => {
         const request = { accountId: ID, txos: [{ subaddress, txOutPublicKey: ID }] };
@@ -103,7 +103,7 @@ describe("key images", () => {
     );
   });
 
-  test("InvalidField: a public key that is no point", () => {
+  test("throw InvalidField for a public key that is not a valid point", () => {
     const { account } = payment();
     const txos = [{ subaddress: 0n, txOutPublicKey: new Uint8Array(32).fill(255) }];
     expect(thrown(() => syncTxos(account, { accountId: ID, txos }))).toMatchObject({
@@ -113,21 +113,24 @@ describe("key images", () => {
   });
 });
 
-describe("a transaction that goes out unsigned and comes back signed", () => {
-  test.each([0, 1, 2, 3, 4].map(blockVersion))("validates at block version %i", (version) => {
-    const { world, account, unsigned } = payment(version);
-    const request = txSignRequest(unsigned, ID);
-    const outgoing = txSignRequestFile.format(request);
-    const response = signTransaction(account, txSignRequestFile.parse(outgoing), world.random);
-    expect(response.tx.feeMapDigest.length).toBe(0);
-    const incoming = txSignResponseFile.parse(txSignResponseFile.format(response));
-    expect(txCodec.encode(incoming.tx)).toEqual(txCodec.encode(response.tx));
-    const tx = acceptSignedTx(request, incoming, { feeMap: DEFAULT_FEE_MAP });
-    expect(tx.feeMapDigest).toEqual(feeMapDigest(DEFAULT_FEE_MAP));
-    world.validate(tx);
-  });
+describe("offline transaction signing", () => {
+  test.each([0, 1, 2, 3, 4].map(blockVersion))(
+    "produces a valid transaction at block version %i",
+    (version) => {
+      const { world, account, unsigned } = payment(version);
+      const request = txSignRequest(unsigned, ID);
+      const outgoing = txSignRequestFile.format(request);
+      const response = signTransaction(account, txSignRequestFile.parse(outgoing), world.random);
+      expect(response.tx.feeMapDigest.length).toBe(0);
+      const incoming = txSignResponseFile.parse(txSignResponseFile.format(response));
+      expect(txCodec.encode(incoming.tx)).toEqual(txCodec.encode(response.tx));
+      const tx = acceptSignedTx(request, incoming, { feeMap: DEFAULT_FEE_MAP });
+      expect(tx.feeMapDigest).toEqual(feeMapDigest(DEFAULT_FEE_MAP));
+      world.validate(tx);
+    },
+  );
 
-  test("with output secrets instead of unblinding data", () => {
+  test("accepts output secrets instead of unblinding data", () => {
     const { world, account, unsigned } = payment();
     const request: TxSignRequest = {
       ...txSignRequest(unsigned, ID),
@@ -138,7 +141,7 @@ describe("a transaction that goes out unsigned and comes back signed", () => {
     world.validate(acceptSignedTx(request, signTransaction(account, parsed)));
   });
 
-  test("signs inputs that bring their one-time key", () => {
+  test("signs inputs that include their one-time key", () => {
     const { world, account } = payment();
     const owned = world.fund(account, { value: 400_000_001n, tokenId: 0n });
     const privateKey = recoverOnetimePrivateKey(owned.sharedSecret, account.subaddressSpendPrivateKey(0n));
@@ -162,7 +165,7 @@ describe("a transaction that goes out unsigned and comes back signed", () => {
     world.validate(acceptSignedTx(request, signTransaction(account, txSignRequestFile.parse(text))));
   });
 
-  test("RingSignatureFailed: another account", () => {
+  test("throws RingSignatureFailed for the wrong account", () => {
     const { world, unsigned } = payment();
     expect(rejections(() => signTransaction(world.account(), txSignRequest(unsigned, ID)))).toEqual([
       "builder: RingSignatureFailed",
@@ -171,7 +174,7 @@ describe("a transaction that goes out unsigned and comes back signed", () => {
     ]);
   });
 
-  test("PresignedRing: offers of others are not for the offline signer, though their JSON is read", () => {
+  test("parses a request with a presigned ring, but throws PresignedRing when signing it", () => {
     const { account } = payment();
     const request = txSignRequest(withOffer(), ID);
     const parsed = txSignRequestFile.parse(txSignRequestFile.format(request));
@@ -182,7 +185,7 @@ describe("a transaction that goes out unsigned and comes back signed", () => {
     });
   });
 
-  test("BlockVersion: a version nobody knows", () => {
+  test("throws BlockVersion for an unknown version", () => {
     const { account, unsigned } = payment();
     expect(
       rejections(() => signTransaction(account, txSignRequest({ ...unsigned, blockVersion: 5 }, ID))),

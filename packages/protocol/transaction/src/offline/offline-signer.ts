@@ -25,37 +25,40 @@ import type {
 } from "./signer-messages.ts";
 
 /**
- * What the machine with the keys does for a view-only wallet elsewhere (02 section 2.20). No function here reads or
- * writes files: callers do, and must not write over an existing file of secrets.
+ * The operations that an offline signer performs for a view-only wallet (02 section 2.20). These functions do no file
+ * I/O. Callers read and write the files, and must never overwrite an existing secrets file.
  */
 
-/** Secrets of a new account: a phrase of 24 words. */
+/** Generates the secrets for a new account: a 24-word mnemonic. */
 export function createSignerSecrets(random: RandomBytes = systemRandom): SignerSecrets {
   return { mnemonic: generateMnemonic(random) };
 }
 
-/** Secrets of an existing account. Throws TransactionError `InvalidMnemonic` (area `offlineSigner`). */
+/** Returns the secrets for an existing mnemonic. Throws TransactionError `InvalidMnemonic` (area `offlineSigner`). */
 export function importSignerSecrets(mnemonic: string): SignerSecrets {
-  // Other signers take the phrase in one form only.
+  // Normalize the mnemonic, because other signers accept only the canonical form.
   return readingPhrase(() => ({ mnemonic: mnemonicFromEntropy(mnemonicEntropy(mnemonic)) }));
 }
 
-/** The keys of an account of these secrets. Throws TransactionError `InvalidMnemonic`; AccountError `IndexOutOfRange`. */
+/**
+ * Derives the keys of the account at `accountIndex`. Throws TransactionError `InvalidMnemonic` or AccountError
+ * `IndexOutOfRange`.
+ */
 export function signerAccount(secrets: SignerSecrets, accountIndex = 0): AccountKey {
   return readingPhrase(() => AccountKey.fromMnemonic(secrets.mnemonic, accountIndex));
 }
 
-/** What to hand to a view-only wallet: it finds the account's outputs with this, and cannot spend them. */
+/** Returns the keys for a view-only wallet, which can find the account's outputs but cannot spend them. */
 export function signerAccountInfo(secrets: SignerSecrets, accountIndex = 0): AccountInfo {
   const { viewPrivateKey, spendPublicKey } = signerAccount(secrets, accountIndex).viewAccountKey();
   return { viewPrivate: viewPrivateKey.toBytes(), spendPublic: spendPublicKey.encode(), accountIndex };
 }
 
 /**
- * Key images of outputs. That an output belongs to the subaddress stated is not checked: a wrong statement gives a key
- * image that nothing will ever show.
+ * Computes the key images of the requested outputs. It does not check that an output belongs to the stated subaddress.
+ * A wrong subaddress produces a key image that will never appear in the ledger.
  *
- * @throws TransactionError `InvalidField` (area `offlineSigner`) for a public key that is no point.
+ * @throws TransactionError `InvalidField` (area `offlineSigner`) if a public key is not a valid point.
  */
 export function syncTxos(account: AccountKey, request: TxoSyncRequest): TxoSyncResponse {
   return {
@@ -86,8 +89,8 @@ export function signableRings({ rings }: TxSignRequest): readonly SignableInputR
 /**
  * Signs a transaction without checking who it pays. Call `reviewSignRequest` or `reportOfRequest` first.
  *
- * @throws TransactionError area `offlineSigner`: `PresignedRing` (no offers of others: the reference aborts on them);
- * as `signTx`.
+ * @throws TransactionError `PresignedRing` (area `offlineSigner`) if the request includes a swap offer, which makes the
+ * reference panic. Also throws the errors of `signTx`.
  */
 export function signTransaction(
   account: AccountKey,
@@ -108,7 +111,7 @@ export function signTransaction(
     accountId,
     tx,
     txos: signed.map((ring, index) => ({
-      // The signer refused real indices outside their ring.
+      // Signing has already rejected out-of-range real indices.
       txOutPublicKey: ring.members[ring.realInputIndex]!.publicKey,
       keyImage: tx.signature.ringSignatures[index]!.keyImage,
     })),
@@ -124,7 +127,7 @@ function requestedKey(bytes: Uint8Array, index: number): ReturnType<typeof decod
     return decodeKey(bytes, "tx_out_public_key");
   } catch (cause) {
     const field = `txos[${index}].tx_out_public_key`;
-    throw new TransactionError("offlineSigner", "InvalidField", `${field} is no point`, {
+    throw new TransactionError("offlineSigner", "InvalidField", `${field} is not a valid point`, {
       data: { field },
       cause,
     });

@@ -53,12 +53,14 @@ export type ReviewedOutput = { readonly amount: Amount } & (
 );
 
 /**
- * Verifies a signing request and returns the recipient and amount of each output, in transaction order. Unlike `reportOfRequest`,
- * it returns full addresses and accepts requests that omit recipients, such as those with `output_secrets`.
+ * Verifies a signing request and returns the recipient and amount of each output, in transaction order. Unlike
+ * `reportOfRequest`, it returns full addresses and accepts requests that omit recipients, such as those with
+ * `output_secrets`.
  *
- * @param subaddresses indices to recognize as the account's in addition to change, gift code, those of the inputs and the first 10,000
- * @throws TransactionError area `offlineSigner`: `PresignedRing`, `InvalidField`; area `unsignedTx`: `BlockVersion`; area `txSummary`
- * if the request contradicts its transaction
+ * @param subaddresses Additional subaddress indices to recognize. The change and gift code subaddresses, the
+ * subaddresses of the inputs and the first 10,000 subaddresses are always recognized.
+ * @throws TransactionError `PresignedRing` or `InvalidField` (area `offlineSigner`), `BlockVersion` (area
+ * `unsignedTx`), or an error in area `txSummary` if the request contradicts its transaction.
  */
 export function reviewSignRequest(
   account: AccountKey,
@@ -110,7 +112,7 @@ function sumLike({ subaddress, amount }: SubaddressAmount, entries: readonly Sub
     .reduce((sum, entry) => sum + entry.amount.value, 0n);
 }
 
-/** Returns the inputs as the request states them. If an index or an amount is false, the signature is invalid. */
+/** Returns the inputs as stated in the request. A false index or amount cannot produce a valid signature. */
 function ownInputsOf({ rings }: TxSignRequest): SubaddressAmount[] {
   return rings.flatMap((ring) => {
     if (ring.kind !== "signable") return [];
@@ -120,12 +122,13 @@ function ownInputsOf({ rings }: TxSignRequest): SubaddressAmount[] {
 }
 
 /**
- * Verifies a signing request and returns its balance changes. An output counts as the account's only if its target key belongs to
- * the change or gift code subaddress, the subaddress of an input, or one of the first 10,000 subaddresses. Also show the user
- * the outputs that `reviewSignRequest` marks with `isUnusual`.
+ * Verifies a signing request and returns its balance changes. An output counts as the account's only if its target key
+ * belongs to the change or gift code subaddress, the subaddress of an input, or one of the first 10,000 subaddresses.
+ * Callers should also display the outputs that `reviewSignRequest` marks with `isUnusual`.
  *
- * @throws TransactionError area `offlineSigner`: `InvalidField` if the request has `output_secrets`, which do not name recipients,
- * or if a ring does not match its input; area `ringCt` as `makeSigningData`; area `txSummary` as `verifyTxSummary`
+ * @throws TransactionError `InvalidField` (area `offlineSigner`) if a ring does not match its input, or if the request
+ * has `output_secrets`, which do not identify recipients. Also throws the errors of `makeSigningData` and
+ * `verifyTxSummary`.
  */
 export function reportOfRequest(
   account: AccountKey,
@@ -169,7 +172,7 @@ function unblindingDataOf(disclosure: OutputDisclosure): readonly TxOutSummaryUn
   }));
 }
 
-/** Checks the stated amounts and the kinds of the rings against the transaction. */
+/** Checks the stated amounts and ring types against the transaction. */
 function requireConsistent(
   { txPrefix, rings }: TxSignRequest,
   disclosed: readonly TxOutSummaryUnblindingData[],
@@ -177,7 +180,8 @@ function requireConsistent(
   requireSameCount("outputs", txPrefix.outputs.length, disclosed.length);
   requireSameCount("inputs", txPrefix.inputs.length, rings.length);
   for (const [index, { inputRules }] of txPrefix.inputs.entries()) {
-    // Rules on one of the account's own inputs would make its money, and the outputs that the rules name, look like a swap's.
+    // Input rules on one of the account's own inputs would make those funds, and the outputs that the rules list,
+    // appear to belong to a swap.
     if ((rings[index]?.kind === "presigned") !== (inputRules !== undefined)) {
       throw invalidField(
         `rings[${index}]`,

@@ -6,7 +6,7 @@ import { signTransaction } from "./offline-signer.ts";
 import { acceptSignedTx, txSignRequest } from "./signer-hand-over.ts";
 import { code, ID, payment } from "./testing/offline-payment.ts";
 
-describe("what the view-only wallet refuses of a response", () => {
+describe("response checks in the view-only wallet", () => {
   const { account, unsigned } = payment();
   const request = txSignRequest(unsigned, ID);
   const response = signTransaction(account, request, seededRandom("sign"));
@@ -17,12 +17,12 @@ describe("what the view-only wallet refuses of a response", () => {
     expect(refuses({ accountId: new Uint8Array(32) })).toEqual(code("AccountMismatch"));
   });
 
-  test("PrefixMismatch: another transaction", () => {
+  test("throws PrefixMismatch for a different transaction", () => {
     const prefix = { ...response.tx.prefix, tombstoneBlock: 151n };
     expect(refuses({ tx: { ...response.tx, prefix } })).toEqual(code("PrefixMismatch"));
   });
 
-  test("TxosMismatch and KeyImageMismatch", () => {
+  test("throws TxosMismatch and KeyImageMismatch", () => {
     const [first, second] = response.txos;
     expect(refuses({ txos: [first!] })).toEqual(code("TxosMismatch"));
     expect(refuses({ txos: [second!, first!] })).toEqual(code("TxosMismatch"));

@@ -15,11 +15,11 @@ import type {
 } from "./signer-messages.ts";
 
 /**
- * The view-only wallet's side of offline signing (02 section 2.20): what goes out, and what is checked of what comes
- * back before it is believed.
+ * The view-only wallet's side of offline signing (02 section 2.20): building requests, and verifying responses before
+ * trusting them.
  */
 
-/** The request to sign a transaction; `accountId` is 32 bytes of the wallet's choice. */
+/** Creates a signing request for a transaction. `accountId` is a 32-byte value chosen by the wallet. */
 export function txSignRequest(unsigned: UnsignedTx, accountId: Uint8Array): TxSignRequest {
   const { txPrefix, rings, txOutUnblindingData, blockVersion } = unsigned;
   return {
@@ -32,9 +32,10 @@ export function txSignRequest(unsigned: UnsignedTx, accountId: Uint8Array): TxSi
 }
 
 /**
- * Takes the key images of a response, in the order of the request.
+ * Checks a sync response against its request and returns the key images, in request order.
  *
- * @throws TransactionError area `offlineSigner`: `AccountMismatch`, `TxosMismatch` (not the outputs asked for).
+ * @throws TransactionError in area `offlineSigner`: `AccountMismatch`, or `TxosMismatch` if the outputs differ from
+ * those requested.
  */
 export function acceptSyncedTxos(request: TxoSyncRequest, response: TxoSyncResponse): readonly SyncedTxo[] {
   requireAccount(request.accountId, response.accountId);
@@ -46,11 +47,13 @@ export function acceptSyncedTxos(request: TxoSyncRequest, response: TxoSyncRespo
 }
 
 /**
- * Takes the signed transaction of a response: it is the one asked for, its signatures hold, and the key images reported
- * are those it spends. With a fee map, its digest is set (no signature covers it).
+ * Verifies a signing response and returns the signed transaction. It checks that the transaction matches the request,
+ * that its signatures are valid, and that it spends the reported key images. If a fee map is passed, the fee map digest
+ * is set, which is possible because no signature covers it.
  *
- * @throws TransactionError area `offlineSigner`: `AccountMismatch`, `PrefixMismatch`, `TxosMismatch`,
- * `KeyImageMismatch`, `InvalidSignature` (cause of area `ringCt`); area `unsignedTx`: `BlockVersion`.
+ * @throws TransactionError `AccountMismatch`, `PrefixMismatch`, `TxosMismatch`, `KeyImageMismatch` or
+ * `InvalidSignature` (area `offlineSigner`), or `BlockVersion` (area `unsignedTx`). `InvalidSignature` has a cause in
+ * area `ringCt`.
  */
 export function acceptSignedTx(
   request: TxSignRequest,
@@ -60,7 +63,7 @@ export function acceptSignedTx(
   const { tx, txos } = response;
   requireAccount(request.accountId, response.accountId);
   if (compareBytes(txPrefixHash(request.txPrefix), txPrefixHash(tx.prefix)) !== 0) {
-    throw refuse("PrefixMismatch", "the response holds another transaction than the request");
+    throw refuse("PrefixMismatch", "the transaction in the response does not match the request");
   }
   const realInputs = request.rings.flatMap((ring) => {
     const real = ring.kind === "signable" ? ring.ring.members[ring.ring.realInputIndex] : undefined;
@@ -72,7 +75,7 @@ export function acceptSignedTx(
   for (const [index, { keyImage }] of txos.entries()) {
     const signature = ownSignatures[index];
     if (signature === undefined || compareBytes(signature.keyImage, keyImage) !== 0) {
-      throw refuse("KeyImageMismatch", `key image ${index} is not the one the transaction spends`);
+      throw refuse("KeyImageMismatch", `key image ${index} in the response does not match the transaction`);
     }
   }
   try {
@@ -86,7 +89,7 @@ export function acceptSignedTx(
     );
   } catch (cause) {
     if (!(cause instanceof TransactionError) || cause.area === "unsignedTx") throw cause;
-    throw refuse("InvalidSignature", `the signatures do not hold: ${cause.message}`, cause);
+    throw refuse("InvalidSignature", `signature verification failed: ${cause.message}`, cause);
   }
   return {
     ...tx,
@@ -96,7 +99,7 @@ export function acceptSignedTx(
 
 function requireAccount(expected: Uint8Array, found: Uint8Array): void {
   if (compareBytes(expected, found) !== 0) {
-    throw refuse("AccountMismatch", "the response is for another account than the request");
+    throw refuse("AccountMismatch", "the account id in the response does not match the request");
   }
 }
 
@@ -104,7 +107,7 @@ function requireTxos(expected: readonly Uint8Array[], found: readonly SyncedTxo[
   const same =
     expected.length === found.length &&
     expected.every((publicKey, index) => compareBytes(publicKey, found[index]!.txOutPublicKey) === 0);
-  if (!same) throw refuse("TxosMismatch", "the response is about other outputs than the request");
+  if (!same) throw refuse("TxosMismatch", "the outputs in the response do not match the request");
 }
 
 function refuse(

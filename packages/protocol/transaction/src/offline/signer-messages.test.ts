@@ -11,10 +11,10 @@ import {
 } from "./signer-messages.ts";
 import { code, ID, payment, withOffer } from "./testing/offline-payment.ts";
 
-describe("JSON from outside", () => {
+describe("untrusted JSON", () => {
   const text = txSignRequestFile.format(txSignRequest(withOffer(), ID));
 
-  /** The request with what stands at `path` replaced by `json`, or removed. */
+  /** Returns the request with the value at `path` replaced by `json`, or removed. */
   function altered(path: readonly (string | number)[], json: unknown): string {
     const value = json === undefined ? undefined : parseJson(JSON.stringify(json));
     return formatJson(replaced(parseJson(text), path, value) ?? null);
@@ -40,12 +40,12 @@ describe("JSON from outside", () => {
 
   test.each<[string, readonly (string | number)[], unknown, string]>([
     ["an account id of 31 bytes", ["account_id"], "ab".repeat(31), "account_id"],
-    ["no account id", ["account_id"], undefined, "account_id"],
+    ["a missing account id", ["account_id"], undefined, "account_id"],
     ["a block version of 33 bits", ["block_version"], 2 ** 32, "block_version"],
     ["a negative fee", ["tx_prefix", "fee"], -1, "tx_prefix.fee"],
-    ["a fee in words", ["tx_prefix", "fee"], "1", "tx_prefix.fee"],
-    ["no prefix", ["tx_prefix"], null, "tx_prefix"],
-    ["inputs that are no list", ["tx_prefix", "inputs"], {}, "tx_prefix.inputs"],
+    ["a fee given as a string", ["tx_prefix", "fee"], "1", "tx_prefix.fee"],
+    ["a null prefix", ["tx_prefix"], null, "tx_prefix"],
+    ["inputs that are not a list", ["tx_prefix", "inputs"], {}, "tx_prefix.inputs"],
     [
       "a key of 33 bytes",
       ["tx_prefix", "outputs", 1, "target_key"],
@@ -53,7 +53,7 @@ describe("JSON from outside", () => {
       "tx_prefix.outputs[1].target_key",
     ],
     [
-      "a byte of 256",
+      "a byte value of 256",
       ["tx_prefix", "outputs", 0, "public_key"],
       byteList(32, 256),
       "tx_prefix.outputs[0].public_key[0]",
@@ -64,7 +64,7 @@ describe("JSON from outside", () => {
       { V3: {} },
       "tx_prefix.outputs[0].masked_amount",
     ],
-    ["two kinds of ring at once", ["rings", 0], { Signable: {}, Presigned: {} }, "rings[0]"],
+    ["two ring variants in one ring", ["rings", 0], { Signable: {}, Presigned: {} }, "rings[0]"],
     [
       "a scalar that is not canonical",
       ["rings", 0, "Signable", "input_secret", "blinding"],
@@ -84,13 +84,13 @@ describe("JSON from outside", () => {
       "tx_prefix.outputs[0].e_fog_hint",
     ],
     [
-      "an address of another type",
+      "an address of the wrong type",
       ["tx_out_unblinding_data", 0, "address"],
       "address",
       "tx_out_unblinding_data[0].address",
     ],
     ["neither secrets nor unblinding data", ["tx_out_unblinding_data"], undefined, "the document"],
-    ["secrets beside unblinding data", ["output_secrets"], [], "the document"],
+    ["both secrets and unblinding data", ["output_secrets"], [], "the document"],
   ])("InvalidField: %s", (_name, path, json, field) => {
     expect(thrown(() => txSignRequestFile.parse(altered(path, json)))).toMatchObject({
       area: "offlineSigner",
@@ -99,13 +99,13 @@ describe("JSON from outside", () => {
     });
   });
 
-  test("InvalidField: a list or a text in place of the document", () => {
+  test("throws InvalidField if the document is a list or a string", () => {
     for (const wrong of ["[]", '"text"', "null", "1"]) {
       expect(rejections(() => accountInfoFile.parse(wrong))).toEqual(code("InvalidField"));
     }
   });
 
-  test("InvalidField: subaddresses that are no decimal u64", () => {
+  test("throws InvalidField for a subaddress that is not a decimal u64", () => {
     const request = (subaddress: unknown) =>
       JSON.stringify({
         account_id: "00".repeat(32),
@@ -119,7 +119,7 @@ describe("JSON from outside", () => {
     }
   });
 
-  test("fields it does not know are ignored, and absent options are none", () => {
+  test("ignores unknown fields and treats missing optional fields as undefined", () => {
     const parsed = txSignRequestFile.parse(text);
     expect(txSignRequestFile.parse(altered(["extension"], { new: true }))).toEqual(parsed);
     const { eMemo: _memo, ...output } = parsed.txPrefix.outputs[0]!;
@@ -132,14 +132,14 @@ describe("JSON from outside", () => {
     });
   });
 
-  test("masked values keep all their 64 bits", () => {
+  test("preserves all 64 bits of masked values", () => {
     const [maskedValue] = txSignRequestFile
       .parse(text)
       .txPrefix.outputs.flatMap((output) => output.maskedAmount?.maskedValue ?? []);
     expect(text).toContain(`"masked_value": ${maskedValue}`);
   });
 
-  test("has the names and forms of the reference", () => {
+  test("uses the same field names and formats as the reference", () => {
     const bytes = (length: number) =>
       expect.toSatisfy(
         (list: unknown) =>
@@ -244,7 +244,7 @@ describe("JSON from outside", () => {
     });
   });
 
-  test("keeps its form through any number of readings", () => {
+  test("is stable across repeated round trips", () => {
     expect(txSignRequestFile.format(txSignRequestFile.parse(text))).toBe(text);
     const document = JSON.parse(text);
     expect(Object.keys(document as object)).toEqual([

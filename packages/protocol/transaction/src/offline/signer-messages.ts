@@ -20,36 +20,36 @@ import type { Tx, TxPrefix } from "../tx/tx.ts";
 import { u64Text } from "./signer-shapes.ts";
 import { inputRingJson, outputSecretJson, txJson, txPrefixJson, unblindingDataJson } from "./tx-json.ts";
 
-/** The phrase of an account that never leaves the offline machine (02 section 2.20). */
+/** An account's mnemonic, which never leaves the offline machine (02 section 2.20). */
 export interface SignerSecrets {
   readonly mnemonic: string;
 }
 
-/** What a view-only wallet needs of an account: its keys for finding outputs. */
+/** The keys that a view-only wallet needs to find an account's outputs. */
 export interface AccountInfo {
-  /** View private key, 32 bytes. */
+  /** The 32-byte view private key. */
   readonly viewPrivate: Uint8Array;
-  /** Spend public key, 32 bytes. */
+  /** The 32-byte spend public key. */
   readonly spendPublic: Uint8Array;
-  /** Account index of the phrase. */
+  /** The index of the account derived from the mnemonic. */
   readonly accountIndex: number;
 }
 
-/** An output whose key image a view-only wallet wants, to see when it is spent. */
+/** An output whose key image a view-only wallet needs in order to detect when it is spent. */
 export interface UnsyncedTxo {
   readonly subaddress: bigint;
-  /** 32 bytes. */
+  /** The output's 32-byte public key. */
   readonly txOutPublicKey: Uint8Array;
 }
 
-/** An output and its key image, 32 bytes each. */
+/** An output's public key and its key image, 32 bytes each. */
 export interface SyncedTxo {
   readonly txOutPublicKey: Uint8Array;
   readonly keyImage: Uint8Array;
 }
 
 export interface TxoSyncRequest {
-  /** 32 bytes of the wallet's choice, copied to the response. */
+  /** A 32-byte id chosen by the wallet. The signer copies it to the response. */
   readonly accountId: Uint8Array;
   readonly txos: readonly UnsyncedTxo[];
 }
@@ -59,7 +59,10 @@ export interface TxoSyncResponse {
   readonly txos: readonly SyncedTxo[];
 }
 
-/** What a request tells of the outputs: all that a report needs, or (older wallets) what a signature needs. */
+/**
+ * The output data in a request: either the full unblinding data needed for a report or, from older wallets, only the
+ * secrets needed to sign.
+ */
 export type OutputDisclosure =
   | { readonly kind: "unblindingData"; readonly outputs: readonly TxOutSummaryUnblindingData[] }
   | { readonly kind: "secrets"; readonly outputs: readonly OutputSecret[] };
@@ -67,29 +70,34 @@ export type OutputDisclosure =
 export interface TxSignRequest {
   readonly accountId: Uint8Array;
   readonly txPrefix: TxPrefix;
-  /** In the order of the prefix's inputs. */
+  /** One ring per input, in prefix order. */
   readonly rings: readonly InputRing[];
-  /** In the order of the prefix's outputs. */
+  /** The data for each output, in prefix order. */
   readonly disclosure: OutputDisclosure;
   readonly blockVersion: number;
 }
 
 export interface TxSignResponse {
   readonly accountId: Uint8Array;
-  /** Its fee map digest is empty. */
+  /** The signed transaction, with an empty fee map digest. */
   readonly tx: Tx;
   /** The real input of each ring. */
   readonly txos: readonly SyncedTxo[];
 }
 
-/** Whether this runtime reads and writes every digit of the numbers in these files: all do. */
+/**
+ * Returns whether this runtime can read and write the numbers in signer files without losing precision. Always true.
+ */
 export function losslessJsonAvailable(): boolean {
   return true;
 }
 
-/** A kind of file of the offline signer. */
+/** The parser and formatter for one of the offline signer's file types. */
 export interface SignerFile<T> {
-  /** Throws `InvalidJson`, `InvalidField` (area `offlineSigner`), with line and column; `name` is what errors call it. */
+  /**
+   * Parses a file. Throws `InvalidJson` or `InvalidField` (area `offlineSigner`) with the line and column. `name`
+   * identifies the file in error messages.
+   */
   parse(text: string, options?: Pick<ParseOptions, "name">): T;
   format(value: T): string;
 }
@@ -103,7 +111,7 @@ function file<T>(shape: Shape<T>): SignerFile<T> {
         if (!(error instanceof DocumentError)) throw error;
         const { field } = error.place;
         const code = error.code === "InvalidField" ? "InvalidField" : "InvalidJson";
-        // The cause of a refusal may quote what stands there, which may be a secret.
+        // Drop the cause, because it may quote the invalid value, which could be a secret.
         throw new TransactionError(
           "offlineSigner",
           code,
@@ -155,7 +163,7 @@ export const txoSyncResponseFile: SignerFile<TxoSyncResponse> = file(
   }),
 );
 
-/** A request as its JSON has it: what it discloses is one of two fields beside the others. */
+/** The JSON layout of a request, in which the disclosure is one of two top-level fields. */
 interface FlatTxSignRequest extends Omit<TxSignRequest, "disclosure"> {
   readonly outputSecrets: readonly OutputSecret[] | undefined;
   readonly unblindingData: readonly TxOutSummaryUnblindingData[] | undefined;
@@ -179,7 +187,7 @@ export const txSignRequestFile: SignerFile<TxSignRequest> = file({
     if (unblindingData !== undefined && outputSecrets === undefined) {
       return { ...rest, disclosure: { kind: "unblindingData", outputs: unblindingData } };
     }
-    throw refuseValue("has not exactly one of output_secrets and tx_out_unblinding_data");
+    throw refuseValue("must have exactly one of output_secrets and tx_out_unblinding_data");
   },
   write({ disclosure, ...rest }) {
     const flat = flatRequestJson.write({
@@ -187,7 +195,7 @@ export const txSignRequestFile: SignerFile<TxSignRequest> = file({
       outputSecrets: disclosure.kind === "secrets" ? disclosure.outputs : undefined,
       unblindingData: disclosure.kind === "unblindingData" ? disclosure.outputs : undefined,
     });
-    // The field that is not used is left out.
+    // Omit the unused field.
     return new Map([...mapOf(flat)].filter(([, value]) => value !== null));
   },
 });

@@ -1,7 +1,7 @@
 import { CurveError, Scalar } from "@mobilecoin-ts/curve";
 import { byteArray, mapped, refuseValue, type Shape, text, u64 } from "@mobilecoin-ts/documents";
 
-/** A u64 as a string of decimal digits. */
+/** The schema for a u64 written as a decimal string. */
 export const u64Text: Shape<bigint> = mapped(
   text,
   (digits) => {
@@ -11,7 +11,7 @@ export const u64Text: Shape<bigint> = mapped(
   (value) => value.toString(),
 );
 
-/** A scalar in canonical form: a list of 32 numbers. */
+/** The schema for a canonical scalar, written as a list of 32 byte values. */
 export const scalarShape: Shape<Scalar> = mapped(
   byteArray(32),
   (bytes) => {

@@ -34,11 +34,11 @@ import { ENCRYPTED_FOG_HINT_LENGTH, ENCRYPTED_MEMO_LENGTH, type TxOut } from "..
 import { scalarShape } from "./signer-shapes.ts";
 
 /**
- * Transactions as the offline signer's JSON has them (02 section 2.20): bytes as lists of numbers, some of them inside
- * an object with one field, scalars canonical.
+ * The transaction schemas for the offline signer's JSON files (02 section 2.20). Bytes are written as lists of numbers,
+ * sometimes wrapped in a single-field object. Scalars must be canonical.
  */
 
-/** One kind of a union, whose JSON is that of its content. */
+/** Defines one variant of a union. The variant is serialized as its content. */
 function variant<T extends { readonly kind: string }, Kind extends T["kind"], Content>(
   name: string,
   kind: Kind,
@@ -57,7 +57,7 @@ function variant<T extends { readonly kind: string }, Kind extends T["kind"], Co
 const keyJson = byteArray(32);
 const pointJson = wrapped("point", keyJson);
 const curveScalarJson = wrapped("scalar", scalarShape);
-/** A scalar of a signature: canonical too, kept as bytes. */
+/** The schema for a signature scalar, which must be canonical but is stored as bytes. */
 const curveScalarBytesJson = mapped(
   curveScalarJson,
   (scalar) => scalar.toBytes(),

@@ -9,15 +9,15 @@ import {
 } from "@mobilecoin-ts/curve";
 import { shake256 } from "@noble/hashes/sha3.js";
 
-/** Generators a party has: one for each bit of the widest range (02 section 2.12). */
+/** The number of generators per party: one for each bit of the widest range (02 section 2.12). */
 export const GENERATORS_PER_PARTY = 64;
 
-/** Most commitments that one proof can cover (02 section 2.12). */
+/** The maximum number of commitments in one proof (02 section 2.12). */
 export const MAX_PARTIES = 64;
 
 /**
- * Parties whose generators get tables: a transaction of 16 inputs and outputs. The tables grow as they are needed, by
- * doubling: about 0.35 MB of kernel memory a party.
+ * The maximum number of parties whose generators get precomputed tables. This covers a transaction with a total of 16
+ * inputs and outputs. The tables double in size on demand and use about 0.35 MB of kernel memory per party.
  */
 const MAX_TABLE_PARTIES = 16;
 
@@ -25,7 +25,7 @@ export type GeneratorLetter = "G" | "H";
 
 const CHAIN_TAG = utf8("GeneratorsChain");
 
-/** The generators of one party: successive 64-byte blocks of a SHAKE256 stream, each mapped to the curve. */
+/** Derives one party's generators by mapping successive 64-byte blocks of a SHAKE256 stream to the curve. */
 function partyGenerators(letter: GeneratorLetter, party: number): Point[] {
   const stream = shake256.create().update(CHAIN_TAG).update(utf8(letter)).update(u32le(party));
   return Array.from({ length: GENERATORS_PER_PARTY }, () => Point.fromUniformBytes(stream.xof(64)));
@@ -34,9 +34,10 @@ function partyGenerators(letter: GeneratorLetter, party: number): Point[] {
 const chains: Record<GeneratorLetter, Point[]> = { G: [], H: [] };
 
 /**
- * The vector generators of parties `0 … parties − 1`, 64 a party: generator `i` of party `j` at index `64·j + i`.
- * Made on first need and kept; the returned array may be longer than asked for. A proof over fewer bits uses the
- * first ones of each party.
+ * Returns the vector generators for parties `0 … parties − 1`. Each party has 64, and generator `i` of party `j` is at
+ * index `64·j + i`. A proof over fewer bits uses the first generators of each party.
+ *
+ * Generators are computed on first use and cached, so the returned array may be longer than requested.
  */
 export function vectorGenerators(letter: GeneratorLetter, parties: number): readonly Point[] {
   const chain = chains[letter];
@@ -59,8 +60,8 @@ function tableFor(letter: GeneratorLetter, parties: number): StaticTable {
 }
 
 /**
- * The products of scalars with the generators from index `start` on, for a sum over proofs of up to `parties`
- * parties: over tables as far as there are any.
+ * Pairs `scalars` with the generators starting at index `start`, for a sum over proofs of up to `parties` parties. Uses
+ * precomputed tables for the generators that have them.
  */
 export function generatorProducts(
   letter: GeneratorLetter,
@@ -80,7 +81,7 @@ export function generatorProducts(
   ];
 }
 
-/** What a prover with secret scalars needs of the generators: no tables, but `−H` beside `H`. */
+/** The generators for a prover that works with secret scalars. They include `−H` as well as `H`, and use no tables. */
 export interface ProverGenerators {
   readonly g: PointVector;
   readonly h: PointVector;
@@ -89,7 +90,10 @@ export interface ProverGenerators {
 
 const proverGenerators = new Map<string, ProverGenerators>();
 
-/** The generators of a proof of `parties` parties over `bits` bits, `bits` a party, kept in kernel memory. */
+/**
+ * Returns the generators for a proof with `parties` parties and `bits` bits per party. They are cached in kernel
+ * memory.
+ */
 export function generatorsForProver(bits: number, parties: number): ProverGenerators {
   const key = `${bits} ${parties}`;
   const known = proverGenerators.get(key);

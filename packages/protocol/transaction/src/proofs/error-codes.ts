@@ -1,4 +1,4 @@
-/** Rejections of ring signatures and range proofs (02 sections 2.11, 2.12 and 3). */
+/** The error codes for ring signatures and range proofs (02 sections 2.11, 2.12 and 3). */
 export interface ProofErrorCodes {
   "ring-signature":
     | "LengthMismatch"

@@ -1,4 +1,4 @@
-/** The proofs of a transaction by themselves: commitments, key images, ring signatures and range proofs. */
+/** The cryptographic building blocks of a transaction: commitments, key images, ring signatures and range proofs. */
 
 export { keyImageOf } from "./key-image.ts";
 export { commit, valueGenerator } from "./pedersen.ts";

@@ -4,16 +4,16 @@ import type { RangeTranscript } from "./range-transcript.ts";
 
 type Half = "low" | "high";
 
-/** A vector of generators, and products with a run of them. */
+/** A vector of generators that can pair scalars with a contiguous range of its points. */
 export interface GeneratorSource {
   readonly points: readonly Point[];
   products(start: number, scalars: readonly Scalar[]): Product[];
 }
 
-/** A vector of generators that was folded some times: each element a combination of original points. */
+/** A generator vector after some number of folds. Each element is a linear combination of the original points. */
 class FoldedGenerators {
   #source: GeneratorSource;
-  /** Original `k` occurs in folded element `k mod length`, this many times. */
+  /** The coefficient of each original point `k` in folded element `k mod length`. */
   #coefficients: readonly bigint[];
   #length: number;
 
@@ -23,7 +23,7 @@ class FoldedGenerators {
     this.#length = coefficients.length;
   }
 
-  /** The products of `⟨s, half of the vector⟩`, over the original points. */
+  /** Returns the terms of `⟨s, half of the vector⟩`, expressed over the original points. */
   half(half: Half, s: readonly bigint[]): Product[] {
     const middle = this.#length / 2;
     const products: Product[] = [];
@@ -39,7 +39,7 @@ class FoldedGenerators {
     return products;
   }
 
-  /** Replaces the vector by `low·lowFactor + high·highFactor`. */
+  /** Replaces the vector with `low·lowFactor + high·highFactor`. */
   fold(lowFactor: bigint, highFactor: bigint): void {
     const middle = this.#length / 2;
     this.#coefficients = this.#coefficients.map(
@@ -48,7 +48,7 @@ class FoldedGenerators {
     this.#length = middle;
   }
 
-  /** Computes the folded generators, so that the rounds to come work on that many points only. */
+  /** Computes the folded generators explicitly, so that later rounds operate on fewer points. */
   materialize(): void {
     const { points } = this.#source;
     const scalars = this.#coefficients.map(toScalar);
@@ -66,8 +66,9 @@ class FoldedGenerators {
 }
 
 /**
- * Rounds done over the original generators before their folds are computed. Early rounds are cheapest as one
- * multiplication over fixed points; late ones would drag all fixed points along for a handful of terms.
+ * The number of rounds that use the original generators before the folded ones are computed. Early rounds are cheapest
+ * as a single multiplication over fixed points. Later rounds have only a few terms, so using every fixed point would be
+ * wasteful.
  */
 const ROUNDS_BEFORE_FOLDING = 4;
 
@@ -81,18 +82,19 @@ function innerProduct(a: readonly bigint[], b: readonly bigint[]): bigint {
   return sum(a.map((s, i) => s * b[i]!));
 }
 
-/** `low·lowFactor + high·highFactor`, reduced. */
+/** Returns `low·lowFactor + high·highFactor`, reduced modulo the group order. */
 function foldScalars(s: readonly bigint[], lowFactor: bigint, highFactor: bigint): bigint[] {
   const middle = s.length / 2;
   return s.slice(0, middle).map((low, i) => (low * lowFactor + s[middle + i]! * highFactor) % ORDER);
 }
 
 /**
- * The inner-product argument over bases `G`, `H'_k = hFactors_k·H_k` and `q` (02 section 2.12, prover step 5).
+ * Computes the inner-product argument over the bases `G`, `H'_k = hFactors_k·H_k` and `q` (02 section 2.12, prover step
+ * 5).
  *
- * Variable time on purpose: `a` and `b` are the blinded vectors `l(x)` and `r(x)`, which the protocol without this
- * argument sends in clear (Bünz et al., "Bulletproofs", section 4.1: given `x` they are uniform, whatever the values
- * are). What they hide is hidden by `s_L` and `s_R`, not by being kept secret.
+ * This deliberately runs in variable time. `a` and `b` are the blinded vectors `l(x)` and `r(x)`, which the basic
+ * protocol sends in the clear (Bünz et al., "Bulletproofs", section 4.1: given `x`, they are uniform regardless of the
+ * values). The values are hidden by `s_L` and `s_R`, so these vectors do not need to be secret.
  */
 export function proveInnerProduct(
   transcript: RangeTranscript,

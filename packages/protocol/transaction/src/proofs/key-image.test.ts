@@ -3,7 +3,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { expect, test } from "vitest";
 import { keyImageOf } from "./key-image.ts";
 
-test("gives the quoted key images of scalars 1 and 2 (02 section 5.1)", () => {
+test("matches the test vectors for the key images of scalars 1 and 2 (02 section 5.1)", () => {
   expect(bytesToHex(keyImageOf(Scalar.ONE))).toBe(
     "806024d8f41f25e280a0ca45fa2fa28c0529f7b0cbaf182dc195fa23cc58c82b",
   );

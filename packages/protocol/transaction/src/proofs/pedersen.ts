@@ -3,12 +3,15 @@ import { FixedBase, Point, Scalar } from "@mobilecoin-ts/curve";
 
 const MAX_U64 = (1n << 64n) - 1n;
 
-/** Generators kept. Token ids arrive from outside, garbage ones too when scanning, so the cache is bounded. */
+/**
+ * The maximum number of cached generators. Token ids are untrusted, and scanning produces random ones, so the cache is
+ * bounded.
+ */
 const GENERATOR_CACHE_SIZE = 64;
 
 /**
- * Generators that also get a table of multiples: the first ones met a second time. The garbage ids that scanning
- * other people's outputs yields do not repeat, so they never take a place.
+ * The maximum number of generators that get a table of precomputed multiples. A generator gets one on its second use.
+ * The random ids from scanning other accounts' outputs never repeat, so they never take a slot.
  */
 const TABLE_CACHE_SIZE = 4;
 
@@ -17,10 +20,10 @@ const tables = new Map<bigint, { readonly generator: Point; readonly table: Fixe
 const encodedBase = Point.BASE.encode();
 
 /**
- * The generator `H_t` that carries values of token `t` (a u64) in commitments: `Hp` of the base point's encoding
- * with the token id XORed into its first 8 bytes, little-endian (02 section 2.3).
+ * Returns the value generator `H_t` for token `t` (02 section 2.3). It is `Hp` of the base point's encoding, with the
+ * little-endian token id XORed into the first 8 bytes.
  *
- * @throws RangeError where the token id is no u64.
+ * @throws RangeError if the token id is not a u64.
  */
 export function valueGenerator(tokenId: bigint): Point {
   const known = tables.get(tokenId)?.generator ?? generators.get(tokenId);
@@ -37,7 +40,10 @@ export function valueGenerator(tokenId: bigint): Point {
   return generator;
 }
 
-/** Multiples of a token's generator, where the token was met before and has a place among the tables. */
+/**
+ * Returns the precomputed multiples of a token's generator, or undefined if the token is new or the table cache is
+ * full.
+ */
 export function valueTable(tokenId: bigint): FixedBase | undefined {
   const known = tables.get(tokenId);
   if (known !== undefined) return known.table;
@@ -49,10 +55,10 @@ export function valueTable(tokenId: bigint): FixedBase | undefined {
 }
 
 /**
- * The Pedersen commitment `v·H_t + b·G` to a u64 value of token `t` under blinding `b` (02 section 2.3).
- * Constant time in value and blinding.
+ * Returns the Pedersen commitment `v·H_t + b·G` to a u64 value `v` of token `t` with blinding factor `b` (02 section
+ * 2.3). Runs in constant time with respect to the value and the blinding factor.
  *
- * @throws RangeError where value or token id is no u64.
+ * @throws RangeError if the value or the token id is not a u64.
  */
 export function commit(value: bigint, blinding: Scalar, tokenId: bigint): Point {
   if (value < 0n || value > MAX_U64) throw new RangeError("value is not an unsigned 64-bit integer");

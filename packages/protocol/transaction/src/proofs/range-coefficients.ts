@@ -1,10 +1,10 @@
 import { Scalar, ScalarSteps, type ScalarVector } from "@mobilecoin-ts/curve";
 
-/** What the equation of a proof is calculated from. */
+/** The scalar inputs to a proof's verification equation. */
 export interface RangeScalars {
-  /** Decides how much of the equation enters a sum of several. */
+  /** The weight of this equation in a batched sum. */
   readonly weight: Scalar;
-  /** Joins the two halves of the equation. */
+  /** The factor that combines the two halves of the equation. */
   readonly c: Scalar;
   readonly tX: Scalar;
   readonly tXBlinding: Scalar;
@@ -20,21 +20,27 @@ export interface RangeScalars {
   readonly uInverse: readonly Scalar[];
 }
 
-/** The coefficients of a proof's equation. The vectors are views of `memory`, to be disposed of. */
+/**
+ * The coefficients of a proof's verification equation. The vectors are views of `memory`, which the caller must dispose
+ * of.
+ */
 export interface RangeCoefficients {
   readonly memory: ScalarVector;
   readonly valueBase: Scalar;
   readonly blindingBase: Scalar;
-  /** Of A, S, T_1, T_2, the L and the R of the rounds, and the commitments. */
+  /** The coefficients of A, S, T_1, T_2, each round's L, each round's R, and the commitments. */
   readonly points: ScalarVector;
-  /** What every `H` has, and every `G` less, besides the tensors. */
+  /**
+   * The constant that is added to every `H` coefficient and subtracted from every `G` coefficient, on top of the
+   * tensors.
+   */
   readonly z: Scalar;
-  /** Tensors over the generators, `bits` of them for each party: of the `G` one, of the `H` two. */
+  /** The tensors over the generators (`bits` generators per party). There is one tensor for `G` and two for `H`. */
   readonly g: ScalarVector;
   readonly h: readonly [ScalarVector, ScalarVector];
 }
 
-// Places of the inputs.
+// The slot indices of the inputs.
 const ZERO = 0;
 const ONE = 1;
 const MINUS_ONE = 2;
@@ -56,7 +62,7 @@ const CONSTANTS = [Scalar.ZERO, Scalar.ONE, Scalar.fromBigInt(-1n)] as const;
 
 type Range = readonly [start: number, end: number];
 
-/** How the coefficients are calculated for a size of proofs, and the places of the results. */
+/** The program that computes the coefficients for one proof size, and the slot indices of its results. */
 interface Equation {
   readonly steps: ScalarSteps;
   readonly valueBase: number;
@@ -67,7 +73,7 @@ interface Equation {
   readonly h: readonly [Range, Range];
 }
 
-/** The verifier's equation (02 section 2.12). */
+/** Builds the program for the verification equation (02 section 2.12). */
 function equationOf(bits: number, parties: number): Equation {
   const log2Bits = Math.log2(bits);
   const rounds = log2Bits + Math.log2(parties);
@@ -76,13 +82,13 @@ function equationOf(bits: number, parties: number): Equation {
   const add = (a: number, b: number) => steps.multiplyAdd(a, ONE, b);
   const subtract = (a: number, b: number) => steps.multiplyAdd(b, MINUS_ONE, a);
   const product = (factors: readonly number[]) => factors.reduce(multiply);
-  /** Products that lie one after another. */
+  /** Computes products in consecutive slots and returns the slot range. */
   const products = (pairs: readonly (readonly [number, number])[]): Range => {
     const start = steps.length;
     for (const [a, b] of pairs) multiply(a, b);
     return [start, steps.length];
   };
-  /** `s, s², s⁴, …`: `count` of them. */
+  /** Returns the slots of the first `count` repeated squares `s, s², s⁴, …`. */
   const repeatedSquares = (s: number, count: number) => {
     const out: number[] = [];
     for (let i = 0, power = s; i < count; i++) {
@@ -100,7 +106,8 @@ function equationOf(bits: number, parties: number): Equation {
   const zSquared = zPowers[0]!;
   const twoPowers = repeatedSquares(add(ONE, ONE), log2Bits + 1);
 
-  // Every vector here is a product over the bits of its index: first the product for 0, then what each bit brings.
+  // Each vector is a tensor product over the bits of its index. It is stored as the value at index 0, followed by one
+  // factor per bit.
   const yInverses = repeatedSquares(Y_INVERSE, rounds);
   const twoAndZ = [...twoPowers.slice(0, log2Bits), ...repeatedSquares(Z, rounds - log2Bits)];
   const uSquared = u.map((s) => multiply(s, s));
@@ -153,7 +160,7 @@ function equationOf(bits: number, parties: number): Equation {
 
 const equations = new Map<string, Equation>();
 
-/** The coefficients of the equation of a proof over `bits` bits of each party's value. */
+/** Computes the coefficients of the verification equation for a proof with `bits` bits per party. */
 export function rangeCoefficients(bits: number, parties: number, scalars: RangeScalars): RangeCoefficients {
   const key = `${bits} ${parties}`;
   let equation = equations.get(key);

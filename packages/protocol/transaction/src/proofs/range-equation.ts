@@ -14,7 +14,7 @@ import { type RangeParameters, requireRangeSize } from "./range-parameters.ts";
 import { parseRangeProof, type RangeProof } from "./range-proof.ts";
 import { isIdentityEncoding, RangeTranscript } from "./range-transcript.ts";
 
-/** A proof to check under explicit parameters; commitments compressed and already padded. */
+/** A proof to verify with explicit parameters. The commitments are compressed and already padded. */
 export interface RangeStatement {
   readonly parameters: RangeParameters;
   readonly commitments: readonly Uint8Array[];
@@ -32,17 +32,17 @@ export interface ReplayedStatement {
   readonly x: Scalar;
   readonly w: Scalar;
   readonly u: readonly Scalar[];
-  /** A, S, T_1, T_2, then the L and the R of the rounds, then the commitments. */
+  /** The points A, S, T_1 and T_2, followed by each round's L, each round's R, and the commitments. */
   readonly points: readonly Point[];
 }
 
-/** A statement that is one linear equation over known points. */
+/** A statement reduced to a single linear equation over known points. */
 export interface PreparedStatement extends ReplayedStatement {
   readonly yInverse: Scalar;
   readonly uInverse: readonly Scalar[];
 }
 
-/** Inverts the challenges of all statements at the price of one inversion. */
+/** Returns the statements with their challenges inverted, using a single batch inversion. */
 export function prepare(statements: readonly ReplayedStatement[]): PreparedStatement[] {
   const inverses = Scalar.batchInvert(statements.flatMap(({ y, u }) => [y, ...u]));
   let at = 0;
@@ -71,7 +71,7 @@ export function replay(
   const parties = commitments.length;
   requireRangeSize(bits, parties);
   if (2 ** proof.rounds.length !== bits * parties) {
-    throw verificationError("the number of rounds does not fit the commitments");
+    throw verificationError("the number of proof rounds does not match the number of commitments");
   }
   const proofPoints = [
     proof.a,
@@ -81,9 +81,9 @@ export function replay(
     ...proof.rounds.map(({ l }) => l),
     ...proof.rounds.map(({ r }) => r),
   ];
-  if (proofPoints.some(isIdentityEncoding)) throw verificationError("the proof contains the identity");
+  if (proofPoints.some(isIdentityEncoding)) throw verificationError("the proof contains the identity point");
   const points = Point.tryDecodeBatch([...proofPoints, ...commitments]).map((point) => {
-    if (point === undefined) throw verificationError("the proof or a commitment contains what is no point");
+    if (point === undefined) throw verificationError("the proof or a commitment contains an invalid point");
     return point;
   });
 
@@ -98,7 +98,7 @@ export function replay(
 
 const baseKeys = new WeakMap<Point, string>();
 
-/** The same for equal bases, so that however many statements share one, it is found at once. */
+/** Returns a map key that is identical for equal bases, so that a shared base is found with a single lookup. */
 function baseKey(base: Point): string {
   const known = baseKeys.get(base);
   if (known !== undefined) return known;
@@ -107,7 +107,7 @@ function baseKey(base: Point): string {
   return key;
 }
 
-/** Adds products over the bits of the index to the generators of a proof: `bits` of them for each of its parties. */
+/** Adds tensor products to the generator coefficients of a proof that uses `bits` generators per party. */
 function addTensors(generators: ScalarVector, bits: number, parties: number, tensors: ScalarVector[]): void {
   if (bits === GENERATORS_PER_PARTY) {
     const used = generators.slice(0, parties * bits);
@@ -120,7 +120,7 @@ function addTensors(generators: ScalarVector, bits: number, parties: number, ten
   sum.dispose();
 }
 
-/** Adds to the first `bits` generators of each party. */
+/** Adds `scalars` to the coefficients of each party's first `bits` generators. */
 function addToParties(generators: ScalarVector, bits: number, scalars: ScalarVector): void {
   for (let at = 0, start = 0; at < scalars.length; at += bits, start += GENERATORS_PER_PARTY)
     generators.slice(start, start + bits).addInPlace(scalars.slice(at, at + bits));
@@ -132,7 +132,9 @@ interface Term {
   readonly coefficients: RangeCoefficients;
 }
 
-/** The sum that must vanish, over statements each weighed at random; a generator they share is in it once. */
+/**
+ * A randomly weighted sum of verification equations, which must equal the identity. Shared generators appear only once.
+ */
 class WeighedSum {
   readonly #terms: Term[] = [];
   readonly #bases = new Map<string, { readonly base: Point; readonly coefficient: Scalar }>();
@@ -145,7 +147,7 @@ class WeighedSum {
     this.#bases.set(key, { base, coefficient: total });
   }
 
-  /** `weight` decides how much of the statement's equation enters, `c` how its two halves are joined. */
+  /** Adds a statement's equation, scaled by `weight`. `c` is the factor that combines its two halves. */
   add(statement: PreparedStatement, weight: Scalar, c: Scalar): void {
     const { parameters, parties, proof, points } = statement;
     const { bits } = parameters;
@@ -156,7 +158,10 @@ class WeighedSum {
     this.#addBase(parameters.blindingBase, coefficients.blindingBase);
   }
 
-  /** What every `H` of a party has, and every `G` less, from proofs that use them all. */
+  /**
+   * Returns each party's total `z` term from full-width proofs. It is added to every `H` coefficient and subtracted
+   * from every `G` coefficient.
+   */
   #zOfParties(parties: number): Scalar[] {
     const sums = Array.from({ length: parties }, () => Scalar.ZERO);
     for (const { bits, parties, coefficients } of this.#terms)
@@ -199,8 +204,8 @@ class WeighedSum {
 }
 
 /**
- * Whether all statements hold, by one multiscalar multiplication (02 section 2.12, verifier). A false one passes with
- * a probability of about 2^-250.
+ * Returns whether all statements are valid, using one multiscalar multiplication (02 section 2.12, verifier). An
+ * invalid statement passes with a probability of about 2^-250.
  */
 export function allHold(statements: readonly PreparedStatement[], random: RandomBytes): boolean {
   const total = new WeighedSum();

@@ -3,21 +3,24 @@ import { TransactionError } from "../error.ts";
 import { MAX_PARTIES } from "./bulletproof-generators.ts";
 import { valueGenerator } from "./pedersen.ts";
 
-/** What a range proof is relative to. */
+/** The public parameters of a range proof. */
 export interface RangeParameters {
-  /** Label of the Merlin transcript. */
+  /** The label of the Merlin transcript. */
   readonly label: string;
-  /** Every value is shown to be below `2^bits`: 8, 16, 32 or 64. */
+  /** The bit width: 8, 16, 32 or 64. The proof shows that every value is less than `2^bits`. */
   readonly bits: number;
-  /** `B`, which carries the value in a commitment. */
+  /** The generator `B` for the value in a commitment. */
   readonly valueBase: Point;
-  /** `B̃`, which carries the blinding. */
+  /** The generator `B̃` for the blinding factor. */
   readonly blindingBase: Point;
-  /** Multiples of `valueBase`, where they are at hand: for the prover. */
+  /** Precomputed multiples of `valueBase`, if available. Only the prover uses them. */
   readonly valueTable?: FixedBase | undefined;
 }
 
-/** The network's parameters for amounts of a token (02 section 2.12): 64 bits, value on `H_t`, blinding on `G`. */
+/**
+ * Returns the network's range proof parameters for a token: 64 bits, with `H_t` for values and `G` for blinding factors
+ * (02 section 2.12).
+ */
 export function networkRangeParameters(tokenId: bigint): RangeParameters {
   return {
     label: "mc_bulletproof_transcript",
@@ -27,32 +30,38 @@ export function networkRangeParameters(tokenId: bigint): RangeParameters {
   };
 }
 
-/** @throws TransactionError `InvalidBitsize`, `InvalidGeneratorsLength`. */
+/** Checks the size of a proof. Throws TransactionError `InvalidBitsize` or `InvalidGeneratorsLength`. */
 export function requireRangeSize(bits: number, parties: number): void {
   if (bits !== 8 && bits !== 16 && bits !== 32 && bits !== 64) {
-    throw new TransactionError("range-proof", "InvalidBitsize", `no range of ${bits} bits`, {
-      data: { bits },
-    });
+    throw new TransactionError(
+      "range-proof",
+      "InvalidBitsize",
+      `expected a bit width of 8, 16, 32 or 64, got ${bits}`,
+      {
+        data: { bits },
+      },
+    );
   }
   if (parties > MAX_PARTIES) {
     throw new TransactionError(
       "range-proof",
       "InvalidGeneratorsLength",
-      `${parties} commitments are more than ${MAX_PARTIES}`,
+      `expected at most ${MAX_PARTIES} commitments, got ${parties}`,
       { data: { parties } },
     );
   }
 }
 
 /**
- * Pads to a power of two by repeating the last element, as values, blindings and commitments of a proof are
- * (02 section 2.12).
+ * Pads a list to a power-of-two length by repeating its last element. A proof's values, blinding factors and
+ * commitments are all padded this way (02 section 2.12).
  *
- * @throws TransactionError `ResizeError` for an empty list.
+ * @throws TransactionError `ResizeError` if the list is empty.
  */
 export function padToPowerOfTwo<T>(list: readonly T[]): T[] {
   const last = list.at(-1);
-  if (last === undefined) throw new TransactionError("range-proof", "ResizeError", "no element to repeat");
+  if (last === undefined)
+    throw new TransactionError("range-proof", "ResizeError", "cannot pad an empty list");
   const padded = [...list];
   while (!isPowerOfTwo(padded.length)) padded.push(last);
   return padded;

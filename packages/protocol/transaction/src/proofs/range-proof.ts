@@ -2,7 +2,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { CurveError, Scalar } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 
-/** An aggregated Bulletproof, parsed: points stay compressed (they are hashed before they are looked at). */
+/** A parsed aggregated Bulletproof. Points remain compressed, because the transcript hashes their encodings. */
 export interface RangeProof {
   readonly a: Uint8Array;
   readonly s: Uint8Array;
@@ -12,7 +12,7 @@ export interface RangeProof {
   readonly tXBlinding: Scalar;
   readonly eBlinding: Scalar;
   readonly rounds: readonly { readonly l: Uint8Array; readonly r: Uint8Array }[];
-  /** The last element of the left vector of the inner-product argument. */
+  /** The final element of the left vector in the inner-product argument. */
   readonly left: Scalar;
   readonly right: Scalar;
 }
@@ -32,14 +32,14 @@ function formatError(message: string, cause?: unknown): TransactionError {
  * @throws TransactionError `FormatError`.
  */
 export function parseRangeProof(bytes: Uint8Array): RangeProof {
-  if (bytes.length % ELEMENT !== 0) throw formatError("length is not a multiple of 32");
+  if (bytes.length % ELEMENT !== 0) throw formatError("the proof length is not a multiple of 32 bytes");
   const count = bytes.length / ELEMENT;
-  if (count < OUTER_ELEMENTS) throw formatError(`${count} elements are too few`);
+  if (count < OUTER_ELEMENTS) throw formatError(`the proof is too short: it has only ${count} elements`);
   const innerCount = count - OUTER_ELEMENTS;
   if (innerCount < 2 || innerCount % 2 !== 0)
-    throw formatError("the inner-product part does not come in pairs");
+    throw formatError("the inner-product proof must have a positive, even number of elements");
   const roundCount = (innerCount - 2) / 2;
-  if (roundCount >= MAX_ROUNDS) throw formatError(`${roundCount} rounds are too many`);
+  if (roundCount >= MAX_ROUNDS) throw formatError(`the proof has too many rounds: ${roundCount}`);
 
   const element = (index: number) => bytes.slice(index * ELEMENT, (index + 1) * ELEMENT);
   const scalar = (index: number) => {
@@ -68,7 +68,7 @@ export function parseRangeProof(bytes: Uint8Array): RangeProof {
   };
 }
 
-/** The inverse of {@link parseRangeProof}: `32 · (9 + 2·rounds)` bytes. */
+/** Serializes a proof to `32 · (9 + 2·rounds)` bytes. This is the inverse of {@link parseRangeProof}. */
 export function serializeRangeProof(proof: RangeProof): Uint8Array {
   return concat(
     proof.a,

@@ -31,13 +31,13 @@ import { RangeTranscript } from "./range-transcript.ts";
 export interface ProvenRange {
   /** The serialised proof. */
   readonly proof: Uint8Array;
-  /** The commitment to each value, compressed, in order; without padding. */
+  /** The compressed commitment to each value, in order and without padding. */
   readonly commitments: readonly Uint8Array[];
 }
 
 /**
- * As many uniform scalars as that many calls of `Scalar.random` give, from few calls of the generator (which may
- * refuse more than 2^16 bytes at once).
+ * Returns the same scalars as `count` calls to `Scalar.random`, but with fewer calls to the random source. Requests are
+ * chunked because the source may reject more than 2^16 bytes per call.
  */
 function randomScalars(count: number, random: RandomBytes): ScalarVector {
   const scalars: Scalar[] = [];
@@ -50,7 +50,9 @@ function randomScalars(count: number, random: RandomBytes): ScalarVector {
   return ScalarVector.from(scalars);
 }
 
-/** The bits of u64 values, lowest first, a byte each. The steps do not depend on them. */
+/**
+ * Expands u64 values to one byte per bit, least significant bit first. The control flow does not depend on the values.
+ */
 function bitsOf(values: readonly bigint[], bits: number): Uint8Array {
   const out = new Uint8Array(values.length * bits);
   const words = new DataView(new ArrayBuffer(8));
@@ -62,7 +64,7 @@ function bitsOf(values: readonly bigint[], bits: number): Uint8Array {
   return out;
 }
 
-/** Scalars 0 and 1 from bytes 0 and 1; no table or branch is indexed by the byte. */
+/** Converts bytes that are 0 or 1 to scalars, without branching or indexing a table on the byte. */
 function scalarsOfBits(bits: Uint8Array): ScalarVector {
   const bytes = new Uint8Array(32);
   const scalars = Array.from(bits, (bit) => {
@@ -73,18 +75,21 @@ function scalarsOfBits(bits: Uint8Array): ScalarVector {
   return ScalarVector.from(scalars);
 }
 
-/** `b·B̃`, constant time. */
+/** Computes `b·B̃` in constant time. */
 function blind({ blindingBase }: RangeParameters, b: Scalar): Point {
   return blindingBase === Point.BASE ? Point.multiplyBase(b) : blindingBase.multiply(b);
 }
 
-/** `v·B + b·B̃`, constant time. */
+/** Computes `v·B + b·B̃` in constant time. */
 function commitUnder(parameters: RangeParameters, v: Scalar, b: Scalar): Point {
   const { valueBase, valueTable } = parameters;
   return (valueTable?.multiply(v) ?? valueBase.multiply(v)).add(blind(parameters, b));
 }
 
-/** Generators of a proof as products: over tables, unless each party uses only some of its generators. */
+/**
+ * Returns a proof's generators as a `GeneratorSource`. Precomputed tables are used only if each party uses all 64 of
+ * its generators.
+ */
 function generatorSource(letter: GeneratorLetter, bits: number, parties: number): GeneratorSource {
   const points = vectorGenerators(letter, parties).filter(
     (_, at) => at < parties * GENERATORS_PER_PARTY && at % GENERATORS_PER_PARTY < bits,
@@ -99,11 +104,12 @@ function generatorSource(letter: GeneratorLetter, bits: number, parties: number)
 }
 
 /**
- * Proves values to be in range, under explicit parameters (02 section 2.12). Constant time in values, blindings and
- * nonces; the inner-product argument is exempt, for the reason given there.
+ * Proves that values are in range, using explicit parameters (02 section 2.12). Runs in constant time with respect to
+ * the values, blinding factors and nonces. The inner-product argument is exempt; see `proveInnerProduct` for the
+ * reason.
  *
- * @throws TransactionError `InvalidBitsize`, `InvalidGeneratorsLength`, `WrongNumBlindingFactors`,
- * `InvalidAggregation` where the number of values is no power of two, `ValueOutOfRange`.
+ * @throws TransactionError `InvalidBitsize`, `InvalidGeneratorsLength`, `WrongNumBlindingFactors`, `InvalidAggregation`
+ * if the number of values is not a power of two, or `ValueOutOfRange`.
  */
 export function proveRangeStatement(
   parameters: RangeParameters,
@@ -118,17 +124,22 @@ export function proveRangeStatement(
     throw new TransactionError(
       "range-proof",
       "WrongNumBlindingFactors",
-      `${blindings.length} blindings for ${parties} values`,
+      `expected ${parties} blinding factors (one per value), got ${blindings.length}`,
       { data: { expected: parties, found: blindings.length } },
     );
   }
   if (!isPowerOfTwo(parties)) {
-    throw new TransactionError("range-proof", "InvalidAggregation", `${parties} values are no power of two`, {
-      data: { parties },
-    });
+    throw new TransactionError(
+      "range-proof",
+      "InvalidAggregation",
+      `the number of values must be a power of two, got ${parties}`,
+      {
+        data: { parties },
+      },
+    );
   }
   if (values.some((value) => value < 0n || value >> BigInt(bits) !== 0n)) {
-    throw new TransactionError("range-proof", "ValueOutOfRange", `a value does not fit into ${bits} bits`);
+    throw new TransactionError("range-proof", "ValueOutOfRange", `a value does not fit in ${bits} bits`);
   }
 
   const vectors: ScalarVector[] = [];
@@ -142,7 +153,7 @@ export function proveRangeStatement(
   }
 }
 
-/** The proof itself. Every vector of scalars is handed to `keep`, whose owner clears it in the end. */
+/** Computes the proof. Every scalar vector is passed to `keep` so that the caller can clear it afterwards. */
 function proveWith(
   parameters: RangeParameters,
   values: readonly bigint[],
@@ -159,7 +170,7 @@ function proveWith(
   );
   const transcript = new RangeTranscript(parameters.label, bits, commitments);
 
-  // A = α·B̃ + ⟨a_L, G⟩ + ⟨a_R, H⟩, where (a_L, a_R) is (1, 0) or (0, −1): one of G and −H for each bit.
+  // A = α·B̃ + ⟨a_L, G⟩ + ⟨a_R, H⟩, where (a_L, a_R) is (1, 0) or (0, −1), so each bit selects either G or −H.
   const bitBytes = bitsOf(values, bits);
   const alpha = Scalar.random(random);
   const rho = Scalar.random(random);
@@ -221,11 +232,11 @@ function proveWith(
 }
 
 /**
- * Proves for the network that values are u64 amounts of a token (02 section 2.12): one proof for all, padded by
- * repeating the last value and blinding.
+ * Proves that values are u64 amounts of a token, using the network's parameters (02 section 2.12). Returns one
+ * aggregated proof and the commitments. The inputs are padded by repeating the last value and blinding factor.
  *
- * @throws TransactionError `ResizeError` for no value, `WrongNumBlindingFactors`, `InvalidGeneratorsLength` for more
- * than 64 values, `ValueOutOfRange`.
+ * @throws TransactionError `ResizeError` if there are no values, `WrongNumBlindingFactors`, `InvalidGeneratorsLength`
+ * if there are more than 64 values, or `ValueOutOfRange`.
  */
 export function proveRange(
   values: readonly bigint[],

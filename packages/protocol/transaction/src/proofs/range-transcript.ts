@@ -3,12 +3,12 @@ import type { Scalar } from "@mobilecoin-ts/curve";
 
 const IDENTITY_ENCODING = new Uint8Array(32);
 
-/** Whether bytes are the identity's encoding, which provers cannot honestly send (02 section 2.12). */
+/** Returns whether the bytes encode the identity point, which an honest prover never sends (02 section 2.12). */
 export function isIdentityEncoding(encoded: Uint8Array): boolean {
   return encoded.every((byte, i) => byte === IDENTITY_ENCODING[i]);
 }
 
-/** The transcript of one range proof: both sides go through these steps in this order (02 section 2.12). */
+/** The transcript of a range proof. The prover and the verifier both call these methods in order (02 section 2.12). */
 export class RangeTranscript {
   readonly #transcript: Transcript;
 

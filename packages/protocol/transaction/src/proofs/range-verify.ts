@@ -11,22 +11,25 @@ import {
 } from "./range-equation.ts";
 import { networkRangeParameters, padToPowerOfTwo } from "./range-parameters.ts";
 
-/** A proof of the network: that every commitment is to a u64 of the token. Commitments compressed, not padded. */
+/**
+ * A proof, under the network's parameters, that each commitment is to a u64 amount of the token. The commitments are
+ * compressed and unpadded.
+ */
 export interface TokenRangeStatement {
   readonly tokenId: bigint;
   readonly commitments: readonly Uint8Array[];
   readonly proof: Uint8Array;
 }
 
-/** A statement of a batch that does not hold. */
+/** A statement in a batch that failed verification. */
 export interface RangeFailure {
-  /** Its place in the batch. */
+  /** The statement's position in the batch. */
   readonly index: number;
-  /** `FormatError`, `VerificationError`, `InvalidBitsize`, `InvalidGeneratorsLength` or `ResizeError`. */
+  /** The error: `FormatError`, `VerificationError`, `InvalidBitsize`, `InvalidGeneratorsLength` or `ResizeError`. */
   readonly error: TransactionError<"range-proof">;
 }
 
-/** Halves a set that does not hold as a whole until the statements at fault stand alone. */
+/** Returns the indices of the invalid statements, by recursively bisecting any set that fails verification. */
 function findFailures(statements: readonly PreparedStatement[], random: RandomBytes): number[] {
   if (statements.length === 0 || allHold(statements, random)) return [];
   if (statements.length === 1) return [statements[0]!.index];
@@ -38,11 +41,11 @@ function findFailures(statements: readonly PreparedStatement[], random: RandomBy
 }
 
 /**
- * Checks range proofs together: each equation is weighed by a random scalar, and their sum is one multiscalar
- * multiplication in which every generator occurs once. Sizes, bit widths, labels and bases may differ. Where the sum
- * does not vanish, halves are checked until every bad proof is named.
+ * Verifies a batch of range proofs. Each equation is weighted by a random scalar, and the sum is computed as one
+ * multiscalar multiplication in which each generator appears once. Sizes, bit widths, labels and bases may differ
+ * between proofs. If the sum is not the identity, the batch is bisected to find every invalid proof.
  *
- * @returns the statements that do not hold, by index; empty where all hold.
+ * @returns The failures, sorted by index. The list is empty if all proofs are valid.
  */
 export function verifyRangeStatements(
   statements: readonly RangeStatement[],
@@ -59,7 +62,7 @@ export function verifyRangeStatements(
     }
   }
   for (const index of findFailures(prepare(replayed), random)) {
-    failures.push({ index, error: verificationError("the range proof does not hold") });
+    failures.push({ index, error: verificationError("the range proof is invalid") });
   }
   return failures.sort((a, b) => a.index - b.index);
 }
@@ -69,8 +72,8 @@ function isRangeProofError(error: unknown): error is TransactionError<"range-pro
 }
 
 /**
- * Checks the network's range proofs together, of any tokens and sizes (02 section 2.12); see
- * {@link verifyRangeStatements}.
+ * Verifies a batch of range proofs of any tokens and sizes under the network's parameters, and returns the failures (02
+ * section 2.12). See {@link verifyRangeStatements}.
  */
 export function verifyRangeBatch(
   statements: readonly TokenRangeStatement[],
@@ -99,10 +102,10 @@ export function verifyRangeBatch(
 }
 
 /**
- * Checks one proof of the network: that every commitment is to a u64 of the token; returns where it holds.
- * `commitments` are compressed, in the proof's order, not padded.
+ * Verifies that each commitment is to a u64 amount of the token, under the network's parameters. `commitments` must be
+ * compressed, unpadded and in the proof's order.
  *
- * @throws TransactionError `ResizeError`, `FormatError`, `InvalidGeneratorsLength`, `VerificationError`.
+ * @throws TransactionError `ResizeError`, `FormatError`, `InvalidGeneratorsLength` or `VerificationError`.
  */
 export function verifyRange(
   proof: Uint8Array,

@@ -69,7 +69,7 @@ function withElement(proof: Uint8Array, index: number, element: Uint8Array): Uin
   return out;
 }
 
-test("gives the quoted vector generators (02 section 2.12)", () => {
+test("vector generators match the test vectors (02 section 2.12)", () => {
   expect(bytesToHex(vectorGenerators("G", 2)[0]!.encode())).toBe(
     "fc3b25801422672a6a8d3adb5d8457d4301fe92324b4fc56ae934c8713ddfe2d",
   );
@@ -100,7 +100,7 @@ describe("proveRange and verifyRange", () => {
     [8, 864],
     [16, 928],
     [32, 992],
-  ])("%i values make a proof of %i bytes that verifies", (count, length) => {
+  ])("%i values produce a valid proof of %i bytes", (count, length) => {
     const values = Array.from({ length: count }, (_, i) => (i === 0 ? MAX : BigInt(i) << BigInt(i)));
     const statement = proven(values);
     expect(statement.proof).toHaveLength(length);
@@ -108,7 +108,7 @@ describe("proveRange and verifyRange", () => {
     expect(verdict(statement)).toBe("accepted");
   });
 
-  test("counts that are no power of two are padded on both sides alike", () => {
+  test("the prover and the verifier pad to a power of two in the same way", () => {
     const statement = proven([0n, 1n, 2n]);
     expect(statement.proof).toHaveLength(800);
     expect(statement.commitments).toHaveLength(3);
@@ -116,7 +116,7 @@ describe("proveRange and verifyRange", () => {
     expect(verdict({ ...statement, commitments: padToPowerOfTwo(statement.commitments) })).toBe("accepted");
   });
 
-  test("commitments are those of the amounts, for any token", () => {
+  test("the commitments match the amounts for any token", () => {
     const random = seeded(4);
     const blinding = Scalar.random(random);
     const { proof, commitments } = proveRange([77n], [blinding], 8192n, random);
@@ -125,7 +125,7 @@ describe("proveRange and verifyRange", () => {
     expect(verdict({ proof, commitments, tokenId: 8193n })).toBe("VerificationError");
   });
 
-  test.each([8, 16, 32, 64])("%i bits, other label and bases", (bits) => {
+  test.each([8, 16, 32, 64])("supports %i bits with a custom label and bases", (bits) => {
     const parameters: RangeParameters = {
       label: "some other transcript",
       bits,
@@ -144,7 +144,7 @@ describe("proveRange and verifyRange", () => {
     expect(verifyRangeStatements([relabelled, statement, rebased]).map(({ index }) => index)).toEqual([0, 2]);
   });
 
-  test("the proof is fresh each time", () => {
+  test("each proof is randomized", () => {
     const blinding = Scalar.fromBigInt(5n);
     const parameters: RangeParameters = { ...networkRangeParameters(0n), bits: 8 };
     const first = proveRangeStatement(parameters, [3n], [blinding]);
@@ -155,12 +155,12 @@ describe("proveRange and verifyRange", () => {
     }
   });
 
-  test("a seeded source of randomness makes the same proof again", () => {
+  test("a seeded random source reproduces the same proof", () => {
     expect(proven([7n, 8n], 0n, 3)).toEqual(proven([7n, 8n], 0n, 3));
     expect(proven([7n, 8n], 0n, 4).proof).not.toEqual(proven([7n, 8n], 0n, 3).proof);
   });
 
-  test("any values and blindings verify", () => {
+  test("proofs verify for arbitrary values and blinding factors", () => {
     fc.assert(
       fc.property(
         fc.array(fc.bigInt({ min: 0n, max: 255n }), { minLength: 1, maxLength: 2 }),
@@ -176,7 +176,7 @@ describe("proveRange and verifyRange", () => {
     );
   });
 
-  test("a change of any byte of the proof is refused", () => {
+  test("rejects a proof with any byte modified", () => {
     const statement = provenSmall(8, [9n, 200n]);
     for (let at = 0; at < statement.proof.length; at++) {
       const [failure] = verifyRangeStatements([{ ...statement, proof: flip(statement.proof, at, at % 8) }]);
@@ -184,7 +184,7 @@ describe("proveRange and verifyRange", () => {
     }
   });
 
-  test("any bytes are refused by a code", () => {
+  test("rejects arbitrary bytes with a typed error", () => {
     const { parameters, commitments } = provenSmall(8, [9n]);
     const lengths = fc.constantFrom(0, 1, 9, 13, 15, 17).map((elements) => elements * 32);
     const bytes = lengths.chain((length) => fc.uint8Array({ minLength: length, maxLength: length + 1 }));
@@ -196,7 +196,7 @@ describe("proveRange and verifyRange", () => {
     );
   });
 
-  test("a change, an exchange or a missing commitment is refused", () => {
+  test("rejects modified, swapped or missing commitments", () => {
     const statement = proven([1n, 2n]);
     const [first, second] = statement.commitments as [Uint8Array, Uint8Array];
     const other = Point.BASE.encode();
@@ -211,8 +211,8 @@ describe("proveRange and verifyRange", () => {
     }
   });
 
-  test("a value beyond the range cannot be passed off", () => {
-    // A proof that 5 is in range, beside a commitment to 5 + 2^64 under the same blinding.
+  test("rejects a commitment to an out-of-range value", () => {
+    // Pair a proof that 5 is in range with a commitment to 5 + 2^64 that has the same blinding factor.
     const statement = proven([5n]);
     const shifted = Point.decode(statement.commitments[0]!).add(
       valueGenerator(0n).multiplyPublic(Scalar.fromBigInt(1n << 64n)),
@@ -235,7 +235,7 @@ describe("verifyRangeBatch", () => {
     expect(verifyRangeBatch([])).toEqual([]);
   });
 
-  test("names every bad proof, whatever is wrong with it", () => {
+  test("reports every invalid proof, regardless of the kind of failure", () => {
     const [first, second, third] = good as [TokenRangeStatement, TokenRangeStatement, TokenRangeStatement];
     const batch: TokenRangeStatement[] = [
       first,
@@ -254,8 +254,8 @@ describe("verifyRangeBatch", () => {
     ]);
   });
 
-  test("weights keep errors of two proofs from cancelling out", () => {
-    // One proof off in opposite directions: its last element is in no challenge and enters the sum linearly.
+  test("random weights prevent errors in two proofs from cancelling out", () => {
+    // Perturb one proof in opposite directions. Its last element affects no challenge and enters the sum linearly.
     const statement = provenSmall(8, [1n]);
     const moved = (by: Scalar) => {
       const proof = parseRangeProof(statement.proof);
@@ -266,15 +266,15 @@ describe("verifyRangeBatch", () => {
   });
 });
 
-describe("rejections of parsing", () => {
+describe("parsing errors", () => {
   const { proof } = provenSmall(8, [1n]);
   const elements = proof.length / 32;
 
-  test("serialising what was parsed gives the same bytes", () => {
+  test("serializing a parsed proof reproduces its bytes", () => {
     expect(serializeRangeProof(parseRangeProof(proof))).toEqual(proof);
   });
 
-  test("FormatError for the length", () => {
+  test("FormatError for an invalid length", () => {
     const lengths = [0, 31, 32 * 6, 32 * 7, 32 * 8, 32 * 10, proof.length - 1, 32 * (9 + 2 * 32)];
     for (const length of lengths) {
       expect(codeOf(() => parseRangeProof(new Uint8Array(length)))).toBe("FormatError");
@@ -295,7 +295,7 @@ describe("rejections of parsing", () => {
   );
 });
 
-describe("rejections of verifying", () => {
+describe("verification errors", () => {
   const statement = provenSmall(8, [1n]);
   const elements = statement.proof.length / 32;
   const points = [0, 1, 2, 3, ...Array.from({ length: elements - 9 }, (_, i) => 7 + i)];
@@ -309,7 +309,7 @@ describe("rejections of verifying", () => {
     }
   });
 
-  test("VerificationError for what is no point, in the proof and among the commitments", () => {
+  test("VerificationError for an invalid point in the proof or the commitments", () => {
     for (const index of points) {
       expect(verify({ proof: withElement(statement.proof, index, NOT_A_POINT) })).toBe("VerificationError");
     }
@@ -317,7 +317,7 @@ describe("rejections of verifying", () => {
     expect(verify({ commitments: [new Uint8Array(31)] })).toBe("VerificationError");
   });
 
-  test("VerificationError for rounds that do not fit", () => {
+  test("VerificationError for the wrong number of rounds", () => {
     expect(verify({ commitments: [...statement.commitments, ...statement.commitments] })).toBe(
       "VerificationError",
     );
@@ -338,7 +338,7 @@ describe("rejections of verifying", () => {
   });
 });
 
-describe("rejections of proving", () => {
+describe("proving errors", () => {
   const one = Scalar.ONE;
   const parameters: RangeParameters = { ...networkRangeParameters(0n), bits: 8 };
 

@@ -2,8 +2,8 @@ import { blake2b512 } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
 
 /**
- * The challenge function of one ring signature: `Sc(BLAKE2b-512(tag ‖ M ‖ I ‖ L0 ‖ R0 ‖ L1))`, of a message of any length
- * and the key image.
+ * Returns the challenge function `Sc(BLAKE2b-512(tag ‖ M ‖ I ‖ L0 ‖ R0 ‖ L1))` for a ring signature with the given
+ * message and key image. The message can have any length.
  */
 export function ringChallenge(message: Uint8Array, keyImage: Uint8Array) {
   return (commitments: readonly Uint8Array[]): Scalar =>

@@ -3,8 +3,8 @@ import { type Codec, f, fixedBytes, message, wrapper } from "@mobilecoin-ts/wire
 import type { RingMLSAG } from "./ring-mlsag.ts";
 
 /**
- * `CurveScalar`: 32 bytes, little-endian. Any 32 bytes are accepted and reduced modulo the group order, as in the
- * reference (02 section 4, pitfall 5); the value is the reduced form.
+ * The codec for `CurveScalar`: 32 bytes, little-endian. As in the reference, any 32 bytes are accepted and reduced
+ * modulo the group order (02 section 4, pitfall 5). Decoding returns the reduced value.
  */
 const reducedScalarCodec: Codec<Uint8Array> = wrapper("CurveScalar", {
   length: 32,
@@ -13,10 +13,12 @@ const reducedScalarCodec: Codec<Uint8Array> = wrapper("CurveScalar", {
   fromBytes: (bytes) => Scalar.fromBytesModOrder(bytes).toBytes(),
 });
 
-/** `KeyImage`: a compressed point, 32 bytes, kept as they are until a signature is verified. */
+/**
+ * The codec for `KeyImage`, a 32-byte compressed point. The point is not decompressed until a signature is verified.
+ */
 export const keyImageCodec: Codec<Uint8Array> = fixedBytes("KeyImage", 32);
 
-/** `RingMLSAG` (02 section 2.9). The number of responses is not looked at here. */
+/** The codec for `RingMLSAG` (02 section 2.9). It does not check the number of responses. */
 export const ringMLSAGCodec: Codec<RingMLSAG> = message<RingMLSAG>("RingMLSAG", {
   cZero: f.message(1, reducedScalarCodec),
   responses: f.repeated(2, reducedScalarCodec),

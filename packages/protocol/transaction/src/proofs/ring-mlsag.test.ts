@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { ringMLSAGDigestible } from "./ring-mlsag.ts";
 import { ringMLSAGCodec } from "./ring-mlsag-codec.ts";
 
-test("is hashed as the protocol lists its fields (02 section 2.9.1)", () => {
+test("hashes its fields in protocol order (02 section 2.9.1)", () => {
   const [cZero, first, second, keyImage] = [1, 2, 3, 4].map((byte) => new Uint8Array(32).fill(byte)) as [
     Uint8Array,
     Uint8Array,
@@ -31,7 +31,7 @@ test("is hashed as the protocol lists its fields (02 section 2.9.1)", () => {
   expect(digest32("ctx", ringMLSAGDigestible, signature)).toEqual(transcript.challenge("digest32", 32));
 });
 
-test("is encoded with every wrapper written, and comes back the same", () => {
+test("encodes every wrapper and round-trips", () => {
   const [cZero, first, second, keyImage] = [1, 2, 3, 4].map((byte) => new Uint8Array(32).fill(byte)) as [
     Uint8Array,
     Uint8Array,
@@ -50,7 +50,7 @@ test("is encoded with every wrapper written, and comes back the same", () => {
   expect(ringMLSAGCodec.decode(encoded)).toEqual(signature);
 });
 
-test("unreduced scalars are reduced on decoding, other lengths refused, absent fields zero", () => {
+test("decoding reduces scalars, rejects wrong lengths and defaults missing fields to zero", () => {
   const bytes = new Uint8Array([10, 34, 10, 32, ...new Uint8Array(32).fill(0xff)]);
   const { cZero, responses, keyImage } = ringMLSAGCodec.decode(bytes);
   expect(cZero).toEqual(Scalar.fromBytesModOrder(new Uint8Array(32).fill(0xff)).toBytes());

@@ -7,29 +7,31 @@ import type { RingMember, RingMLSAG } from "./ring-mlsag.ts";
 import { decodeRing, ringStepOperands } from "./ring-steps.ts";
 
 export interface SignRingOptions {
-  /** What is signed: of any length (block versions 0 and 1 sign more than a digest). */
+  /** The message to sign. It can have any length, because block versions 0 and 1 sign more than a digest. */
   readonly message: Uint8Array;
   readonly ring: readonly RingMember[];
-  /** Which ring member is really spent. */
+  /** The index of the ring member that is being spent. */
   readonly realIndex: number;
-  /** The key `x` with `x·G` the real member's target key. */
+  /** The private key `x` such that `x·G` is the real member's target key. */
   readonly onetimePrivateKey: Scalar;
-  /** The real member's amount: a u64 of `tokenId`. */
+  /** The real member's value, as a u64 amount of `tokenId`. */
   readonly value: bigint;
   readonly tokenId: bigint;
-  /** Blinding of the real member's commitment. */
+  /** The blinding factor of the real member's commitment. */
   readonly inputBlinding: Scalar;
-  /** Blinding of the pseudo-output commitment, over the same amount. */
+  /** The blinding factor of the pseudo-output, which commits to the same amount. */
   readonly outputBlinding: Scalar;
   readonly random?: RandomBytes;
 }
 
 /**
- * Signs for one member of a ring without telling which (02 section 2.11). The secret key, the two nonces and the
- * blindings meet constant-time operations only; the steps of the other members use published values throughout.
- * That the key belongs to the real member is not checked here (a wrong one makes a signature that does not verify).
+ * Creates a ring signature without revealing which member signed (02 section 2.11).
  *
- * @throws TransactionError `InvalidCurvePoint`, `IndexOutOfBounds`, `ValueNotConserved`.
+ * The private key, the two nonces and the blinding factors are used only in constant-time operations. The steps for the
+ * other members use only public values. The key is not checked against the real member, and a wrong key produces an
+ * invalid signature.
+ *
+ * @throws TransactionError `InvalidCurvePoint`, `IndexOutOfBounds` or `ValueNotConserved`.
  */
 export function signRing(options: SignRingOptions): RingMLSAG {
   const { message, ring, realIndex, onetimePrivateKey, inputBlinding, outputBlinding } = options;
@@ -40,7 +42,7 @@ export function signRing(options: SignRingOptions): RingMLSAG {
     throw new TransactionError(
       "ring-signature",
       "IndexOutOfBounds",
-      `real index is outside a ring of ${size}`,
+      `the real index is out of range for a ring of ${size} members`,
       {
         data: { size },
       },
@@ -54,7 +56,7 @@ export function signRing(options: SignRingOptions): RingMLSAG {
     throw new TransactionError(
       "ring-signature",
       "ValueNotConserved",
-      "pseudo-output and real ring member differ by more than their blindings",
+      "the pseudo-output and the real ring member do not commit to the same amount with the given blinding factors",
     );
   }
 
@@ -63,7 +65,7 @@ export function signRing(options: SignRingOptions): RingMLSAG {
   const keyImage = keyImagePoint.encode();
   const challengeOf = ringChallenge(message, keyImage);
 
-  // In this order seeded runs reproduce the reference's signatures: the other members' responses, then the nonces.
+  // Draw the other members' responses before the nonces, so that seeded runs reproduce the reference's signatures.
   const responses: [Scalar, Scalar][] = [];
   for (let i = 0; i < size; i++) {
     responses.push(

@@ -10,7 +10,7 @@ export interface DecodedRing {
   readonly hashedKeys: readonly Point[];
 }
 
-/** Decompresses a ring; the first bad point member by member is the one reported (02 section 2.11, step 1). */
+/** Decompresses a ring's points. Throws for the first invalid point, in member order (02 section 2.11, step 1). */
 export function decodeRing(ring: readonly RingMember[]): DecodedRing {
   const points = Point.tryDecodeBatch(ring.flatMap(({ targetKey, commitment }) => [targetKey, commitment]));
   const decoded = points.map((point, at) => {
@@ -20,7 +20,7 @@ export function decodeRing(ring: readonly RingMember[]): DecodedRing {
     throw new TransactionError(
       "ring-signature",
       "InvalidCurvePoint",
-      `ring member ${index}: ${part} is no point`,
+      `ring member ${index}: ${part} is not a valid point`,
       {
         data: { index },
       },
@@ -34,8 +34,8 @@ export function decodeRing(ring: readonly RingMember[]): DecodedRing {
 }
 
 /**
- * What `ringStepPublic` makes the commitments `L0 = r0·G + c·P_i`, `R0 = r0·Hp(P_i) + c·I`, `L1 = r1·G + c·(C' − C_i)` of
- * ring member `i` from. Every operand is, or will be, published in the signature.
+ * Returns the operands from which `ringStepPublic` computes `L0 = r0·G + c·P_i`, `R0 = r0·Hp(P_i) + c·I` and `L1 = r1·G
+ * + c·(C' − C_i)` for ring member `i`. Every operand is public or will be published in the signature.
  */
 export function ringStepOperands(
   ring: DecodedRing,

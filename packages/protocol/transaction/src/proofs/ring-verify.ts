@@ -9,14 +9,14 @@ import { decodeRing } from "./ring-steps.ts";
 export interface VerifyRingOptions {
   readonly message: Uint8Array;
   readonly ring: readonly RingMember[];
-  /** The pseudo-output commitment, compressed. */
+  /** The compressed pseudo-output commitment. */
   readonly outputCommitment: Uint8Array;
   readonly signature: RingMLSAG;
 }
 
-/** A ring whose signature is being verified, member by member. */
+/** The state of a ring signature that is being verified one member at a time. */
 interface Chain {
-  /** Where in the list of rings it is. */
+  /** The ring's position in the list of rings. */
   readonly at: number;
   readonly size: number;
   readonly cZero: Scalar;
@@ -26,17 +26,17 @@ interface Chain {
   challenge: Scalar;
 }
 
-/** Everything before the first step. */
+/** Runs the initial checks and returns the state before the first step. */
 function begin(at: number, options: VerifyRingOptions): Chain {
   const { message, ring, signature } = options;
   const expected = 2 * ring.length;
   const found = signature.responses.length;
-  // Without responses, an empty ring would have nothing to verify; the reference aborts.
+  // An empty ring has no responses, so there would be nothing to verify. The reference panics in this case.
   if (found !== expected || ring.length === 0) {
     throw new TransactionError(
       "ring-signature",
       "LengthMismatch",
-      `${found} responses instead of ${expected}`,
+      `expected ${expected} responses (two per member of a non-empty ring), got ${found}`,
       {
         data: { expected, found },
       },
@@ -44,13 +44,13 @@ function begin(at: number, options: VerifyRingOptions): Chain {
   }
   const [keyImage, outputCommitment] = Point.tryDecodeBatch([signature.keyImage, options.outputCommitment]);
   if (keyImage === undefined) {
-    throw new TransactionError("ring-signature", "InvalidKeyImage", "the key image is no point");
+    throw new TransactionError("ring-signature", "InvalidKeyImage", "the key image is not a valid point");
   }
   if (outputCommitment === undefined) {
     throw new TransactionError(
       "ring-signature",
       "InvalidCurvePoint",
-      "the pseudo-output commitment is no point",
+      "the pseudo-output commitment is not a valid point",
     );
   }
 
@@ -80,7 +80,7 @@ function begin(at: number, options: VerifyRingOptions): Chain {
   };
 }
 
-/** Takes one chain a step on, or two together. Returns those that came upon a member that is no point. */
+/** Advances one or two chains by one step. Returns the chains that hit a member with an invalid point. */
 function advance(chains: readonly Chain[]): Chain[] {
   const steps = chains.map((chain) => chain.stepOf(chain.member, chain.challenge));
   const commitments = encodedRingStepsPublic(steps[0]!, steps[1]);
@@ -95,11 +95,12 @@ function advance(chains: readonly Chain[]): Chain[] {
 }
 
 /**
- * Verifies ring signatures (02 section 2.11), two at a time, which costs less than one after the other. As lenient as the
- * reference: scalars of a signature may be unreduced, the identity is accepted for every point.
+ * Verifies ring signatures (02 section 2.11). They are processed in pairs, which is faster than one at a time. As in
+ * the reference, signature scalars may be unreduced and any point may be the identity.
  *
- * @returns for each ring why its signature does not hold, or undefined where it does: `InvalidCurvePoint` (a ring member),
- * `LengthMismatch` (for an empty ring always), `InvalidKeyImage`, `InvalidCurvePoint` (the pseudo-output), `InvalidSignature`.
+ * @returns For each ring, undefined if its signature is valid, or else the first applicable error: `InvalidCurvePoint`
+ * (for a ring member), `LengthMismatch` (which includes empty rings), `InvalidKeyImage`, `InvalidCurvePoint` (for the
+ * pseudo-output), `InvalidSignature`.
  */
 export function verifyRings(rings: readonly VerifyRingOptions[]): (TransactionError | undefined)[] {
   const results: (TransactionError | undefined)[] = [];
@@ -116,21 +117,21 @@ export function verifyRings(rings: readonly VerifyRingOptions[]): (TransactionEr
     const ended = running.filter((chain) => chain.member === chain.size || broken.includes(chain));
     for (const chain of ended) {
       if (!broken.includes(chain) && chain.challenge.equals(chain.cZero)) continue;
-      const text = "the challenges do not close the ring";
+      const text = "the ring signature is invalid: the final challenge does not match the first";
       results[chain.at] = new TransactionError("ring-signature", "InvalidSignature", text);
     }
     running = running.filter((chain) => !ended.includes(chain));
   }
-  // Members are decoded as they come; but one that is no point is told before all else.
+  // Members are decoded lazily, but an invalid member takes precedence over every other error.
   return results.map(
     (rejection, at) => rejection && (rejectionOf(() => decodeRing(rings[at]!.ring)) ?? rejection),
   );
 }
 
 /**
- * Verifies one ring signature as `verifyRings` does; returns where it holds.
+ * Verifies a single ring signature.
  *
- * @throws TransactionError what `verifyRings` has for it.
+ * @throws TransactionError with the error that `verifyRings` returns for this signature.
  */
 export function verifyRing(options: VerifyRingOptions): void {
   const [rejection] = verifyRings([options]);

@@ -21,7 +21,7 @@ function seeded(seed: number): RandomBytes {
   };
 }
 
-/** Everything a signer of a ring of `size` knows, made from a seed. */
+/** Derives a ring of `size` members and the signer's secrets from a seed. */
 function signer(seed: number, size: number, realIndex: number, tokenId = 0n): SignRingOptions {
   const random = seeded(seed);
   const onetimePrivateKey = Scalar.random(random);
@@ -93,7 +93,7 @@ describe("signRing and verifyRing", () => {
     [5, 4],
     [11, 0],
     [11, 7],
-  ])("a ring of %i, real member %i, verifies", (size, realIndex) => {
+  ])("verifies a ring of %i members with real index %i", (size, realIndex) => {
     const options = signer(size * 100 + realIndex, size, realIndex, BigInt(realIndex % 2));
     const proof = signed(options);
     expect(verdict(proof)).toBe("accepted");
@@ -101,7 +101,7 @@ describe("signRing and verifyRing", () => {
     expect(proof.signature.keyImage).toEqual(keyImageOf(options.onetimePrivateKey));
   });
 
-  test("messages of any length are signed", () => {
+  test("signs messages of any length", () => {
     for (const length of [0, 1, 31, 33, 1000]) {
       const options = { ...signer(length, 2, 1), message: new Uint8Array(length).fill(7) };
       const proof = signed(options);
@@ -110,7 +110,7 @@ describe("signRing and verifyRing", () => {
     }
   });
 
-  test("the key image tells the key, not the position: it is the same wherever the real member stands", () => {
+  test("the key image depends only on the key, not on the real member's position", () => {
     const images = [0, 1, 2].map((realIndex) => {
       const options = signer(9, 3, realIndex);
       return signRing(options).keyImage;
@@ -119,7 +119,7 @@ describe("signRing and verifyRing", () => {
     expect(images[2]).toEqual(images[0]);
   });
 
-  test("every response is a reduced scalar that differs from run to run, at the real position too", () => {
+  test("every response is a reduced scalar that differs between runs, including at the real index", () => {
     const options = signer(3, 3, 1);
     const first = signRing({ ...options, random: seeded(1) });
     const second = signRing({ ...options, random: seeded(2) });
@@ -129,13 +129,13 @@ describe("signRing and verifyRing", () => {
     }
   });
 
-  test("a seeded source of randomness makes the same signature again", () => {
+  test("a seeded random source reproduces the same signature", () => {
     const sign = (seed: number) => signRing({ ...signer(4, 3, 1), random: seeded(seed) });
     expect(sign(1)).toEqual(sign(1));
     expect(sign(2)).not.toEqual(sign(1));
   });
 
-  test("randomness is drawn as the reference draws it: responses in ring order, then the two nonces", () => {
+  test("draws randomness in the reference's order: responses in ring order, then the two nonces", () => {
     const options = signer(4, 3, 1);
     const random = seeded(1);
     const [first, second, third, fourth] = Array.from({ length: 4 }, () => Scalar.random(random).toBytes());
@@ -143,7 +143,7 @@ describe("signRing and verifyRing", () => {
     expect([responses[0], responses[1], responses[4], responses[5]]).toEqual([first, second, third, fourth]);
   });
 
-  test("a change of any byte of the signature is refused", () => {
+  test("rejects a signature with any byte modified", () => {
     const proof = signed(signer(5, 2, 0));
     const { cZero, responses, keyImage } = proof.signature;
     for (let at = 0; at < 32; at++) {
@@ -161,7 +161,7 @@ describe("signRing and verifyRing", () => {
     }
   });
 
-  test("any ring, position, amount and token verify", () => {
+  test("signatures verify for any ring, position, amount and token", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 12 }).chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1))),
@@ -175,7 +175,7 @@ describe("signRing and verifyRing", () => {
     );
   });
 
-  test("a change of message, ring or pseudo-output is refused", () => {
+  test("rejects a modified message, ring or pseudo-output", () => {
     const proof = signed(signer(6, 3, 2));
     const other = Point.BASE.encode();
     expect(verdict({ ...proof, message: flip(proof.message, 0) })).toBe("InvalidSignature");
@@ -193,11 +193,11 @@ describe("signRing and verifyRing", () => {
     expect(verdict({ ...proof, ring: swapped })).toBe("InvalidSignature");
   });
 
-  test("a key that is not the real member's makes a signature that does not verify", () => {
+  test("signing with the wrong key produces an invalid signature", () => {
     expect(verdict(signed({ ...signer(7, 3, 1), onetimePrivateKey: Scalar.ONE }))).toBe("InvalidSignature");
   });
 
-  test("unreduced scalars are accepted, as the reference reduces them on decoding", () => {
+  test("accepts unreduced scalars, which the reference reduces when decoding", () => {
     const order = 2n ** 252n + 27742317777372353535851937790883648493n;
     const unreduced = (bytes: Uint8Array) => {
       const value = Scalar.fromBytes(bytes).toBigInt() + order;
@@ -216,7 +216,7 @@ describe("signRing and verifyRing", () => {
   });
 });
 
-describe("rejections of verifyRing", () => {
+describe("verifyRing errors", () => {
   const proof = signed(signer(20, 3, 1));
   const bendMember = (index: number, part: "targetKey" | "commitment") =>
     replaced(proof.ring, index, { ...proof.ring[index]!, [part]: NOT_A_POINT });
@@ -226,7 +226,7 @@ describe("rejections of verifyRing", () => {
     expect(verdict({ ...proof, ring: [], signature })).toBe("LengthMismatch");
   });
 
-  test("InvalidCurvePoint names the first bad member, before anything else is looked at", () => {
+  test("InvalidCurvePoint identifies the first invalid member and precedes all other errors", () => {
     for (const part of ["targetKey", "commitment"] as const) {
       for (let index = 0; index < 3; index++) {
         const signature = { cZero: IDENTITY, responses: [], keyImage: NOT_A_POINT };
@@ -241,7 +241,7 @@ describe("rejections of verifyRing", () => {
     }
   });
 
-  test("LengthMismatch, before the key image is looked at", () => {
+  test("LengthMismatch precedes the key image check", () => {
     for (const responses of [
       [],
       proof.signature.responses.slice(1),
@@ -260,7 +260,7 @@ describe("rejections of verifyRing", () => {
     }
   });
 
-  test("InvalidKeyImage, before the pseudo-output is looked at", () => {
+  test("InvalidKeyImage precedes the pseudo-output check", () => {
     for (const keyImage of [NOT_A_POINT, new Uint8Array(31), new Uint8Array(0)]) {
       const signature = { ...proof.signature, keyImage };
       expect(verdict({ ...proof, signature, outputCommitment: NOT_A_POINT })).toBe("InvalidKeyImage");
@@ -282,7 +282,7 @@ describe("rejections of verifyRing", () => {
   });
 });
 
-test("rings of any number and size verified together get the verdicts that each gets by itself", () => {
+test("batch verification matches individual verification for any number and size of rings", () => {
   const [small, middle, large] = [
     signed(signer(41, 1, 0)),
     signed(signer(42, 3, 2)),
@@ -313,11 +313,11 @@ test("rings of any number and size verified together get the verdicts that each 
   }
 });
 
-describe("rejections of signRing", () => {
+describe("signRing errors", () => {
   const options = signer(30, 3, 1);
   const rejection = (change: Partial<SignRingOptions>) => codeOf(() => signRing({ ...options, ...change }));
 
-  test("InvalidCurvePoint, before the index is looked at", () => {
+  test("InvalidCurvePoint precedes the index check", () => {
     const ring = replaced(options.ring, 2, { ...options.ring[2]!, commitment: NOT_A_POINT });
     expect(rejection({ ring, realIndex: 3 })).toBe("InvalidCurvePoint");
   });
@@ -328,7 +328,7 @@ describe("rejections of signRing", () => {
     expect(rejection({ ring: [], realIndex: 0 })).toBe("IndexOutOfBounds");
   });
 
-  test("ValueNotConserved, for another value, token or input blinding", () => {
+  test("ValueNotConserved for the wrong value, token or input blinding factor", () => {
     expect(rejection({ value: options.value + 1n })).toBe("ValueNotConserved");
     expect(rejection({ tokenId: 1n })).toBe("ValueNotConserved");
     expect(rejection({ inputBlinding: Scalar.ONE })).toBe("ValueNotConserved");

@@ -1,4 +1,4 @@
-/** Swaps: signed contingent inputs, made, read, checked and weighed. */
+/** Swaps: building, decoding and validating signed contingent inputs, and computing their balance changes. */
 
 export { type BalanceChange, sciBalance } from "./sci-balance.ts";
 export {

@@ -8,7 +8,7 @@ beforeEach(() => {
   market = new Market();
 });
 
-describe("what the balance view refuses", () => {
+describe("sciBalance errors", () => {
   test("PartialFillValueTooLarge, ZeroPartialFillChange, MissingRules", () => {
     const partial = market.partialOffer();
     const change = partial.txIn.inputRules!.partialFillChange!;

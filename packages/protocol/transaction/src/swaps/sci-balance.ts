@@ -4,21 +4,22 @@ import { revealAmount } from "../tx/input-rules.ts";
 import type { Amount } from "../tx-out/amount.ts";
 import { refuseSci, requireRules, type SignedContingentInput } from "./signed-contingent-input.ts";
 
-/** What one token's balance changes by, in smallest units. */
+/** A change in the balance of one token, in the token's smallest unit. */
 export interface BalanceChange {
   readonly tokenId: bigint;
-  /** Negative is paid, positive is received. */
+  /** The amount of the change: negative if paid, positive if received. */
   readonly value: bigint;
 }
 
 /**
- * What filling an offer does to whoever signed it, by token in ascending order (02 section 2.19): the input leaves,
- * the required outputs arrive, and with partial fill rules the unfilled change and a share of each partial output.
- * Whoever fills it sees the opposite.
+ * Returns the balance changes for an offer's signer if the offer is filled, sorted by token id (02 section 2.19). The
+ * signer pays the input and receives the required outputs. In a partial fill, the signer also receives the unfilled
+ * change and a proportional share of each partial fill output. The counterparty's balances change by the opposite
+ * amounts.
  *
- * @param fillValue how much of the partial fill change is taken; 0 for offers that fill as a whole.
- * @throws TransactionError area `sci`: `MissingRules`, `RevealedTxOut`, `ZeroPartialFillChange`,
- * `PartialFillValueTooLarge` (more than the change, or not 0 without partial fill rules).
+ * @param fillValue The amount taken from the partial fill change. Pass 0 for all-or-nothing offers.
+ * @throws TransactionError in area `sci`: `MissingRules`, `RevealedTxOut`, `ZeroPartialFillChange`, or
+ * `PartialFillValueTooLarge` if `fillValue` exceeds the change or is nonzero for an all-or-nothing offer.
  */
 export function sciBalance(sci: SignedContingentInput, fillValue = 0n): readonly BalanceChange[] {
   const rules = requireRules(sci);
@@ -31,12 +32,13 @@ export function sciBalance(sci: SignedContingentInput, fillValue = 0n): readonly
 
   const { partialFillChange, partialFillOutputs } = rules;
   if (partialFillChange === undefined) {
-    if (fillValue !== 0n) throw refuseSci("PartialFillValueTooLarge", "the offer fills as a whole only");
+    if (fillValue !== 0n)
+      throw refuseSci("PartialFillValueTooLarge", "the offer does not allow partial fills");
   } else {
     const change = rejectedAs("sci", "RevealedTxOut", () => revealAmount(partialFillChange));
     if (change.value === 0n) throw refuseSci("ZeroPartialFillChange", "the partial fill change is zero");
     if (fillValue > change.value) {
-      throw refuseSci("PartialFillValueTooLarge", "the fill is more than the partial fill change");
+      throw refuseSci("PartialFillValueTooLarge", "the fill value exceeds the partial fill change");
     }
     add({ value: change.value - fillValue, tokenId: change.tokenId }, 1n);
     for (const output of partialFillOutputs) {
@@ -49,9 +51,9 @@ export function sciBalance(sci: SignedContingentInput, fillValue = 0n): readonly
     .sort((a, b) => (a.tokenId < b.tokenId ? -1 : 1));
 }
 
-/** ⌈value · part / whole⌉, for a part of at most the whole: never more than the value. */
+/** Returns ⌈value · part / whole⌉. `part` must not exceed `whole`, so the result never exceeds `value`. */
 export function fractionOf(value: bigint, part: bigint, whole: bigint): bigint {
   const fraction = mulRoundUp({ numerator: part, denominator: whole }, value);
-  if (fraction === undefined) throw new RangeError("the part is more than the whole");
+  if (fraction === undefined) throw new RangeError("the part must not exceed the whole");
   return fraction;
 }

@@ -31,8 +31,8 @@ beforeEach(() => {
 
 const OFFER_VERSIONS = [V3, blockVersion(4)];
 
-describe("an offer that fills as a whole", () => {
-  test.each(OFFER_VERSIONS)("makes a valid transaction at block version %i", (version) => {
+describe("an all-or-nothing offer", () => {
+  test.each(OFFER_VERSIONS)("produces a valid transaction at block version %i", (version) => {
     market = new Market(version);
     const received = signedContingentInputCodec.decode(
       signedContingentInputCodec.encode(market.wholeOffer()),
@@ -55,7 +55,7 @@ describe("an offer that fills as a whole", () => {
     expect(sciKeyImage(received)).toEqual(keyImageOf(onetimeKey));
   });
 
-  test("writes its block version even where it is 0", () => {
+  test("encodes its block version even if it is 0", () => {
     const bytes = signedContingentInputCodec.encode({ ...market.wholeOffer(), blockVersion: 0 });
     expect(bytes.slice(0, 2)).toEqual(Uint8Array.of(1 << 3, 0));
     expect(signedContingentInputCodec.decode(bytes).blockVersion).toBe(0);
@@ -73,7 +73,7 @@ describe("an offer that fills as a whole", () => {
     }
   });
 
-  test("lowers the tombstone of whoever fills it, and has no limit unless told", () => {
+  test("limits the tombstone block of the filling transaction, and has no limit by default", () => {
     expect(market.wholeOffer().txIn.inputRules!.maxTombstoneBlock).toBe(0n);
     const builder = market.offer();
     expect(builder.tombstoneBlock).toBe(MAX_TOMBSTONE_BLOCK);
@@ -89,7 +89,7 @@ describe("an offer that fills as a whole", () => {
     market.world.validate(tx);
   });
 
-  test("is bounded by the expiry of a Fog key, and writes memos without a fee", () => {
+  test("is limited by the expiry of a Fog key, and writes memos with a zero fee", () => {
     const carol = AccountKey.random(market.world.random, {
       reportUrl: "fog://fog.example",
       reportId: "",
@@ -114,7 +114,7 @@ describe("an offer that fills as a whole", () => {
     validateSignedContingentInput(sci);
   });
 
-  test("two offers that demand the same output share it", () => {
+  test("shares an output with another offer that requires the same one", () => {
     const first = market.wholeOffer();
     const euros = market.world.fund(market.alice, { value: 70n, tokenId: 2n });
     const second = market.sign(
@@ -133,7 +133,7 @@ describe("an offer that fills as a whole", () => {
     expect(builder.buildUnsigned().txPrefix.outputs.length).toBe(1);
   });
 
-  test("added raw, brings no outputs and is checked by nobody but the network", () => {
+  test("is not checked and adds no outputs when passed to addPresignedInputRaw", () => {
     const { tx } = market.fill(0n, (builder) => {
       builder.addPresignedInputRaw(market.withProofs(market.wholeOffer()));
       builder.addOutput(usd(1_000n), market.bob.defaultSubaddress);
@@ -144,7 +144,7 @@ describe("an offer that fills as a whole", () => {
     ]);
   });
 
-  test("alone makes no transaction: one input must sign it", () => {
+  test("cannot be the only input, because at least one input must sign the transaction", () => {
     const builder = new TransactionBuilder({ blockVersion: V3, fee: FEE });
     builder.addPresignedInput(market.withProofs(market.wholeOffer()));
     expect(rejections(() => builder.build())).toEqual([
@@ -154,14 +154,14 @@ describe("an offer that fills as a whole", () => {
   });
 });
 
-describe("an offer that fills in part", () => {
+describe("a partially fillable offer", () => {
   test.each(
     OFFER_VERSIONS.flatMap((version) => [
-      [version, "all of it", 0n, 1_000n, 5_000n] as const,
+      [version, "the full amount", 0n, 1_000n, 5_000n] as const,
       [version, "a third", 667n, 333n, 1_665n] as const,
       [version, "nothing", 1_000n, 0n, 0n] as const,
     ]),
-  )("makes a valid transaction at block version %i with %s", (version, _name, returned, taken, price) => {
+  )("produces a valid transaction at block version %i with %s", (version, _name, returned, taken, price) => {
     market = new Market(version);
     const received = signedContingentInputCodec.decode(
       signedContingentInputCodec.encode(market.partialOffer()),
@@ -208,7 +208,7 @@ describe("an offer that fills in part", () => {
     }
   });
 
-  test("respects the least fill at both ends", () => {
+  test("enforces the minimum fill on both sides of the boundary", () => {
     const sci = market.withProofs(market.partialOffer(300n));
     const { tx } = market.fill(1_500n, (builder) => {
       builder.addPresignedPartialFillInput(sci, usd(700n));
@@ -221,7 +221,7 @@ describe("an offer that fills in part", () => {
     );
   });
 
-  test("never costs the signer more than their price, whatever part is taken", () => {
+  test("never gives the signer a worse rate than offered, for any fill", () => {
     const price = 4_999n;
     const sci = market.partialOffer(0n, price);
     fc.assert(
@@ -239,8 +239,8 @@ describe("an offer that fills in part", () => {
   });
 });
 
-describe("what the SCI builder refuses", () => {
-  test("MissingProofs at creation", () => {
+describe("SCI builder errors", () => {
+  test("throws MissingProofs in the constructor", () => {
     const credentials = market.world.credentials(market.dollars);
     const wrong = { ...credentials, proofs: credentials.proofs.slice(1) };
     expect(
@@ -248,7 +248,7 @@ describe("what the SCI builder refuses", () => {
     ).toMatchObject({ area: "sci", code: "MissingProofs", data: { ringSize: 11, proofs: 10 } });
   });
 
-  test("Memo: a memo builder that has written its fee", () => {
+  test("throws Memo if the memo builder has already written its fee", () => {
     const memoBuilder = new GiftCodeSenderMemoBuilder("");
     memoBuilder.memoForChange(mob(1n));
     const credentials = market.world.credentials(market.dollars);
@@ -257,7 +257,7 @@ describe("what the SCI builder refuses", () => {
     ).toEqual(["sci: Memo", "memoBuilder: FeeAfterChange"]);
   });
 
-  test("destination memos of another token than MOB", () => {
+  test("rejects destination memos in a token other than MOB", () => {
     const builder = new SignedContingentInputBuilder({
       blockVersion: V3,
       credentials: market.world.credentials(market.dollars),
@@ -267,7 +267,7 @@ describe("what the SCI builder refuses", () => {
     expect(rejections(change)).toEqual(["builder: NewTx", "txOut: Memo", "memoBuilder: MixedTokenIds"]);
   });
 
-  test("BlockVersionTooOld and BlockVersionTooNew when built", () => {
+  test("throws BlockVersionTooOld and BlockVersionTooNew from build", () => {
     for (const [version, expected] of [
       [2, "BlockVersionTooOld"],
       [5, "BlockVersionTooNew"],
@@ -277,7 +277,7 @@ describe("what the SCI builder refuses", () => {
     }
   });
 
-  test("FeatureNotSupportedAtBlockVersion: partial fills before block version 3", () => {
+  test("throws FeatureNotSupportedAtBlockVersion for partial fills before block version 3", () => {
     const builder = market.offer(blockVersion(2));
     const address = market.alice.defaultSubaddress;
     for (const add of [
@@ -299,7 +299,7 @@ describe("what the SCI builder refuses", () => {
     expect(rejections(add)).toEqual(code("AlreadyHavePartialFillChange"));
   });
 
-  test("Signer: a signer without the keys", () => {
+  test("throws Signer if the signer does not have the keys", () => {
     expect(rejections(() => market.offer().build(new LocalRingSigner()))).toEqual([
       "builder: Signer",
       "ringSigner: NoPathToSpendKey",

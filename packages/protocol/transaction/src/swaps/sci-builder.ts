@@ -19,18 +19,21 @@ import { refuseSci, type SignedContingentInput } from "./signed-contingent-input
 
 export interface SignedContingentInputBuilderOptions {
   readonly blockVersion: BlockVersion;
-  /** What is offered. */
+  /** The credentials of the input being offered. */
   readonly credentials: InputCredentials;
-  /** Unused memos unless given. It is told a fee of 0 MOB, so destination memos work for change in MOB only. */
+  /**
+   * The memo builder. Defaults to writing unused memos. Its fee is set to 0 MOB, so destination memos work only for
+   * change in MOB.
+   */
   readonly memoBuilder?: MemoBuilder | undefined;
-  /** Needed where we, or whom the offer pays, use Fog. */
+  /** The source of Fog keys. Required if the signer's account or any recipient of the offer uses Fog. */
   readonly fogResolver?: FogResolver | undefined;
   readonly random?: RandomBytes | undefined;
 }
 
 /**
- * Makes an offer: this input, for these outputs (02 section 2.19). Withdraw it by spending the same output.
- * Not rolled back when a call fails in the memo builder.
+ * Builds a swap offer: one input in exchange for a set of outputs (02 section 2.19). To withdraw the offer, spend the
+ * offered output. State is not rolled back if a call fails in the memo builder.
  */
 export class SignedContingentInputBuilder {
   readonly #blockVersion: BlockVersion;
@@ -44,14 +47,18 @@ export class SignedContingentInputBuilder {
   #partialFillChange: RevealedTxOut | undefined;
   #minPartialFillValue = 0n;
 
-  /** @throws TransactionError area `sci`: `MissingProofs`, `Memo` (the memo builder refuses the fee). */
+  /** Creates a builder. Throws `MissingProofs`, or `Memo` if the memo builder rejects the fee (area `sci`). */
   constructor(options: SignedContingentInputBuilderOptions) {
     const { ring, proofs } = options.credentials;
     if (ring.length !== proofs.length) {
-      throw refuseSci("MissingProofs", "the input has not one membership proof a ring member", {
-        ringSize: ring.length,
-        proofs: proofs.length,
-      });
+      throw refuseSci(
+        "MissingProofs",
+        `expected ${ring.length} membership proofs (one per ring member), got ${proofs.length}`,
+        {
+          ringSize: ring.length,
+          proofs: proofs.length,
+        },
+      );
     }
     this.#blockVersion = options.blockVersion;
     this.#credentials = options.credentials;
@@ -61,39 +68,45 @@ export class SignedContingentInputBuilder {
     rejectedAs("sci", "Memo", () => this.#memoBuilder.setFee({ value: 0n, tokenId: MOB_TOKEN_ID }));
   }
 
-  /** 2^64-1, which means no limit, until something set or bounded it. */
+  /** The effective tombstone limit. It is 2^64-1, meaning no limit, until it is set or lowered by a Fog key. */
   get tombstoneBlock(): bigint {
     return this.#tombstone.value;
   }
 
-  /** Asks for a last block to fill the offer in; returns the one in force. */
+  /** Requests a maximum tombstone block for the filling transaction and returns the effective value. */
   setTombstoneBlock(tombstoneBlock: bigint): bigint {
     return this.#tombstone.request(tombstoneBlock);
   }
 
-  /** The least that a partial fill takes of the change offered, in smallest units. Not compared with it here. */
+  /**
+   * Sets the minimum amount that a partial fill must take, in the token's smallest unit. It is not checked against the
+   * offered change here.
+   */
   setMinPartialFillValue(value: bigint): void {
     this.#minPartialFillValue = value;
   }
 
   /**
-   * Demands an output to an address.
+   * Adds a required output to `recipient` and returns it.
    *
-   * @throws TransactionError area `builder`: `FogPublicKey`, `NewTx`, `KeyError`.
+   * @throws TransactionError in area `builder`: `FogPublicKey`, `NewTx`, `KeyError`.
    */
   addRequiredOutput(amount: Amount, recipient: PublicAddress): BuiltOutput {
     return this.#require(this.#outputTo(amount, recipient));
   }
 
-  /** Demands an output to ourselves. Throws as `addRequiredOutput`. */
+  /**
+   * Adds a required output to the signer's change subaddress and returns it. Throws the same errors as
+   * `addRequiredOutput`.
+   */
   addRequiredChangeOutput(amount: Amount, reserved: ReservedSubaddresses): BuiltOutput {
     return this.#require(this.#changeOutput(amount, reserved));
   }
 
   /**
-   * Demands an output to an address, of which a partial fill owes its share.
+   * Adds an output to `recipient` that a partial fill must pay in proportion to the amount filled, and returns it.
    *
-   * @throws TransactionError area `sci`: `FeatureNotSupportedAtBlockVersion`; area `builder` as `addRequiredOutput`.
+   * @throws TransactionError `FeatureNotSupportedAtBlockVersion` (area `sci`), or any error from `addRequiredOutput`.
    */
   addPartialFillOutput(amount: Amount, recipient: PublicAddress): BuiltOutput {
     this.#requirePartialFills();
@@ -103,15 +116,16 @@ export class SignedContingentInputBuilder {
   }
 
   /**
-   * Allows partial fills: what is not taken of this amount comes back to us.
+   * Enables partial fills by adding an output that returns the unfilled part of `amount` to the signer. Returns that
+   * output.
    *
-   * @throws TransactionError area `sci`: `FeatureNotSupportedAtBlockVersion`, `AlreadyHavePartialFillChange`; area
-   * `builder` as `addRequiredOutput`.
+   * @throws TransactionError `FeatureNotSupportedAtBlockVersion` or `AlreadyHavePartialFillChange` (area `sci`), or any
+   * error from `addRequiredOutput`.
    */
   addPartialFillChange(amount: Amount, reserved: ReservedSubaddresses): BuiltOutput {
     this.#requirePartialFills();
     if (this.#partialFillChange !== undefined) {
-      throw refuseSci("AlreadyHavePartialFillChange", "the offer has its partial fill change");
+      throw refuseSci("AlreadyHavePartialFillChange", "the offer already has a partial fill change output");
     }
     const output = this.#changeOutput(amount, reserved);
     this.#partialFillChange = reveal(output);
@@ -119,24 +133,32 @@ export class SignedContingentInputBuilder {
   }
 
   /**
-   * Signs the offer. A subaddress index in the credentials needs a signer with the account's keys.
+   * Signs and returns the offer. If the credentials hold a subaddress index, `signer` must have the account's keys.
    *
-   * @throws TransactionError area `sci`: `BlockVersionTooOld`, `BlockVersionTooNew`; area `builder`:
-   * `TxOutConversion` (a ring member without an amount), `Signer` (the signer refuses).
+   * @throws TransactionError `BlockVersionTooOld` or `BlockVersionTooNew` (area `sci`). In area `builder`:
+   * `TxOutConversion` if a ring member has no masked amount, or `Signer` if the signer fails.
    */
   build(signer: RingSigner = new LocalRingSigner()): SignedContingentInput {
     const version = this.#blockVersion;
     if (!supports(version, "inputRules")) {
-      throw refuseSci("BlockVersionTooOld", `block version ${version} has no signed contingent inputs`, {
-        version,
-        oldest: firstVersionWith("inputRules"),
-      });
+      throw refuseSci(
+        "BlockVersionTooOld",
+        `block version ${version} does not support signed contingent inputs`,
+        {
+          version,
+          oldest: firstVersionWith("inputRules"),
+        },
+      );
     }
     if (version > MAX_BLOCK_VERSION) {
-      throw refuseSci("BlockVersionTooNew", `block version ${version} is newer than ${MAX_BLOCK_VERSION}`, {
-        version,
-        newest: MAX_BLOCK_VERSION,
-      });
+      throw refuseSci(
+        "BlockVersionTooNew",
+        `block version ${version} is not supported: the maximum is ${MAX_BLOCK_VERSION}`,
+        {
+          version,
+          newest: MAX_BLOCK_VERSION,
+        },
+      );
     }
     const required = this.#requiredOutputs.toSorted((a, b) =>
       compareBytes(a.txOut.publicKey, b.txOut.publicKey),
@@ -152,10 +174,10 @@ export class SignedContingentInputBuilder {
       minPartialFillValue: this.#minPartialFillValue,
     };
     const { ring, proofs, amount } = this.#credentials;
-    // Proofs age with the ledger, so whoever fills the offer adds fresh ones; the signature does not cover them.
+    // Proofs go stale as the ledger grows, so the counterparty adds current ones. The signature does not cover them.
     const txIn: TxIn = { ring, proofs: [], inputRules };
     const message = txInSignedDigest(txIn);
-    if (message === undefined) throw new TypeError("an input with rules has a digest to sign");
+    if (message === undefined) throw new TypeError("expected a signing digest for an input with rules");
     const blinding = Scalar.random(this.#random);
     const mlsag = rejectedAs("builder", "Signer", () =>
       signer.sign(message, signableRing(this.#credentials), blinding, this.#random),
@@ -209,10 +231,14 @@ export class SignedContingentInputBuilder {
   #requirePartialFills(): void {
     const version = this.#blockVersion;
     if (supports(version, "inputRules")) return;
-    throw refuseSci("FeatureNotSupportedAtBlockVersion", `block version ${version} has no partial fills`, {
-      version,
-      feature: "partial fills",
-    });
+    throw refuseSci(
+      "FeatureNotSupportedAtBlockVersion",
+      `block version ${version} does not support partial fills`,
+      {
+        version,
+        feature: "partial fills",
+      },
+    );
   }
 }
 

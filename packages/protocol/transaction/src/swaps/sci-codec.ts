@@ -4,7 +4,10 @@ import { txInCodec } from "../tx/tx.ts";
 import { unmaskedAmountCodec } from "../tx-out/amount.ts";
 import type { SignedContingentInput } from "./signed-contingent-input.ts";
 
-/** `SignedContingentInput` (02 section 2.19). Decoding checks nothing: validate what comes from outside. */
+/**
+ * The codec for `SignedContingentInput` (02 section 2.19). Decoding does not validate the offer, so always validate
+ * untrusted input.
+ */
 export const signedContingentInputCodec: Codec<SignedContingentInput> = message<SignedContingentInput>(
   "SignedContingentInput",
   {

@@ -11,14 +11,14 @@ beforeEach(() => {
   market = new Market();
 });
 
-describe("what filling an offer refuses", () => {
+describe("errors when filling an offer", () => {
   const builder = (version: BlockVersion = V3) => new TransactionBuilder({ blockVersion: version, fee: FEE });
   const fillWhole = (sci: SignedContingentInput, version?: BlockVersion) =>
     rejections(() => builder(version).addPresignedInput(sci));
   const fillPart = (sci: SignedContingentInput, change = usd(1n), version?: BlockVersion) =>
     rejections(() => builder(version).addPresignedPartialFillInput(sci, change));
 
-  test("PartialFillInputNotAllowedHere: any partial fill rule", () => {
+  test("throws PartialFillInputNotAllowedHere for any partial fill rule", () => {
     const { partialFillChange, partialFillOutputs } = market.partialOffer().txIn.inputRules!;
     for (const rules of [{ partialFillChange }, { partialFillOutputs }, { minPartialFillValue: 1n }]) {
       const sci = withRules({ ...market.wholeOffer(), blockVersion: 9 }, rules);
@@ -37,7 +37,7 @@ describe("what filling an offer refuses", () => {
     );
   });
 
-  test("partial fills, in order", () => {
+  test("reports partial fill errors in order", () => {
     const bare = market.partialOffer(10n);
     const sci = market.withProofs(bare);
     const unruled = { ...sci, txIn: { ...sci.txIn, inputRules: undefined } };
@@ -69,7 +69,7 @@ describe("what filling an offer refuses", () => {
     builder().addPresignedPartialFillInput(sci, usd(990n));
   });
 
-  test("a failed fill leaves the builder as it was", () => {
+  test("a failed fill leaves the builder unchanged", () => {
     const filler = builder(blockVersion(4));
     const sci = market.withProofs(market.partialOffer());
     expect(rejections(() => filler.addPresignedPartialFillInput(sci, usd(1n)))).toEqual(

@@ -14,27 +14,30 @@ import {
   type SignedContingentInput,
 } from "./signed-contingent-input.ts";
 
-/** An output that an offer brings into the transaction that fills it. */
+/** An output that an offer adds to the transaction that fills it. */
 interface ContributedOutput extends OutputWithSecrets {
-  /** A required output is added once however many inputs demand it; a fractional one always. */
+  /** The kind of output. Required outputs are deduplicated across inputs, while fractional outputs are always added. */
   readonly kind: "required" | "fractional";
 }
 
-/** What filling an offer adds to a transaction. */
+/** The input, outputs and tombstone limit that filling an offer adds to a transaction. */
 export interface SciContribution {
   readonly sci: SignedContingentInput;
   readonly outputs: readonly ContributedOutput[];
-  /** Absent where the rules set none. */
+  /** The maximum tombstone block, or undefined if the rules set no limit. */
   readonly tombstoneLimit: bigint | undefined;
 }
 
-/** A contribution of an offer that is filled in part. */
+/** The contribution of a partially filled offer. */
 export interface PartialSciContribution extends SciContribution {
-  /** What each partial fill output takes, in the order of the rules. */
+  /** The amount paid to each partial fill output, in the order of the input rules. */
   readonly fractionalAmounts: readonly Amount[];
 }
 
-/** The contribution of an offer without partial fill rules. Throws as `TransactionBuilder.addPresignedInput`. */
+/**
+ * Returns the contribution of an all-or-nothing offer. Throws the same errors as
+ * `TransactionBuilder.addPresignedInput`.
+ */
 export function fillWhole(sci: SignedContingentInput, blockVersion: BlockVersion): SciContribution {
   const rules = sci.txIn.inputRules;
   if (
@@ -43,13 +46,16 @@ export function fillWhole(sci: SignedContingentInput, blockVersion: BlockVersion
       rules.partialFillOutputs.length > 0 ||
       rules.minPartialFillValue !== 0n)
   ) {
-    throw refuseSci("PartialFillInputNotAllowedHere", "the offer has partial fill rules");
+    throw refuseSci(
+      "PartialFillInputNotAllowedHere",
+      "the offer has partial fill rules: use addPresignedPartialFillInput",
+    );
   }
   return contribution(sci, blockVersion, []);
 }
 
 /**
- * The contribution of an offer with partial fill rules of which `change` goes back to whoever signed it. Throws as
+ * Returns the contribution of a partial fill that sends `change` back to the offer's signer. Throws the same errors as
  * `TransactionBuilder.addPresignedPartialFillInput`.
  */
 export function fillPartially(
@@ -60,7 +66,7 @@ export function fillPartially(
   if (!supports(blockVersion, "inputRules")) {
     throw refuseSci(
       "FeatureNotSupportedAtBlockVersion",
-      `block version ${blockVersion} has no partial fills`,
+      `block version ${blockVersion} does not support partial fills`,
       {
         version: blockVersion,
         feature: "partial fills",
@@ -78,10 +84,10 @@ export function fillPartially(
   if (offered.value === 0n) throw refuseSci("ZeroPartialFillChange", "the partial fill change is zero");
   requireMinimumWithin(rules, offered.value);
   if (change.tokenId !== offered.tokenId) {
-    throw refuseSci("TokenIdMismatch", "the change returned is of another token than the one offered");
+    throw refuseSci("TokenIdMismatch", "the returned change must use the same token as the offered change");
   }
   if (change.value > offered.value - minPartialFillValue) {
-    throw refuseSci("ChangeLimitExceeded", "less than the least fill would be taken");
+    throw refuseSci("ChangeLimitExceeded", "the fill is below the offer's minimum fill value");
   }
   const taken = offered.value - change.value;
   const fractional: ContributedOutput[] = [];
@@ -102,10 +108,14 @@ function contribution(
   fractional: readonly ContributedOutput[],
 ): SciContribution {
   if (sci.blockVersion !== blockVersion) {
-    throw refuseSci("BlockVersionMismatch", "the offer was made for another block version", {
-      expected: blockVersion,
-      found: sci.blockVersion,
-    });
+    throw refuseSci(
+      "BlockVersionMismatch",
+      `expected an offer for block version ${blockVersion}, got version ${sci.blockVersion}`,
+      {
+        expected: blockVersion,
+        found: sci.blockVersion,
+      },
+    );
   }
   requireProofs(sci);
   const rules = requireRules(sci);
@@ -129,12 +139,12 @@ function revealed(output: RevealedTxOut): UnmaskedAmount {
 }
 
 /**
- * A copy of a revealed output with another value of the same token. Its masks and blinding come from the same amount
- * shared secret, so they are those of the original: the masks follow from it, and only the commitment is new.
+ * Returns a copy of a revealed output with a different value of the same token. The amount shared secret is unchanged,
+ * so the masks and the blinding factor stay the same. Only the masked value and the commitment are recomputed.
  */
 function remasked(txOut: TxOut, amount: UnmaskedAmount, value: bigint): ContributedOutput {
   const { maskedAmount } = txOut;
-  if (maskedAmount === undefined) throw new TypeError("the output was revealed, so it has an amount");
+  if (maskedAmount === undefined) throw new TypeError("expected a revealed output to have a masked amount");
   const { tokenId, blinding } = amount;
   return {
     kind: "fractional",
@@ -157,8 +167,12 @@ function withoutRecipient(unmaskedAmount: UnmaskedAmount): OutputWithSecrets["un
 /** Throws `MissingProofs` (area `sci`) unless there is one membership proof for each ring member. */
 function requireProofs({ txIn }: SignedContingentInput): void {
   if (txIn.proofs.length === txIn.ring.length) return;
-  throw refuseSci("MissingProofs", "the offer needs a fresh membership proof for each ring member", {
-    ringSize: txIn.ring.length,
-    proofs: txIn.proofs.length,
-  });
+  throw refuseSci(
+    "MissingProofs",
+    "the offer needs one current membership proof per ring member: call withMembershipProofs first",
+    {
+      ringSize: txIn.ring.length,
+      proofs: txIn.proofs.length,
+    },
+  );
 }

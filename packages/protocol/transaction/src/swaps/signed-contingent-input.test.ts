@@ -20,18 +20,18 @@ beforeEach(() => {
   market = new Market();
 });
 
-describe("what validation of an offer refuses", () => {
+describe("offer validation errors", () => {
   const refuses = (sci: SignedContingentInput, ...expected: string[]) =>
     expect(rejections(() => validateSignedContingentInput(sci))).toEqual(expected);
 
-  test("WrongNumberOfGlobalIndices, before everything", () => {
+  test("throws WrongNumberOfGlobalIndices before any other error", () => {
     const sci = market.wholeOffer();
     const unruled = { ...sci, txIn: { ...sci.txIn, inputRules: undefined } };
     refuses({ ...unruled, txOutGlobalIndices: [] }, "sci: WrongNumberOfGlobalIndices");
     refuses(unruled, "sci: MissingRules");
   });
 
-  test("TxOutConversion: a ring member without an amount, before the signature", () => {
+  test("throws TxOutConversion for a ring member without an amount, before checking the signature", () => {
     const sci = market.wholeOffer();
     const [first, ...others] = sci.txIn.ring;
     const ring = [{ ...first!, maskedAmount: undefined }, ...others];
@@ -42,7 +42,7 @@ describe("what validation of an offer refuses", () => {
     );
   });
 
-  test("RingSignature: anything signed that was altered, an empty ring", () => {
+  test("throws RingSignature if any signed field is altered or the ring is empty", () => {
     const sci = market.partialOffer();
     const invalid = ["sci: RingSignature", "ring-signature: InvalidSignature"];
     refuses(withRules(sci, { maxTombstoneBlock: 1n }), ...invalid);
@@ -56,7 +56,7 @@ describe("what validation of an offer refuses", () => {
     );
   });
 
-  test("WrongNumberOfRequiredOutputAmounts and RequiredOutputMismatch", () => {
+  test("throws WrongNumberOfRequiredOutputAmounts and RequiredOutputMismatch", () => {
     const sci = market.wholeOffer();
     const [amount] = sci.requiredOutputAmounts;
     refuses({ ...sci, requiredOutputAmounts: [] }, "sci: WrongNumberOfRequiredOutputAmounts");
@@ -69,7 +69,7 @@ describe("what validation of an offer refuses", () => {
     }
   });
 
-  /** An offer with rules that no builder makes, signed all the same. */
+  /** Returns a validly signed offer with rules that the builder would never produce. */
   function signedWith(rules: Partial<InputRules>): SignedContingentInput {
     const sci = withRules(market.wholeOffer(), { requiredOutputs: [], ...rules });
     const credentials = { ...market.world.credentials(market.dollars), ring: sci.txIn.ring };
@@ -82,14 +82,14 @@ describe("what validation of an offer refuses", () => {
     return { ...sci, mlsag, requiredOutputAmounts: [] };
   }
 
-  test("TxOutConversion: a required output without an amount", () => {
+  test("throws TxOutConversion for a required output without an amount", () => {
     const [output] = market.wholeOffer().txIn.inputRules!.requiredOutputs;
     const sci = signedWith({ requiredOutputs: [{ ...output!, maskedAmount: undefined }] });
     const amounts = market.wholeOffer().requiredOutputAmounts;
     refuses({ ...sci, requiredOutputAmounts: amounts }, "sci: TxOutConversion");
   });
 
-  test("partial fill rules that make no sense", () => {
+  test("rejects inconsistent partial fill rules", () => {
     const { partialFillChange, partialFillOutputs } = market.partialOffer().txIn.inputRules!;
     const [output] = partialFillOutputs;
     refuses(signedWith({ partialFillOutputs }), "sci: MissingPartialFillChange");
@@ -122,7 +122,7 @@ describe("what validation of an offer refuses", () => {
     validateSignedContingentInput(signedWith({ partialFillChange, minPartialFillValue: 1_000n }));
   });
 
-  test("an offer withdrawn by spending its output has the key image of that spend", () => {
+  test("an offer has the same key image as the spend that withdraws it", () => {
     const sci = market.wholeOffer();
     const { world, alice } = market;
     const builder = new TransactionBuilder({

@@ -14,20 +14,21 @@ import type { UnmaskedAmount } from "../tx-out/amount.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 
 /**
- * An offer that anyone can accept (MCIP 31 and 42, 02 section 2.19): an input that is signed, and spends only in a
- * transaction that keeps its rules. Whoever accepts it learns the input's amount but not which ring member it is.
+ * A swap offer that anyone can accept (MCIP 31 and 42, 02 section 2.19). It is a signed input that can be spent only in
+ * a transaction that satisfies its rules. The counterparty learns the input's amount, but not which ring member is
+ * real.
  */
 export interface SignedContingentInput {
-  /** The version of the rules it was made by, as received: not checked on decoding. */
+  /** The block version for which the offer was built. It is not validated during decoding. */
   readonly blockVersion: number;
-  /** The input with its rules; without membership proofs until whoever fills it adds fresh ones. */
+  /** The input and its rules. It has no membership proofs until the counterparty adds current ones. */
   readonly txIn: TxIn;
   readonly mlsag: RingMLSAG;
-  /** What the input puts in, with the blinding of its pseudo-output. */
+  /** The amount of the input and the blinding factor of its pseudo-output. */
   readonly pseudoOutputAmount: UnmaskedAmount;
-  /** What each required output takes, in the order of the rules. */
+  /** The amount of each required output, in the order of the input rules. */
   readonly requiredOutputAmounts: readonly UnmaskedAmount[];
-  /** Place in the ledger of each ring member: what to ask membership proofs for. */
+  /** The ledger index of each ring member, used to request membership proofs. */
   readonly txOutGlobalIndices: readonly bigint[];
 }
 
@@ -41,13 +42,16 @@ export function refuseSci(
   return new TransactionError("sci", code, message, { data });
 }
 
-/** The input's rules. Throws `MissingRules` (area `sci`). */
+/** Returns the input's rules. Throws `MissingRules` (area `sci`) if it has none. */
 export function requireRules(sci: SignedContingentInput): InputRules {
   if (sci.txIn.inputRules === undefined) throw refuseSci("MissingRules", "the input has no rules");
   return sci.txIn.inputRules;
 }
 
-/** The input with one membership proof for each ring member, in ring order: what it takes to fill it. */
+/**
+ * Returns a copy of the offer with membership proofs attached. Filling an offer requires one proof per ring member, in
+ * ring order.
+ */
 export function withMembershipProofs(
   sci: SignedContingentInput,
   proofs: readonly TxOutMembershipProof[],
@@ -55,26 +59,29 @@ export function withMembershipProofs(
   return { ...sci, txIn: { ...sci.txIn, proofs } };
 }
 
-/** The key image of the input: once the ledger holds it, the offer is taken or withdrawn. */
+/** Returns the offer's key image. Once it appears in the ledger, the offer has been filled or withdrawn. */
 export function sciKeyImage(sci: SignedContingentInput): Uint8Array {
   return sci.mlsag.keyImage;
 }
 
-/** The input as a ring that needs no more signing. */
+/** Returns the offer as a presigned ring. */
 export function presignedRing(sci: SignedContingentInput): PresignedInputRing {
   const { value, tokenId, blinding } = sci.pseudoOutputAmount;
   return { mlsag: sci.mlsag, pseudoOutputSecret: { amount: { value, tokenId }, blinding } };
 }
 
 /**
- * Checks an offer from outside, so that filling it makes a transaction that validates; returns where it holds.
- * Not checked, as in the reference: ring size and order, block version, tombstone, proofs, whether it is spent, the
- * tokens of partial fill outputs, and that the change offered is no more than the input.
+ * Validates the signature, amounts and rules of an untrusted offer before it is filled.
  *
- * @throws TransactionError area `sci`, in this order: `WrongNumberOfGlobalIndices`, `MissingRules`, `TxOutConversion`
- * (ring member without an amount), `RingSignature`, `WrongNumberOfRequiredOutputAmounts`, `TxOutConversion` or
- * `RequiredOutputMismatch` (a required output), then `RevealedTxOut`, `MinPartialFillValueExceedsPartialChange`,
- * `ZeroPartialFillChange`, `ZeroPartialFillOutput`, or `MissingPartialFillChange`.
+ * As in the reference, the following are not checked: the ring size and order, the block version, the tombstone block,
+ * membership proofs, whether the input is spent, the tokens of partial fill outputs, and whether the offered change
+ * exceeds the input.
+ *
+ * @throws TransactionError in area `sci`, in this order: `WrongNumberOfGlobalIndices`, `MissingRules`,
+ * `TxOutConversion` (for a ring member without an amount), `RingSignature`, `WrongNumberOfRequiredOutputAmounts`,
+ * `TxOutConversion` or `RequiredOutputMismatch` (for a required output), then `RevealedTxOut`,
+ * `MinPartialFillValueExceedsPartialChange`, `ZeroPartialFillChange`, `ZeroPartialFillOutput` or
+ * `MissingPartialFillChange`.
  */
 export function validateSignedContingentInput(sci: SignedContingentInput): void {
   const { txIn, mlsag, pseudoOutputAmount, requiredOutputAmounts, txOutGlobalIndices } = sci;
@@ -95,7 +102,7 @@ export function validateSignedContingentInput(sci: SignedContingentInput): void 
   validatePartialFillRules(rules);
 }
 
-/** Throws `WrongNumberOfRequiredOutputAmounts` (area `sci`). */
+/** Throws `WrongNumberOfRequiredOutputAmounts` (area `sci`) unless there is one amount per required output. */
 export function requireAmountCount(rules: InputRules, amounts: readonly UnmaskedAmount[]): void {
   requireCount(
     "WrongNumberOfRequiredOutputAmounts",
@@ -107,7 +114,7 @@ export function requireAmountCount(rules: InputRules, amounts: readonly Unmasked
 
 function requireCount(code: SciCode, what: string, expected: number, found: number): void {
   if (found !== expected)
-    throw refuseSci(code, `${found} ${what} instead of ${expected}`, { expected, found });
+    throw refuseSci(code, `expected ${expected} ${what}, got ${found}`, { expected, found });
 }
 
 function commitmentTo({ value, blinding, tokenId }: UnmaskedAmount): Uint8Array {
@@ -116,10 +123,14 @@ function commitmentTo({ value, blinding, tokenId }: UnmaskedAmount): Uint8Array 
 
 function requireCommitment(txOut: TxOut, amount: UnmaskedAmount, index: number): void {
   if (txOut.maskedAmount === undefined) {
-    throw refuseSci("TxOutConversion", "a required output has no amount that we know", { index });
+    throw refuseSci("TxOutConversion", "a required output has no masked amount of a known version", {
+      index,
+    });
   }
   if (compareBytes(txOut.maskedAmount.commitment, commitmentTo(amount)) !== 0) {
-    throw refuseSci("RequiredOutputMismatch", "a required output is not of the amount stated", { index });
+    throw refuseSci("RequiredOutputMismatch", "a required output does not match its stated amount", {
+      index,
+    });
   }
 }
 
@@ -127,7 +138,7 @@ function validatePartialFillRules(rules: InputRules): void {
   const { partialFillChange, partialFillOutputs, minPartialFillValue } = rules;
   if (partialFillChange === undefined) {
     if (partialFillOutputs.length === 0 && minPartialFillValue === 0n) return;
-    throw refuseSci("MissingPartialFillChange", "partial fill rules without a partial fill change");
+    throw refuseSci("MissingPartialFillChange", "partial fill rules require a partial fill change output");
   }
   const change = rejectedAs("sci", "RevealedTxOut", () => revealAmount(partialFillChange));
   requireMinimumWithin(rules, change.value);
@@ -138,12 +149,12 @@ function validatePartialFillRules(rules: InputRules): void {
   }
 }
 
-/** Throws `MinPartialFillValueExceedsPartialChange` (area `sci`). */
+/** Throws `MinPartialFillValueExceedsPartialChange` (area `sci`) if the minimum fill value exceeds `change`. */
 export function requireMinimumWithin({ minPartialFillValue }: InputRules, change: bigint): void {
   if (minPartialFillValue > change) {
     throw refuseSci(
       "MinPartialFillValueExceedsPartialChange",
-      "the least fill is more than the partial fill change",
+      "the minimum fill value exceeds the partial fill change",
     );
   }
 }

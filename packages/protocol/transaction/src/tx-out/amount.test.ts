@@ -3,7 +3,7 @@ import { ORDER, Scalar } from "@mobilecoin-ts/curve";
 import { expect, test } from "vitest";
 import { amountCodec, unmaskedAmountCodec } from "./amount.ts";
 
-test("amounts leave zeros out, blindings never", () => {
+test("omits zero amount fields but always encodes the blinding factor", () => {
   expect(bytesToHex(amountCodec.encode({ value: 1n, tokenId: 2n }))).toBe(
     "090100000000000000110200000000000000",
   );
@@ -13,7 +13,7 @@ test("amounts leave zeros out, blindings never", () => {
   expect(unmaskedAmountCodec.decode(unmaskedAmountCodec.encode(zero))).toEqual(zero);
 });
 
-test("a blinding is reduced on decode", () => {
+test("reduces the blinding factor when decoding", () => {
   let encodedOrder = "";
   for (let i = 0n; i < 32n; i++)
     encodedOrder += (((ORDER + 5n) >> (8n * i)) & 255n).toString(16).padStart(2, "0");

@@ -2,14 +2,14 @@ import type { Scalar } from "@mobilecoin-ts/curve";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { curveScalarCodec } from "./key-codecs.ts";
 
-/** A number of smallest units of one token, both u64 (02 section 2.5). */
+/** An amount of a token. The value and the token id are both u64 (02 section 2.5). */
 export interface Amount {
-  /** Smallest units of the token (10^-12 MOB for token 0). */
+  /** The value in the token's smallest unit (10^-12 MOB for token 0). */
   readonly value: bigint;
   readonly tokenId: bigint;
 }
 
-/** An amount together with the blinding of its commitment `value·H_tokenId + blinding·G` (02 section 2.5). */
+/** An amount and the blinding factor of its commitment `value·H_tokenId + blinding·G` (02 section 2.5). */
 export interface UnmaskedAmount extends Amount {
   readonly blinding: Scalar;
 }

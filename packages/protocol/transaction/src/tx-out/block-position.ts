@@ -1,15 +1,15 @@
 declare const counted: unique symbol;
 
 /**
- * Index of a block; that of the origin block is 0. Any `bigint` will do where one is asked for, but no `BlockCount`: the
- * compiler tells the two apart.
+ * The index of a block. The origin block has index 0. A plain `bigint` is assignable to this type but a `BlockCount` is
+ * not, so the compiler catches mix-ups between the two.
  */
 export type BlockIndex = bigint & { readonly [counted]?: "index" };
 
-/** Number of blocks of a ledger: one more than the index of the last. */
+/** The number of blocks in a ledger, which is one more than the index of the last block. */
 export type BlockCount = bigint & { readonly [counted]?: "count" };
 
-/** Index of the block that comes next in a ledger of so many. */
+/** Returns the index of the next block in a ledger with `blockCount` blocks. */
 export function nextBlockIndex(blockCount: BlockCount): BlockIndex {
   const next: bigint = blockCount;
   return next;

@@ -2,32 +2,32 @@ import { TransactionError } from "../error.ts";
 
 declare const blockVersionBrand: unique symbol;
 
-/** A block version that this implementation knows, 0 to 4 (02 section 2.1). Made by `blockVersion`. */
+/** A supported block version, from 0 to 4 (02 section 2.1). Use `blockVersion` to create one. */
 export type BlockVersion = number & { readonly [blockVersionBrand]: "BlockVersion" };
 
-/** The newest block version this implementation knows. */
+/** The highest block version that this implementation supports. */
 export const MAX_BLOCK_VERSION = 4 as BlockVersion;
 
 /**
- * Checks that a number is a known block version.
+ * Validates a number and returns it as a `BlockVersion`.
  *
- * @throws TransactionError `UnsupportedBlockVersion` (area `blockVersion`) for anything but 0, 1, 2, 3, 4.
+ * @throws TransactionError `UnsupportedBlockVersion` (area `blockVersion`) if it is not an integer from 0 to 4.
  */
 export function blockVersion(version: number): BlockVersion {
   if (!Number.isInteger(version) || version < 0 || version > MAX_BLOCK_VERSION) {
     throw new TransactionError(
       "blockVersion",
       "UnsupportedBlockVersion",
-      `block version ${version} is not supported, the newest known is ${MAX_BLOCK_VERSION}`,
+      `block version ${version} is not supported: the maximum is ${MAX_BLOCK_VERSION}`,
       { data: { version, newest: MAX_BLOCK_VERSION } },
     );
   }
   return version as BlockVersion;
 }
 
-/** The first block version at which each feature is in force (02 section 2.1). */
+/** The block version that introduces each feature (02 section 2.1). */
 const FEATURE_SINCE = {
-  /** `TxOut.eMemo` is mandatory; forbidden before (MCIP 3). */
+  /** `TxOut.eMemo` is required. Earlier versions forbid it (MCIP 3). */
   encryptedMemos: 1,
   /** Outputs carry an 8-byte masked token id and fees may be in any token (MCIP 25). */
   maskedTokenId: 2,
@@ -35,15 +35,15 @@ const FEATURE_SINCE = {
   mintTransactions: 2,
   /** Ring signatures sign the digest of the extended message, not the message itself (MCIP 25). */
   extendedMessageDigest: 2,
-  /** `TxPrefix.outputs` strictly ascend by public key (MCIP 34). */
+  /** `TxPrefix.outputs` must be in strictly ascending order of public key (MCIP 34). */
   sortedOutputs: 3,
-  /** Several token ids in one transaction, a range proof for each (MCIP 31). */
+  /** A transaction can use several tokens, with one range proof per token (MCIP 31). */
   mixedTransactions: 3,
-  /** `TxIn.inputRules` is allowed, partial fills included (MCIP 31, 42). */
+  /** `TxIn.inputRules` is allowed, including partial fills (MCIP 31, 42). */
   inputRules: 3,
   /** New outputs are built with version 2 masked amounts (MCIP 42). */
   maskedAmountV2: 3,
-  /** Ring signatures sign the digest of extended message and transaction summary (MCIP 52). */
+  /** Ring signatures sign a digest of the extended message and the transaction summary (MCIP 52). */
   txSummaryDigest: 3,
   /** `MintTxPrefix.eFogHint` is allowed (MCIP 53). */
   mintToFog: 3,
@@ -55,12 +55,12 @@ const FEATURE_SINCE = {
 
 export type BlockVersionFeature = keyof typeof FEATURE_SINCE;
 
-/** Whether a feature is in force at a block version. */
+/** Returns whether a feature is enabled at a block version. */
 export function supports(version: BlockVersion, feature: BlockVersionFeature): boolean {
   return version >= FEATURE_SINCE[feature];
 }
 
-/** The first block version at which a feature is in force. */
+/** Returns the block version that introduces a feature. */
 export function firstVersionWith(feature: BlockVersionFeature): BlockVersion {
   return FEATURE_SINCE[feature] as BlockVersion;
 }

@@ -2,20 +2,20 @@ import { blake2b256, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { decodeKey, recoverSharedSecret } from "./onetime-keys.ts";
 
-/** Bytes of a confirmation number. */
+/** The length of a confirmation number, in bytes. */
 export const CONFIRMATION_NUMBER_LENGTH = 32;
 
 /**
- * The number by which whoever made an output proves it to the recipient: a 32-byte hash of the shared secret
- * (32 bytes), which only the two of them know (02 section 2.4).
+ * Returns the 32-byte confirmation number with which a sender proves to the recipient that they created an output. It
+ * is a hash of the 32-byte shared secret, which only those two parties know (02 section 2.4).
  */
 export function confirmationNumber(sharedSecret: Uint8Array): Uint8Array {
   return blake2b256("mc_tx_out_confirmation_number", sharedSecret);
 }
 
 /**
- * Whether `confirmation` belongs to the output with this public key (32 bytes) of the account with this view private
- * key. Throws `Key` (area `txOut`) for a public key that does not decode.
+ * Returns whether `confirmation` is the confirmation number of an output, given the output's 32-byte public key and the
+ * recipient's view private key. Throws `Key` (area `txOut`) if the public key is invalid.
  */
 export function validateConfirmationNumber(
   confirmation: Uint8Array,

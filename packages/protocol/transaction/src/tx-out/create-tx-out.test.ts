@@ -29,7 +29,7 @@ function create(options: Partial<CreateTxOutOptions> = {}) {
   });
 }
 
-test("the recipient, and nobody else, opens and can spend what was made for any of their subaddresses", () => {
+test("only the recipient can unmask and spend an output, for any of their subaddresses", () => {
   fc.assert(
     fc.property(
       fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
@@ -55,14 +55,14 @@ test("the recipient, and nobody else, opens and can spend what was made for any 
 });
 
 describe("memo", () => {
-  test("absent at block version 0, where it is not even asked for", () => {
+  test("is omitted at block version 0, without calling the memo function", () => {
     const memo = () => {
       throw new Error("must not be called");
     };
     expect(create({ blockVersion: blockVersion(0), memo }).txOut.eMemo).toBeUndefined();
   });
 
-  test("encrypted, and bound to the output's public key, from block version 1", () => {
+  test("is encrypted and bound to the output's public key from block version 1", () => {
     const builder = new RthMemoBuilder({ destinationMemo: true });
     for (const bv of [1, 2, 3, 4]) {
       const asked: Uint8Array[] = [];
@@ -79,13 +79,13 @@ describe("memo", () => {
     }
   });
 
-  test("unused unless given", () => {
+  test("defaults to an unused memo", () => {
     const { txOut, sharedSecret } = create();
     expect(parseMemo(decryptMemo(txOut.eMemo, sharedSecret))).toEqual({ kind: "unused" });
   });
 });
 
-describe("rejections carry their cause", () => {
+describe("errors include their cause", () => {
   const causeOf = (call: () => unknown) => {
     try {
       return call();
@@ -120,7 +120,7 @@ describe("rejections carry their cause", () => {
     expect(causeOf(building)).toBe("memoBuilder: RequestAndIntentIdSet");
   });
 
-  test("Key, for either key of the recipient", () => {
+  test("throws Key if either recipient key is invalid", () => {
     const bad = new Uint8Array(32).fill(255);
     for (const field of ["viewPublicKey", "spendPublicKey"] as const) {
       expect(rejection(() => create({ recipient: { ...bob.defaultSubaddress, [field]: bad } }))).toBe(
@@ -129,7 +129,7 @@ describe("rejections carry their cause", () => {
     }
   });
 
-  test("a hint of another length is a programming error", () => {
+  test("treats a hint of the wrong length as a programming error", () => {
     expect(() => create({ eFogHint: new Uint8Array(83) })).toThrow(RangeError);
   });
 });
@@ -149,7 +149,7 @@ describe("view-key match", () => {
     expect(rejection(() => matchViewKey({ ...txOut, maskedAmount }, view))).toBe("txOut: Amount");
   });
 
-  test("does not look at the target key", () => {
+  test("ignores the target key", () => {
     const other = { ...txOut, targetKey: new Uint8Array(32) };
     expect(matchViewKey(other, alice.viewPrivateKey)).toMatchObject({ matches: true });
   });
@@ -159,7 +159,7 @@ describe("Fog hints", () => {
   const ingressPrivateKey = Scalar.fromBigInt(99n);
   const ingressPublicKey = Point.multiplyBase(ingressPrivateKey);
 
-  test("name the recipient to the ingest enclave", () => {
+  test("identify the recipient to the ingest enclave", () => {
     const hint = encryptFogHint(ingressPublicKey, alice.defaultSubaddress);
     expect(hint).toHaveLength(84);
     const plaintext = cryptoBoxOpen(ingressPrivateKey, hint);
@@ -167,7 +167,7 @@ describe("Fog hints", () => {
     expect(create({ eFogHint: hint }).txOut.eFogHint).toEqual(hint);
   });
 
-  test("of recipients without Fog look the same and open for nobody", () => {
+  test("look the same but cannot be decrypted if the recipient does not use Fog", () => {
     expect(fakeFogHint()).toHaveLength(84);
     expect(fakeFogHint()).not.toEqual(fakeFogHint());
     expect(() => cryptoBoxOpen(ingressPrivateKey, fakeFogHint())).toThrow();

@@ -13,36 +13,39 @@ import { ENCRYPTED_FOG_HINT_LENGTH, type TxOut } from "./tx-out.ts";
 export interface CreateTxOutOptions {
   readonly blockVersion: BlockVersion;
   readonly amount: Amount;
-  /** The subaddress paid; its Fog fields are the business of whoever makes the hint. */
+  /** The recipient's subaddress. Its Fog fields are ignored here, because the caller creates the hint. */
   readonly recipient: Pick<PublicAddress, "viewPublicKey" | "spendPublicKey">;
-  /** 84 bytes, from `encryptFogHint` or `fakeFogHint`. */
+  /** The 84-byte encrypted Fog hint, from `encryptFogHint` or `fakeFogHint`. */
   readonly eFogHint: Uint8Array;
-  /** Makes the 66-byte memo payload; not called before block version 1. Unused memo unless given. */
+  /**
+   * A function that returns the 66-byte memo payload. It is not called at block version 0. Defaults to an unused memo.
+   */
   readonly memo?: ((context: MemoContext) => Uint8Array) | undefined;
-  /** Random unless given; never to be used twice. */
+  /** The transaction private key for the output. Defaults to a random key. Never reuse a key. */
   readonly txPrivateKey?: Scalar | undefined;
   readonly random?: RandomBytes | undefined;
 }
 
-/** A new output and what its sender must remember of it. */
+/** A new output and the secrets that its sender needs to keep. */
 export interface CreatedTxOut {
   readonly txOut: TxOut;
-  /** 32 bytes; yields the confirmation number. */
+  /** The 32-byte shared secret, from which the confirmation number is derived. */
   readonly sharedSecret: Uint8Array;
-  /** The amount with the blinding of its commitment. */
+  /** The amount and the blinding factor of its commitment. */
   readonly amount: UnmaskedAmount;
   readonly txPrivateKey: Scalar;
 }
 
 /**
- * Makes an output in the form of a block version (02 section 2.6).
+ * Creates an output in the format of the given block version, and returns it with its secrets (02 section 2.6).
  *
- * @throws TransactionError area `txOut`: `Key` (recipient's keys do not decode), `Amount` (cause
- * `TokenIdNotSupportedAtBlockVersion`), `Memo` (cause: the rejection of the memo function or of its payload).
+ * @throws TransactionError in area `txOut`: `Key` if a recipient key is invalid, `Amount` (caused by
+ * `TokenIdNotSupportedAtBlockVersion`), or `Memo` if the memo function throws or returns an invalid payload.
  */
 export function createTxOut(options: CreateTxOutOptions): CreatedTxOut {
   const { blockVersion, amount, recipient, eFogHint } = options;
-  if (eFogHint.length !== ENCRYPTED_FOG_HINT_LENGTH) throw new RangeError("a Fog hint has 84 bytes");
+  if (eFogHint.length !== ENCRYPTED_FOG_HINT_LENGTH)
+    throw new RangeError(`expected a Fog hint of 84 bytes, got ${eFogHint.length}`);
   const points = {
     viewPublicKey: decodeKey(recipient.viewPublicKey, "view_public_key"),
     spendPublicKey: decodeKey(recipient.spendPublicKey, "spend_public_key"),
@@ -73,7 +76,7 @@ function wrapping<T>(code: "Amount" | "Memo", make: () => T): T {
     return make();
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new TransactionError("txOut", code, `${code.toLowerCase()} of the output: ${cause.message}`, {
+    throw new TransactionError("txOut", code, `invalid output ${code.toLowerCase()}: ${cause.message}`, {
       cause,
     });
   }

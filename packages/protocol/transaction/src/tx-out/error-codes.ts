@@ -1,20 +1,23 @@
-/** Rejections about block versions, amounts, one-time keys, memos and gift codes (02 sections 2.1 to 2.7 and 3). */
+/** The error codes for block versions, amounts, one-time keys, memos and gift codes (02 sections 2.1 to 2.7 and 3). */
 export interface TxOutErrorCodes {
   blockVersion: "UnsupportedBlockVersion";
-  /** Masking and recovering amounts (02 section 2.5). */
+  /** Errors from masking and recovering amounts (02 section 2.5). */
   amount:
     | "InconsistentCommitment"
     | "InvalidMaskedTokenId"
     | "MissingMaskedAmount"
     | "TokenIdNotSupportedAtBlockVersion"
     | "AmountVersionTooOldForAmountSharedSecret";
-  /** Creating and opening outputs (02 sections 2.4 and 2.6); `Amount` and `Memo` carry the inner rejection as cause. */
+  /**
+   * Errors from creating and unmasking outputs (02 sections 2.4 and 2.6). `Amount` and `Memo` have the underlying error
+   * as their cause.
+   */
   txOut: "Key" | "Amount" | "Memo" | "UnknownMaskedAmountVersion";
-  /** Recovering outputs from Fog records (06 section 2.4). */
+  /** Errors from recovering outputs from Fog records (06 section 2.4). */
   txOutRecord: "Key" | "Memo" | "Amount" | "ChecksumMismatch";
-  /** Parsing and formatting memos (02 section 2.7.2). */
+  /** Errors from parsing and formatting memos (02 section 2.7.2). */
   memo: "BadLength" | "Utf8Decoding" | "MaxFeeExceeded" | "FeeTooLarge" | "UnknownMemoType";
-  /** Memo builders (02 section 2.7.5). */
+  /** Errors from memo builders (02 section 2.7.5). */
   memoBuilder:
     | "InvalidRecipient"
     | "MultipleOutputs"

@@ -5,8 +5,8 @@ import { Point, type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 const HINT_PADDING = Uint8Array.of(0x2a, 0x2a);
 
 /**
- * The encrypted hint (84 bytes) by which the ingest enclave with this key finds whom an output belongs to: the view
- * public key of an address of the recipient (02 section 2.6).
+ * Returns an 84-byte Fog hint: the view public key of the recipient's address, encrypted to the ingress key. The ingest
+ * enclave decrypts it to find the output's owner (02 section 2.6).
  */
 export function encryptFogHint(
   ingressPublicKey: Point,
@@ -16,7 +16,7 @@ export function encryptFogHint(
   return cryptoBoxEncrypt(ingressPublicKey, concat(address.viewPublicKey, HINT_PADDING), random);
 }
 
-/** The hint (84 bytes) of an output to a recipient without Fog: zeroes sealed to nobody. */
+/** Returns an 84-byte hint for a recipient who does not use Fog. It contains zeros encrypted to a random key. */
 export function fakeFogHint(random: RandomBytes = systemRandom): Uint8Array {
   const nobody = Point.fromUniformBytes(random(64));
   return cryptoBoxEncrypt(nobody, new Uint8Array(32 + HINT_PADDING.length), random);

@@ -4,10 +4,10 @@ export { ed25519PublicCodec } from "@mobilecoin-ts/wire";
 import { Scalar } from "@mobilecoin-ts/curve";
 import { type Codec, fixedBytes, wrapper } from "@mobilecoin-ts/wire";
 
-/** A compressed point, 32 bytes kept as they are: decoding never decompresses. */
+/** The codec for a 32-byte compressed point. Decoding never decompresses the point. */
 export const compressedRistrettoCodec: Codec<Uint8Array> = fixedBytes("CompressedRistretto", 32);
 
-/** A scalar of proofs and blindings: any 32 bytes are taken and reduced. */
+/** The codec for proof scalars and blinding factors. Any 32 bytes are accepted and reduced modulo the group order. */
 export const curveScalarCodec: Codec<Scalar> = wrapper("CurveScalar", {
   length: 32,
   initial: () => Scalar.ZERO,

@@ -21,7 +21,7 @@ const version = fc.constantFrom(1 as const, 2 as const);
 const sharedSecret = Point.multiplyBase(Scalar.fromBigInt(7n)).encode();
 const amount = { value: 1_000n, tokenId: 3n };
 
-test("masking and recovering are inverse", () => {
+test("recovering an amount reverses masking it", () => {
   fc.assert(
     fc.property(version, u64, u64, secret, (version, value, tokenId, secret) => {
       const { maskedAmount, unmasked } = maskAmount(version, { value, tokenId }, secret);
@@ -36,7 +36,7 @@ test("masking and recovering are inverse", () => {
   );
 });
 
-test("block versions choose form and version", () => {
+test("the block version determines the format and version of a masked amount", () => {
   const shape = (bv: number, tokenId: bigint) => {
     const { maskedAmount } = maskAmountForBlockVersion(
       blockVersion(bv),
@@ -58,7 +58,7 @@ test("block versions choose form and version", () => {
   }
 });
 
-test("an amount without token id is of token 0 in version 1 only", () => {
+test("an empty token id means token 0, but only in version 1", () => {
   const { maskedAmount } = maskAmountForBlockVersion(
     blockVersion(1),
     { value: 5n, tokenId: 0n },
@@ -95,7 +95,7 @@ describe.each([1, 2] as const)("version %i", (version) => {
   });
 });
 
-test("the amount shared secret opens version 2 only", () => {
+test("the amount shared secret unmasks only version 2 amounts", () => {
   const secret = amountSharedSecret(sharedSecret);
   const v2 = maskAmount(2, amount, sharedSecret);
   expect(recoverAmountWithAmountSharedSecret(v2.maskedAmount, secret)).toEqual(v2.unmasked);
@@ -105,7 +105,7 @@ test("the amount shared secret opens version 2 only", () => {
   );
 });
 
-test("equality is of every field", () => {
+test("equality compares every field", () => {
   const { maskedAmount } = maskAmount(1, amount, sharedSecret);
   expect(maskedAmountEquals(maskedAmount, { ...maskedAmount })).toBe(true);
   expect(maskedAmountEquals(undefined, undefined)).toBe(true);

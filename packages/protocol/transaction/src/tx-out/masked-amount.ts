@@ -17,27 +17,29 @@ import type { Amount, UnmaskedAmount } from "./amount.ts";
 import { type BlockVersion, supports } from "./block-version.ts";
 import { compressedRistrettoCodec } from "./key-codecs.ts";
 
-/** How the masks derive from the shared secret (02 section 2.5). */
+/** The scheme used to derive the masks from the shared secret (02 section 2.5). */
 export type MaskedAmountVersion = 1 | 2;
 
 /**
- * An amount that only the holder of the output's shared secret can read (02 section 2.5). The version is the member
- * of the `TxOut` oneof, not a field of the message; block versions do not determine it.
+ * An amount that can be read only with the output's shared secret (02 section 2.5). The version comes from the `TxOut`
+ * oneof case rather than from a field in the message, and cannot be inferred from the block version.
  */
 export interface MaskedAmount {
   readonly version: MaskedAmountVersion;
-  /** Compressed Pedersen commitment, 32 bytes as received: never decompressed on decode. */
+  /** The 32-byte compressed Pedersen commitment, exactly as received. Decoding never decompresses it. */
   readonly commitment: Uint8Array;
-  /** The u64 value XOR its mask. */
+  /** The u64 value, XORed with its mask. */
   readonly maskedValue: bigint;
-  /** Little-endian token id XOR its mask, 8 bytes; empty before block version 2. Other lengths decode too. */
+  /**
+   * The 8-byte little-endian token id, XORed with its mask. Empty before block version 2. Decoding accepts any length.
+   */
   readonly maskedTokenId: Uint8Array;
 }
 
-/** The two masked fields, all that a Fog record keeps of an amount. */
+/** A masked amount without its commitment, as stored in a Fog record. */
 export type MaskedFields = Omit<MaskedAmount, "commitment">;
 
-/** What hides an amount, in the order in which a reader needs it: token, value, then blinding. */
+/** The masks that hide an amount, in the order that a reader needs them: token id, value, then blinding factor. */
 export interface AmountMasks {
   tokenIdMask(): bigint;
   valueMask(): bigint;
@@ -45,9 +47,9 @@ export interface AmountMasks {
 }
 
 /**
- * Masks an amount for a holder of the shared secret (32 bytes).
+ * Masks an amount with a 32-byte shared secret.
  *
- * @returns the masked amount and the amount with its blinding, which the sender needs for the proofs.
+ * @returns The masked amount, and the unmasked amount with its blinding factor, which the sender needs for the proofs.
  */
 export function maskAmount(
   version: MaskedAmountVersion,
@@ -68,10 +70,11 @@ export function maskAmount(
 }
 
 /**
- * Masks an amount in the form that new outputs take at a block version: version 2 from block version 3, version 1
- * before, without a token id before block version 2.
+ * Masks an amount in the format that new outputs use at a block version. Block versions 3 and later use version 2
+ * masks, and earlier ones use version 1. Block versions 0 and 1 omit the token id.
  *
- * @throws TransactionError `TokenIdNotSupportedAtBlockVersion` (area `amount`) for a token other than 0 before 2.
+ * @throws TransactionError `TokenIdNotSupportedAtBlockVersion` (area `amount`) for a nonzero token id before block
+ * version 2.
  */
 export function maskAmountForBlockVersion(
   blockVersion: BlockVersion,
@@ -84,7 +87,7 @@ export function maskAmountForBlockVersion(
     throw new TransactionError(
       "amount",
       "TokenIdNotSupportedAtBlockVersion",
-      `outputs of block version ${blockVersion} carry token 0 only`,
+      `block version ${blockVersion} supports only token 0 in outputs`,
       { data: { blockVersion } },
     );
   }
@@ -93,28 +96,28 @@ export function maskAmountForBlockVersion(
 }
 
 /**
- * Reads a masked amount with the output's shared secret (32 bytes) and checks it against the commitment.
+ * Unmasks an amount with the output's 32-byte shared secret, checks it against the commitment, and returns it.
  *
- * @throws TransactionError area `amount`: `InvalidMaskedTokenId` (length is not 8, nor 0 in version 1),
- * `InconsistentCommitment` (another secret, or an altered amount).
+ * @throws TransactionError in area `amount`: `InvalidMaskedTokenId` if the masked token id is not 8 bytes (version 1
+ * also allows 0), or `InconsistentCommitment` if the secret is wrong or the amount was altered.
  */
 export function recoverAmount(masked: MaskedAmount, sharedSecret: Uint8Array): UnmaskedAmount {
   return checked(masked, amountMasks(masked.version, sharedSecret));
 }
 
 /**
- * The secret that opens a version 2 amount and nothing else of its output, 32 bytes; a swap reveals it for its
- * partial fill outputs.
+ * Derives the 32-byte secret that unmasks a version 2 amount but reveals nothing else about the output. A swap offer
+ * discloses this secret for its partial fill outputs.
  */
 export function amountSharedSecret(sharedSecret: Uint8Array): Uint8Array {
   return blake2b512("mc_amount_shared_secret", sharedSecret).slice(0, 32);
 }
 
 /**
- * Reads a version 2 amount with its amount shared secret (32 bytes).
+ * Unmasks a version 2 amount with its 32-byte amount shared secret, and returns it.
  *
- * @throws TransactionError area `amount`: `AmountVersionTooOldForAmountSharedSecret` for version 1, and as
- * `recoverAmount`.
+ * @throws TransactionError in area `amount`: `AmountVersionTooOldForAmountSharedSecret` for a version 1 amount, or any
+ * error from `recoverAmount`.
  */
 export function recoverAmountWithAmountSharedSecret(
   masked: MaskedAmount,
@@ -131,8 +134,8 @@ export function recoverAmountWithAmountSharedSecret(
 }
 
 /**
- * Rebuilds a masked amount from the fields a Fog record keeps. Any secret yields some amount: the caller confirms
- * it with the CRC-32 of the commitment.
+ * Rebuilds a masked amount from the fields stored in a Fog record. Every secret produces some amount, so the caller
+ * must confirm the result against the CRC-32 of the commitment.
  *
  * @throws TransactionError `InvalidMaskedTokenId` (area `amount`).
  */
@@ -145,19 +148,24 @@ export function reconstructMaskedAmount(
   return { maskedAmount: { version, commitment, maskedValue, maskedTokenId }, unmasked };
 }
 
-/** The masks of an output with this shared secret (32 bytes), each computed when asked for. */
+/** Returns the masks for an output's 32-byte shared secret. Each mask is computed on demand. */
 export function amountMasks(version: MaskedAmountVersion, sharedSecret: Uint8Array): AmountMasks {
   return version === 1 ? new MasksV1(sharedSecret) : new MasksV2(amountSharedSecret(sharedSecret));
 }
 
-/** The token id in the clear. Throws `InvalidMaskedTokenId` (area `amount`). */
+/** Returns the unmasked token id. Throws `InvalidMaskedTokenId` (area `amount`) if it has the wrong length. */
 export function unmaskTokenId({ version, maskedTokenId }: MaskedFields, masks: AmountMasks): bigint {
-  // Outputs made before there were token ids have none: they are token 0. Version 2 came later.
+  // Outputs that predate token ids have an empty field, which means token 0. Version 2 amounts always have a token id.
   if (maskedTokenId.length === 0 && version === 1) return 0n;
   if (maskedTokenId.length !== 8) {
-    throw new TransactionError("amount", "InvalidMaskedTokenId", "masked token id has a wrong length", {
-      data: { found: maskedTokenId.length, required: 8 },
-    });
+    throw new TransactionError(
+      "amount",
+      "InvalidMaskedTokenId",
+      `expected a masked token id of 8 bytes, got ${maskedTokenId.length}`,
+      {
+        data: { found: maskedTokenId.length, required: 8 },
+      },
+    );
   }
   return readU64le(maskedTokenId) ^ masks.tokenIdMask();
 }
@@ -178,13 +186,13 @@ function checked(masked: MaskedAmount, masks: AmountMasks): UnmaskedAmount {
     throw new TransactionError(
       "amount",
       "InconsistentCommitment",
-      "the amount read does not match its commitment",
+      "the unmasked amount does not match its commitment",
     );
   }
   return unmasked;
 }
 
-/** Whether two masked amounts agree in every byte and in version; both may be absent. */
+/** Returns whether two masked amounts have the same version and bytes. Two undefined amounts are equal. */
 export function maskedAmountEquals(a: MaskedAmount | undefined, b: MaskedAmount | undefined): boolean {
   if (a === undefined || b === undefined) return a === b;
   return (
@@ -195,7 +203,7 @@ export function maskedAmountEquals(a: MaskedAmount | undefined, b: MaskedAmount 
   );
 }
 
-/** Version 1: three tagged hashes of the shared secret. */
+/** The version 1 masks: three tagged hashes of the shared secret. */
 class MasksV1 implements AmountMasks {
   readonly #sharedSecret: Uint8Array;
 
@@ -207,7 +215,7 @@ class MasksV1 implements AmountMasks {
     return readU64le(blake2b512("mc_amount_token_id", this.#sharedSecret));
   }
 
-  /** Unlike the token mask, taken from the *reduced* hash. */
+  /** Returns the value mask. Unlike the token id mask, it is taken from the *reduced* hash. */
   valueMask(): bigint {
     return readU64le(Scalar.fromBytesWide(blake2b512("mc_amount_value", this.#sharedSecret)).toBytes());
   }
@@ -222,13 +230,14 @@ const VALUE_INFO = firstBlock("mc_amount_value");
 const TOKEN_ID_INFO = firstBlock("mc_amount_token_id");
 const BLINDING_INFO = firstBlock("mc_amount_blinding");
 
-/** Version 2: HKDF-SHA-512 of the amount shared secret, one expansion each. */
+/** The version 2 masks: HKDF-SHA-512 of the amount shared secret, with one expansion per mask. */
 class MasksV2 implements AmountMasks {
   readonly #expand: HmacSha512;
 
   constructor(amountSecret: Uint8Array) {
-    // Scanning asks for one mask of most outputs and all three of few, so the extraction is shared and the salt's
-    // half of it is done once for all. Every expansion fits the first output block (RFC 5869 section 2.3).
+    // Scanning needs one mask for most outputs and all three for only a few. The extract step is therefore shared
+    // between the masks, and the HMAC state for the salt is precomputed. Each expansion fits in the first output block
+    // (RFC 5869 section 2.3).
     this.#expand = new HmacSha512(BLINDING_FACTORS_SALT.digest(amountSecret));
   }
 
@@ -249,7 +258,10 @@ function firstBlock(info: string): Uint8Array {
   return concat(utf8(info), Uint8Array.of(1));
 }
 
-/** The hash schema of a masked amount: one struct by two names, without a node for the version (02 section 2.9.1). */
+/**
+ * The digest layout of a masked amount. Both versions have the same fields under different struct names, and the
+ * version itself is not hashed (02 section 2.9.1).
+ */
 export const maskedAmountDigestible: Digestible<MaskedAmount> = d.transparent((masked) =>
   masked.version === 1 ? AMOUNT_V1 : AMOUNT_V2,
 );
@@ -265,7 +277,7 @@ function amountStruct(name: string): Digestible<MaskedAmount> {
   ]);
 }
 
-/** The two members of a oneof that holds a masked amount: the same message, the version told by the tag. */
+/** Defines the oneof field for a masked amount. Both cases use the same message, and the tag determines the version. */
 export function maskedAmountOneof(tagOfV1: number, tagOfV2: number): Field<MaskedAmount | undefined> {
   return f.oneof<MaskedAmount>([
     { tag: tagOfV1, codec: maskedAmountCodec(1), holds: ({ version }) => version === 1 },

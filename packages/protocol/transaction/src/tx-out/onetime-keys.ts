@@ -4,21 +4,21 @@ import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 
 /**
- * The one-time key pair rules of 02 section 2.4. Shared secrets are 32-byte encodings, since everything derived from
- * them hashes that.
+ * One-time key derivation (02 section 2.4). Shared secrets are passed as 32-byte encodings, because every derived value
+ * hashes that encoding.
  */
 
-/** What a sender derives for one output from the recipient and a fresh transaction private key. */
+/** The keys that a sender derives for an output from the recipient's address and a new transaction private key. */
 export interface OnetimeKeys {
-  /** Target key `P = Hs(r·C)·G + D`, 32 bytes. */
+  /** The 32-byte target key `P = Hs(r·C)·G + D`. */
   readonly targetKey: Uint8Array;
-  /** Transaction public key `R = r·D`, 32 bytes. */
+  /** The 32-byte transaction public key `R = r·D`. */
   readonly publicKey: Uint8Array;
-  /** Shared secret `S = r·C`, 32 bytes. */
+  /** The 32-byte shared secret `S = r·C`. */
   readonly sharedSecret: Uint8Array;
 }
 
-/** Derives the keys of an output for a recipient. Constant time in the transaction private key. */
+/** Derives the keys of an output for a recipient. Runs in constant time with respect to the transaction private key. */
 export function createOnetimeKeys(recipient: SubaddressPoints, txPrivateKey: Scalar): OnetimeKeys {
   const sharedSecret = recipient.viewPublicKey.multiply(txPrivateKey).encode();
   const hash = onetimeHashToScalar(sharedSecret);
@@ -30,22 +30,22 @@ export function createOnetimeKeys(recipient: SubaddressPoints, txPrivateKey: Sca
 }
 
 /**
- * The shared secret `S = a·R` of an output, 32 bytes, from the **account** view private key (whatever the
- * subaddress) and the output's public key.
+ * Returns an output's 32-byte shared secret `S = a·R`. Pass the **account** view private key, regardless of which
+ * subaddress received the output.
  */
 export function recoverSharedSecret(viewPrivateKey: Scalar, publicKey: Point): Uint8Array {
   return publicKey.multiply(viewPrivateKey).encode();
 }
 
 /**
- * The subaddress spend public key `D' = P − Hs(S)·G` that an output with target key `P` was made for. Every
- * output yields some point; the output belongs to subaddress `i` only if it is `D_i`.
+ * Returns the subaddress spend public key `D' = P − Hs(S)·G` for an output with target key `P`. Every output produces
+ * some point, so the output belongs to subaddress `i` only if the result equals `D_i`.
  */
 export function recoverSubaddressSpendKey(sharedSecret: Uint8Array, targetKey: Point): Point {
   return targetKey.subtract(Point.multiplyBase(onetimeHashToScalar(sharedSecret)));
 }
 
-/** The one-time private key `x = Hs(S) + d` with `x·G = P`, from the subaddress spend private key `d`. */
+/** Returns the one-time private key `x = Hs(S) + d`, where `d` is the subaddress spend private key and `x·G = P`. */
 export function recoverOnetimePrivateKey(
   sharedSecret: Uint8Array,
   subaddressSpendPrivateKey: Scalar,
@@ -53,7 +53,10 @@ export function recoverOnetimePrivateKey(
   return onetimeHashToScalar(sharedSecret).add(subaddressSpendPrivateKey);
 }
 
-/** Decodes a key of an output or an address. Throws `Key` (area `txOut`), naming `field`. */
+/**
+ * Decodes a public key from an output or an address. Throws `Key` (area `txOut`) with the name of the field if it is
+ * invalid.
+ */
 export function decodeKey(bytes: Uint8Array, field: string): Point {
   const point = Point.tryDecode(bytes);
   if (point === undefined) {

@@ -12,8 +12,8 @@ import {
 } from "./masked-amount.ts";
 import { recoverSharedSecret } from "./onetime-keys.ts";
 
-/** Values quoted in 02 section 5.1. */
-describe("main-network output", () => {
+/** The test vectors from 02 section 5.1. */
+describe("mainnet output test vectors", () => {
   const viewPrivateKey = Scalar.fromBytes(
     hexToBytes("cd96bd47ff3836afe79e3df605eec113458873d89f7f19e508468f0e7dff0a03"),
   );
@@ -45,7 +45,7 @@ describe("main-network output", () => {
     );
   });
 
-  test("amount, by either secret", () => {
+  test("amount, recovered with either secret", () => {
     expect(recoverAmount(masked, sharedSecret)).toMatchObject({ value: 1_000_000_000n, tokenId: 0n });
     expect(recoverAmountWithAmountSharedSecret(masked, amountSharedSecret(sharedSecret))).toMatchObject({
       value: 1_000_000_000n,
@@ -61,7 +61,7 @@ describe("main-network output", () => {
   });
 });
 
-test("version 1 amount of the first correct TxOut record", () => {
+test("recovers the version 1 amount of the first valid TxOut record", () => {
   const sharedSecret = recoverSharedSecret(
     Scalar.fromBytes(hexToBytes("c76ec8723f3b198bf8bde76fca07cf98082189ad30a057d25271faabdd105e09")),
     Point.decode(hexToBytes("febd16fcd5c235b87565149b9a5e71dd05b2bedd19082567556d25b4101c7603")),

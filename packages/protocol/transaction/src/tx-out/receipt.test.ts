@@ -23,14 +23,14 @@ const receipt: Receipt = {
 };
 const badKey = new Uint8Array(32).fill(255);
 
-test("the recipient reads the amount, and sees that the output is the one promised", () => {
+test("the recipient can read the amount and match the receipt to its output", () => {
   expect(checkReceipt(receipt, alice.viewPrivateKey)).toEqual({ valid: true, amount });
   expect(receiptMatchesTxOut(receipt, txOut)).toBe(true);
   expect(receiptMatchesTxOut({ ...receipt, maskedAmount: undefined }, txOut)).toBe(false);
   expect(receiptMatchesTxOut({ ...receipt, publicKey: txOut.targetKey }, txOut)).toBe(false);
 });
 
-test("another account, another confirmation, another amount", () => {
+test("detects a different account, confirmation number or amount", () => {
   const invalid = (reason: string) => ({ valid: false, reason });
   expect(checkReceipt(receipt, bob.viewPrivateKey)).toEqual(invalid("confirmation"));
   const confirmation = new Uint8Array(32);
@@ -48,13 +48,13 @@ test("malformed receipts are rejected", () => {
   expect(check({ maskedAmount })).toBe("amount: InvalidMaskedTokenId");
 });
 
-test("a confirmation number for a key that does not decode", () => {
+test("validating a confirmation number throws for an invalid key", () => {
   expect(rejection(() => validateConfirmationNumber(new Uint8Array(32), badKey, alice.viewPrivateKey))).toBe(
     "txOut: Key",
   );
 });
 
-test("the codec reads back what it writes, and writes the amount last", () => {
+test("the codec round-trips and writes the amount last", () => {
   for (const version of [1, 2] as const) {
     const written = { ...receipt, maskedAmount: { ...receipt.maskedAmount!, version } };
     const encoded = receiptCodec.encode(written);

@@ -10,15 +10,15 @@ import { decodeKey, recoverSharedSecret } from "./onetime-keys.ts";
 import type { TxOut } from "./tx-out.ts";
 
 /**
- * What a sender hands the recipient of an output, to watch for it (02 section 2.22). Amount and tombstone are the
- * sender's claim until the output is in the ledger.
+ * A receipt that a sender gives to a recipient so that they can watch for an output (02 section 2.22). The amount and
+ * tombstone block are only the sender's claims until the output is in the ledger.
  */
 export interface Receipt {
-  /** Public key of the output, 32 bytes. */
+  /** The output's 32-byte public key. */
   readonly publicKey: Uint8Array;
-  /** Confirmation number, 32 bytes. */
+  /** The 32-byte confirmation number. */
   readonly confirmation: Uint8Array;
-  /** Block index at which the transaction expires. */
+  /** The block index at which the transaction expires. */
   readonly tombstoneBlock: bigint;
   readonly maskedAmount: MaskedAmount | undefined;
 }
@@ -33,21 +33,25 @@ export const receiptCodec: Codec<Receipt> = message("Receipt", {
 export type ReceiptCheck =
   | {
       readonly valid: true;
-      /** The amount claimed. */
+      /** The amount that the sender claims to have paid. */
       readonly amount: UnmaskedAmount;
     }
   | { readonly valid: false; readonly reason: "confirmation" | "amount" };
 
 /**
- * Whether a receipt is for the account with this view private key: its confirmation number and its amount both open.
- * Only the ledger tells whether the output exists.
+ * Checks that a receipt's confirmation number and amount are valid for the account with this view private key. Returns
+ * the amount, or the reason for failure. This does not prove that the output exists; check the ledger for that.
  *
- * @throws TransactionError `Key` (area `txOut`), or area `amount`: `MissingMaskedAmount`, `InvalidMaskedTokenId`.
+ * @throws TransactionError `Key` (area `txOut`), or `MissingMaskedAmount` or `InvalidMaskedTokenId` (area `amount`).
  */
 export function checkReceipt(receipt: Receipt, viewPrivateKey: Scalar): ReceiptCheck {
   const sharedSecret = recoverSharedSecret(viewPrivateKey, decodeKey(receipt.publicKey, "public_key"));
   if (receipt.maskedAmount === undefined) {
-    throw new TransactionError("amount", "MissingMaskedAmount", "the receipt states no amount that we know");
+    throw new TransactionError(
+      "amount",
+      "MissingMaskedAmount",
+      "the receipt has no masked amount of a known version",
+    );
   }
   if (!equalBytes(confirmationNumber(sharedSecret), receipt.confirmation)) {
     return { valid: false, reason: "confirmation" };
@@ -62,7 +66,7 @@ export function checkReceipt(receipt: Receipt, viewPrivateKey: Scalar): ReceiptC
   }
 }
 
-/** Whether a receipt speaks of this output: same public key and same amount. */
+/** Returns whether a receipt has the same public key and masked amount as an output. */
 export function receiptMatchesTxOut(receipt: Receipt, txOut: TxOut): boolean {
   return (
     compareBytes(receipt.publicKey, txOut.publicKey) === 0 &&

@@ -22,7 +22,7 @@ function pay(recipient: PublicAddress, bv = 3, amount = { value: 5n, tokenId: 0n
   return createTxOut({ blockVersion: blockVersion(bv), amount, recipient, eFogHint });
 }
 
-test("finds own outputs of every block version and subaddress, in order, among others'", () => {
+test("finds the account's outputs in order, for every block version and subaddress", () => {
   const made = [
     pay(bob.defaultSubaddress),
     pay(alice.defaultSubaddress, 0),
@@ -51,7 +51,7 @@ test("finds own outputs of every block version and subaddress, in order, among o
   }
 });
 
-test("an orphan names its subaddress, and is owned once that is in the table", () => {
+test("an orphaned output reports its subaddress key and becomes owned once that key is in the table", () => {
   const { txOut } = pay(alice.subaddress(77n));
   const [hit] = scanTxOuts(view, [txOut], table, { orphans: true });
   expect(hit).toMatchObject({
@@ -64,7 +64,7 @@ test("an orphan names its subaddress, and is owned once that is in the table", (
   expect(scanTxOuts(view, [txOut], larger)).toMatchObject([{ kind: "owned", subaddressIndex: 77n }]);
 });
 
-test("of orphans, those of tokens below 2^32 are found", () => {
+test("finds orphaned outputs only for token ids below 2^32", () => {
   for (const bv of [0, 1, 2, 3, 4]) {
     const { txOut } = pay(alice.subaddress(77n), bv);
     expect(scanTxOuts(view, [txOut], table, { orphans: true })).toMatchObject([{ kind: "orphaned" }]);
@@ -76,7 +76,7 @@ test("of orphans, those of tokens below 2^32 are found", () => {
   expect([2n ** 32n - 1n, 2n ** 32n, 2n ** 64n - 1n].map(found)).toEqual([1, 0, 0]);
 });
 
-test("a view key alone opens what is for any subaddress, up to the highest token", () => {
+test("a view key alone finds outputs for any subaddress, up to the highest token id", () => {
   const txOuts = [0, 1, 2, 3, 4].flatMap((bv) => [
     pay(bob.defaultSubaddress, bv),
     pay(alice.subaddress(77n), bv),
@@ -90,7 +90,7 @@ test("a view key alone opens what is for any subaddress, up to the highest token
   expect(last).toMatchObject({ position: 10, amount: rare.amount, sharedSecret: rare.sharedSecret });
 });
 
-test("malformed outputs are passed over", () => {
+test("skips malformed outputs", () => {
   const { txOut } = pay(alice.defaultSubaddress);
   const bad = new Uint8Array(32).fill(255);
   const malformed: ScannableTxOut[] = [
@@ -107,7 +107,7 @@ test("malformed outputs are passed over", () => {
   ]);
 });
 
-test("positions go on across batches", () => {
+test("positions continue across batches", () => {
   const { txOut } = pay(alice.defaultSubaddress);
   const other = { ...txOut, publicKey: new Uint8Array(32).fill(255) };
   const txOuts = new Array<ScannableTxOut>(600).fill(other);

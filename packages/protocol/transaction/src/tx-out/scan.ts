@@ -8,45 +8,53 @@ import type { SubaddressTable } from "./subaddress-table.ts";
 import type { ScannableTxOut } from "./tx-out.ts";
 
 interface Found {
-  /** Place of the output in the list scanned. */
+  /** The output's position in the scanned list. */
   readonly position: number;
   readonly amount: UnmaskedAmount;
-  /** The output's shared secret, 32 bytes: opens its memo, gives its one-time private key. */
+  /** The output's 32-byte shared secret, used to decrypt its memo and derive its one-time private key. */
   readonly sharedSecret: Uint8Array;
 }
 
-/** An output of ours, and the subaddress that can spend it. */
+/** An output that belongs to the account, with the subaddress that can spend it. */
 export interface OwnedTxOut extends Found {
   readonly kind: "owned";
   readonly subaddressIndex: bigint;
 }
 
-/** An output made for our view key, but for a subaddress that is not in the table. */
+/** An output that matches the account's view key but whose subaddress is not in the table. */
 export interface OrphanedTxOut extends Found {
   readonly kind: "orphaned";
-  /** 32 bytes; look it up again as the table grows. Absent where the target key does not decode: unspendable. */
+  /**
+   * The 32-byte subaddress spend public key. Look it up again when the table grows. Undefined if the target key is
+   * invalid, which makes the output unspendable.
+   */
   readonly subaddressSpendPublicKey: Uint8Array | undefined;
 }
 
 export type ScanHit = OwnedTxOut | OrphanedTxOut;
 
-/** Outputs whose points are worked on together. */
+/** The number of outputs per batch of curve operations. */
 const BATCH_SIZE = 256;
 
 export interface ScanOptions {
   /**
-   * Whether outputs for subaddresses that are not in the table are wanted too, as `orphaned`; costs an eighth more.
-   * Outputs of tokens with an id of 2^32 or more are not looked for among them: others' outputs open to random token
-   * ids, so nearly all of them are dismissed by that without recomputing their commitments.
+   * Whether to also return outputs whose subaddress is not in the table, as `orphaned`. This makes scanning about an
+   * eighth slower.
+   *
+   * Orphaned outputs with a token id of 2^32 or more are not found. Other accounts' outputs unmask to random token ids,
+   * so this limit discards almost all of them without recomputing their commitments.
    */
   readonly orphans?: boolean | undefined;
-  /** Told of outputs that are dismissed by their token, and of the spend public key (32 bytes) that each was made for. */
+  /**
+   * A callback for each output that is discarded without a commitment check. It receives the output's position and
+   * 32-byte subaddress spend public key.
+   */
   readonly onDismissed?: ((position: number, spendPublicKey: Uint8Array) => void) | undefined;
 }
 
 /**
- * Finds the outputs, among many, that are for a subaddress in the table, in order. The target key selects them and
- * the commitment confirms them, as in `matchViewKey`. Malformed outputs are nobody's and are passed over.
+ * Returns the outputs that belong to a subaddress in the table, in order. Outputs are selected by their target key and
+ * confirmed by their commitment, as in `matchViewKey`. Malformed outputs are skipped.
  */
 export function scanTxOuts(
   { viewPrivateKey }: Pick<ViewAccountKey, "viewPrivateKey">,
@@ -71,10 +79,12 @@ export function scanTxOuts(
 }
 
 /**
- * Finds the outputs, among many, that were made for a view key, whichever subaddress they are for, in order. Their amounts select
- * them, so that others' cost little more than their shared secrets: a quarter less than `scanTxOuts`.
+ * Returns the outputs that match a view key, for any subaddress, in order. Outputs are selected by their amount, so
+ * another account's output costs little more than computing its shared secret. This takes about a quarter less time
+ * than `scanTxOuts`.
  *
- * @param highestTokenId outputs of tokens above are not found: others' open to random token ids, and are dismissed by that
+ * @param highestTokenId The highest token id to find. Other accounts' outputs unmask to random token ids, so this limit
+ * discards them cheaply.
  */
 export function openTxOuts(
   viewPrivateKey: Scalar,
@@ -124,7 +134,7 @@ function decodeCandidates(txOuts: readonly ScannableTxOut[], start: number): Can
   });
 }
 
-/** The spend public key that each output was made for; undefined where the target key does not decode. */
+/** Returns each output's subaddress spend public key, or undefined if its target key is invalid. */
 function recoverSpendKeys(
   candidates: readonly Candidate[],
   sharedSecrets: readonly Uint8Array[],

@@ -6,30 +6,30 @@ import {
 } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 
-/** The subaddresses every wallet looks for: default, change, gift code. */
+/** The subaddresses that every wallet scans: default, change and gift code. */
 export const USUAL_SUBADDRESSES: readonly bigint[] = [
   DEFAULT_SUBADDRESS,
   CHANGE_SUBADDRESS,
   GIFT_CODE_SUBADDRESS,
 ];
 
-/** The spend public keys by which an account's outputs are told apart, to subaddress index. */
+/** A map from subaddress spend public key to subaddress index, used to identify an account's outputs. */
 export class SubaddressTable {
   readonly #indexOfKey = new Map<string, bigint>();
 
-  /** The table of an account's subaddresses; the usual ones unless named. */
+  /** Builds the table for the given subaddresses of an account. Defaults to `USUAL_SUBADDRESSES`. */
   static ofAccount(account: ViewAccountKey, indices: Iterable<bigint> = USUAL_SUBADDRESSES): SubaddressTable {
     const table = new SubaddressTable();
     for (const index of indices) table.add(account.subaddressSpendPublicKey(index).encode(), index);
     return table;
   }
 
-  /** Adds the subaddress with this spend public key (32 bytes). */
+  /** Adds a subaddress by its 32-byte spend public key. */
   add(spendPublicKey: Uint8Array, index: bigint): void {
     this.#indexOfKey.set(bytesToHex(spendPublicKey), index);
   }
 
-  /** The index of the subaddress with this spend public key (32 bytes), if it is in the table. */
+  /** Returns the index of the subaddress with this 32-byte spend public key, or undefined if it is not in the table. */
   find(spendPublicKey: Uint8Array): bigint | undefined {
     return this.#indexOfKey.get(bytesToHex(spendPublicKey));
   }

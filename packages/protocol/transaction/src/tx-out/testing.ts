@@ -1,6 +1,9 @@
 import { TransactionError } from "../error.ts";
 
-/** `area: code` of the rejection that `call` throws, or what it threw or returned instead; for tests. */
+/**
+ * Returns `area: code` if `call` throws a TransactionError, or else the value that it threw or returned. For use in
+ * tests.
+ */
 export function rejection(call: () => unknown): unknown {
   try {
     return call();

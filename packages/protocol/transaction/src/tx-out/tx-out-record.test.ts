@@ -10,7 +10,7 @@ import {
   txOutRecordCodec,
 } from "./tx-out-record.ts";
 
-// Both records are quoted in 06 section 5.
+// Both records are test vectors from 06 section 5.
 const v1 = {
   record:
     "11e8993af924d072341a204220d6bf425422ceca582788baa46379c12e19a5ceb6ea96fe2cdacbe537a7612220febd16fcd5c235b87565149b9a5e71dd05b2bedd19082567556d25b4101c7603296400000000000000310100000000000000390a00000000000000453841cad04a42d96fd3ae64b1ab61ef87706ecf47199183864205987b455e3224295e7e704343e8c3d96d8b6c0fa3dcb98d8cf51343141405bae3ffcfe881b1f6cc1b33572873e2475208cf29351517665a70",
@@ -24,7 +24,7 @@ const v2 = {
 const view = Scalar.fromBytes(hexToBytes(v1.viewPrivateKey));
 const record = txOutRecordCodec.decode(hexToBytes(v1.record));
 
-test("version 1 and version 2 records give amounts back and re-encode", () => {
+test("recovers amounts from version 1 and version 2 records and re-encodes them", () => {
   expect(bytesToHex(txOutRecordCodec.encode(record))).toBe(v1.record);
   const first = recoverTxOutFromRecord(record, view);
   expect(first.amount).toMatchObject({ value: 10n, tokenId: 0n });
@@ -40,7 +40,7 @@ test("version 1 and version 2 records give amounts back and re-encode", () => {
   expect(second.maskedAmount.version).toBe(2);
 });
 
-test("a record of old has the commitment itself, and the checksum of the record is not looked at", () => {
+test("uses the full commitment in a legacy record and ignores its checksum field", () => {
   const { maskedAmount } = recoverTxOutFromRecord(record, view);
   const old: TxOutRecord = { ...record, commitment: maskedAmount.commitment, commitmentCrc32: 0 };
   expect(recoverTxOutFromRecord(old, view).maskedAmount).toEqual(maskedAmount);
@@ -50,13 +50,13 @@ test("a record of old has the commitment itself, and the checksum of the record 
   );
 });
 
-test("no token id at all reads as version 1 and token 0, which is what this record has", () => {
+test("treats a missing token id as version 1 and token 0", () => {
   const { amount, maskedAmount } = recoverTxOutFromRecord({ ...record, maskedTokenId: undefined }, view);
   expect(amount).toMatchObject({ value: 10n, tokenId: 0n });
   expect(maskedAmount).toMatchObject({ version: 1, maskedTokenId: new Uint8Array(0) });
 });
 
-test("an output without an amount has no record", () => {
+test("cannot create a record for an output without an amount", () => {
   const { publicKey, targetKey } = record;
   const txOut = {
     maskedAmount: undefined,
@@ -68,7 +68,7 @@ test("an output without an amount has no record", () => {
   expect(rejection(() => recordOfTxOut(txOut, record))).toBe("amount: MissingMaskedAmount");
 });
 
-test("no memo reads as none", () => {
+test("decodes an empty memo as undefined", () => {
   expect(recoverTxOutFromRecord({ ...record, eMemo: new Uint8Array(0) }, view).eMemo).toBeUndefined();
 });
 
@@ -112,7 +112,7 @@ describe("codec", () => {
     maskedTokenId: { version: 1, bytes: new Uint8Array(0) },
   };
 
-  test("records have the length that their block version gives them", () => {
+  test("the block version determines the record length", () => {
     const timed = { ...zero, timestamp: 1n, commitmentCrc32: 1 };
     expect(txOutRecordCodec.encode(timed)).toHaveLength(111);
     expect(bytesToHex(txOutRecordCodec.encode(timed)).endsWith("5200")).toBe(true);
@@ -122,7 +122,7 @@ describe("codec", () => {
     expect(txOutRecordCodec.decode(new Uint8Array(0)).maskedTokenId).toBeUndefined();
   });
 
-  test("a checksum under another wire type is refused", () => {
+  test("rejects a checksum with the wrong wire type", () => {
     expect(() => txOutRecordCodec.decode(hexToBytes("4001"))).toThrow(WireError);
   });
 });

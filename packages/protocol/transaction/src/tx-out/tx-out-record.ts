@@ -9,37 +9,40 @@ import { decodeKey, recoverSharedSecret } from "./onetime-keys.ts";
 import { ENCRYPTED_MEMO_LENGTH, type TxOut } from "./tx-out.ts";
 
 /**
- * What a Fog view server keeps of an output for its owner (06 section 2.4): everything but the hint and, since the
- * owner can recompute it, the commitment.
+ * The record that a Fog view server stores for an output's owner (06 section 2.4). It omits the Fog hint, and also the
+ * commitment, which the owner can recompute.
  */
 export interface TxOutRecord {
-  /** 32 bytes in records of old, empty since; then the checksum stands for it. */
+  /** The 32-byte commitment in legacy records. Newer records leave it empty and use `commitmentCrc32` instead. */
   readonly commitment: Uint8Array;
   readonly maskedValue: bigint;
-  /** 32 bytes. */
+  /** The 32-byte target key. */
   readonly targetKey: Uint8Array;
-  /** 32 bytes. */
+  /** The 32-byte public key. */
   readonly publicKey: Uint8Array;
-  /** Index of the output among all outputs of the ledger. */
+  /** The output's index among all outputs in the ledger. */
   readonly globalIndex: bigint;
   readonly blockIndex: BlockIndex;
-  /** Seconds since 1970; 2^64−1 is unknown. */
+  /** The Unix time in seconds, or 2^64−1 if unknown. */
   readonly timestamp: bigint;
-  /** CRC-32 of the 32 commitment bytes. */
+  /** The CRC-32 of the 32-byte commitment. */
   readonly commitmentCrc32: number;
-  /** 66 bytes, or empty for none. */
+  /** The 66-byte encrypted memo, or empty if there is none. */
   readonly eMemo: Uint8Array;
-  /** Absent is read as version 1 without token id. */
+  /** The masked token id. Undefined means a version 1 amount without a token id. */
   readonly maskedTokenId: RecordedTokenId | undefined;
 }
 
-/** The masked token id (0 or 8 bytes) with the version of the masked amount, which the record's oneof tells. */
+/** A masked token id (0 or 8 bytes) and the masked amount version, which comes from the record's oneof case. */
 export interface RecordedTokenId {
   readonly version: MaskedAmountVersion;
   readonly bytes: Uint8Array;
 }
 
-/** How a record is written: what identifies the output always, zero too; the rest where there is something. */
+/**
+ * The codec for Fog records. Fields that identify the output are always written, even if zero. Other fields are omitted
+ * if empty.
+ */
 export const txOutRecordCodec: Codec<TxOutRecord> = message("TxOutRecord", {
   commitment: f.bytes(1),
   maskedValue: f.fixed64(2, { required: true }),
@@ -53,7 +56,7 @@ export const txOutRecordCodec: Codec<TxOutRecord> = message("TxOutRecord", {
   maskedTokenId: recordedTokenId(10, 11),
 });
 
-/** The oneof of two byte strings that tells the version; a present but empty one counts. */
+/** Defines the oneof of two byte strings whose tag determines the version. An empty string still selects its case. */
 function recordedTokenId(tagOfV1: number, tagOfV2: number): Field<RecordedTokenId | undefined> {
   const v1 = f.bytes(tagOfV1, { optional: true });
   const v2 = f.bytes(tagOfV2, { optional: true });
@@ -72,7 +75,7 @@ function recordedTokenId(tagOfV1: number, tagOfV2: number): Field<RecordedTokenI
   };
 }
 
-/** Four bytes little-endian, left out when zero; no other message has one. */
+/** Defines a 4-byte little-endian field that is omitted if zero. No other message uses this type. */
 function fixed32(tag: number): Field<number> {
   const wireType32Bit = 5;
   return {
@@ -83,23 +86,28 @@ function fixed32(tag: number): Field<number> {
       if (value !== 0) writer.tag(tag, wireType32Bit).fixed32(value);
     },
     read(reader, _tag, wireType) {
-      if (wireType !== wireType32Bit) throw new WireError("WireType", "needs four bytes");
+      if (wireType !== wireType32Bit) throw new WireError("WireType", "expected the fixed32 wire type");
       return reader.fixed32();
     },
   };
 }
 
-/** Where an output stands in the ledger, and when that was, as its record says. */
+/** An output's position in the ledger and the time of its block, as stored in its record. */
 export type TxOutPlace = Pick<TxOutRecord, "globalIndex" | "blockIndex" | "timestamp">;
 
 /**
- * What Fog keeps of an output. Times that are unknown are 2^64-1, never 0, which would make the record shorter than others.
+ * Returns the Fog record for an output. If the timestamp is unknown, pass 2^64-1 rather than 0, which would make the
+ * record shorter than others.
  *
- * @throws TransactionError area `amount`: `MissingMaskedAmount`.
+ * @throws TransactionError `MissingMaskedAmount` (area `amount`).
  */
 export function recordOfTxOut({ maskedAmount, ...txOut }: TxOut, place: TxOutPlace): TxOutRecord {
   if (maskedAmount === undefined) {
-    throw new TransactionError("amount", "MissingMaskedAmount", "the output has no amount that we know");
+    throw new TransactionError(
+      "amount",
+      "MissingMaskedAmount",
+      "the output has no masked amount of a known version",
+    );
   }
   return {
     ...place,
@@ -113,14 +121,14 @@ export function recordOfTxOut({ maskedAmount, ...txOut }: TxOut, place: TxOutPla
   };
 }
 
-/** An output as its record and its owner's view key give it back, without the hint. */
+/** An output recovered from its Fog record with the owner's view key. It has no Fog hint. */
 export interface RecoveredTxOut {
   readonly maskedAmount: MaskedAmount;
   readonly targetKey: Uint8Array;
   readonly publicKey: Uint8Array;
   readonly eMemo: Uint8Array | undefined;
   readonly amount: UnmaskedAmount;
-  /** 32 bytes. */
+  /** The 32-byte shared secret. */
   readonly sharedSecret: Uint8Array;
 }
 
@@ -128,18 +136,20 @@ const COMMITMENT_LENGTH = 32;
 const NO_BYTES = new Uint8Array(0);
 
 /**
- * Recovers an output from its record with the **account** view private key.
+ * Recovers an output from its Fog record with the **account** view private key.
  *
- * @throws TransactionError area `txOutRecord`: `Key` (a key or the commitment has a wrong length or the public key
- * does not decode), `Memo` (length), `Amount` (cause `InvalidMaskedTokenId`), `ChecksumMismatch` (the record is of
- * another account, or altered).
+ * @throws TransactionError in area `txOutRecord`:
+ * - `Key` if a key or the commitment has the wrong length, or the public key is invalid.
+ * - `Memo` if the memo has the wrong length.
+ * - `Amount`, caused by `InvalidMaskedTokenId`.
+ * - `ChecksumMismatch` if the record belongs to another account or was altered.
  */
 export function recoverTxOutFromRecord(record: TxOutRecord, viewPrivateKey: Scalar): RecoveredTxOut {
   const checksum = recordedChecksum(record);
-  if (record.targetKey.length !== 32) throw malformed("Key", "target key of the record is not 32 bytes");
+  if (record.targetKey.length !== 32) throw malformed("Key", "the record's target key is not 32 bytes long");
   const eMemo = record.eMemo.length === 0 ? undefined : record.eMemo;
   if (eMemo !== undefined && eMemo.length !== ENCRYPTED_MEMO_LENGTH) {
-    throw malformed("Memo", "memo of the record is not 66 bytes");
+    throw malformed("Memo", "the record's memo is not 66 bytes long");
   }
   const publicKey = inRecord("Key", () => decodeKey(record.publicKey, "tx_out_public_key_data"));
   const sharedSecret = recoverSharedSecret(viewPrivateKey, publicKey);
@@ -148,7 +158,10 @@ export function recoverTxOutFromRecord(record: TxOutRecord, viewPrivateKey: Scal
     reconstructMaskedAmount({ version, maskedValue: record.maskedValue, maskedTokenId: bytes }, sharedSecret),
   );
   if (crc32(maskedAmount.commitment) !== checksum) {
-    throw malformed("ChecksumMismatch", "the record is of another account, or altered");
+    throw malformed(
+      "ChecksumMismatch",
+      "checksum mismatch: the record belongs to another account or was altered",
+    );
   }
   const { targetKey } = record;
   return { maskedAmount, targetKey, publicKey: record.publicKey, eMemo, amount: unmasked, sharedSecret };
@@ -157,7 +170,7 @@ export function recoverTxOutFromRecord(record: TxOutRecord, viewPrivateKey: Scal
 function recordedChecksum({ commitment, commitmentCrc32 }: TxOutRecord): number {
   if (commitment.length === 0) return commitmentCrc32;
   if (commitment.length !== COMMITMENT_LENGTH) {
-    throw malformed("Key", "commitment of the record is not 32 bytes");
+    throw malformed("Key", "the record's commitment is not 32 bytes long");
   }
   return crc32(commitment);
 }
@@ -166,7 +179,7 @@ function inRecord<T>(code: "Key" | "Amount", recover: () => T): T {
   try {
     return recover();
   } catch (cause) {
-    if (cause instanceof TransactionError) throw malformed(code, `record: ${cause.message}`, cause);
+    if (cause instanceof TransactionError) throw malformed(code, `invalid record: ${cause.message}`, cause);
     throw cause;
   }
 }

@@ -35,7 +35,7 @@ const amountChanges: readonly (readonly [string, Partial<TxOut>])[] = [
   ["masked token id", { maskedAmount: { ...txOut.maskedAmount!, maskedTokenId: bytes(0, 0) } }],
 ];
 
-test.each(changes)("equality and hash see another %s", (_, change) => {
+test.each(changes)("changing the %s affects equality and the hash", (_, change) => {
   const other = { ...txOut, ...change };
   expect(txOutEquals(txOut, other)).toBe(false);
   expect(txOutEqualsIgnoringAmount(txOut, other)).toBe(false);
@@ -43,14 +43,14 @@ test.each(changes)("equality and hash see another %s", (_, change) => {
   expect(txOutHash(other)).not.toEqual(txOutHash(txOut));
 });
 
-test.each(amountChanges)("another %s matters only where amounts do", (_, change) => {
+test.each(amountChanges)("changing the %s matters only if amounts are compared", (_, change) => {
   const other = { ...txOut, ...change };
   expect(txOutEquals(txOut, other)).toBe(false);
   expect(txOutEqualsIgnoringAmount(txOut, other)).toBe(true);
   expect(txOutHash(other)).not.toEqual(txOutHash(txOut));
 });
 
-test("an equal copy hashes the same; leaf and hash differ", () => {
+test("an identical copy has the same hash, which differs from the Merkle leaf", () => {
   const copy = { ...txOut, eMemo: bytes(66, 7), maskedAmount: { ...txOut.maskedAmount! } };
   expect(txOutEquals(txOut, copy)).toBe(true);
   expect(txOutHash(copy)).toEqual(txOutHash(txOut));
@@ -60,7 +60,7 @@ test("an equal copy hashes the same; leaf and hash differ", () => {
 describe("codec", () => {
   const hex = (bytes: Uint8Array) => bytesToHex(bytes);
 
-  test("a version 2 amount is written first, a version 1 amount too; fields are never left out", () => {
+  test("writes the amount first in both versions and never omits fields", () => {
     const v2 = { ...txOut, maskedAmount: { ...txOut.maskedAmount!, version: 2 as const, maskedValue: 0n } };
     const key = (byte: string) => `0a20${byte.repeat(32)}`;
     const amount = `0a22${key("01")}1100000000000000001a08${"03".repeat(8)}`;
@@ -70,7 +70,7 @@ describe("codec", () => {
     expect(hex(txOutCodec.encode(v1))).toBe(`0a37${amount}${rest}`);
   });
 
-  test("reads back what it writes", () => {
+  test("round-trips", () => {
     const part = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
     const anyTxOut = fc.record({
       maskedAmount: fc.option(
@@ -96,7 +96,7 @@ describe("codec", () => {
     );
   });
 
-  test("what is absent decodes to its default; the last amount of the oneof wins", () => {
+  test("decodes missing fields to their defaults and uses the last amount in the oneof", () => {
     expect(txOutCodec.decode(new Uint8Array(0))).toEqual({
       maskedAmount: undefined,
       targetKey: bytes(32, 0),
@@ -104,7 +104,7 @@ describe("codec", () => {
       eFogHint: bytes(84, 0),
       eMemo: undefined,
     });
-    // Empty wrapper messages are present: a memo of zeros.
+    // An empty wrapper message counts as present, so this decodes to an all-zero memo.
     expect(txOutCodec.decode(hexToBytes("2a00")).eMemo).toEqual(bytes(66, 0));
     expect(txOutCodec.decode(hexToBytes("0a0032001a00")).maskedAmount).toMatchObject({ version: 2 });
     expect(txOutCodec.decode(hexToBytes("32000a00")).maskedAmount).toMatchObject({ version: 1 });
@@ -114,7 +114,7 @@ describe("codec", () => {
     ["a target key of 31 bytes", `12210a1f${"00".repeat(31)}`, "TxOut.targetKey"],
     ["a hint of 83 bytes", `22550a53${"00".repeat(83)}`, "TxOut.eFogHint"],
     ["a memo of 67 bytes", `2a450a43${"00".repeat(67)}`, "TxOut.eMemo"],
-  ])("%s is refused, naming the field", (_, encoded, path) => {
+  ])("rejects %s and reports the field", (_, encoded, path) => {
     try {
       txOutCodec.decode(hexToBytes(encoded));
       expect.unreachable();

@@ -8,33 +8,36 @@ import {
   maskedAmountOneof,
 } from "./masked-amount.ts";
 
-/** Length of an encrypted Fog hint in bytes (02 section 2.2). */
+/** The length of an encrypted Fog hint, in bytes (02 section 2.2). */
 export const ENCRYPTED_FOG_HINT_LENGTH = 84;
 
-/** Length of an encrypted memo in bytes (02 section 2.2). */
+/** The length of an encrypted memo, in bytes (02 section 2.2). */
 export const ENCRYPTED_MEMO_LENGTH = 66;
 
 /** A transaction output (02 section 2.6). Keys are raw bytes as received; decoding never decompresses them. */
 export interface TxOut {
-  /** Absent only in a malformed output: the oneof had no member. */
+  /** The masked amount. Undefined only in a malformed output whose oneof is not set. */
   readonly maskedAmount: MaskedAmount | undefined;
-  /** One-time public key `P = Hs(r·C)·G + D`, 32 bytes compressed. */
+  /** The one-time public key `P = Hs(r·C)·G + D`, as a 32-byte compressed point. */
   readonly targetKey: Uint8Array;
-  /** Transaction public key `R = r·D`, 32 bytes compressed; unique in the whole ledger. */
+  /** The transaction public key `R = r·D`, as a 32-byte compressed point. It is unique across the ledger. */
   readonly publicKey: Uint8Array;
-  /** Encrypted Fog hint, 84 bytes. */
+  /** The 84-byte encrypted Fog hint. */
   readonly eFogHint: Uint8Array;
-  /** Encrypted memo, 66 bytes; mandatory from block version 1, forbidden before. */
+  /** The 66-byte encrypted memo. Required from block version 1 and forbidden at version 0. */
   readonly eMemo: Uint8Array | undefined;
 }
 
-/** A Fog hint, 84 bytes; absent, it is zero. */
+/** The codec for an 84-byte Fog hint. A missing hint decodes to all zeros. */
 export const encryptedFogHintCodec: Codec<Uint8Array> = fixedBytes(
   "EncryptedFogHint",
   ENCRYPTED_FOG_HINT_LENGTH,
 );
 
-/** The ledger form of an output (02 section 2.6): a version 2 amount, tag 6, is written first. */
+/**
+ * The codec for the ledger encoding of an output (02 section 2.6). A version 2 amount is written first, even though its
+ * tag is 6.
+ */
 export const txOutCodec: Codec<TxOut> = message("TxOut", {
   maskedAmount: maskedAmountOneof(1, 6),
   targetKey: f.message(2, compressedRistrettoCodec),
@@ -43,17 +46,20 @@ export const txOutCodec: Codec<TxOut> = message("TxOut", {
   eMemo: f.message(5, fixedBytes("EncryptedMemo", ENCRYPTED_MEMO_LENGTH), { optional: true }),
 });
 
-/** What scanning reads of an output. */
+/** The fields of an output that scanning needs. */
 export type ScannableTxOut = Pick<TxOut, "publicKey" | "targetKey" | "maskedAmount">;
 
-/** Reads that from an output's ledger form, and leaves the rest aside; in half the time. */
+/** A codec that decodes only the fields needed for scanning. It takes half as long as `txOutCodec`. */
 export const scannableTxOutCodec: Codec<ScannableTxOut> = message("TxOut", {
   maskedAmount: maskedAmountOneof(1, 6),
   targetKey: f.message(2, compressedRistrettoCodec),
   publicKey: f.message(3, compressedRistrettoCodec),
 });
 
-/** How an output is hashed (02 section 2.9.1): the amount under the name it had before there were two versions. */
+/**
+ * The digest layout of an output (02 section 2.9.1). The amount keeps the field name that it had before version 2 was
+ * added.
+ */
 export const txOutDigestible: Digestible<TxOut> = d.struct<TxOut>("TxOut", [
   ["amount", d.option(maskedAmountDigestible), { key: "maskedAmount" }],
   ["target_key", d.ristretto],
@@ -62,27 +68,27 @@ export const txOutDigestible: Digestible<TxOut> = d.struct<TxOut>("TxOut", [
   ["e_memo", d.option(d.newtype("EncryptedMemo", d.bytesOf(ENCRYPTED_MEMO_LENGTH)))],
 ]);
 
-/** The 32-byte hash of an output. */
+/** Returns the 32-byte hash of an output. */
 export function txOutHash(txOut: TxOut): Uint8Array {
   return digest32("mobilecoin-txout", txOutDigestible, txOut);
 }
 
-/** The 32-byte hash of an output as a leaf of the ledger's Merkle tree. */
+/** Returns the 32-byte leaf hash of an output in the ledger's Merkle tree. */
 export function txOutMerkleLeaf(txOut: TxOut): Uint8Array {
   return merkleLeafOfHash(txOutHash(txOut));
 }
 
-/** The same from what `txOutHash` gives, where that is known. */
+/** Returns the Merkle leaf hash for an output whose `txOutHash` is already known. */
 export function merkleLeafOfHash(hash: Uint8Array): Uint8Array {
   return blake2b256("mc_tx_out_merkle_leaf", hash);
 }
 
-/** Whether two outputs agree in every byte, the amount's version included. */
+/** Returns whether two outputs are byte-for-byte equal, including the masked amount version. */
 export function txOutEquals(a: TxOut, b: TxOut): boolean {
   return maskedAmountEquals(a.maskedAmount, b.maskedAmount) && txOutEqualsIgnoringAmount(a, b);
 }
 
-/** Whether two outputs agree in everything but the amount, which may even be absent from one. */
+/** Returns whether two outputs are equal apart from their amounts, either of which may be missing. */
 export function txOutEqualsIgnoringAmount(a: TxOut, b: TxOut): boolean {
   return (
     sameBytes(a.targetKey, b.targetKey) &&
@@ -92,7 +98,7 @@ export function txOutEqualsIgnoringAmount(a: TxOut, b: TxOut): boolean {
   );
 }
 
-/** Outputs are public: the comparison may stop early. */
+/** Compares bytes in variable time, which is safe because outputs are public. */
 function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return compareBytes(a, b) === 0;
 }

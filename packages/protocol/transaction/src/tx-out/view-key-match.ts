@@ -5,22 +5,23 @@ import { recoverAmount } from "./masked-amount.ts";
 import { decodeKey, recoverSharedSecret } from "./onetime-keys.ts";
 import type { TxOut } from "./tx-out.ts";
 
-/** What a view key finds in an output. */
+/** The result of testing an output against a view key. */
 export type ViewKeyMatch =
   | {
       readonly matches: true;
       readonly amount: UnmaskedAmount;
-      /** The output's shared secret, 32 bytes: opens its memo, proves its receipt. */
+      /** The output's 32-byte shared secret, used to decrypt its memo and check its receipt. */
       readonly sharedSecret: Uint8Array;
     }
   | { readonly matches: false };
 
 /**
- * Whether an output belongs to the account with this view private key: its amount opens (02 section 2.4). The target
- * key is not looked at, so the match does not yet say which subaddress, or that the output can be spent.
+ * Tests whether an output's amount can be unmasked with this view private key, and returns the amount if so (02 section
+ * 2.4). The target key is not checked, so a match does not identify the subaddress or prove that the output is
+ * spendable.
  *
- * @throws TransactionError area `txOut`: `Key` (public key does not decode), `UnknownMaskedAmountVersion` (no amount),
- * `Amount` (cause `InvalidMaskedTokenId`).
+ * @throws TransactionError in area `txOut`: `Key` if the public key is invalid, `UnknownMaskedAmountVersion` if there
+ * is no amount, or `Amount` (caused by `InvalidMaskedTokenId`).
  */
 export function matchViewKey(
   { publicKey, maskedAmount }: Pick<TxOut, "publicKey" | "maskedAmount">,
@@ -31,7 +32,7 @@ export function matchViewKey(
     throw new TransactionError(
       "txOut",
       "UnknownMaskedAmountVersion",
-      "the output has no amount that we know",
+      "the output has no masked amount of a known version",
     );
   }
   const sharedSecret = recoverSharedSecret(viewPrivateKey, point);
@@ -40,6 +41,6 @@ export function matchViewKey(
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
     if (cause.code === "InconsistentCommitment") return { matches: false };
-    throw new TransactionError("txOut", "Amount", "the amount of the output is malformed", { cause });
+    throw new TransactionError("txOut", "Amount", "the output's masked amount is malformed", { cause });
   }
 }

@@ -1,12 +1,15 @@
 import { Point } from "@mobilecoin-ts/curve";
 import { TransactionError, type TransactionErrorCodes } from "../error.ts";
 
-/** A message of the public API around one byte string. */
+/** A public API message that wraps a single byte string. */
 export interface ApiBytes {
   readonly data: Uint8Array;
 }
 
-/** A rejection of an API message; `field` is the path to the offending field, in the names of the protocol. */
+/**
+ * Creates the error for an invalid API message. `field` is the path to the invalid field, using the protocol's field
+ * names.
+ */
 export function refuseApi(
   code: TransactionErrorCodes["conversion"],
   field: string,
@@ -16,21 +19,27 @@ export function refuseApi(
   return new TransactionError("conversion", code, `${field} ${reason}`, { data: { field }, cause });
 }
 
-/** Byte string of one length; absent counts as empty. Throws `ArrayCastError`. */
+/**
+ * Returns `bytes` if it has the expected length, and throws `ArrayCastError` otherwise. A missing value counts as
+ * empty.
+ */
 export function apiArray(bytes: Uint8Array | undefined, length: number, field: string): Uint8Array {
   const found = bytes?.length ?? 0;
   if (bytes === undefined || found !== length) {
-    throw refuseApi("ArrayCastError", field, `has ${found} bytes, needs ${length}`);
+    throw refuseApi("ArrayCastError", field, `must be ${length} bytes long, got ${found}`);
   }
   return bytes;
 }
 
-/** Byte string of one length in a message of its own. Throws `ArrayCastError`. */
+/** Returns the bytes in a wrapper message. Throws `ArrayCastError` if they have the wrong length. */
 export function apiWrapped(message: ApiBytes | undefined, length: number, field: string): Uint8Array {
   return apiArray(message?.data, length, field);
 }
 
-/** The same, where a message without bytes counts as absent. Throws `ArrayCastError`. */
+/**
+ * Returns the bytes in a wrapper message, or undefined if it is missing or empty. Throws `ArrayCastError` if they have
+ * the wrong length.
+ */
 export function apiOptional(
   message: ApiBytes | undefined,
   length: number,
@@ -39,17 +48,17 @@ export function apiOptional(
   return message === undefined || message.data.length === 0 ? undefined : apiWrapped(message, length, field);
 }
 
-/** How keys are refused, whatever is wrong with them: the reference says `KeyCastError` of outputs alone. */
+/** The error code for an invalid key. The reference uses `KeyCastError` only for the keys of outputs. */
 type KeyRefusal = Extract<TransactionErrorCodes["conversion"], "ArrayCastError" | "KeyCastError">;
 
-/** 32 bytes that are a point. Throws `refusal`. */
+/** Returns a 32-byte public key. Throws an error with the given code if it is not a valid point. */
 export function apiPublicKey(
   message: ApiBytes | undefined,
   field: string,
   refusal: KeyRefusal = "ArrayCastError",
 ): Uint8Array {
   const bytes = message?.data ?? new Uint8Array(0);
-  if (bytes.length !== 32) throw refuseApi(refusal, field, `has ${bytes.length} bytes, needs 32`);
-  if (Point.tryDecode(bytes) === undefined) throw refuseApi(refusal, field, "is no point");
+  if (bytes.length !== 32) throw refuseApi(refusal, field, `must be 32 bytes long, got ${bytes.length}`);
+  if (Point.tryDecode(bytes) === undefined) throw refuseApi(refusal, field, "is not a valid point");
   return bytes;
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { extendedMessageDigest } from "./signing-digest.ts";
 import { type Tx, txHash, txPrefixHash } from "./tx.ts";
 
-/** Digests written out step by step after 02 sections 1.2, 2.9.1 and 2.10, apart from the schemas. */
+/** These digests are computed step by step from 02 sections 1.2, 2.9.1 and 2.10, independently of the schemas. */
 class Steps {
   readonly #transcript: Transcript;
 
@@ -56,7 +56,7 @@ const tx: Tx = {
   feeMapDigest: NO_BYTES,
 };
 
-test("a prefix hashes its fee and tombstone block also where they are 0, its fee token only where it is not", () => {
+test("a prefix always hashes its fee and tombstone block, but omits a fee token id of 0", () => {
   const expected = (feeTokenId?: bigint): string => {
     const steps = new Steps("digestible")
       .begin("mobilecoin-tx-prefix", "TxPrefix")
@@ -69,7 +69,7 @@ test("a prefix hashes its fee and tombstone block also where they are 0, its fee
   expect(bytesToHex(txPrefixHash({ ...tx.prefix, feeTokenId: 5n }))).toBe(expected(5n));
 });
 
-test("a transaction hashes its single range proof also where it is empty, and no other empty field", () => {
+test("a transaction hashes its single range proof even if it is empty, but omits other empty fields", () => {
   const expected = new Steps("digestible")
     .begin("mobilecoin-tx", "Tx")
     .begin("prefix", "TxPrefix")
@@ -84,7 +84,7 @@ test("a transaction hashes its single range proof also where it is empty, and no
   expect(bytesToHex(txHash(tx))).toBe(expected);
 });
 
-test("an extended message omits the single range proof where it is empty", () => {
+test("an extended message omits the single range proof if it is empty", () => {
   const prefixHash = new Uint8Array(32).fill(1);
   const commitment = new Uint8Array(32).fill(2);
   const proof = Uint8Array.of(3, 4);

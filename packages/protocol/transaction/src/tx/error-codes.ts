@@ -1,6 +1,6 @@
-/** Rejections of whole transactions and of what they are made of (02 sections 2.8 to 2.17, 2.21 and 3). */
+/** The error codes for transactions and their components (02 sections 2.8 to 2.17, 2.21 and 3). */
 export interface TxErrorCodes {
-  /** Membership proofs (02 section 2.8, 03 section 2.7). */
+  /** Errors from membership proofs (02 section 2.8, 03 section 2.7). */
   membership:
     | "HighestIndexMismatch"
     | "IncorrectLeafHash"
@@ -9,9 +9,9 @@ export interface TxErrorCodes {
     | "RangeError"
     | "RootNotCoveringZero"
     | "UnexpectedMembershipElement";
-  /** Outputs whose amount is revealed to all (02 section 2.16, step 4). */
+  /** Errors from outputs whose amount is publicly revealed (02 section 2.16, step 4). */
   revealedTxOut: "InvalidAmountSharedSecret" | "TxOutConversion" | "Amount";
-  /** Rules of an input (02 section 2.16). */
+  /** Violations of input rules (02 section 2.16). */
   inputRule:
     | "FractionalChangeOutputAmountExceedsLimit"
     | "FractionalOutputAmountDoesNotRespectFillFraction"
@@ -25,7 +25,7 @@ export interface TxErrorCodes {
     | "PartialFillOutputsNotExpected"
     | "RevealedTxOut"
     | "ZeroPartialFillChange";
-  /** Making and checking the signatures of a transaction (02 sections 2.13 and 2.14). */
+  /** Errors from creating and verifying transaction signatures (02 sections 2.13 and 2.14). */
   ringCt:
     | "AllRingsPresigned"
     | "DuplicateKeyImage"
@@ -50,9 +50,9 @@ export interface TxErrorCodes {
     | "UnexpectedRangeProof"
     | "ValueNotConserved"
     | "ZipExact";
-  /** Whoever holds the keys of a ring's real member (02 section 2.11). */
+  /** Errors from the signer that holds the key of a ring's real member (02 section 2.11). */
   ringSigner: "NoPathToSpendKey" | "RealInputIndexOutOfBounds" | "RingSignature" | "TrueInputNotOwned";
-  /** A transaction that a node does not accept, one code a rule of the table (02 section 2.15). */
+  /** The reasons why a node rejects a transaction, with one code per rule in 02 section 2.15. */
   validation:
     | "DuplicateOutputPublicKey"
     | "DuplicateRingElements"
@@ -72,7 +72,7 @@ export interface TxErrorCodes {
     | "MissingTxOutMembershipProof"
     | "NoInputs"
     | "NoOutputs"
-    /** A node does not know the token's minimum fee. */
+    /** The node has no minimum fee configured for the token. */
     | "TokenNotYetConfigured"
     | "TombstoneBlockExceeded"
     | "TombstoneBlockTooFar"
@@ -83,9 +83,9 @@ export interface TxErrorCodes {
     | "UnsortedInputs"
     | "UnsortedOutputs"
     | "UnsortedRingElements";
-  /** A network's minimum fees (02 section 2.17). */
+  /** Errors in a network's minimum fees (02 section 2.17). */
   feeMap: "InvalidFeeNotDivisible" | "InvalidFeeTooSmall" | "MissingFee";
-  /** Mint and mint configuration transactions (02 section 2.21). */
+  /** Errors from mint and mint configuration transactions (02 section 2.21). */
   mint:
     | "AmountExceedsMintLimit"
     | "InvalidBlockVersion"
@@ -94,10 +94,12 @@ export interface TxErrorCodes {
     | "InvalidSignerSet"
     | "InvalidTokenId"
     | "MintingToFogNotSupported"
-    /** Nobody decides on the token's mint configurations. */
+    /** The token has no governors to authorize its mint configurations. */
     | "NoGovernors"
     | "TombstoneBlockExceeded"
     | "TombstoneBlockTooFar";
-  /** Converting API messages, which are checked more strictly than the ledger form (02 section 2.22). */
+  /**
+   * Errors from converting API messages, which are checked more strictly than the ledger encoding (02 section 2.22).
+   */
   conversion: "ArrayCastError" | "KeyCastError" | "ObjectMissing" | "Other";
 }

@@ -15,12 +15,12 @@ const check = (fees: FeeMap): unknown => {
 };
 
 describe("a fee map", () => {
-  test("of 128ths that includes token 0 is valid", () => {
+  test("is valid if it includes token 0 and all fees are multiples of 128", () => {
     expect(check(DEFAULT_FEE_MAP)).toBeUndefined();
     expect(check(feeMap({ 0: 128n, 1: 1024n }))).toBeUndefined();
   });
 
-  test("names the lowest token with too small a fee", () => {
+  test("first reports the lowest token id whose fee is too small", () => {
     expect(check(feeMap({ 9: 0n, 3: 127n, 0: 129n }))).toEqual({
       area: "feeMap",
       code: "InvalidFeeTooSmall",
@@ -28,7 +28,7 @@ describe("a fee map", () => {
     });
   });
 
-  test("then the lowest token whose fee is no multiple of 128", () => {
+  test("next reports the lowest token id whose fee is not a multiple of 128", () => {
     expect(check(feeMap({ 9: 129n, 3: 300n }))).toEqual({
       area: "feeMap",
       code: "InvalidFeeNotDivisible",
@@ -36,12 +36,12 @@ describe("a fee map", () => {
     });
   });
 
-  test("then a missing fee of token 0", () => {
+  test("finally reports a missing fee for token 0", () => {
     expect(check(feeMap({ 1: 128n }))).toMatchObject({ code: "MissingFee" });
     expect(check(new Map())).toMatchObject({ code: "MissingFee" });
   });
 
-  test("has the digests of 02 section 2.17, in whatever order it was made", () => {
+  test("matches the digests in 02 section 2.17, regardless of insertion order", () => {
     expect(bytesToHex(feeMapDigest(DEFAULT_FEE_MAP))).toBe(
       "79c184506718faa8b0769d78d5d296eea5c072dcd7a900194fafb9eef2828d2e",
     );

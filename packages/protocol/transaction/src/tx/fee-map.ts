@@ -2,10 +2,13 @@ import { type Digestible, d, digest32 } from "@mobilecoin-ts/crypto";
 import { TransactionError } from "../error.ts";
 import { DEFAULT_MINIMUM_FEE, MOB_TOKEN_ID, SMALLEST_MINIMUM_FEE_LOG2 } from "../tx-out/constants.ts";
 
-/** Minimum fee of each token that may pay fees, in its smallest unit, by token id (02 section 2.17). */
+/**
+ * The minimum fee for each token that can pay fees, keyed by token id. Fees are in the token's smallest unit (02
+ * section 2.17).
+ */
 export type FeeMap = ReadonlyMap<bigint, bigint>;
 
-/** The fees of a network that says nothing else. */
+/** The minimum fees of a network that does not configure its own. */
 export const DEFAULT_FEE_MAP: FeeMap = new Map([[MOB_TOKEN_ID, DEFAULT_MINIMUM_FEE]]);
 
 const PRIORITY_SHIFT = BigInt(SMALLEST_MINIMUM_FEE_LOG2);
@@ -16,10 +19,10 @@ function ascending(fees: FeeMap): [tokenId: bigint, fee: bigint][] {
 }
 
 /**
- * Checks that a fee map is one a network may have.
+ * Validates a fee map.
  *
- * @throws TransactionError area `feeMap`: `InvalidFeeTooSmall`, then `InvalidFeeNotDivisible` (both naming the lowest
- * offending `tokenId`), then `MissingFee` when token 0 has none.
+ * @throws TransactionError in area `feeMap`, in this order: `InvalidFeeTooSmall`, `InvalidFeeNotDivisible`, or
+ * `MissingFee` if token 0 has no fee. The first two report the lowest offending `tokenId`.
  */
 export function requireValidFeeMap(fees: FeeMap): void {
   const entries = ascending(fees);
@@ -34,7 +37,7 @@ export function requireValidFeeMap(fees: FeeMap): void {
     throw new TransactionError(
       "feeMap",
       "InvalidFeeNotDivisible",
-      `a minimum fee is no multiple of ${FEE_QUANTUM}`,
+      `a minimum fee is not a multiple of ${FEE_QUANTUM}`,
       {
         data: { tokenId: uneven[0] },
       },
@@ -51,18 +54,18 @@ interface FeeEntries {
   readonly map: readonly (readonly [tokenId: bigint, fee: bigint])[];
 }
 
-/** A fee map, its entries in ascending order of token ids. */
+/** The digest layout of a fee map. Entries are hashed in ascending order of token id. */
 export const feeMapDigestible: Digestible<FeeMap> = d.from(
   (fees) => ({ map: ascending(fees) }),
   d.struct<FeeEntries>("FeeMap", [["map", d.list(d.pair(d.newtype("TokenId", d.u64), d.u64))]]),
 );
 
-/** The 32-byte digest by which a transaction and a node compare the fees they believe in. */
+/** Returns the 32-byte digest that a node uses to check that a transaction was built with the same minimum fees. */
 export function feeMapDigest(fees: FeeMap): Uint8Array {
   return digest32("mc-fee-map", feeMapDigestible, fees);
 }
 
-/** How a fee ranks a transaction among others: multiples of 1/128 of the minimum fee, rounded down. */
+/** Returns a transaction's priority: its fee in units of 1/128 of the minimum fee, rounded down. */
 export function feePriority(fee: bigint, minimumFee: bigint): bigint {
   return fee / (minimumFee >> PRIORITY_SHIFT);
 }

@@ -3,20 +3,22 @@ import type { RingMLSAG } from "../proofs/ring-mlsag.ts";
 import type { Amount } from "../tx-out/amount.ts";
 import type { ReducedTxOut } from "./reduced-tx-out.ts";
 
-/** What gives the one-time private key of a real input: the key itself, or the subaddress it was received on. */
+/**
+ * The source of a real input's one-time private key: either the key itself or the subaddress that received the output.
+ */
 export type OnetimeKeyDeriveData =
   | { readonly kind: "onetimeKey"; readonly privateKey: Scalar }
   | { readonly kind: "subaddressIndex"; readonly index: bigint };
 
-/** What the signer of a ring knows of its real member. */
+/** The signer's secret data about a ring's real member. */
 export interface InputSecret {
   readonly onetimeKeyDeriveData: OnetimeKeyDeriveData;
   readonly amount: Amount;
-  /** Blinding of the real member's commitment. */
+  /** The blinding factor of the real member's commitment. */
   readonly blinding: Scalar;
 }
 
-/** An output's amount and the blinding of its commitment. */
+/** An output's amount and the blinding factor of its commitment. */
 export interface OutputSecret {
   readonly amount: Amount;
   readonly blinding: Scalar;
@@ -24,13 +26,13 @@ export interface OutputSecret {
 
 /** A ring to be signed. */
 export interface SignableInputRing {
-  /** Ascending by public key. */
+  /** The ring members, sorted by public key in ascending order. */
   readonly members: readonly ReducedTxOut[];
   readonly realInputIndex: number;
   readonly inputSecret: InputSecret;
 }
 
-/** A ring signed beforehand, under input rules. */
+/** A ring that was signed in advance, subject to input rules. */
 export interface PresignedInputRing {
   readonly mlsag: RingMLSAG;
   readonly pseudoOutputSecret: OutputSecret;

@@ -23,7 +23,7 @@ const world = new TestWorld(blockVersion(3), "rules", 0);
 
 interface Offered {
   readonly revealed: RevealedTxOut;
-  /** The same output with another amount, as whoever fills the offer makes it. */
+  /** Returns a copy of the output with a different amount, as the counterparty would create it. */
   readonly filled: (amount: Amount) => TxOut;
 }
 
@@ -66,23 +66,23 @@ function verdict(rules: InputRules, outputs: readonly TxOut[], tombstoneBlock = 
 
 const code = (name: string): string[] => [`inputRule: ${name}`];
 
-/** The verdict on filling with `returned` dollars given back for `paid` euros. */
+/** Returns the result of a fill that pays `paid` euros and gives back `returned` dollars. */
 const fill = (returned: bigint, paid: bigint, rules = partial()): string[] =>
   verdict(rules, [price.filled(eur(paid)), change.filled(usd(returned))]);
 
 describe("rules without partial fill", () => {
-  test("that demand nothing hold", () => {
+  test("are satisfied if they are empty", () => {
     expect(verdict(plain(), [])).toEqual([]);
   });
 
-  test("bound the tombstone block, unless the bound is 0", () => {
+  test("limit the tombstone block unless the limit is 0", () => {
     const bounded = plain({ maxTombstoneBlock: 100n });
     expect(verdict(bounded, [], 100n)).toEqual([]);
     expect(verdict(bounded, [], 101n)).toEqual(code("MaxTombstoneBlockExceeded"));
     expect(verdict(plain(), [], (1n << 64n) - 1n)).toEqual([]);
   });
 
-  test("demand outputs in every byte; one may satisfy several", () => {
+  test("require byte-identical outputs, and one output can satisfy several rules", () => {
     const { txOut } = price.revealed;
     const rules = plain({ requiredOutputs: [txOut, change.revealed.txOut, txOut] });
     expect(verdict(rules, [change.revealed.txOut, txOut])).toEqual([]);
@@ -99,7 +99,7 @@ describe("rules without partial fill", () => {
     }
   });
 
-  test("may not have the rest of a partial fill", () => {
+  test("must not contain any other partial fill fields", () => {
     const outputs = plain({ partialFillOutputs: [price.revealed], minPartialFillValue: 1n });
     expect(verdict(outputs, [])).toEqual(code("PartialFillOutputsNotExpected"));
     expect(verdict(plain({ minPartialFillValue: 1n }), [])).toEqual(code("MinPartialFillValueNotExpected"));
@@ -107,14 +107,14 @@ describe("rules without partial fill", () => {
 });
 
 describe("a partial fill", () => {
-  test("may take all, a fraction or nothing, and pay more than asked", () => {
+  test("can take all, part or none of the offer, and can overpay", () => {
     expect(fill(0n, 30n)).toEqual([]);
     expect(fill(50n, 15n)).toEqual([]);
     expect(fill(100n, 0n)).toEqual([]);
     expect(fill(50n, 1000n)).toEqual([]);
   });
 
-  test("takes at least the least fill", () => {
+  test("must take at least the minimum fill value", () => {
     const rules = partial({ minPartialFillValue: 20n });
     expect(fill(80n, 6n, rules)).toEqual([]);
     expect(fill(81n, 30n, rules)).toEqual(code("FractionalChangeOutputAmountExceedsLimit"));
@@ -122,7 +122,7 @@ describe("a partial fill", () => {
     expect(fill(0n, 30n, partial({ minPartialFillValue: 100n }))).toEqual([]);
   });
 
-  test("pays at least the same fraction, rounded up", () => {
+  test("must pay at least the filled fraction, rounded up", () => {
     const short = code("FractionalOutputAmountDoesNotRespectFillFraction");
     expect(fill(0n, 29n)).toEqual(short);
     expect(fill(51n, 15n)).toEqual([]);
@@ -131,7 +131,7 @@ describe("a partial fill", () => {
     expect(fill(99n, 0n)).toEqual(short);
   });
 
-  test("is compared by cross-multiplication, exactly, with values of 64 bits", () => {
+  test("is compared exactly, by cross-multiplying 64-bit values", () => {
     const max = (1n << 64n) - 1n;
     fc.assert(
       fc.property(
@@ -144,7 +144,7 @@ describe("a partial fill", () => {
           const [big, small] = [offered(usd(total)), offered(eur(asked))];
           const rules = partial({ partialFillChange: big.revealed, partialFillOutputs: [small.revealed] });
           const outputs = [big.filled(usd(returned)), small.filled(eur(paid))];
-          // ceil(asked * filled / total) is the least that respects the fraction.
+          // ceil(asked * filled / total) is the smallest payment that satisfies the fraction.
           const least = (asked * (total - returned) + total - 1n) / total;
           expect(verdict(rules, outputs)).toEqual(
             paid >= least ? [] : code("FractionalOutputAmountDoesNotRespectFillFraction"),
@@ -159,7 +159,7 @@ describe("a partial fill", () => {
     );
   });
 
-  test("needs a change that opens and is not zero, and a least fill within it", () => {
+  test("requires a readable, nonzero change that is at least the minimum fill value", () => {
     const tooMuch = partial({ minPartialFillValue: 101n });
     expect(fill(0n, 30n, tooMuch)).toEqual(code("MinPartialFillValueExceedsPartialFillChange"));
     const nothing = offered(usd(0n));
@@ -170,7 +170,7 @@ describe("a partial fill", () => {
     );
   });
 
-  test("needs the output for what is not filled, equal in all but its amount", () => {
+  test("requires a change output that matches the rule except for its amount", () => {
     expect(verdict(partial(), [price.revealed.txOut])).toEqual(code("MissingFractionalChangeOutput"));
     const otherHint = { ...change.filled(usd(0n)), eFogHint: new Uint8Array(84) };
     expect(verdict(partial(), [price.revealed.txOut, otherHint])).toEqual(
@@ -178,7 +178,7 @@ describe("a partial fill", () => {
     );
   });
 
-  test("needs each partial fill output", () => {
+  test("requires every partial fill output", () => {
     expect(verdict(partial(), [change.filled(usd(50n))])).toEqual(code("MissingFractionalOutput"));
     const nothing = offered(eur(0n));
     const rules = partial({ partialFillOutputs: [nothing.revealed] });
@@ -187,7 +187,7 @@ describe("a partial fill", () => {
     );
   });
 
-  test("keeps the tokens", () => {
+  test("must use the same tokens as the rules", () => {
     expect(verdict(partial(), [change.filled(eur(50n)), price.filled(eur(30n))])).toEqual(
       code("FractionalOutputTokenIdMismatch"),
     );
@@ -196,7 +196,7 @@ describe("a partial fill", () => {
     );
   });
 
-  test("takes the first output that is equal in all but its amount", () => {
+  test("uses the first output that matches except for its amount", () => {
     const outputs = [change.filled(usd(50n)), price.filled(eur(15n)), price.filled(eur(0n))];
     expect(verdict(partial(), outputs)).toEqual([]);
     expect(verdict(partial(), [outputs[0]!, outputs[2]!, outputs[1]!])).toEqual(
@@ -207,46 +207,46 @@ describe("a partial fill", () => {
     expect(verdict(partial(), [more, less, paid])).toEqual(code("FractionalChangeOutputAmountExceedsLimit"));
   });
 
-  test("still demands the outputs required as they are", () => {
+  test("must still include the required outputs unchanged", () => {
     const rules = partial({ requiredOutputs: [price.revealed.txOut] });
     expect(fill(50n, 15n, rules)).toEqual(code("MissingRequiredOutput"));
     expect(fill(50n, 30n, rules)).toEqual([]);
   });
 });
 
-describe("an amount that is revealed", () => {
+describe("a revealed amount", () => {
   const { revealed } = change;
   const noAmount: TxOut = { ...revealed.txOut, maskedAmount: undefined };
   const old: TxOut = { ...revealed.txOut, maskedAmount: { ...revealed.txOut.maskedAmount!, version: 1 } };
   const wrongSecret = new Uint8Array(32);
 
-  test("opens", () => {
+  test("can be unmasked", () => {
     expect(revealAmount(revealed)).toMatchObject(usd(100n));
   });
 
   const cases: [string, RevealedTxOut, string[]][] = [
     [
-      "the length of its secret first",
+      "a secret that is too short",
       { txOut: noAmount, amountSharedSecret: new Uint8Array(31) },
       ["revealedTxOut: InvalidAmountSharedSecret"],
     ],
     [
-      "a longer secret too",
+      "a secret that is too long",
       { txOut: revealed.txOut, amountSharedSecret: new Uint8Array([...revealed.amountSharedSecret, 0]) },
       ["revealedTxOut: InvalidAmountSharedSecret"],
     ],
     [
-      "then whether there is an amount",
+      "a missing amount",
       { txOut: noAmount, amountSharedSecret: wrongSecret },
       ["revealedTxOut: TxOutConversion", "txOut: UnknownMaskedAmountVersion"],
     ],
     [
-      "then its version",
+      "the wrong version",
       { txOut: old, amountSharedSecret: wrongSecret },
       ["revealedTxOut: Amount", "amount: AmountVersionTooOldForAmountSharedSecret"],
     ],
     [
-      "then its token id",
+      "an invalid token id",
       {
         txOut: {
           ...revealed.txOut,
@@ -257,13 +257,13 @@ describe("an amount that is revealed", () => {
       ["revealedTxOut: Amount", "amount: InvalidMaskedTokenId"],
     ],
     [
-      "then its commitment",
+      "a mismatched commitment",
       { txOut: revealed.txOut, amountSharedSecret: wrongSecret },
       ["revealedTxOut: Amount", "amount: InconsistentCommitment"],
     ],
   ];
 
-  test.each(cases)("is checked for %s, wherever it stands", (_, bent, expected) => {
+  test.each(cases)("is rejected for %s, wherever it appears", (_, bent, expected) => {
     expect(rejectionsOf(() => revealAmount(bent))).toEqual(expected);
     const inRule = [...code("RevealedTxOut"), ...expected];
     expect(verdict(partial({ partialFillChange: bent }), [])).toEqual(inRule);
@@ -271,7 +271,7 @@ describe("an amount that is revealed", () => {
     expect(verdict(partial({ partialFillOutputs: [bent] }), outputs)).toEqual(inRule);
   });
 
-  test("is checked in the transaction's outputs too", () => {
+  test("is also checked in the transaction's outputs", () => {
     const inconsistent = [
       ...code("RevealedTxOut"),
       "revealedTxOut: Amount",
@@ -293,7 +293,7 @@ describe("an amount that is revealed", () => {
   });
 });
 
-test("rules encode to bytes that decode to them; those at their default to nothing", () => {
+test("input rules round-trip, and default rules encode to zero bytes", () => {
   fc.assert(
     fc.property(arbitraryInputRules, (rules) => {
       const bytes = inputRulesCodec.encode(rules);

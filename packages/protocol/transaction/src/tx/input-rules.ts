@@ -11,24 +11,27 @@ import {
   txOutEqualsIgnoringAmount,
 } from "../tx-out/tx-out.ts";
 
-/** An output whose amount everyone may read (MCIP 42). */
+/** An output whose amount is publicly readable (MCIP 42). */
 export interface RevealedTxOut {
   readonly txOut: TxOut;
-  /** 32 bytes; opens the amount and nothing else. Other lengths decode, and are refused when the amount is read. */
+  /**
+   * The 32-byte secret that unmasks only the amount. Decoding accepts any length, but reading the amount rejects a
+   * wrong one.
+   */
   readonly amountSharedSecret: Uint8Array;
 }
 
-/** What the signer of an input demands of the transaction that spends it (02 section 2.9; MCIP 31 and 42). */
+/** The conditions that an input's signer imposes on the transaction that spends it (02 section 2.9; MCIP 31 and 42). */
 export interface InputRules {
-  /** Must stand in the transaction as they are. */
+  /** The outputs that must appear in the transaction unchanged. */
   readonly requiredOutputs: readonly TxOut[];
-  /** Highest tombstone block (block index) allowed; 0 for any. */
+  /** The highest allowed tombstone block index, or 0 for no limit. */
   readonly maxTombstoneBlock: bigint;
-  /** Must stand in the transaction, each with at least the fraction of its amount that is filled. */
+  /** The outputs that must appear in the transaction with at least the filled fraction of their amount. */
   readonly partialFillOutputs: readonly RevealedTxOut[];
-  /** Must stand in the transaction, with what is not filled. */
+  /** The output that must appear in the transaction to return the unfilled amount. */
   readonly partialFillChange: RevealedTxOut | undefined;
-  /** Least amount to be filled, in smallest units of the change's token; 0 for any. */
+  /** The minimum amount to fill, in the smallest unit of the change token, or 0 for no minimum. */
   readonly minPartialFillValue: bigint;
 }
 
@@ -58,7 +61,7 @@ export const inputRulesCodec: Codec<InputRules> = message<InputRules>("InputRule
   minPartialFillValue: f.fixed64(5),
 });
 
-/** The 32-byte digest of rules that a transaction summary shows. */
+/** Returns the 32-byte digest of input rules, as used in a transaction summary. */
 export function inputRulesDigest(rules: InputRules): Uint8Array {
   return digest32("mc-input-rules", inputRulesDigestible, rules);
 }
@@ -66,10 +69,10 @@ export function inputRulesDigest(rules: InputRules): Uint8Array {
 const AMOUNT_SHARED_SECRET_LENGTH = 32;
 
 /**
- * The amount of a revealed output.
+ * Returns the amount of a revealed output.
  *
- * @throws TransactionError area `revealedTxOut`: `InvalidAmountSharedSecret`, `TxOutConversion` (no amount), `Amount`
- * (cause of area `amount`).
+ * @throws TransactionError in area `revealedTxOut`: `InvalidAmountSharedSecret`, `TxOutConversion` if there is no
+ * masked amount, or `Amount` with a cause in area `amount`.
  */
 export function revealAmount(revealed: RevealedTxOut): UnmaskedAmount {
   return revealAmountOf(revealed.txOut, revealed.amountSharedSecret);
@@ -80,7 +83,7 @@ function revealAmountOf({ maskedAmount }: TxOut, amountSharedSecret: Uint8Array)
     throw new TransactionError(
       "revealedTxOut",
       "InvalidAmountSharedSecret",
-      "an amount shared secret has a wrong length",
+      `expected an amount shared secret of ${AMOUNT_SHARED_SECRET_LENGTH} bytes, got ${amountSharedSecret.length}`,
       {
         data: { found: amountSharedSecret.length, required: AMOUNT_SHARED_SECRET_LENGTH },
       },
@@ -90,12 +93,12 @@ function revealAmountOf({ maskedAmount }: TxOut, amountSharedSecret: Uint8Array)
     throw new TransactionError(
       "revealedTxOut",
       "TxOutConversion",
-      "a revealed output has no amount that we know",
+      "a revealed output has no masked amount of a known version",
       {
         cause: new TransactionError(
           "txOut",
           "UnknownMaskedAmountVersion",
-          "the output has no amount that we know",
+          "the output has no masked amount of a known version",
         ),
       },
     );
@@ -107,7 +110,7 @@ function revealAmountOf({ maskedAmount }: TxOut, amountSharedSecret: Uint8Array)
     throw new TransactionError(
       "revealedTxOut",
       "Amount",
-      `a revealed amount does not open: ${cause.message}`,
+      `cannot unmask a revealed amount: ${cause.message}`,
       { cause },
     );
   }
@@ -126,38 +129,44 @@ function revealForRule(txOut: TxOut, amountSharedSecret: Uint8Array): UnmaskedAm
     return revealAmountOf(txOut, amountSharedSecret);
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw refuse("RevealedTxOut", `an amount cannot be revealed: ${cause.message}`, { cause });
+    throw refuse("RevealedTxOut", `invalid revealed output: ${cause.message}`, { cause });
   }
 }
 
-/** What rules look at of a transaction. */
+/** The parts of a transaction that input rules constrain. */
 export interface RuledTransaction {
   readonly outputs: readonly TxOut[];
   readonly tombstoneBlock: bigint;
 }
 
 /**
- * Checks one input's rules against the transaction it stands in (02 section 2.16); returns where they hold.
+ * Verifies that a transaction satisfies the rules of one of its inputs (02 section 2.16).
  *
- * @throws TransactionError area `inputRule`, in the order of the steps there.
+ * @throws TransactionError in area `inputRule` for the first check that fails, in the order of that section.
  */
 export function verifyInputRules(rules: InputRules, transaction: RuledTransaction): void {
   const { outputs, tombstoneBlock } = transaction;
   if (rules.maxTombstoneBlock !== 0n && tombstoneBlock > rules.maxTombstoneBlock) {
-    throw refuse("MaxTombstoneBlockExceeded", "the tombstone block is later than the input allows");
+    throw refuse("MaxTombstoneBlockExceeded", "the tombstone block exceeds the maximum in the input rules");
   }
   for (const [index, required] of rules.requiredOutputs.entries()) {
-    // One output of the transaction may satisfy several rules, also of several inputs.
+    // A single output can satisfy several rules, even across inputs.
     if (!outputs.some((output) => txOutEquals(output, required))) {
       throw refuse("MissingRequiredOutput", `required output ${index} is missing`, { data: { index } });
     }
   }
   if (rules.partialFillChange === undefined) {
     if (rules.partialFillOutputs.length > 0) {
-      throw refuse("PartialFillOutputsNotExpected", "partial fill outputs without a partial fill change");
+      throw refuse(
+        "PartialFillOutputsNotExpected",
+        "partial fill outputs require a partial fill change output",
+      );
     }
     if (rules.minPartialFillValue !== 0n) {
-      throw refuse("MinPartialFillValueNotExpected", "a least fill without a partial fill change");
+      throw refuse(
+        "MinPartialFillValueNotExpected",
+        "a minimum fill value requires a partial fill change output",
+      );
     }
     return;
   }
@@ -169,19 +178,19 @@ function verifyPartialFill(rules: InputRules, offered: RevealedTxOut, outputs: r
   if (change.value < rules.minPartialFillValue) {
     throw refuse(
       "MinPartialFillValueExceedsPartialFillChange",
-      "the least fill is more than what is offered",
+      "the minimum fill value exceeds the partial fill change",
     );
   }
   if (change.value === 0n) throw refuse("ZeroPartialFillChange", "the partial fill change is zero");
 
   const changeOutput = outputs.find((output) => txOutEqualsIgnoringAmount(output, offered.txOut));
   if (changeOutput === undefined) {
-    throw refuse("MissingFractionalChangeOutput", "the output for the unfilled part is missing");
+    throw refuse("MissingFractionalChangeOutput", "the change output for the unfilled amount is missing");
   }
   const returned = revealForRule(changeOutput, offered.amountSharedSecret);
   requireSameToken(returned, change);
   if (returned.value > change.value - rules.minPartialFillValue) {
-    throw refuse("FractionalChangeOutputAmountExceedsLimit", "less than the least fill is filled");
+    throw refuse("FractionalChangeOutputAmountExceedsLimit", "the fill is below the minimum fill value");
   }
 
   const filled = change.value - returned.value;
@@ -196,7 +205,7 @@ function verifyPartialFill(rules: InputRules, offered: RevealedTxOut, outputs: r
     if (whole.value === 0n || part.value * change.value < filled * whole.value) {
       throw refuse(
         "FractionalOutputAmountDoesNotRespectFillFraction",
-        `partial fill output ${index} gets less than the fraction that is filled`,
+        `partial fill output ${index} is paid less than the filled fraction`,
         { data: { index } },
       );
     }
@@ -205,6 +214,9 @@ function verifyPartialFill(rules: InputRules, offered: RevealedTxOut, outputs: r
 
 function requireSameToken(a: UnmaskedAmount, b: UnmaskedAmount): void {
   if (a.tokenId !== b.tokenId) {
-    throw refuse("FractionalOutputTokenIdMismatch", "an output is of another token than its rule");
+    throw refuse(
+      "FractionalOutputTokenIdMismatch",
+      "an output's token does not match the token in the input rules",
+    );
   }
 }

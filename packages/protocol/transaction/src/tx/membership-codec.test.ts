@@ -28,7 +28,7 @@ const element = fc.record({ range: fc.record({ from: index, to: index }), hash }
 const elements = fc.record({ list: fc.array(element, { maxLength: 3 }), single: element });
 const form = fc.constantFrom("store" as const, "wire" as const);
 
-/** What is read, or why nothing is. */
+/** Returns the decoded value, or the reason why decoding failed. */
 function outcome(codec: Codec<Elements>, bytes: Uint8Array, options: DecodeOptions): Elements | string {
   try {
     return codec.decode(bytes, options);
@@ -42,7 +42,7 @@ function expectSameOutcome(bytes: Uint8Array, options: DecodeOptions): void {
   expect(outcome(ours, bytes, options)).toEqual(outcome(declared, bytes, options));
 }
 
-test("elements are written as they are declared", () => {
+test("the fast path writes elements exactly like the schema codec", () => {
   fc.assert(
     fc.property(elements, form, (value, order) => {
       expect(ours.encode(value, order)).toEqual(declared.encode(value, order));
@@ -51,7 +51,7 @@ test("elements are written as they are declared", () => {
   );
 });
 
-test("they are read as they are declared, also where one comes twice, and under the same limits", () => {
+test("the fast path reads elements like the schema codec, including duplicates and limits", () => {
   fc.assert(
     fc.property(elements, elements, form, fc.nat(3), fc.nat(26), (a, b, form, maxDepth, maxMessages) => {
       const bytes = Uint8Array.of(...declared.encode(a, form), ...declared.encode(b, form));
@@ -61,16 +61,19 @@ test("they are read as they are declared, also where one comes twice, and under 
   );
 });
 
-test.each(["store", "wire"] as const)("in %s form any one byte changed has the same effect", (form) => {
-  const usual = { range: { from: 256n, to: 511n }, hash: new Uint8Array(32).fill(8) };
-  const bytes = declared.encode({ list: [usual], single: usual }, form);
-  // Those of the first element; the second is there for what reads beyond its end.
-  for (let place = 0; place < bytes.length / 2; place++) {
-    for (let byte = 0; byte < 256; byte++) expectSameOutcome(bytes.with(place, byte), { form });
-  }
-});
+test.each(["store", "wire"] as const)(
+  "both codecs react identically to any single-byte change in %s form",
+  (form) => {
+    const usual = { range: { from: 256n, to: 511n }, hash: new Uint8Array(32).fill(8) };
+    const bytes = declared.encode({ list: [usual], single: usual }, form);
+    // Change only the first element's bytes. The second element catches reads past its end.
+    for (let place = 0; place < bytes.length / 2; place++) {
+      for (let byte = 0; byte < 256; byte++) expectSameOutcome(bytes.with(place, byte), { form });
+    }
+  },
+);
 
-test("a hash with a field behind its bytes is read as it is declared", () => {
+test("both codecs read a hash with a trailing field identically", () => {
   const range = [0x0a, 4, 0x08, 1, 0x10, 2];
   const longerHash = [0x12, 36, 0x0a, 32, ...new Uint8Array(32).fill(7), 0x10, 1];
   expectSameOutcome(Uint8Array.of(0x0a, 44, ...range, ...longerHash), {});

@@ -10,7 +10,10 @@ type Reader = Parameters<Codec<TxOutMembershipElement>["merge"]>[0];
 
 const hashCodec = fixedBytes("TxOutMembershipHash", MEMBERSHIP_HASH_LENGTH);
 
-/** An element in whatever form it may come: what `membershipElementCodec` falls back on, and has to agree with. */
+/**
+ * The schema codec, which handles every encoding of an element. `membershipElementCodec` falls back to it and must
+ * agree with it.
+ */
 export const declaredElementCodec: Codec<TxOutMembershipElement> = message<TxOutMembershipElement>(
   "TxOutMembershipElement",
   {
@@ -19,26 +22,27 @@ export const declaredElementCodec: Codec<TxOutMembershipElement> = message<TxOut
   },
 );
 
-// The first bytes of fields: their numbers and wire types.
+// The tag byte of each field, which combines its number and wire type.
 const RANGE = 0x0a;
 const FROM = 0x08;
 const TO = 0x10;
 const HASH = 0x12;
 const HASH_BYTES = 0x0a;
 
-/** Messages in an element: its range and its hash. */
+/** The number of messages nested in an element: its range and its hash. */
 const INNER_MESSAGES = 2;
 
 /**
- * An element of a membership proof: a range of TxOut indices and the 32-byte hash over it (02 section 2.8). What is absent is
- * zero; `decode` throws `WireError`, with `Length` for a hash of another length.
+ * The codec for a membership proof element: a range of TxOut indices and its 32-byte hash (02 section 2.8). Missing
+ * fields decode to zero. `decode` throws `WireError`, with the code `Length` if the hash has the wrong length.
  *
- * Three quarters of the messages in a transaction are of its proofs' elements. So inside other messages the form that nearly all
- * of them have is read and written without the declaration: both ends of the range and then the hash, each once.
+ * Proof elements account for three quarters of the messages in a transaction. When nested in another message, they use
+ * a fast path that bypasses the schema for the common layout: both ends of the range followed by the hash, each
+ * appearing once.
  */
 export const membershipElementCodec: Codec<TxOutMembershipElement> = {
   ...declaredElementCodec,
-  // Made before each element is read, and much faster as a literal.
+  // This runs before each element is read, and a literal is much faster than the schema's default.
   defaultValue: () => ({ range: { from: 0n, to: 0n }, hash: hashCodec.defaultValue() }),
   write(writer, element, order) {
     const { range, hash } = element;
@@ -63,7 +67,10 @@ export const membershipElementCodec: Codec<TxOutMembershipElement> = {
   },
 };
 
-/** Undefined where the bytes up to `end` have another form, or an index is 2^28 or more. */
+/**
+ * Reads an element in the common layout. Returns undefined if the bytes up to `end` use another layout or an index is
+ * 2^28 or more.
+ */
 function readUsualElement(reader: Reader, end: number): TxOutMembershipElement | undefined {
   const rangeLength = numberAfter(reader, RANGE);
   if (rangeLength === undefined) return undefined;
@@ -78,12 +85,15 @@ function readUsualElement(reader: Reader, end: number): TxOutMembershipElement |
   return { range: { from: BigInt(from), to: BigInt(to) }, hash: reader.copy(end) };
 }
 
-/** The value or length of the next field, if that begins with this byte. */
+/** Returns the value or length of the next field if its tag byte is `first`, or undefined otherwise. */
 function numberAfter(reader: Reader, first: number): number | undefined {
   return reader.byteAt(reader.pos++) === first ? reader.shortVarint() : undefined;
 }
 
-/** A membership proof (02 section 2.8). `decode` throws `WireError`; whether the elements fit together is not looked at. */
+/**
+ * The codec for a membership proof (02 section 2.8). `decode` throws `WireError`. It does not check that the elements
+ * are consistent.
+ */
 export const membershipProofCodec: Codec<TxOutMembershipProof> = message<TxOutMembershipProof>(
   "TxOutMembershipProof",
   {

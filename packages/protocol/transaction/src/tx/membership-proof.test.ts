@@ -69,7 +69,7 @@ function verdict(
 }
 
 describe("a membership proof", () => {
-  test("goes up the tree from its leaf", () => {
+  test("leads from its leaf to the root", () => {
     expect(proof.elements.map(({ range }) => range)).toEqual([
       { from: 3n, to: 3n },
       { from: 2n, to: 2n },
@@ -83,41 +83,41 @@ describe("a membership proof", () => {
     }
   });
 
-  test("is false, not an error, under another root", () => {
+  test("returns false rather than throwing for a different root", () => {
     expect(verdict(proof, undefined, new Uint8Array(32))).toBe(false);
     const [leaf, ...siblings] = proof.elements;
     const swapped = siblings.map((sibling, i) => (i === 1 ? { ...sibling, hash: root.hash } : sibling));
     expect(verdict(withElements([leaf!, ...swapped]))).toBe(false);
   });
 
-  test("is refused where its index is beyond the highest", () => {
+  test("is rejected if its index exceeds the highest index", () => {
     expect(verdict({ ...proof, highestIndex: 2n })).toEqual(["membership: HighestIndexMismatch"]);
     expect(verdict({ ...proof, highestIndex: 3n })).toBe(true);
   });
 
-  test("is refused without its leaf", () => {
+  test("is rejected if its leaf is missing", () => {
     expect(verdict(withElements([]))).toEqual(["membership: MissingLeafHash"]);
     expect(verdict(withElements(proof.elements.slice(1)))).toEqual(["membership: MissingLeafHash"]);
     expect(verdict(withElement(0, { from: 3n, to: 4n }))).toEqual(["membership: MissingLeafHash"]);
     expect(rejectionsOf(() => impliedMerkleRoot(withElements([])))).toEqual(["membership: MissingLeafHash"]);
   });
 
-  test("is refused for another output", () => {
+  test("is rejected for a different output", () => {
     expect(verdict(proof, ledger.txOuts[2])).toEqual(["membership: IncorrectLeafHash"]);
   });
 
-  test("is refused where a range ends before it starts", () => {
+  test("is rejected if a range ends before it starts", () => {
     expect(verdict(withElement(2, { from: 1n, to: 0n }))).toEqual(["membership: RangeError"]);
     expect(rejectionsOf(() => requireOrderedRanges(withElement(2, { from: 1n, to: 0n })))).toEqual([
       "membership: RangeError",
     ]);
-    // The implied root looks at ranges before it looks for the leaf.
+    // impliedMerkleRoot checks the ranges before the leaf.
     expect(rejectionsOf(() => impliedMerkleRoot(withElements([element(2n, 1n)])))).toEqual([
       "membership: RangeError",
     ]);
   });
 
-  test("names the element that does not adjoin, counted from the leaf as 0", () => {
+  test("reports the position of a non-adjacent element, with the leaf at position 0", () => {
     for (const [position, range] of [
       [1, { from: 5n, to: 5n }],
       [2, { from: 0n, to: 0n }],
@@ -129,13 +129,13 @@ describe("a membership proof", () => {
     }
   });
 
-  test("adjoins in wrapping arithmetic, and on one side only", () => {
-    // [1, 2^64-1] and [0, 0] adjoin on both sides, so neither is left of the other.
+  test("checks adjacency with wrapping arithmetic, and requires it on exactly one side", () => {
+    // [1, 2^64-1] and [0, 0] are adjacent on both sides, so neither one is the left sibling.
     const whole = { index: 1n, highestIndex: 1n, elements: [element(1n, 1n), element(2n, MAX_U64)] };
     expect(impliedMerkleRoot(whole).range).toEqual({ from: 1n, to: MAX_U64 });
     const both = { ...whole, elements: [...whole.elements, element(0n, 0n)] };
     expect(rejectionsOf(() => impliedMerkleRoot(both))).toEqual(["membership: UnexpectedMembershipElement"]);
-    // After 2^64-1 comes 0, to the right.
+    // 2^64-1 wraps around to 0, so that range is on the right.
     const last = {
       index: MAX_U64,
       highestIndex: MAX_U64,
@@ -146,7 +146,7 @@ describe("a membership proof", () => {
     );
   });
 
-  test("needs neither alignment nor powers of two", () => {
+  test("does not require aligned or power-of-two ranges", () => {
     const [leaf] = proof.elements;
     const odd = withElements([leaf!, element(4n, 4n), element(0n, 2n), element(5n, 9n)]);
     expect(verdict(odd, undefined, impliedMerkleRoot(odd).hash)).toBe(true);
@@ -159,13 +159,13 @@ describe("a membership proof", () => {
     expect(verdict({ ...proof, highestIndex: 7n })).toBe(true);
   });
 
-  test("keeps the order of its checks", () => {
+  test("runs its checks in the specified order", () => {
     expect(verdict({ ...withElements([]), highestIndex: 0n })).toEqual(["membership: HighestIndexMismatch"]);
     const bent = withElement(2, { from: 1n, to: 0n });
     expect(verdict(bent, ledger.txOuts[0])).toEqual(["membership: IncorrectLeafHash"]);
   });
 
-  test("decodes whatever its fields hold, and encodes to the same bytes", () => {
+  test("round-trips with arbitrary field values", () => {
     const u64 = fc.bigInt(0n, MAX_U64);
     const anyProof = fc.record({
       index: u64,
@@ -195,14 +195,14 @@ describe("a membership proof", () => {
       elements: [element(0n, 0n, new Uint8Array(32))],
     });
     expect(bytesToHex(bytes)).toBe(`1a260a0012220a20${"00".repeat(32)}`);
-    // Nothing is truly required: what is missing is zero.
+    // No field is actually required, and missing fields decode to zero.
     expect(membershipProofCodec.decode(Uint8Array.of(0x1a, 0)).elements).toEqual([
       element(0n, 0n, new Uint8Array(32)),
     ]);
   });
 });
 
-test("hashes of inner nodes and of nothing are tagged, without lengths", () => {
+test("node and nil hashes are tagged and have no length prefixes", () => {
   const hash = (text: string, ...parts: Uint8Array[]): string =>
     bytesToHex(blake2b(concat(utf8(text), ...parts), { dkLen: 32 }));
   const [left, right] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
@@ -210,8 +210,8 @@ test("hashes of inner nodes and of nothing are tagged, without lengths", () => {
   expect(bytesToHex(MEMBERSHIP_NIL_HASH)).toBe(hash("mc_tx_out_merkle_nil"));
 });
 
-describe("a proof cut back to its index", () => {
-  test("folds to the root of the tree that ended there", () => {
+describe("a proof derived at its own index", () => {
+  test("implies the root of the tree that ended at that index", () => {
     const txOuts = Array.from({ length: 40 }, txOut);
     const roots = txOuts.map((_, last) => impliedMerkleRoot(ledgerOf(txOuts.slice(0, last + 1)).proof(last)));
     for (let count = 1; count <= txOuts.length; count++) {
@@ -224,7 +224,7 @@ describe("a proof cut back to its index", () => {
     }
   });
 
-  test("is refused where an element straddles the index", () => {
+  test("is rejected if an element straddles the index", () => {
     const straddling = withElements([proof.elements[0]!, element(2n, 2n), element(0n, 1n)]);
     expect(deriveProofAtIndex(straddling).elements).toHaveLength(3);
     expect(() =>
@@ -232,9 +232,9 @@ describe("a proof cut back to its index", () => {
     ).toThrow(expect.objectContaining({ code: "UnexpectedMembershipElement", data: { position: 2 } }));
   });
 
-  test("drops ranges by length, then by where they start, then by where they end", () => {
-    // The root's range is [0, 3]: [1, 4] is as long but starts later, so it goes; [0, 3] itself stays and straddles
-    // index 2.
+  test("compares ranges by length, then start, then end when dropping elements", () => {
+    // The root's range is [0, 3]. [1, 4] has the same length but starts later, so it is dropped. [0, 3] is kept and
+    // straddles index 2.
     const at2 = { index: 2n, highestIndex: 9n };
     expect(deriveProofAtIndex({ ...at2, elements: [element(2n, 2n), element(1n, 4n)] }).elements).toEqual([
       element(2n, 2n),
@@ -242,13 +242,13 @@ describe("a proof cut back to its index", () => {
     expect(
       rejectionsOf(() => deriveProofAtIndex({ ...at2, elements: [element(2n, 2n), element(0n, 3n)] })),
     ).toEqual(["membership: UnexpectedMembershipElement"]);
-    // Lengths wrap: all of [0, 2^64-1] counts as length 0 and is never dropped.
+    // Lengths wrap, so [0, 2^64-1] has length 0 and is never dropped.
     expect(rejectionsOf(() => deriveProofAtIndex({ ...at2, elements: [element(0n, MAX_U64)] }))).toEqual([
       "membership: UnexpectedMembershipElement",
     ]);
   });
 
-  test("is refused where the tree would have more than 2^63 leaves; 2^64 leaves wrap to none", () => {
+  test("is rejected for a tree of more than 2^63 leaves, except that 2^64 wraps to zero", () => {
     const at = (index: bigint): TxOutMembershipProof => ({ index, highestIndex: index, elements: [] });
     expect(rejectionsOf(() => deriveProofAtIndex(at(1n << 63n)))).toEqual([
       "membership: NumericLimitsExceeded",

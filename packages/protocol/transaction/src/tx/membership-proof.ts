@@ -2,7 +2,7 @@ import { blake2b256, blake2b256Root, compareBytes, type Digestible, d } from "@m
 import { TransactionError, type TransactionErrorCodes } from "../error.ts";
 import { type TxOut, txOutMerkleLeaf } from "../tx-out/tx-out.ts";
 
-/** TxOut indices `from` to `to`, both included. */
+/** An inclusive range of TxOut indices. */
 export interface MembershipRange {
   readonly from: bigint;
   readonly to: bigint;
@@ -11,27 +11,27 @@ export interface MembershipRange {
 /** The hash of the subtree over a range of TxOuts. */
 export interface TxOutMembershipElement {
   readonly range: MembershipRange;
-  /** 32 bytes. */
+  /** The 32-byte hash. */
   readonly hash: Uint8Array;
 }
 
-/** A proof that the ledger held a TxOut at `index` when `highestIndex` was its last (02 section 2.8). */
+/** A proof that a TxOut was in the ledger at `index` when the last TxOut was at `highestIndex` (02 section 2.8). */
 export interface TxOutMembershipProof {
   readonly index: bigint;
   readonly highestIndex: bigint;
-  /** The leaf, then one sibling a level, upwards. */
+  /** The leaf, followed by one sibling per level up to the root. */
   readonly elements: readonly TxOutMembershipElement[];
 }
 
-/** Length of a membership hash in bytes. */
+/** The length of a membership hash, in bytes. */
 export const MEMBERSHIP_HASH_LENGTH = 32;
 
-/** The hash of any subtree without a TxOut, whatever its size (03 section 2.7). */
+/** The hash of an empty subtree of any size (03 section 2.7). */
 export const MEMBERSHIP_NIL_HASH: Uint8Array = blake2b256("mc_tx_out_merkle_nil");
 
 const NODE_TAG = "mc_tx_out_merkle_node";
 
-/** The hash of an inner node over its two children's (32 bytes each). */
+/** Returns the hash of an inner node from the 32-byte hashes of its two children. */
 export function membershipNodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
   return blake2b256(NODE_TAG, left, right);
 }
@@ -66,16 +66,16 @@ function refuse(
 
 const U64_MASK = (1n << 64n) - 1n;
 
-/** The reference computes successors and lengths in wrapping u64 arithmetic; so must whoever has to agree with it. */
+/** Returns `index + 1` with u64 wrapping. The reference wraps successors and lengths, so this code must too. */
 function next(index: bigint): bigint {
   return BigInt.asUintN(64, index + 1n);
 }
 
 /**
- * The root element that a proof implies (03 section 2.7.2).
+ * Returns the root element that a proof implies (03 section 2.7.2).
  *
- * @throws TransactionError area `membership`: `RangeError`, `MissingLeafHash`, `UnexpectedMembershipElement` (its
- * `position` counts all elements from 0).
+ * @throws TransactionError in area `membership`: `RangeError`, `MissingLeafHash` or `UnexpectedMembershipElement`. The
+ * reported `position` is a zero-based index into all elements.
  */
 export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipElement {
   requireOrderedRanges(proof);
@@ -90,9 +90,13 @@ export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipE
     const isRight = next(to) === range.from;
     const isLeft = next(range.to) === from;
     if (isLeft === isRight) {
-      throw refuse("UnexpectedMembershipElement", `element ${position} does not adjoin those before it`, {
-        position,
-      });
+      throw refuse(
+        "UnexpectedMembershipElement",
+        `element ${position} is not adjacent to the preceding elements`,
+        {
+          position,
+        },
+      );
     }
     if (isLeft) from = range.from;
     else to = range.to;
@@ -102,7 +106,7 @@ export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipE
   return { range: { from, to }, hash: blake2b256Root(NODE_TAG, leaf.hash, hashes, areLeft) };
 }
 
-/** Throws `RangeError` where an element's range ends before it starts. */
+/** Throws a TransactionError with the code `RangeError` if an element's range ends before it starts. */
 export function requireOrderedRanges(proof: TxOutMembershipProof): void {
   const position = proof.elements.findIndex(({ range }) => range.from > range.to);
   if (position >= 0)
@@ -114,14 +118,14 @@ function isLeafAt(range: MembershipRange, index: bigint): boolean {
 }
 
 function missingLeaf(index: bigint): TransactionError<"membership"> {
-  return refuse("MissingLeafHash", "the first element is not the leaf of the proven index", { index });
+  return refuse("MissingLeafHash", "the first element is not the leaf at the proof's index", { index });
 }
 
 /**
- * Whether a proof shows a TxOut under a root hash (32 bytes) that is known to be the ledger's (02 section 2.8).
- * A proof that is well-formed but leads to another root is false, not an error.
+ * Returns whether a proof shows that a TxOut is in the tree with the trusted 32-byte root hash (02 section 2.8). A
+ * well-formed proof that leads to a different root returns false instead of throwing.
  *
- * @throws TransactionError area `membership`: `HighestIndexMismatch`, `MissingLeafHash`, `IncorrectLeafHash`,
+ * @throws TransactionError in area `membership`: `HighestIndexMismatch`, `MissingLeafHash`, `IncorrectLeafHash`,
  * `RangeError`, `UnexpectedMembershipElement`, `RootNotCoveringZero`.
  */
 export function isMembershipProofValid(
@@ -130,12 +134,12 @@ export function isMembershipProofValid(
   knownRootHash: Uint8Array,
 ): boolean {
   if (proof.index > proof.highestIndex) {
-    throw refuse("HighestIndexMismatch", "the proof is for an index beyond its highest one");
+    throw refuse("HighestIndexMismatch", "the proof's index exceeds its highest index");
   }
   const [leaf] = proof.elements;
   if (leaf === undefined || !isLeafAt(leaf.range, proof.index)) throw missingLeaf(proof.index);
   if (compareBytes(leaf.hash, txOutMerkleLeaf(txOut)) !== 0) {
-    throw refuse("IncorrectLeafHash", "the leaf is not the hash of the TxOut", { index: proof.index });
+    throw refuse("IncorrectLeafHash", "the leaf hash does not match the TxOut", { index: proof.index });
   }
   const root = impliedMerkleRoot(proof);
   if (root.range.from !== 0n) throw refuse("RootNotCoveringZero", "the root does not cover index 0");
@@ -145,7 +149,7 @@ export function isMembershipProofValid(
   return compareBytes(root.hash, knownRootHash) === 0;
 }
 
-/** Ranges compare by length, then by where they start, then by where they end. */
+/** Compares ranges by length, then by start, then by end. */
 function compareRanges(a: MembershipRange, b: MembershipRange): number {
   const length = ({ from, to }: MembershipRange): bigint => (to - from + 1n) & U64_MASK;
   for (const difference of [length(a) - length(b), a.from - b.from, a.to - b.to]) {
@@ -155,10 +159,10 @@ function compareRanges(a: MembershipRange, b: MembershipRange): number {
 }
 
 /**
- * Turns a proof for an index in a larger tree into the proof that held when that TxOut was the last (03 section
- * 2.7.4); its implied root is the ledger's root at that time.
+ * Converts a proof from a larger tree into the proof that was valid when its TxOut was the last in the ledger (03
+ * section 2.7.4). The result implies the ledger's root at that time.
  *
- * @throws TransactionError area `membership`: `NumericLimitsExceeded`, `UnexpectedMembershipElement`.
+ * @throws TransactionError in area `membership`: `NumericLimitsExceeded`, `UnexpectedMembershipElement`.
  */
 export function deriveProofAtIndex(proof: TxOutMembershipProof): TxOutMembershipProof {
   const { index } = proof;
@@ -172,7 +176,7 @@ export function deriveProofAtIndex(proof: TxOutMembershipProof): TxOutMembership
     } else if (range.from === range.to || range.to <= index) {
       elements.push(element);
     } else {
-      throw refuse("UnexpectedMembershipElement", `element ${position} straddles the proven index`, {
+      throw refuse("UnexpectedMembershipElement", `element ${position} straddles the proof's index`, {
         position,
       });
     }
@@ -180,7 +184,7 @@ export function deriveProofAtIndex(proof: TxOutMembershipProof): TxOutMembership
   return { index, highestIndex: index, elements };
 }
 
-/** The least power of two of at least `count`; 1 for 0, as the reference has it. */
+/** Returns the smallest power of two that is at least `count`. As in the reference, returns 1 for 0. */
 function nextPowerOfTwo(count: bigint): bigint {
   let power = 1n;
   while (power < count) power <<= 1n;

@@ -33,20 +33,20 @@ const refusal = (of: TestPayment): string[] => rejectionsOf(() => of.sign());
 const presign = (of: TestPayment, ...indices: number[]): TestPayment =>
   indices.reduce((bent, index) => bent.withRules(index, NO_RULES), of);
 
-/** A payment whose rings and outputs are worth the same in another token. */
+/** Returns a payment whose rings and outputs have the same values in a different token. */
 function inToken(of: TestPayment, ring: number, tokenId: bigint): TestPayment {
   const { inputSecret } = of.signable(ring);
   return withRing(of, ring, { inputSecret: { ...inputSecret, amount: { ...inputSecret.amount, tokenId } } });
 }
 
-describe("signing is refused, in this order", () => {
+describe("signing errors, in order of precedence", () => {
   test("TokenIdNotAllowed", () => {
     expect(refusal(TestPayment.make(V1).with({ feeTokenId: 1n }).withRings([]))).toEqual([
       "ringCt: TokenIdNotAllowed",
     ]);
   });
 
-  test("MixedTransactionsNotAllowed, before block version 3", () => {
+  test("MixedTransactionsNotAllowed before block version 3", () => {
     for (const version of [V0, V1, V2]) {
       const old = TestPayment.make(version);
       expect(refusal(inToken(old, 0, 1n))).toEqual(["ringCt: MixedTransactionsNotAllowed"]);
@@ -64,7 +64,7 @@ describe("signing is refused, in this order", () => {
     expect(refusal(both)).toEqual(["ringCt: MixedTransactionsNotAllowed"]);
   });
 
-  test("SignedInputRulesNotAllowed, before block version 3", () => {
+  test("SignedInputRulesNotAllowed before block version 3", () => {
     for (const version of [V0, V1, V2]) {
       expect(refusal(presign(TestPayment.make(version), 0))).toEqual(["ringCt: SignedInputRulesNotAllowed"]);
     }
@@ -80,7 +80,7 @@ describe("signing is refused, in this order", () => {
     expect(refusal(presign(payment, 0))).toEqual([]);
   });
 
-  test("InvalidRingSize, for an empty first ring and rings of several sizes", () => {
+  test("InvalidRingSize for an empty first ring or rings of different sizes", () => {
     expect(refusal(withRing(payment, 0, { members: [] }))).toEqual(["ringCt: InvalidRingSize"]);
     const allEmpty = withRing(withRing(payment, 0, { members: [] }), 1, { members: [] });
     expect(refusal(allEmpty)).toEqual(["ringCt: InvalidRingSize"]);
@@ -88,7 +88,7 @@ describe("signing is refused, in this order", () => {
     expect(refusal(withRing(payment, 1, { members: members.slice(1), realInputIndex: 99 }))).toEqual([
       "ringCt: InvalidRingSize",
     ]);
-    // Rings signed beforehand may be of any size.
+    // Presigned rings can have any size.
     const ruled = presign(payment, 0);
     const shorter = withRing(ruled, 1, { members: members.slice(0, 5) });
     expect(refusal(shorter)).not.toContain("ringCt: InvalidRingSize");
@@ -98,30 +98,30 @@ describe("signing is refused, in this order", () => {
     expect(refusal(withRing(payment, 1, { realInputIndex: 11 }))).toEqual(["ringCt: IndexOutOfBounds"]);
   });
 
-  test("ZipExact, where rings and inputs are not as many", () => {
+  test("ZipExact if the number of rings differs from the number of inputs", () => {
     const { inputs } = payment.prefix;
     expect(refusal(payment.with({ inputs: inputs.slice(1) }))).toEqual(["ringCt: ZipExact"]);
     expect(refusal(payment.with({ inputs: [...inputs, inputs[0]!] }))).toEqual(["ringCt: ZipExact"]);
   });
 
-  test("NoCommitmentsForTokenId, where nothing is of the fee's token", () => {
+  test("NoCommitmentsForTokenId if no input or output uses the fee token", () => {
     expect(refusal(payment.with({ feeTokenId: 9n }))).toEqual(["ringCt: NoCommitmentsForTokenId"]);
   });
 
-  test("ValueNotConserved, at every block version", () => {
+  test("ValueNotConserved at every block version", () => {
     for (const version of V) {
       const old = TestPayment.make(version);
       expect(refusal(old.with({ fee: old.prefix.fee - 1n }))).toEqual(["ringCt: ValueNotConserved"]);
     }
   });
 
-  test("RangeProof, where a value is no u64", () => {
+  test("RangeProof if a value is not a u64", () => {
     const { inputSecret } = payment.signable(0);
     const huge = { ...inputSecret, amount: { value: 1n << 64n, tokenId: 0n } };
     expect(refusal(withRing(payment, 0, { inputSecret: huge }))[0]).toBe("ringCt: RangeProof");
   });
 
-  test("Signer, with the signer's reason", () => {
+  test("Signer, with the signer's error as the cause", () => {
     const options = {
       blockVersion: V3,
       prefix: payment.prefix,
@@ -138,21 +138,21 @@ describe("signing is refused, in this order", () => {
   });
 });
 
-describe("not looked at when signing", () => {
-  test("whether the output secrets are those of the outputs", () => {
+describe("signing does not check", () => {
+  test("that the output secrets match the outputs", () => {
     const bent = payment.withOutput(0, (output) => ({ ...output, maskedAmount: undefined }));
     expect(refusal(bent)).toEqual([]);
     expect(refusal(payment.with({ outputs: [] }))).toEqual([]);
   });
 
-  test("whether the rings are those of the inputs", () => {
+  test("that the rings match the inputs", () => {
     const [first, second] = payment.prefix.inputs;
     expect(refusal(payment.with({ inputs: [second!, first!] }))).toEqual([]);
   });
 });
 
 describe("a signature", () => {
-  test.each(V)("has the form of block version %i", (version) => {
+  test.each(V)("uses the format of block version %i", (version) => {
     const { signature } = TestPayment.make(version).sign();
     const mixed = version >= 3;
     expect(signature.rangeProofBytes.length).toBe(mixed ? 0 : 800);
@@ -161,7 +161,7 @@ describe("a signature", () => {
     expect(signature.outputTokenIds).toEqual(mixed ? [0n, 0n] : []);
   });
 
-  test("draws a blinding for every signable ring but the last, in their order", () => {
+  test("draws a blinding factor for each signable ring except the last, in order", () => {
     const drawn: Uint8Array[] = [];
     const data = makeSigningData({
       blockVersion: V3,
@@ -178,7 +178,7 @@ describe("a signature", () => {
     expect(data.pseudoOutputBlindings[0]!.equals(Scalar.fromBytesWide(drawn[0]!))).toBe(true);
   });
 
-  test("takes the blinding of a ring signed beforehand as it is, and balances with the last signable", () => {
+  test("keeps a presigned ring's blinding factor and balances on the last signable ring", () => {
     const ruled = presign(payment, 1);
     const data = makeSigningData({
       blockVersion: V3,
@@ -196,7 +196,7 @@ describe("a signature", () => {
     expect(ruled.sign().signature.ringSignatures[1]).toBe(presigned.ring.mlsag);
   });
 
-  test("may come from a signer elsewhere, which is given each signable ring and its message", () => {
+  test("can come from an external signer, which receives each signable ring and its message", () => {
     const seen: Uint8Array[] = [];
     const local = new LocalRingSigner(payment.account);
     const device: RingSigner = {
@@ -222,7 +222,7 @@ describe("the local signer", () => {
   const sign = (bend: Partial<SignableInputRing>, signer = new LocalRingSigner(payment.account)): string[] =>
     rejectionsOf(() => signer.sign(message, { ...payment.signable(0), ...bend }, Scalar.ONE));
 
-  test("signs by subaddress and by one-time key", () => {
+  test("signs with a subaddress index or a one-time key", () => {
     const target = Scalar.random(payment.world.random);
     const { members, realInputIndex, inputSecret } = payment.signable(0);
     const owned = members.map((member, i) =>
@@ -235,18 +235,18 @@ describe("the local signer", () => {
     expect(sign({ ...bent, members })).toEqual(["ringSigner: TrueInputNotOwned"]);
   });
 
-  test("refuses a real index outside the ring before it looks for the key", () => {
+  test("rejects an out-of-range real index before deriving the key", () => {
     expect(sign({ realInputIndex: 11 }, new LocalRingSigner())).toEqual([
       "ringSigner: RealInputIndexOutOfBounds",
     ]);
   });
 
-  test("refuses another account's output, and subaddresses without keys", () => {
+  test("rejects another account's output, and a subaddress index if it has no account keys", () => {
     expect(sign({}, new LocalRingSigner(payment.world.account()))).toEqual(["ringSigner: TrueInputNotOwned"]);
     expect(sign({}, new LocalRingSigner())).toEqual(["ringSigner: NoPathToSpendKey"]);
   });
 
-  test("refuses an amount that is not the real output's", () => {
+  test("rejects an amount that does not match the real output", () => {
     const { inputSecret } = payment.signable(0);
     expect(sign({ inputSecret: { ...inputSecret, blinding: Scalar.ONE } })).toEqual([
       "ringSigner: RingSignature",

@@ -9,13 +9,13 @@ import type { RingSigner } from "./ring-signer.ts";
 import { ringSigningMessage } from "./signing-digest.ts";
 import type { SignatureRctBulletproofs, TxPrefix } from "./tx.ts";
 
-/** Everything about a transaction's signatures that needs no spend key (02 section 2.13). */
+/** The parts of a transaction's signature that can be computed without spend keys (02 section 2.13). */
 export interface SigningData {
-  /** What each signable ring signs; longer than 32 bytes before block version 2. */
+  /** The message that each signable ring signs. It is longer than 32 bytes before block version 2. */
   readonly ringSigningMessage: Uint8Array;
-  /** One a ring. */
+  /** One blinding factor per ring. */
   readonly pseudoOutputBlindings: readonly Scalar[];
-  /** One a ring, 32 bytes compressed. */
+  /** One 32-byte compressed commitment per ring. */
   readonly pseudoOutputCommitments: readonly Uint8Array[];
   readonly rangeProofBytes: Uint8Array;
   readonly rangeProofs: readonly Uint8Array[];
@@ -26,9 +26,9 @@ export interface SigningData {
 export interface SigningDataOptions {
   readonly blockVersion: BlockVersion;
   readonly prefix: TxPrefix;
-  /** One an input, in the same order. */
+  /** One ring per input, in prefix order. */
   readonly rings: readonly InputRing[];
-  /** One an output, in the same order. */
+  /** One secret per output, in prefix order. */
   readonly outputSecrets: readonly OutputSecret[];
   readonly random?: RandomBytes | undefined;
 }
@@ -41,7 +41,7 @@ function refuse(
   return new TransactionError("ringCt", code, text, options);
 }
 
-/** The amount that a ring brings in. */
+/** Returns the amount that a ring spends. */
 function ringAmount(ring: InputRing): OutputSecret["amount"] {
   return ring.kind === "signable" ? ring.ring.inputSecret.amount : ring.ring.pseudoOutputSecret.amount;
 }
@@ -49,45 +49,48 @@ function ringAmount(ring: InputRing): OutputSecret["amount"] {
 function check({ blockVersion, prefix, rings, outputSecrets }: SigningDataOptions): void {
   const { feeTokenId } = prefix;
   if (!supports(blockVersion, "maskedTokenId") && feeTokenId !== 0n) {
-    throw refuse("TokenIdNotAllowed", `block version ${blockVersion} has fees of token 0 only`);
+    throw refuse("TokenIdNotAllowed", `block version ${blockVersion} supports fees only in token 0`);
   }
   if (!supports(blockVersion, "mixedTransactions")) {
     const amounts = [...rings.map(ringAmount), ...outputSecrets.map(({ amount }) => amount)];
     if (amounts.some(({ tokenId }) => tokenId !== feeTokenId)) {
       throw refuse(
         "MixedTransactionsNotAllowed",
-        `block version ${blockVersion} allows the fee's token only`,
+        `block version ${blockVersion} requires all inputs and outputs to use the fee token`,
       );
     }
     if (rings.some(({ kind }) => kind === "presigned")) {
       throw refuse(
         "SignedInputRulesNotAllowed",
-        `block version ${blockVersion} has no rings signed beforehand`,
+        `block version ${blockVersion} does not support presigned rings`,
       );
     }
   }
-  if (rings.length === 0) throw refuse("NoInputs", "there is no ring to sign");
+  if (rings.length === 0) throw refuse("NoInputs", "there are no rings to sign");
   const signable = rings.flatMap((ring) => (ring.kind === "signable" ? [ring.ring] : []));
   const [first] = signable;
   if (first === undefined)
-    throw refuse("AllRingsPresigned", "at least one ring must sign the transaction itself");
+    throw refuse(
+      "AllRingsPresigned",
+      "all rings are presigned: at least one must sign the transaction itself",
+    );
   const size = first.members.length;
   if (size === 0 || signable.some(({ members }) => members.length !== size)) {
-    throw refuse("InvalidRingSize", "the rings are empty or not all of one size", { data: { size } });
+    throw refuse("InvalidRingSize", "all rings must be non-empty and have the same size", { data: { size } });
   }
   if (signable.some(({ realInputIndex }) => realInputIndex >= size)) {
-    throw refuse("IndexOutOfBounds", "a real index lies outside its ring", { data: { size } });
+    throw refuse("IndexOutOfBounds", "a real index is out of range for its ring", { data: { size } });
   }
   if (rings.length !== prefix.inputs.length) {
-    throw refuse("ZipExact", "there are not as many rings as inputs", {
+    throw refuse("ZipExact", `expected ${prefix.inputs.length} rings (one per input), got ${rings.length}`, {
       data: { rings: rings.length, inputs: prefix.inputs.length },
     });
   }
 }
 
 /**
- * Blindings that make the commitments balance: random for every signable ring but the last, which takes up the
- * difference.
+ * Returns pseudo-output blinding factors that balance the commitments. They are random for every signable ring except
+ * the last, which absorbs the difference.
  */
 function pseudoOutputBlindings(
   rings: readonly InputRing[],
@@ -106,12 +109,13 @@ function pseudoOutputBlindings(
 }
 
 /**
- * Makes pseudo-outputs and range proofs: all that a transaction needs before its rings are signed.
+ * Computes the pseudo-outputs and range proofs, which are everything that a transaction needs before its rings are
+ * signed.
  *
- * As in the reference, the output secrets are not compared with the prefix: a wrong one makes a transaction that does
- * not verify.
+ * As in the reference, the output secrets are not checked against the prefix. A wrong secret produces an invalid
+ * transaction.
  *
- * @throws TransactionError area `ringCt`: `TokenIdNotAllowed`, `MixedTransactionsNotAllowed`,
+ * @throws TransactionError in area `ringCt`: `TokenIdNotAllowed`, `MixedTransactionsNotAllowed`,
  * `SignedInputRulesNotAllowed`, `NoInputs`, `AllRingsPresigned`, `InvalidRingSize`, `IndexOutOfBounds`, `ZipExact`,
  * `NoCommitmentsForTokenId`, `RangeProof`, `ValueNotConserved`.
  */
@@ -135,7 +139,7 @@ export function makeSigningData(options: SigningDataOptions): SigningData {
     : [{ tokenId: prefix.feeTokenId, entries: committed }];
   const proofs = groups.map(({ tokenId, entries }) => {
     if (entries.length === 0) {
-      throw refuse("NoCommitmentsForTokenId", "no input or output carries the fee's token", {
+      throw refuse("NoCommitmentsForTokenId", "no input or output uses the fee token", {
         data: { tokenId },
       });
     }
@@ -149,7 +153,7 @@ export function makeSigningData(options: SigningDataOptions): SigningData {
       ).proof;
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("RangeProof", `a range proof cannot be made: ${cause.message}`, { cause });
+      throw refuse("RangeProof", `cannot create a range proof: ${cause.message}`, { cause });
     }
   });
 
@@ -181,7 +185,8 @@ function requireBalance(
   const fee = valueGenerator(prefix.feeTokenId).multiplyPublic(Scalar.fromBigInt(prefix.fee));
   const paid = outputs.reduce((sum, point) => sum.add(point), fee);
   const brought = pseudoOutputs.reduce((sum, point) => sum.add(point), Point.IDENTITY);
-  if (!paid.equals(brought)) throw refuse("ValueNotConserved", "inputs do not balance outputs and fee");
+  if (!paid.equals(brought))
+    throw refuse("ValueNotConserved", "the inputs do not equal the outputs plus the fee");
 }
 
 export interface SignRingCtOptions extends SigningDataOptions {
@@ -189,15 +194,17 @@ export interface SignRingCtOptions extends SigningDataOptions {
 }
 
 /**
- * Signs a transaction (02 section 2.13).
+ * Signs a transaction and returns its signature (02 section 2.13).
  *
- * @throws TransactionError as `makeSigningData`, and `Signer` (cause: the signer's refusal).
+ * @throws TransactionError `Signer`, with the signer's error as the cause, or any error from `makeSigningData`.
  */
 export function signRingCt(options: SignRingCtOptions): SignatureRctBulletproofs {
   return signRings(makeSigningData(options), options.rings, options.signer, options.random);
 }
 
-/** Signs the rings of a transaction whose signing data is made, and copies those signed beforehand. */
+/**
+ * Signs each signable ring using existing signing data, copies the presigned rings, and returns the complete signature.
+ */
 export function signRings(
   data: SigningData,
   rings: readonly InputRing[],
@@ -210,7 +217,7 @@ export function signRings(
       return signer.sign(data.ringSigningMessage, ring.ring, data.pseudoOutputBlindings[i]!, random);
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("Signer", `ring ${i} cannot be signed: ${cause.message}`, { cause, data: { ring: i } });
+      throw refuse("Signer", `cannot sign ring ${i}: ${cause.message}`, { cause, data: { ring: i } });
     }
   });
   const { pseudoOutputCommitments, rangeProofBytes, rangeProofs, pseudoOutputTokenIds, outputTokenIds } =

@@ -4,7 +4,7 @@ import { blockVersion } from "../tx-out/block-version.ts";
 import { groupByToken } from "./ring-ct-tokens.ts";
 import { TestPayment } from "./testing/test-payment.ts";
 
-test("tokens ascend as numbers, entries keep their order, and the fee's token is always there", () => {
+test("sorts tokens numerically, preserves entry order and always includes the fee token", () => {
   const entries = [10n, 9n, 1n << 63n, 10n].map((tokenId, i) => ({ tokenId, i }));
   expect(
     groupByToken(100n, entries).map(({ tokenId, entries: of }) => [tokenId, of.map(({ i }) => i)]),
@@ -17,7 +17,7 @@ test("tokens ascend as numbers, entries keep their order, and the fee's token is
   expect(groupByToken(9n, entries).map(({ tokenId }) => tokenId)).toEqual([9n, 10n, 1n << 63n]);
 });
 
-test("any mix of tokens that balances makes a valid transaction", () => {
+test("any balanced mix of tokens produces a valid transaction", () => {
   const fee = { value: 400_000_000n, tokenId: 0n };
   const token = fc.record({
     tokenId: fc.oneof(fc.bigInt(1n, 12n), fc.bigInt(1n, (1n << 64n) - 1n)),

@@ -1,11 +1,11 @@
-/** Something committed to, and the token it claims to be of. */
+/** A committed value and its claimed token id. */
 export interface Tokened {
   readonly tokenId: bigint;
 }
 
 /**
- * Groups what one range proof a token covers: for each token of `{fee token} ∪ tokens of the entries`, ascending, the
- * entries of that token in their order (02 section 2.12). The fee token is there even without an entry.
+ * Groups entries by token, with one group per range proof (02 section 2.12). Groups are sorted by token id, and entries
+ * keep their order. The fee token always has a group, even if it has no entries.
  */
 export function groupByToken<Entry extends Tokened>(
   feeTokenId: bigint,

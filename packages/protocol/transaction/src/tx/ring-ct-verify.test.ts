@@ -76,10 +76,10 @@ function withCommitment(tx: Tx, output: number, commitment: Uint8Array): Tx {
 const replace = <T>(list: readonly T[], index: number, value: T): T[] =>
   list.map((old, i) => (i === index ? value : old));
 
-describe("what was signed verifies", () => {
-  test.each(VERSIONS)("at block version %i, and at no other of another form", (version) => {
+describe("a valid signature verifies", () => {
+  test.each(VERSIONS)("at block version %i, but not at versions with a different format", (version) => {
     expect(verdict(version, at(version))).toEqual([]);
-    // 0 and 1 sign the same; so do 3 and 4.
+    // Versions 0 and 1 sign the same message, as do versions 3 and 4.
     for (const other of VERSIONS) {
       const same = other === version || (other <= 1 && version <= 1) || (other >= 3 && version >= 3);
       expect(verdict(other, at(version)).length === 0).toBe(same);
@@ -92,15 +92,15 @@ describe("what was signed verifies", () => {
   });
 });
 
-describe("a signature is refused", () => {
-  test("TokenIdNotAllowed, for a fee of another token before block version 2", () => {
+describe("a signature is rejected", () => {
+  test("with TokenIdNotAllowed for a nonzero fee token before block version 2", () => {
     const bent = withPrefix(at(1), { feeTokenId: 1n });
     expect(verdict(1, bent)).toEqual(["ringCt: TokenIdNotAllowed"]);
     expect(verdict(0, withRules(bent, 0, 1))).toEqual(["ringCt: TokenIdNotAllowed"]);
     expect(verdict(2, withPrefix(at(2), { feeTokenId: 1n }))).not.toContain("ringCt: TokenIdNotAllowed");
   });
 
-  test("AllRingsPresigned, also where there is no ring", () => {
+  test("with AllRingsPresigned, even if there are no rings", () => {
     expect(verdict(3, withRules(at(3), 0, 1), { ringSignatures: [] })).toEqual(["ringCt: AllRingsPresigned"]);
     expect(verdict(3, withPrefix(at(3), { inputs: [] }))).toEqual(["ringCt: AllRingsPresigned"]);
     expect(verdict(3, withRules(at(3), 0))).toEqual([
@@ -109,7 +109,7 @@ describe("a signature is refused", () => {
     ]);
   });
 
-  test("LengthMismatch, of ring signatures, then of pseudo-outputs", () => {
+  test("with LengthMismatch for ring signatures first, then for pseudo-outputs", () => {
     const { ringSignatures, pseudoOutputCommitments } = at(3).signature;
     expect(verdict(3, at(3), { ringSignatures: ringSignatures.slice(1), pseudoOutputTokenIds: [] })).toEqual([
       "ringCt: LengthMismatch",
@@ -122,7 +122,7 @@ describe("a signature is refused", () => {
     ).toEqual(["ringCt: LengthMismatch"]);
   });
 
-  test("for token ids that are not one an input and output, or are there before block version 3", () => {
+  test("if there is not one token id per input and output, or if any are present before block version 3", () => {
     expect(verdict(3, at(3), { pseudoOutputTokenIds: [0n], outputTokenIds: [] })).toEqual([
       "ringCt: MissingPseudoOutputTokenIds",
     ]);
@@ -140,17 +140,17 @@ describe("a signature is refused", () => {
     }
   });
 
-  test("DuplicateKeyImage, before any point is looked at", () => {
+  test("with DuplicateKeyImage before any point is decoded", () => {
     const [first] = at(3).signature.ringSignatures;
     const bent = withCommitment(at(3), 0, NO_POINT);
     expect(verdict(3, bent, { ringSignatures: [first!, first!] })).toEqual(["ringCt: DuplicateKeyImage"]);
-    // The lists of token ids come before it.
+    // The token id lists are checked first.
     expect(verdict(3, bent, { ringSignatures: [first!, first!], outputTokenIds: [] })).toEqual([
       "ringCt: MissingOutputTokenIds",
     ]);
   });
 
-  test("InvalidCurvePoint, for commitments of outputs and pseudo-outputs, before range proofs are looked at", () => {
+  test("with InvalidCurvePoint for output and pseudo-output commitments, before range proofs are checked", () => {
     const invalid = ["ringCt: RingSignature", "ring-signature: InvalidCurvePoint"];
     expect(verdict(3, withCommitment(at(3), 1, NO_POINT), { rangeProofs: [] })).toEqual(invalid);
     const { pseudoOutputCommitments } = at(3).signature;
@@ -162,7 +162,7 @@ describe("a signature is refused", () => {
     ).toEqual(invalid);
   });
 
-  test("for range proofs in the place of another block version", () => {
+  test("if the range proofs are in the wrong field for the block version", () => {
     const { rangeProofBytes } = at(2).signature;
     expect(verdict(2, at(2), { rangeProofs: [rangeProofBytes], rangeProofBytes: NO_BYTES })).toEqual([
       "ringCt: TooManyRangeProofs",
@@ -170,24 +170,24 @@ describe("a signature is refused", () => {
     expect(verdict(3, at(3), { rangeProofBytes, rangeProofs: [] })).toEqual(["ringCt: UnexpectedRangeProof"]);
   });
 
-  test("RangeProofDeserialization, for what is no range proof", () => {
+  test("with RangeProofDeserialization for a malformed range proof", () => {
     const bent = ["ringCt: RangeProofDeserialization", "range-proof: FormatError"];
     expect(verdict(2, at(2), { rangeProofBytes: NO_BYTES })).toEqual(bent);
     expect(verdict(3, at(3), { rangeProofs: [new Uint8Array(31)] })).toEqual(bent);
   });
 
-  test("RangeProof, for one that does not hold", () => {
+  test("with RangeProof for an invalid range proof", () => {
     const bent = ["ringCt: RangeProof", "range-proof: VerificationError"];
     expect(verdict(2, at(2), { rangeProofBytes: at(1).signature.rangeProofBytes })).toEqual(bent);
     expect(verdict(3, at(3), { rangeProofs: at(4).signature.rangeProofs })).toEqual(bent);
-    // An output claimed to be of another token: the proof under that token's generator fails.
+    // The output claims a different token, so the proof fails under that token's generator.
     expect(verdict(3, at(3), { outputTokenIds: [0n, 1n], rangeProofs: [NO_BYTES, NO_BYTES] })).toEqual([
       "ringCt: RangeProofDeserialization",
       "range-proof: FormatError",
     ]);
   });
 
-  test("MissingRangeProofs, naming both numbers", () => {
+  test("with MissingRangeProofs and the expected and actual counts", () => {
     const { rangeProofs } = mixed.signature;
     expect(() =>
       verifyRingCt({
@@ -201,21 +201,21 @@ describe("a signature is refused", () => {
     ]);
   });
 
-  test("NoCommitmentsForTokenId, where nothing is of the fee's token", () => {
+  test("with NoCommitmentsForTokenId if no input or output uses the fee token", () => {
     const [proof] = at(3).signature.rangeProofs;
     const bent = withPrefix(at(3), { feeTokenId: 5n });
     expect(verdict(3, bent)).toEqual(["ringCt: MissingRangeProofs"]);
     expect(verdict(3, bent, { rangeProofs: [proof!, NO_BYTES] })).toEqual([
       "ringCt: NoCommitmentsForTokenId",
     ]);
-    // Tokens are checked in ascending order: what is wrong with one before comes first, with one after does not.
+    // Tokens are checked in ascending order, so only an error in a lower token id takes precedence.
     const before = [NO_BYTES, proof!];
     expect(verdict(3, bent, { rangeProofs: before })).toContain("ringCt: RangeProofDeserialization");
     const lowest = { pseudoOutputTokenIds: [9n, 9n], outputTokenIds: [9n, 9n], rangeProofs: before };
     expect(verdict(3, bent, lowest)).toEqual(["ringCt: NoCommitmentsForTokenId"]);
   });
 
-  test("by the first token in numeric order whose proof fails", () => {
+  test("for the lowest token id whose proof fails", () => {
     const [zero, seven] = mixed.signature.rangeProofs;
     expect(verdict(3, mixed, { rangeProofs: [seven!, NO_BYTES] })).toContain("ringCt: RangeProof");
     expect(verdict(3, mixed, { rangeProofs: [zero!, NO_BYTES] })).toContain(
@@ -223,7 +223,7 @@ describe("a signature is refused", () => {
     );
   });
 
-  test("ValueNotConserved, for a fee that does not balance", () => {
+  test("with ValueNotConserved if the fee does not balance", () => {
     for (const version of VERSIONS) {
       const tx = at(version);
       expect(verdict(version, withPrefix(tx, { fee: tx.prefix.fee + 1n }))).toEqual([
@@ -232,7 +232,7 @@ describe("a signature is refused", () => {
     }
   });
 
-  test("RingSignature, for each way in which a ring's can fail", () => {
+  test("with RingSignature for every kind of ring signature failure", () => {
     const tx = at(3);
     const [first, second] = tx.signature.ringSignatures;
     const ringFails = (code: string): string[] => ["ringCt: RingSignature", `ring-signature: ${code}`];
@@ -244,7 +244,7 @@ describe("a signature is refused", () => {
     expect(bentRing(1, { keyImage: NO_POINT })).toEqual(ringFails("InvalidKeyImage"));
     expect(bentRing(1, { cZero: Scalar.ONE.toBytes() })).toEqual(ringFails("InvalidSignature"));
     expect(verdict(3, tx, { ringSignatures: [second!, first!] })).toEqual(ringFails("InvalidSignature"));
-    // Of two that fail the first is reported, though the second fails sooner.
+    // If two rings fail, the first is reported, even though the second fails sooner.
     const both = [
       { ...first!, cZero: IDENTITY },
       { ...second!, keyImage: NO_POINT },
@@ -267,7 +267,7 @@ describe("a signature is refused", () => {
     expect(verdict(3, withPrefix(tx, { inputs: [empty, other!] }))).toEqual(ringFails("LengthMismatch"));
   });
 
-  test("UnknownMaskedAmountVersion, for a ring member or output without amount", () => {
+  test("with UnknownMaskedAmountVersion for a ring member or output without an amount", () => {
     const none = { ...at(3).prefix.outputs[0]!, maskedAmount: undefined };
     expect(verdict(3, withPrefix(at(3), { outputs: [none, at(3).prefix.outputs[1]!] }))).toEqual([
       "txOut: UnknownMaskedAmountVersion",
@@ -275,8 +275,8 @@ describe("a signature is refused", () => {
   });
 });
 
-describe("leniencies", () => {
-  test("public keys of outputs and ring members need not be points", () => {
+describe("lenient checks", () => {
+  test("the public keys of outputs and ring members do not have to be valid points", () => {
     const payment = payments.get(blockVersion(3))!;
     const bent = payment.withOutput(0, (output) => ({ ...output, publicKey: NO_POINT, targetKey: NO_POINT }));
     expect(verdict(3, bent.sign())).toEqual([]);
@@ -307,7 +307,7 @@ describe("leniencies", () => {
   });
 });
 
-test("verifying together reports what verifying one by one does", () => {
+test("batch verification matches individual verification", () => {
   const tx = at(3);
   const statements = [
     tx,
@@ -327,7 +327,7 @@ test("verifying together reports what verifying one by one does", () => {
   expect(verifyRingCtBatch([])).toEqual([]);
 });
 
-test("the identity is a commitment like any other", () => {
+test("the identity is accepted as a commitment", () => {
   const identity = Point.IDENTITY.encode();
   expect(verdict(3, withCommitment(at(3), 0, identity))).toEqual([
     "ringCt: RangeProof",

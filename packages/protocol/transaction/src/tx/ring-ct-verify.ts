@@ -11,7 +11,7 @@ import { groupByToken } from "./ring-ct-tokens.ts";
 import { ringSigningMessage } from "./signing-digest.ts";
 import { type SignatureRctBulletproofs, type TxPrefix, txInSignedDigest } from "./tx.ts";
 
-/** What is to be verified: that a signature proves a prefix under the rules of a block version. */
+/** A signature to verify, with the prefix that it signs and the block version whose rules apply. */
 export interface RingCtStatement {
   readonly blockVersion: BlockVersion;
   readonly prefix: TxPrefix;
@@ -26,7 +26,7 @@ function refuse(
   return new TransactionError("ringCt", code, text, options);
 }
 
-/** A range proof to check, or the reason why there is none to check for a token. */
+/** A token's range proof to verify, or the error that explains why it cannot be verified. */
 type RangeStep =
   | { readonly kind: "statement"; readonly statement: TokenRangeStatement }
   | { readonly kind: "refusal"; readonly refusal: TransactionError<"ringCt"> };
@@ -36,7 +36,7 @@ interface Commitment {
   readonly tokenId: bigint;
 }
 
-/** A statement that passed everything before its range proofs. */
+/** A statement that has passed every check that precedes its range proofs. */
 interface Prepared {
   readonly statement: RingCtStatement;
   readonly rings: readonly (readonly ReducedTxOut[])[];
@@ -46,16 +46,19 @@ interface Prepared {
   readonly rangeSteps: readonly RangeStep[];
 }
 
-/** Steps 1 to 6 of 02 section 2.14, and of step 7 what precedes the proofs themselves. */
+/** Runs steps 1 to 6 of 02 section 2.14, and the checks in step 7 that precede proof verification. */
 function prepare(statement: RingCtStatement): Prepared {
   const { blockVersion, prefix, signature } = statement;
   const ringCount = prefix.inputs.length;
   if (!supports(blockVersion, "maskedTokenId") && prefix.feeTokenId !== 0n) {
-    throw refuse("TokenIdNotAllowed", `block version ${blockVersion} has fees of token 0 only`);
+    throw refuse("TokenIdNotAllowed", `block version ${blockVersion} supports fees only in token 0`);
   }
   const signedDigests = prefix.inputs.map(txInSignedDigest);
   if (signedDigests.every((digest) => digest !== undefined)) {
-    throw refuse("AllRingsPresigned", "no ring signs the transaction itself");
+    throw refuse(
+      "AllRingsPresigned",
+      "all rings are presigned: at least one must sign the transaction itself",
+    );
   }
   requireCount(ringCount, signature.ringSignatures.length, "ring signatures");
   requireCount(ringCount, signature.pseudoOutputCommitments.length, "pseudo-outputs");
@@ -76,7 +79,9 @@ function prepare(statement: RingCtStatement): Prepared {
 
 function requireCount(expected: number, found: number, what: string): void {
   if (found !== expected) {
-    throw refuse("LengthMismatch", `${found} ${what} for ${expected} inputs`, { data: { expected, found } });
+    throw refuse("LengthMismatch", `expected ${expected} ${what} (one per input), got ${found}`, {
+      data: { expected, found },
+    });
   }
 }
 
@@ -84,35 +89,42 @@ function requireTokenIdLists({ blockVersion, prefix, signature }: RingCtStatemen
   const { pseudoOutputTokenIds, outputTokenIds } = signature;
   if (supports(blockVersion, "mixedTransactions")) {
     if (pseudoOutputTokenIds.length !== prefix.inputs.length) {
-      throw refuse("MissingPseudoOutputTokenIds", "not every pseudo-output has a token id");
+      throw refuse("MissingPseudoOutputTokenIds", "expected exactly one token id per pseudo-output");
     }
     if (outputTokenIds.length !== prefix.outputs.length) {
-      throw refuse("MissingOutputTokenIds", "not every output has a token id");
+      throw refuse("MissingOutputTokenIds", "expected exactly one token id per output");
     }
     return;
   }
   if (pseudoOutputTokenIds.length > 0) {
     throw refuse(
       "PseudoOutputTokenIdsNotAllowed",
-      `block version ${blockVersion} has no token ids of pseudo-outputs`,
+      `block version ${blockVersion} does not support pseudo-output token ids`,
     );
   }
   if (outputTokenIds.length > 0) {
-    throw refuse("OutputTokenIdsNotAllowed", `block version ${blockVersion} has no token ids of outputs`);
+    throw refuse(
+      "OutputTokenIdsNotAllowed",
+      `block version ${blockVersion} does not support output token ids`,
+    );
   }
 }
 
 function requireDistinctKeyImages({ ringSignatures }: SignatureRctBulletproofs): void {
   const distinct = new Set(ringSignatures.map(({ keyImage }) => bytesToHex(keyImage)));
   if (distinct.size !== ringSignatures.length)
-    throw refuse("DuplicateKeyImage", "two rings have one key image");
+    throw refuse("DuplicateKeyImage", "two rings have the same key image");
 }
 
 function decodeCommitments(encodings: readonly Uint8Array[]): Point[] {
   return Point.tryDecodeBatch(encodings).map((point) => {
     if (point !== undefined) return point;
-    const cause = new TransactionError("ring-signature", "InvalidCurvePoint", "a commitment is no point");
-    throw refuse("RingSignature", "a commitment is no point", { cause });
+    const cause = new TransactionError(
+      "ring-signature",
+      "InvalidCurvePoint",
+      "a commitment is not a valid point",
+    );
+    throw refuse("RingSignature", "a commitment is not a valid point", { cause });
   });
 }
 
@@ -125,7 +137,10 @@ function rangeSteps(
   const outputCommitments = outputs.map(({ commitment }) => commitment);
   if (!supports(blockVersion, "mixedTransactions")) {
     if (rangeProofs.length > 0)
-      throw refuse("TooManyRangeProofs", `block version ${blockVersion} has one range proof`);
+      throw refuse(
+        "TooManyRangeProofs",
+        `block version ${blockVersion} does not support per-token range proofs`,
+      );
     const commitments = [...pseudoOutputCommitments, ...outputCommitments];
     return [
       { kind: "statement", statement: { tokenId: prefix.feeTokenId, commitments, proof: rangeProofBytes } },
@@ -134,7 +149,7 @@ function rangeSteps(
   if (rangeProofBytes.length > 0) {
     throw refuse(
       "UnexpectedRangeProof",
-      `block version ${blockVersion} has a range proof a token, no single one`,
+      `block version ${blockVersion} requires one range proof per token instead of a single range proof`,
     );
   }
   const committed: Commitment[] = [
@@ -143,15 +158,19 @@ function rangeSteps(
   ];
   const groups = groupByToken(prefix.feeTokenId, committed);
   if (rangeProofs.length !== groups.length) {
-    throw refuse("MissingRangeProofs", `${rangeProofs.length} range proofs for ${groups.length} tokens`, {
-      data: { expected: groups.length, found: rangeProofs.length },
-    });
+    throw refuse(
+      "MissingRangeProofs",
+      `expected ${groups.length} range proofs (one per token), got ${rangeProofs.length}`,
+      {
+        data: { expected: groups.length, found: rangeProofs.length },
+      },
+    );
   }
   return groups.map(({ tokenId, entries }, i): RangeStep => {
     if (entries.length === 0) {
       return {
         kind: "refusal",
-        refusal: refuse("NoCommitmentsForTokenId", "no input or output carries the fee's token", {
+        refusal: refuse("NoCommitmentsForTokenId", "no input or output uses the fee token", {
           data: { tokenId },
         }),
       };
@@ -161,7 +180,7 @@ function rangeSteps(
   });
 }
 
-/** Step 8, and what step 9 verifies: the rings in input order. */
+/** Runs step 8 and returns the rings for step 9 to verify, in input order. */
 function signedRings({
   statement,
   rings,
@@ -173,7 +192,8 @@ function signedRings({
   const fee = valueGenerator(prefix.feeTokenId).multiplyPublic(Scalar.fromBigInt(prefix.fee));
   const paid = outputPoints.reduce((sum, point) => sum.add(point), fee);
   const brought = pseudoOutputPoints.reduce((sum, point) => sum.add(point), Point.IDENTITY);
-  if (!paid.equals(brought)) throw refuse("ValueNotConserved", "inputs do not balance outputs and fee");
+  if (!paid.equals(brought))
+    throw refuse("ValueNotConserved", "the inputs do not equal the outputs plus the fee");
 
   const message = ringSigningMessage(blockVersion, prefix, signature);
   return rings.map((ring, i) => ({
@@ -185,20 +205,20 @@ function signedRings({
 }
 
 function ringRefusal(ring: number, cause: TransactionError): TransactionError<"ringCt"> {
-  const text = `the signature of ring ${ring} does not hold: ${cause.message}`;
+  const text = `ring ${ring} failed verification: ${cause.message}`;
   return refuse("RingSignature", text, { cause, data: { ring } });
 }
 
 function rangeRefusal({ error }: RangeFailure): TransactionError<"ringCt"> {
   const code = error.code === "FormatError" ? "RangeProofDeserialization" : "RangeProof";
-  return refuse(code, `a range proof does not hold: ${error.message}`, { cause: error });
+  return refuse(code, `a range proof failed verification: ${error.message}`, { cause: error });
 }
 
 /**
- * Verifies many transactions' signatures, their range proofs and their rings together (02 sections 2.12 and 2.14). What is
- * reported for each is what verifying it alone would report.
+ * Verifies the signatures of several transactions, batching their range proofs and rings (02 sections 2.12 and 2.14).
+ * Each result is the same as if that transaction were verified alone.
  *
- * @returns for each statement its rejection, or undefined where it holds.
+ * @returns For each statement, its error, or undefined if it is valid.
  */
 export function verifyRingCtBatch(
   statements: readonly RingCtStatement[],
@@ -213,7 +233,7 @@ export function verifyRingCtBatch(
       prepared.set(index, prepare(statement));
     });
     for (const step of prepared.get(index)?.rangeSteps ?? []) {
-      // What stands behind a token without commitments is never looked at.
+      // Proofs that follow a token without commitments are never verified.
       if (step.kind === "refusal") break;
       owners.push(index);
       ranges.push(step.statement);
@@ -234,24 +254,24 @@ export function verifyRingCtBatch(
   }
   for (const [i, cause] of verifyRings(rings).entries()) {
     const { owner, input } = rings[i]!;
-    // The first that fails, in input order.
+    // Report the first failure in input order.
     if (cause !== undefined) results[owner] ??= ringRefusal(input, cause);
   }
   return results;
 }
 
 /**
- * Verifies the signatures of a transaction; returns where they hold. Ring sizes are not looked at here.
+ * Verifies a transaction's signatures. Ring sizes are not checked here.
  *
- * @throws TransactionError area `ringCt`, in the order of 02 section 2.14; `UnknownMaskedAmountVersion` (area `txOut`)
- * for an output or ring member without an amount.
+ * @throws TransactionError in area `ringCt`, in the order of 02 section 2.14, or `UnknownMaskedAmountVersion` (area
+ * `txOut`) if an output or ring member has no masked amount.
  */
 export function verifyRingCt(statement: RingCtStatement, random: RandomBytes = systemRandom): void {
   const [rejection] = verifyRingCtBatch([statement], random);
   if (rejection !== undefined) throw rejection;
 }
 
-/** The key images that a transaction spends, in input order. */
+/** Returns the key images that a transaction spends, in input order. */
 export function keyImagesOf(signature: SignatureRctBulletproofs): Uint8Array[] {
   return signature.ringSignatures.map(({ keyImage }) => keyImage);
 }

@@ -7,14 +7,14 @@ import { signRing } from "../proofs/ring-sign.ts";
 import { decodeKey, recoverOnetimePrivateKey, recoverSharedSecret } from "../tx-out/onetime-keys.ts";
 import type { OnetimeKeyDeriveData, SignableInputRing } from "./input-ring.ts";
 
-/** Whoever holds the spend keys: this process, or a device elsewhere (02 section 2.11). */
+/** A signer that holds the spend keys, either in this process or on an external device (02 section 2.11). */
 export interface RingSigner {
   /**
-   * Signs `message` for the real member of the ring, whose amount the pseudo-output commits to again under
-   * `pseudoOutputBlinding`.
+   * Signs `message` for the ring's real member and returns the signature. The pseudo-output commits to the real
+   * member's amount with `pseudoOutputBlinding`.
    *
-   * @throws TransactionError area `ringSigner`: `RealInputIndexOutOfBounds`, `NoPathToSpendKey`, `TrueInputNotOwned`,
-   * `RingSignature` (cause of area `ring-signature`).
+   * @throws TransactionError in area `ringSigner`: `RealInputIndexOutOfBounds`, `NoPathToSpendKey`,
+   * `TrueInputNotOwned`, or `RingSignature` with a cause in area `ring-signature`.
    */
   sign(
     message: Uint8Array,
@@ -33,8 +33,8 @@ function refuse(
 }
 
 /**
- * Signs in this process. With an account, one-time keys are derived from subaddress indices; without one, only inputs
- * that bring their one-time key can be signed.
+ * An in-process ring signer. With an account, it derives one-time keys from subaddress indices. Without one, it can
+ * sign only inputs that include their one-time key.
  */
 export class LocalRingSigner implements RingSigner {
   readonly #account: AccountKey | undefined;
@@ -51,10 +51,11 @@ export class LocalRingSigner implements RingSigner {
   ): RingMLSAG {
     const { members, realInputIndex, inputSecret } = ring;
     const real = members[realInputIndex];
-    if (real === undefined) throw refuse("RealInputIndexOutOfBounds", "the real index lies outside the ring");
+    if (real === undefined)
+      throw refuse("RealInputIndexOutOfBounds", "the real index is out of range for the ring");
     const onetimePrivateKey = this.#onetimePrivateKey(inputSecret.onetimeKeyDeriveData, real.publicKey);
     if (compareBytes(Point.multiplyBase(onetimePrivateKey).encode(), real.targetKey) !== 0) {
-      throw refuse("TrueInputNotOwned", "the key does not belong to the real input");
+      throw refuse("TrueInputNotOwned", "the one-time key does not match the real input");
     }
     try {
       return signRing({
@@ -70,14 +71,17 @@ export class LocalRingSigner implements RingSigner {
       });
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("RingSignature", `the ring cannot be signed: ${cause.message}`, cause);
+      throw refuse("RingSignature", `cannot create the ring signature: ${cause.message}`, cause);
     }
   }
 
   #onetimePrivateKey(data: OnetimeKeyDeriveData, publicKey: Uint8Array): Scalar {
     if (data.kind === "onetimeKey") return data.privateKey;
     if (this.#account === undefined) {
-      throw refuse("NoPathToSpendKey", "a subaddress index needs a signer with the account's keys");
+      throw refuse(
+        "NoPathToSpendKey",
+        "cannot derive a key from a subaddress index: create the signer with the account's keys",
+      );
     }
     const sharedSecret = recoverSharedSecret(
       this.#account.viewPrivateKey,

@@ -23,27 +23,27 @@ const message = (version: number, changes: Partial<SignedParts> = {}, of = prefi
 
 const OTHER_PROOF = { rangeProofs: [Uint8Array.of(4)] };
 
-describe("what the rings sign", () => {
-  test("before block version 2 is the extended message itself, longer than a digest", () => {
+describe("the ring signing message", () => {
+  test("is the full extended message before block version 2", () => {
     const extended = concat(txPrefixHash(prefix), ...parts.pseudoOutputCommitments, parts.rangeProofBytes);
     for (const version of [0, 1]) {
       expect(message(version)).toBe(bytesToHex(extended));
-      // The list of proofs came later and is not covered.
+      // The list of proofs was added in a later version and is not signed.
       expect(message(version, OTHER_PROOF)).toBe(bytesToHex(extended));
     }
   });
 
-  test("at block version 2 is the digest of the extended message", () => {
+  test("is the digest of the extended message at block version 2", () => {
     expect(message(2)).toBe(bytesToHex(extendedMessageDigest(txPrefixHash(prefix), parts)));
     expect(message(2, OTHER_PROOF)).not.toBe(message(2));
   });
 
-  test("from block version 3 covers the summary too, alike at 3 and 4", () => {
+  test("also covers the summary at block versions 3 and 4", () => {
     expect(message(3)).not.toBe(message(2));
     expect(message(3)).toBe(message(4));
   });
 
-  test.each([0, 1, 2, 3, 4])("covers prefix, pseudo-outputs and proof at block version %i", (version) => {
+  test.each([0, 1, 2, 3, 4])("covers the prefix, pseudo-outputs and proof at block version %i", (version) => {
     const messages = [
       message(version),
       message(version, {}, { ...prefix, fee: 2n }),
@@ -53,7 +53,7 @@ describe("what the rings sign", () => {
     expect(new Set(messages).size).toBe(messages.length);
   });
 
-  test("omits empty proofs, of either form", () => {
+  test("omits empty proofs in either format", () => {
     const hash = txPrefixHash(prefix);
     const digest = (changes: Partial<SignedParts>): string =>
       bytesToHex(extendedMessageDigest(hash, { ...parts, ...changes }));

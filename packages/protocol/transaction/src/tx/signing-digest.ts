@@ -13,7 +13,10 @@ export type SignedParts = Pick<
 const commitmentsDigestible = d.list(d.ristretto);
 const rangeProofsDigestible = d.list(d.bytes);
 
-/** The 32-byte digest of prefix hash, pseudo-outputs and range proofs, from block version 2 on (02 section 2.10). */
+/**
+ * Returns the 32-byte digest of the prefix hash, pseudo-outputs and range proofs, used from block version 2 (02 section
+ * 2.10).
+ */
 export function extendedMessageDigest(prefixHash: Uint8Array, parts: SignedParts): Uint8Array {
   const transcript = new Transcript("mc_extended_message");
   appendDigestible(transcript, "message", d.bytes, prefixHash);
@@ -29,9 +32,13 @@ export function extendedMessageDigest(prefixHash: Uint8Array, parts: SignedParts
 }
 
 /**
- * What the rings of a transaction sign (02 section 2.10): before block version 2 the extended message itself, in 2 its
- * digest, from 3 on a digest that covers the summary too, so that a device which saw only the summary knows what it
- * signs. Inputs with rules sign something else (`txInSignedDigest`).
+ * Returns the message that a transaction's rings sign (02 section 2.10):
+ * - Block versions 0 and 1 sign the extended message itself.
+ * - Block version 2 signs its digest.
+ * - Later versions sign a digest that also covers the summary, so a device that sees only the summary knows what it
+ *   signs.
+ *
+ * Inputs with rules sign `txInSignedDigest` instead.
  */
 export function ringSigningMessage(
   blockVersion: BlockVersion,

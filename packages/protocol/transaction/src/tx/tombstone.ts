@@ -1,7 +1,7 @@
 import type { BlockIndex } from "../tx-out/block-position.ts";
 import { MAX_TOMBSTONE_BLOCKS } from "../tx-out/constants.ts";
 
-/** How a tombstone block breaks the rule, in the form of a refusal. */
+/** A violation of the tombstone rule, with the fields needed to create an error. */
 export interface TombstoneBreach {
   readonly code: "TombstoneBlockExceeded" | "TombstoneBlockTooFar";
   readonly message: string;
@@ -9,11 +9,11 @@ export interface TombstoneBreach {
 }
 
 /**
- * The rule of every transaction that has a tombstone block (02 sections 2.15 and 2.21): it lies ahead, at most 20,160
- * blocks.
+ * Checks that a tombstone block is in the future, by at most 20,160 blocks. This applies to every kind of transaction
+ * that has a tombstone block (02 sections 2.15 and 2.21).
  *
- * @param blockIndex of the block that the transaction would go into
- * @returns undefined where the rule holds
+ * @param blockIndex The index of the block that would include the transaction.
+ * @returns The violation, or undefined if the tombstone block is valid.
  */
 export function tombstoneBreach(tombstoneBlock: bigint, blockIndex: BlockIndex): TombstoneBreach | undefined {
   const data = { tombstoneBlock, blockIndex };

@@ -28,7 +28,7 @@ const received = (): Api.Tx => fromBinary(Api.TxSchema, txCodec.encode(tx));
 const NO_POINT = { data: new Uint8Array(32).fill(255) };
 const SHORT = { data: new Uint8Array(31) };
 
-/** Code and field of the rejection of a message bent in place. */
+/** Modifies a message in place and returns the code and field of the resulting error. */
 function refusal(bend: (message: Api.Tx) => void): unknown {
   const message = received();
   bend(message);
@@ -49,7 +49,7 @@ const wrapper = (init: { data: Uint8Array }): Api.CompressedRistretto =>
   create(Api.CompressedRistrettoSchema, init);
 
 describe("an API transaction", () => {
-  test("becomes the record of which it is the message, in both directions", () => {
+  test("converts to and from the equivalent record", () => {
     expect(txFromApi(received())).toEqual(tx);
     expect(bytesToHex(txCodec.encode(txFromApi(received())))).toBe(bytesToHex(txCodec.encode(tx)));
     const onTheWire = toBinary(Api.TxSchema, received());
@@ -61,11 +61,11 @@ describe("an API transaction", () => {
     expect(txFromApi(fromBinary(Api.TxSchema, txCodec.encode(older)))).toEqual(older);
   });
 
-  test("may lack what has a default of its own", () => {
+  test("can omit fields that have a default", () => {
     expect(txFromApi(create(Api.TxSchema))).toEqual(txCodec.decode(new Uint8Array(0)));
   });
 
-  test("is refused without an amount", () => {
+  test("is rejected if an amount is missing", () => {
     expect(
       refusal((message) => {
         message.prefix!.outputs[1]!.maskedAmount = { case: undefined };
@@ -73,7 +73,7 @@ describe("an API transaction", () => {
     ).toEqual(["ObjectMissing", "prefix.outputs[1].masked_amount"]);
   });
 
-  test("is refused for keys that are no points or not there, of ring members too; the ledger form is not", () => {
+  test("is rejected for invalid or missing keys, including in ring members, unlike the ledger encoding", () => {
     expect(
       refusal((message) => {
         message.prefix!.inputs[1]!.ring[2]!.targetKey = wrapper(NO_POINT);
@@ -93,7 +93,7 @@ describe("an API transaction", () => {
     expect(() => txCodec.decode(toBinary(Api.TxSchema, bent))).not.toThrow();
   });
 
-  test("is refused for lengths, of what is missing too", () => {
+  test("is rejected for fields that are missing or have the wrong length", () => {
     const cases: [string, (message: Api.Tx) => void][] = [
       ["prefix.outputs[0].e_fog_hint", ({ prefix }) => delete prefix!.outputs[0]!.eFogHint],
       [
@@ -140,13 +140,13 @@ describe("an API transaction", () => {
     for (const [field, bend] of cases) expect(refusal(bend)).toEqual(["ArrayCastError", field]);
   });
 
-  test("is refused for a revealed output without the output", () => {
+  test("is rejected if a revealed output has no output", () => {
     expect(
       refusal(({ prefix }) => delete prefix!.inputs[0]!.inputRules!.partialFillOutputs[0]!.txOut),
     ).toEqual(["ObjectMissing", "prefix.inputs[0].input_rules.partial_fill_outputs[0].tx_out"]);
   });
 
-  test("has its scalars reduced, and its commitments and key images taken as they are", () => {
+  test("has its scalars reduced, while commitments and key images are left unchanged", () => {
     const message = received();
     const unreduced = new Uint8Array(32);
     for (let i = 0, rest = ORDER + 1n; i < 32; i++, rest >>= 8n) unreduced[i] = Number(rest & 255n);
@@ -181,7 +181,7 @@ test("an empty memo counts as absent, and a masked token id may have any length"
 describe("an API membership proof", () => {
   const hash = { data: new Uint8Array(32) };
 
-  test("is refused for a range that ends before it starts", () => {
+  test("is rejected if a range ends before it starts", () => {
     const elements = [
       { range: { from: 2n, to: 2n }, hash },
       { range: { from: 2n, to: 1n }, hash },
@@ -190,7 +190,7 @@ describe("an API membership proof", () => {
     expect(refusalOf(() => membershipProofFromApi(proof))).toEqual(["Other", "proof.elements[1].range"]);
   });
 
-  test("takes an absent range for [0, 0]", () => {
+  test("treats a missing range as [0, 0]", () => {
     expect(membershipElementFromApi(create(Api.TxOutMembershipElementSchema, { hash }))).toEqual({
       range: { from: 0n, to: 0n },
       hash: hash.data,

@@ -13,11 +13,11 @@ import {
 import type { SignatureRctBulletproofs, Tx, TxIn, TxPrefix } from "./tx.ts";
 
 /**
- * API messages become records under stricter rules than the ledger form (02 section 2.22): what a service receives must
- * be complete, of the right lengths, and hold points where keys belong. Fields that are absent and have a default of
- * their own (numbers, lists, the prefix) keep it.
+ * Converts API messages to records, with stricter checks than the ledger encoding has (02 section 2.22). A message that
+ * a service receives must be complete, its fields must have the right lengths, and its keys must be valid points.
+ * Missing numbers, lists and the prefix take their default values.
  *
- * To send a record, decode its ledger form with the generated schema: the bytes are those of the API message too.
+ * To send a record, decode its ledger encoding with the generated schema. The same bytes are a valid API message.
  */
 
 const NO_BYTES = new Uint8Array(0);
@@ -25,14 +25,16 @@ const NO_BYTES = new Uint8Array(0);
 const each = <A, B>(list: readonly A[], field: string, convert: (element: A, field: string) => B): B[] =>
   list.map((element, i) => convert(element, `${field}[${i}]`));
 
-/** As accepted in a ring signature: of any value, and then reduced. */
+/** Converts a ring signature scalar. Any 32-byte value is accepted and reduced. */
 function scalar(message: ApiBytes | undefined, field: string): Uint8Array {
   return Scalar.fromBytesModOrder(apiWrapped(message, 32, field)).toBytes();
 }
 
 /**
- * @throws TransactionError area `conversion`: `ObjectMissing` (no amount), `ArrayCastError` (a length), `KeyCastError`
- * (a key that is no point, or not there; commitments are not looked at).
+ * Converts an API message to a `TxOut`. The commitment is not checked to be a valid point.
+ *
+ * @throws TransactionError in area `conversion`: `ObjectMissing` if there is no amount, `ArrayCastError` if a field has
+ * the wrong length, or `KeyCastError` if a key is missing or invalid.
  */
 export function txOutFromApi(message: Api.TxOut, field = "tx_out"): TxOut {
   return {
@@ -52,12 +54,16 @@ function maskedAmount(amount: Api.TxOut["maskedAmount"], field: string): MaskedA
     version,
     commitment: apiWrapped(commitment, 32, `${field}.masked_amount.commitment`),
     maskedValue,
-    // Its length is a matter of validation.
+    // Transaction validation checks the length.
     maskedTokenId,
   };
 }
 
-/** @throws TransactionError area `conversion`: `Other` (a range that ends before it starts), `ArrayCastError`. */
+/**
+ * Converts an API message to a `TxOutMembershipProof`.
+ *
+ * @throws TransactionError in area `conversion`: `Other` if a range ends before it starts, or `ArrayCastError`.
+ */
 export function membershipProofFromApi(
   message: Api.TxOutMembershipProof,
   field = "proof",
@@ -69,7 +75,11 @@ export function membershipProofFromApi(
   };
 }
 
-/** @throws TransactionError area `conversion`: `Other` (a range that ends before it starts), `ArrayCastError`. */
+/**
+ * Converts an API message to a `TxOutMembershipElement`.
+ *
+ * @throws TransactionError in area `conversion`: `Other` if the range ends before it starts, or `ArrayCastError`.
+ */
 export function membershipElementFromApi(
   message: Api.TxOutMembershipElement,
   field = "element",
@@ -98,7 +108,10 @@ function inputRules(message: Api.InputRules, field: string): InputRules {
   };
 }
 
-/** @throws TransactionError area `conversion`, as its outputs, proofs and rules. */
+/**
+ * Converts an API message to a `TxIn`. Throws a TransactionError in area `conversion` for an invalid output, proof or
+ * rule.
+ */
 export function txInFromApi(message: Api.TxIn, field = "tx_in"): TxIn {
   return {
     ring: each(message.ring, `${field}.ring`, txOutFromApi),
@@ -107,7 +120,10 @@ export function txInFromApi(message: Api.TxIn, field = "tx_in"): TxIn {
   };
 }
 
-/** @throws TransactionError area `conversion`, as its inputs and outputs. */
+/**
+ * Converts an API message to a `TxPrefix`. Throws a TransactionError in area `conversion` for an invalid input or
+ * output.
+ */
 export function txPrefixFromApi(message: Api.TxPrefix | undefined, field = "prefix"): TxPrefix {
   return {
     inputs: each(message?.inputs ?? [], `${field}.inputs`, txInFromApi),
@@ -118,7 +134,10 @@ export function txPrefixFromApi(message: Api.TxPrefix | undefined, field = "pref
   };
 }
 
-/** @throws TransactionError area `conversion`: `ArrayCastError`. */
+/**
+ * Converts an API message to a `RingMLSAG`. Throws `ArrayCastError` (area `conversion`) if a field has the wrong
+ * length.
+ */
 export function ringMLSAGFromApi(message: Api.RingMLSAG, field = "mlsag"): RingMLSAG {
   return {
     cZero: scalar(message.cZero, `${field}.c_zero`),
@@ -146,8 +165,10 @@ function signature(
 }
 
 /**
- * @throws TransactionError area `conversion`: `ObjectMissing`, `ArrayCastError`, `KeyCastError`, `Other`; `data.field`
- * is the path of the first field refused.
+ * Converts an API message to a `Tx`.
+ *
+ * @throws TransactionError in area `conversion`: `ObjectMissing`, `ArrayCastError`, `KeyCastError` or `Other`.
+ * `data.field` is the path of the first invalid field.
  */
 export function txFromApi(message: Api.Tx): Tx {
   return {

@@ -49,7 +49,7 @@ function associated(outputs: readonly TxOut[], ...inputRules: (InputRules | unde
 }
 
 describe("a summary", () => {
-  test("shows outputs, pseudo-outputs and rules in the order of the prefix", () => {
+  test("lists outputs, pseudo-outputs and rules in prefix order", () => {
     const ruled = rules({ maxTombstoneBlock: 3n });
     const [a, b] = [txOut(9), txOut(8)];
     const summary = summarizeTx(prefix([a, b], undefined, ruled), COMMITMENTS);
@@ -62,7 +62,7 @@ describe("a summary", () => {
     expect(summary).toMatchObject({ fee: 5n, feeTokenId: 6n, tombstoneBlock: 7n });
   });
 
-  test("marks outputs that any rule of any input names, by both keys alone", () => {
+  test("marks outputs that appear in any input's rules, matching only on their two keys", () => {
     const outputs = [txOut(1), txOut(2), txOut(3), txOut(4)];
     const other = { maskedAmount: undefined, eFogHint: new Uint8Array(84).fill(1), eMemo: undefined };
     expect(
@@ -75,13 +75,13 @@ describe("a summary", () => {
     expect(associated(outputs, undefined)).toEqual([false, false, false, false]);
   });
 
-  test("lets the last rule of one public key count, also after the output it marks", () => {
+  test("uses the last rule for a public key, even if an earlier rule matches the output", () => {
     const wrongTarget = txOut(1, { targetKey: new Uint8Array(32).fill(99) });
     const required = rules({ requiredOutputs: [txOut(1)] });
     expect(associated([txOut(1)], required)).toEqual([true]);
     expect(associated([txOut(1)], required, rules({ requiredOutputs: [wrongTarget] }))).toEqual([false]);
     expect(associated([txOut(1)], rules({ requiredOutputs: [wrongTarget] }), required)).toEqual([true]);
-    // Within one input: required outputs, then partial fill outputs, then the change.
+    // Within an input, the order is required outputs, then partial fill outputs, then the change.
     expect(
       associated(
         [txOut(1)],
@@ -96,7 +96,7 @@ describe("a summary", () => {
     ).toEqual([false]);
   });
 
-  test("encodes for devices", () => {
+  test("can be encoded for devices", () => {
     fc.assert(
       fc.property(arbitraryTxPrefix, (any) => {
         const commitments = any.inputs.map((_, i) => new Uint8Array(32).fill(i));

@@ -6,26 +6,26 @@ import type { TxOut } from "../tx-out/tx-out.ts";
 import { inputRulesDigest } from "./input-rules.ts";
 import type { TxPrefix } from "./tx.ts";
 
-/** An output as a signing device sees it (MCIP 52). */
+/** The summary of an output that is sent to a signing device (MCIP 52). */
 export interface TxOutSummary {
   readonly maskedAmount: MaskedAmount | undefined;
-  /** 32 bytes compressed. */
+  /** The 32-byte compressed target key. */
   readonly targetKey: Uint8Array;
-  /** 32 bytes compressed. */
+  /** The 32-byte compressed public key. */
   readonly publicKey: Uint8Array;
-  /** Whether an input's rules demand this output, so that the signer need not know whom it pays. */
+  /** Whether an input's rules require this output. If so, the signer does not need to know its recipient. */
   readonly associatedToInputRules: boolean;
 }
 
-/** An input as a signing device sees it. */
+/** The summary of an input that is sent to a signing device. */
 export interface TxInSummary {
-  /** 32 bytes compressed. */
+  /** The 32-byte compressed pseudo-output commitment. */
   readonly pseudoOutputCommitment: Uint8Array;
-  /** 32 bytes; empty for an input without rules. */
+  /** The 32-byte digest of the input's rules, or empty if it has none. */
   readonly inputRulesDigest: Uint8Array;
 }
 
-/** A transaction without rings, proofs and memos: small enough for a device to check before it signs. */
+/** A transaction without its rings, proofs and memos. It is small enough for a device to verify before signing. */
 export interface TxSummary {
   readonly outputs: readonly TxOutSummary[];
   readonly inputs: readonly TxInSummary[];
@@ -74,7 +74,7 @@ export const txSummaryCodec: Codec<TxSummary> = message<TxSummary>("TxSummary", 
   tombstoneBlock: f.uint64(5),
 });
 
-/** The summary of a transaction with these pseudo-output commitments, one an input (02 section 2.10). */
+/** Returns the summary of a transaction, given one pseudo-output commitment per input (02 section 2.10). */
 export function summarizeTx(prefix: TxPrefix, pseudoOutputCommitments: readonly Uint8Array[]): TxSummary {
   const ruled = outputsOfRules(prefix);
   return {
@@ -98,7 +98,10 @@ export function summarizeTx(prefix: TxPrefix, pseudoOutputCommitments: readonly 
   };
 }
 
-/** Outputs that rules of any input name, by public key; of several with one key the last counts, as in the reference. */
+/**
+ * Returns the outputs listed in any input's rules, keyed by public key. As in the reference, the last one wins if keys
+ * collide.
+ */
 function outputsOfRules(prefix: TxPrefix): Map<string, TxOut> {
   const ruled = new Map<string, TxOut>();
   for (const { inputRules } of prefix.inputs) {

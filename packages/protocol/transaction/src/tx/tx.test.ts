@@ -54,8 +54,8 @@ const tx: Tx = {
   feeMapDigest: NO_BYTES,
 };
 
-describe("the ledger form", () => {
-  test("encodes every transaction to bytes that decode to it", () => {
+describe("the ledger encoding", () => {
+  test("round-trips every transaction", () => {
     fc.assert(
       fc.property(arbitraryTx, (value) => {
         const bytes = txCodec.encode(value);
@@ -69,7 +69,7 @@ describe("the ledger form", () => {
     );
   });
 
-  test("puts a version 2 amount first, in front of the fields with lower tags", () => {
+  test("writes a version 2 amount before the fields with lower tags", () => {
     expect(hex(txOutCodec.encode(txOut)).slice(0, 4)).toBe("3237");
     expect(hex(txOutCodec.encode(txOut, "wire")).slice(-114, -110)).toBe("3237");
     expect(txOutCodec.decode(txOutCodec.encode(txOut, "wire"))).toEqual(txOut);
@@ -81,7 +81,7 @@ describe("the ledger form", () => {
     expect(zero.length).toBe(txOutCodec.encode(txOut).length);
   });
 
-  test("lets the last amount of an output count", () => {
+  test("uses the last amount if an output has several", () => {
     const { maskedAmount, ...rest } = txOut;
     const first = txOutCodec.encode({ ...rest, maskedAmount: { ...maskedAmount!, version: 1 } });
     const second = txOutCodec.encode(txOut);
@@ -89,14 +89,14 @@ describe("the ledger form", () => {
     expect(txOutCodec.decode(concat(second, first)).maskedAmount?.version).toBe(1);
   });
 
-  test("writes a fee as varint, its token as fixed64, and neither where it is 0", () => {
+  test("writes the fee as a varint and its token as a fixed64, and omits either if it is 0", () => {
     const bare = { ...tx.prefix, inputs: [], outputs: [], tombstoneBlock: 0n, fee: 0n };
     expect(hex(txPrefixCodec.encode(bare))).toBe("");
     expect(hex(txPrefixCodec.encode({ ...bare, fee: 300n }))).toBe("18ac02");
     expect(hex(txPrefixCodec.encode({ ...bare, feeTokenId: 300n }))).toBe("292c01000000000000");
   });
 
-  test("needs nothing: what is missing takes its default", () => {
+  test("has no required fields and uses defaults for missing ones", () => {
     const empty: Tx = {
       prefix: { inputs: [], outputs: [], fee: 0n, feeTokenId: 0n, tombstoneBlock: 0n },
       signature: {
@@ -121,7 +121,7 @@ describe("the ledger form", () => {
     });
   });
 
-  test("takes an empty wrapper for its default, so that an empty memo is a memo", () => {
+  test("decodes an empty wrapper to its default, so an empty memo counts as present", () => {
     expect(txOutCodec.decode(Uint8Array.of(0x2a, 0)).eMemo).toEqual(new Uint8Array(66));
     expect(txCodec.decode(Uint8Array.of(0x12, 4, 0x0a, 2, 0x0a, 0)).signature.ringSignatures[0]).toEqual({
       cZero: new Uint8Array(32),
@@ -130,7 +130,7 @@ describe("the ledger form", () => {
     });
   });
 
-  test("takes token ids packed or one by one", () => {
+  test("accepts packed and unpacked token ids", () => {
     const writer = new BinaryWriter();
     writer.tag(2, WireType.LengthDelimited).fork();
     for (const tokenId of tx.signature.pseudoOutputTokenIds) writer.tag(5, WireType.Bit64).fixed64(tokenId);
@@ -140,7 +140,7 @@ describe("the ledger form", () => {
     );
   });
 
-  test("reduces the scalars of a ring signature, which leaves the transaction's hash", () => {
+  test("reduces ring signature scalars without changing the transaction hash", () => {
     const canonical = txCodec.encode(tx);
     const unreduced = Scalar.ZERO.toBytes();
     let rest = ORDER;
@@ -155,7 +155,7 @@ describe("the ledger form", () => {
     expect(hex(txHash(decoded))).toBe(hex(txHash(tx)));
   });
 
-  test("refuses keys, hashes and hints of another length by the field", () => {
+  test("rejects keys, hashes and hints of the wrong length and reports the field", () => {
     expect(() => txOutCodec.decode(Uint8Array.of(0x12, 3, 0x0a, 1, 0))).toThrow(
       expect.objectContaining({ path: "TxOut.targetKey" }),
     );
@@ -168,7 +168,7 @@ describe("hashes", () => {
   const hashOf = (changes: Partial<Tx["signature"]>): string =>
     hex(txHash({ ...tx, signature: { ...tx.signature, ...changes } }));
 
-  test("cover every part of a prefix, proofs and rules too", () => {
+  test("cover every part of a prefix, including proofs and rules", () => {
     const hashes = [
       prefixHash({}),
       prefixHash({ fee: 0n }),
@@ -198,7 +198,7 @@ describe("hashes", () => {
     expect(new Set(hashes).size).toBe(hashes.length);
   });
 
-  test("of a signed input leave its proofs out, but not its ring or rules", () => {
+  test("of a signed input cover its ring and rules but not its proofs", () => {
     expect(txInSignedDigest(txIn)).toBeUndefined();
     const ruled: TxIn = { ...txIn, inputRules: noRules };
     const digest = hex(txInSignedDigest(ruled)!);

@@ -8,47 +8,50 @@ import { type InputRules, inputRulesCodec, inputRulesDigestible } from "./input-
 import { membershipProofCodec } from "./membership-codec.ts";
 import { membershipProofDigestible, type TxOutMembershipProof } from "./membership-proof.ts";
 
-/** An input: one of the ring's outputs is spent, nobody sees which (02 section 2.9). */
+/** A transaction input. It spends one of the outputs in its ring without revealing which (02 section 2.9). */
 export interface TxIn {
-  /** Strictly ascending by public key; 11 in a valid transaction. */
+  /** The ring members, in strictly ascending order of public key. A valid transaction has 11 per input. */
   readonly ring: readonly TxOut[];
-  /** A proof for each ring member, in the same order. */
+  /** One membership proof per ring member, in ring order. */
   readonly proofs: readonly TxOutMembershipProof[];
-  /** Present, even with every rule at its default, only where the input was signed beforehand under them. */
+  /**
+   * The rules of a presigned input, or undefined for an ordinary input. Rules with only default values still count as
+   * present.
+   */
   readonly inputRules: InputRules | undefined;
 }
 
-/** What a transaction does, without what proves it. */
+/** The contents of a transaction, excluding its signature. */
 export interface TxPrefix {
   readonly inputs: readonly TxIn[];
   readonly outputs: readonly TxOut[];
-  /** In smallest units of the fee token. */
+  /** The fee, in the smallest unit of the fee token. */
   readonly fee: bigint;
   readonly feeTokenId: bigint;
-  /** Block index from which on the transaction is invalid. */
+  /** The first block index at which the transaction is no longer valid. */
   readonly tombstoneBlock: bigint;
 }
 
-/** What proves a transaction. Which of the fields are in use depends on the block version (02 section 2.9). */
+/** The signatures and proofs of a transaction. The block version determines which fields are used (02 section 2.9). */
 export interface SignatureRctBulletproofs {
-  /** One an input. */
+  /** One ring signature per input. */
   readonly ringSignatures: readonly RingMLSAG[];
-  /** One an input, 32 bytes compressed, to the amount of the real ring member. */
+  /** One 32-byte compressed commitment per input, to the amount of its real ring member. */
   readonly pseudoOutputCommitments: readonly Uint8Array[];
-  /** The single range proof of block versions 0 to 2; empty from 3 on. */
+  /** The single range proof used by block versions 0 to 2. Empty in later versions. */
   readonly rangeProofBytes: Uint8Array;
-  /** From block version 3 on a range proof a token, by ascending token id; empty before. */
+  /** One range proof per token, sorted by token id. Empty before block version 3. */
   readonly rangeProofs: readonly Uint8Array[];
-  /** From block version 3 on the token id of each pseudo-output; empty before. */
+  /** The token id of each pseudo-output. Empty before block version 3. */
   readonly pseudoOutputTokenIds: readonly bigint[];
-  /** From block version 3 on the token id of each output; empty before. */
+  /** The token id of each output. Empty before block version 3. */
   readonly outputTokenIds: readonly bigint[];
 }
 
 export interface Tx {
   readonly prefix: TxPrefix;
   readonly signature: SignatureRctBulletproofs;
-  /** 32 bytes: the fees the sender believed in; empty where the node shall not compare. */
+  /** The 32-byte digest of the sender's fee map, or empty to skip the node's comparison. */
   readonly feeMapDigest: Uint8Array;
 }
 
@@ -63,7 +66,7 @@ const txPrefixDigestible: Digestible<TxPrefix> = d.struct<TxPrefix>("TxPrefix", 
   ["outputs", d.list(txOutDigestible)],
   ["fee", d.u64],
   ["tombstone_block", d.u64],
-  // The field came with token ids; leaving 0 out kept older transactions' hashes.
+  // This field was added along with token ids. Omitting 0 preserves the hashes of older transactions.
   ["fee_token_id", d.u64, { omitWhen: 0n }],
 ]);
 
@@ -111,26 +114,26 @@ const signatureCodec: Codec<SignatureRctBulletproofs> = message<SignatureRctBull
   },
 );
 
-/** The ledger form of a transaction, as enclaves and wallets exchange it. */
+/** The codec for the ledger encoding of a transaction, which wallets and enclaves exchange. */
 export const txCodec: Codec<Tx> = message<Tx>("Tx", {
   prefix: f.message(1, txPrefixCodec),
   signature: f.message(2, signatureCodec),
   feeMapDigest: f.bytes(3),
 });
 
-/** The 32-byte hash that names a transaction. */
+/** Returns the 32-byte hash that identifies a transaction. */
 export function txHash(tx: Tx): Uint8Array {
   return digest32("mobilecoin-tx", txDigestible, tx);
 }
 
-/** The 32-byte hash of a prefix: the "message" of a transaction's signatures. */
+/** Returns the 32-byte hash of a prefix, which is the "message" in a transaction's signatures. */
 export function txPrefixHash(prefix: TxPrefix): Uint8Array {
   return digest32("mobilecoin-tx-prefix", txPrefixDigestible, prefix);
 }
 
 /**
- * What the ring of an input with rules signs instead of the transaction: the input without its proofs, which are made
- * anew when it is used. Undefined for an input without rules (02 section 2.9.1).
+ * Returns the digest that an input with rules signs in place of the transaction, or undefined if it has no rules (02
+ * section 2.9.1). The digest excludes the membership proofs, which are regenerated when the input is used.
  */
 export function txInSignedDigest(txIn: TxIn): Uint8Array | undefined {
   return txIn.inputRules === undefined

@@ -45,23 +45,23 @@ const CHANGES: readonly (readonly [name: string, change: Change, expected: reado
   ],
   ["the block before the tombstone", () => ({ blockIndex: tx.prefix.tombstoneBlock - 1n }), []],
   [
-    "a block long before",
+    "a much earlier block",
     () => ({ blockIndex: tx.prefix.tombstoneBlock - MAX_TOMBSTONE_BLOCKS - 1n }),
     ["validation: TombstoneBlockTooFar"],
   ],
   ["a higher minimum fee", () => ({ minimumFee: tx.prefix.fee + 1n }), ["validation: TxFeeError"]],
   [
-    "one proof less",
+    "one proof missing",
     ({ rootProofs }) => ({ rootProofs: rootProofs.slice(1) }),
     ["validation: InvalidLedgerContext"],
   ],
   [
-    "proofs of another ledger",
+    "proofs from another ledger",
     withProofs((proof) => withElement(proof, 1, { hash: new Uint8Array(32).fill(7) })),
     ["validation: InvalidTxOutMembershipProof"],
   ],
   [
-    "one proof of another ledger, the last",
+    "the last proof from another ledger",
     withProofs((proof, i) => (i < 21 ? proof : withElement(proof, 1, { hash: new Uint8Array(32).fill(7) }))),
     ["validation: InvalidTxOutMembershipProof"],
   ],
@@ -77,15 +77,15 @@ const CHANGES: readonly (readonly [name: string, change: Change, expected: reado
   ],
 ];
 
-describe("a valid transaction, validated again with", () => {
-  test.each(CHANGES)("%s, fares as if validated in full", (_, change, expected) => {
+describe("revalidating a valid transaction with", () => {
+  test.each(CHANGES)("%s gives the same result as full validation", (_, change, expected) => {
     const changed = { ...context, ...change(context) };
     expect(rejectionsOf(() => validateTransaction(tx, changed, payment.world.random))).toEqual(expected);
     expect(rejectionsOf(() => validateAgain(tx, changed))).toEqual(expected);
     expect(rejectionsOf(() => validateAgain(tx, changed, provenRoots))).toEqual(expected);
   });
 
-  test("any mixture of changes, fares so too", () => {
+  test("any combination of changes gives the same result as full validation", () => {
     const chosen = fc.subarray(
       CHANGES.map(([, change]) => change),
       { minLength: 2 },
@@ -102,7 +102,7 @@ describe("a valid transaction, validated again with", () => {
     );
   });
 
-  test("roots that were never proven, is proven then", () => {
+  test("previously unverified roots verifies the proofs again", () => {
     const strange = provenRoots.map(() => new Uint8Array(32));
     expect(rejectionsOf(() => validateAgain(tx, context, strange))).toEqual([]);
     const bent = payment.withInput(0, (input) => ({

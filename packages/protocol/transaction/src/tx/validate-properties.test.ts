@@ -36,7 +36,7 @@ beforeAll(() => {
 
 const at = (version: number): Made => made.get(blockVersion(version))!;
 
-/** The verdict on each candidate, validated together. */
+/** Validates the candidates as a batch and returns the result for each. */
 function verdicts(candidates: readonly ValidationCandidate[]): string[][] {
   return validateTransactions(candidates, at(3).payment.world.random).map(chainOf);
 }
@@ -48,7 +48,9 @@ interface Bend {
   readonly code: string;
   readonly payment?: (of: TestPayment) => TestPayment;
   readonly context?: (of: ValidationContext) => ValidationContext;
-  /** The rule comes no later than the signature's, so that the signature may be that of the unbent payment. */
+  /**
+   * Whether the rule is checked no later than the signature, so that the unmodified payment's signature can be reused.
+   */
   readonly early?: true;
 }
 
@@ -57,7 +59,7 @@ const bendInput =
   (of: TestPayment): TestPayment =>
     of.withInput(index, bend);
 
-/** One bend a rule, in the order of the table; each may break later rules too, and breaks no earlier one. */
+/** One mutation per rule, in table order. Each may also break later rules, but never an earlier one. */
 const BENDS: readonly Bend[] = [
   { code: "Ledger", early: true, context: (of) => ({ ...of, blockVersion: 5 as BlockVersion }) },
   {
@@ -153,8 +155,8 @@ const BENDS: readonly Bend[] = [
   { code: "InputRule", payment: (of) => of.withRules(1, { ...NO_RULES, maxTombstoneBlock: 1n }) },
 ];
 
-describe("of two rules that are broken at once, the earlier is reported:", () => {
-  /** The verdict on a payment of block version 3 with all of these bends; the last is made first. */
+describe("if two rules are broken, the earlier one is reported:", () => {
+  /** Returns the validation result for a block version 3 payment with all these mutations, applied last to first. */
   function bent(bends: readonly Bend[]): string[] {
     const { payment, tx, context } = at(3);
     const result = bends.reduceRight((of, bend) => bend.payment?.(of) ?? of, payment);
@@ -177,10 +179,10 @@ describe("of two rules that are broken at once, the earlier is reported:", () =>
 });
 
 describe("tampering", () => {
-  test("with any byte of a transaction changes nothing, does not decode, or is refused", () => {
+  test("with any byte of a transaction has no effect, fails to decode or is rejected", () => {
     const place = fc.record({
       version: fc.constantFrom(...V),
-      // The signature is at the end; most of the rest is rings and proofs, whose check comes first.
+      // The signature is at the end. Most of the other bytes are rings and proofs, which are checked first.
       fromEnd: fc.oneof(fc.nat(), fc.nat({ max: 2400 })),
       mask: fc.integer({ min: 1, max: 255 }),
     });
@@ -198,7 +200,7 @@ describe("tampering", () => {
           expect(error).toBeInstanceOf(WireError);
           return;
         }
-        // A tag that nobody knows in the place of one whose content was the default.
+        // An unknown tag replaced a field that held its default value.
         if (bytesToHex(txHash(tampered)) === bytesToHex(txHash(tx))) return;
         expect(verdict(tampered, context)).not.toEqual([]);
         refused += 1;
@@ -208,7 +210,7 @@ describe("tampering", () => {
     expect(refused).toBeGreaterThan(40);
   });
 
-  test("with a part that no hash of an input covers is refused by the signatures of the others", () => {
+  test("with a field that a presigned input does not sign is caught by the other inputs' signatures", () => {
     const { payment, context } = at(3);
     const ruled = payment.withRules(0, NO_RULES);
     const tx = ruled.sign();
@@ -219,7 +221,7 @@ describe("tampering", () => {
 });
 
 describe("received bytes", () => {
-  test("with scalars that are not reduced are the same transaction, and valid", () => {
+  test("with unreduced scalars decode to the same valid transaction", () => {
     for (const version of V) {
       const { tx, context } = at(version);
       const unreduced = (scalar: Uint8Array): Uint8Array => {
@@ -266,7 +268,7 @@ describe("received bytes", () => {
     }
   });
 
-  test("with a version 1 amount where 2 is usual have an amount", () => {
+  test("with a version 1 amount instead of version 2 still have an amount", () => {
     const { payment, context } = at(3);
     const older = payment.withOutput(0, (output) => {
       const maskedAmount = { ...output.maskedAmount!, version: 1 as const, maskedTokenId: u64le(99n) };
@@ -277,7 +279,7 @@ describe("received bytes", () => {
   });
 });
 
-test("a batch of good and bad transactions, in any order and with repeats, gets the verdicts of each alone", () => {
+test("a batch of valid and invalid transactions matches individual validation, in any order and with repeats", () => {
   const { payment, tx, context } = at(3);
   const withSignature = (changes: Partial<Tx["signature"]>): Tx => ({
     ...tx,

@@ -38,7 +38,7 @@ const at = (version: number): TestPayment => payments.get(blockVersion(version))
 const signed = (version: number): Tx => txs.get(blockVersion(version))!;
 const code = (name: string): string[] => [`validation: ${name}`];
 
-/** The verdict on a prefix bent without signing again: what comes before the signature is checked. */
+/** Validates a modified prefix without signing it again, to test the rules that precede the signature check. */
 function unsigned(bent: TestPayment, changes: Partial<ValidationContext> = {}): string[] {
   const { signature } = signed(bent.blockVersion);
   return bent.rejections(changes, { prefix: bent.prefix, signature, feeMapDigest: new Uint8Array(0) });
@@ -66,7 +66,7 @@ function withProof(
 const swapFirstTwo = <T>([first, second, ...rest]: readonly T[]): T[] => [second!, first!, ...rest];
 
 describe("a payment is valid", () => {
-  test.each(V)("at block version %i, also after a round over the wire", (version) => {
+  test.each(V)("at block version %i, including after encoding and decoding", (version) => {
     expect(at(version).rejections({}, signed(version))).toEqual([]);
     expect(at(version).rejections({}, txCodec.decode(txCodec.encode(signed(version))))).toEqual([]);
     expect(at(version).rejections({}, txCodec.decode(txCodec.encode(signed(version), "wire")))).toEqual([]);
@@ -90,7 +90,7 @@ describe("a payment is valid", () => {
     expect(() => TestPayment.make(blockVersion(2), tokens).sign()).toThrow();
   });
 
-  test("with a fee of another token, from block version 2", () => {
+  test("with a fee in another token, from block version 2", () => {
     const fee = { value: 100n, tokenId: 7n };
     const options = { inputs: [{ value: 500n, tokenId: 7n }], outputs: [{ value: 400n, tokenId: 7n }], fee };
     for (const version of [2, 3, 4]) {
@@ -100,13 +100,13 @@ describe("a payment is valid", () => {
   });
 });
 
-describe("before the signature is looked at, a transaction is refused", () => {
-  test("at a block version that is not known", () => {
+describe("before the signature check, a transaction is rejected", () => {
+  test("at an unknown block version", () => {
     const unknown = 5 as BlockVersion;
     expect(at(4).rejections({ blockVersion: unknown }, signed(4))).toEqual(code("Ledger"));
   });
 
-  test("for no or too many inputs, then outputs", () => {
+  test("for zero or too many inputs, then for zero or too many outputs", () => {
     const { inputs, outputs } = at(3).prefix;
     const times = <T>(count: number, value: T): T[] => Array.from({ length: count }, () => value);
     expect(unsigned(at(3).with({ inputs: [], outputs: [] }))).toEqual(code("NoInputs"));
@@ -119,26 +119,27 @@ describe("before the signature is looked at, a transaction is refused", () => {
     );
   });
 
-  test("for rings of another size than 11", () => {
+  test("if a ring does not have 11 members", () => {
     const larger = withRing(at(3), 1, (ring) => [...ring, ring[0]!]);
     expect(unsigned(larger)).toEqual(code("ExcessiveRingSize"));
     expect(unsigned(withRing(at(3), 1, (ring) => ring.slice(1)))).toEqual(code("InsufficientRingSize"));
     expect(unsigned(withRing(at(3), 1, () => []))).toEqual(code("InsufficientRingSize"));
   });
 
-  test("for a ring member that stands twice, in one input or in two", () => {
+  test("for a duplicate ring member, within an input or across inputs", () => {
     const [first, second] = at(3).prefix.inputs;
     expect(unsigned(withRing(at(3), 0, ([a, , ...rest]) => [a!, a!, ...rest]))).toEqual(
       code("DuplicateRingElements"),
     );
     const shared = withRing(at(3), 1, (ring) => [...ring.slice(0, 10), first!.ring[5]!]);
     expect(unsigned(shared)).toEqual(code("DuplicateRingElements"));
-    // Equal means in every byte: with one byte of the hint changed it is another output, only out of order.
+    // Duplicates must match byte for byte. With one hint byte changed, this is a distinct output that is only out of
+    // order.
     const near = (output: TxOut): TxOut => ({ ...output, eFogHint: new Uint8Array(84) });
     expect(unsigned(withRing(at(3), 0, ([a, , ...rest]) => [a!, near(a!), ...rest]))).toEqual(
       code("UnsortedRingElements"),
     );
-    // With rules, an input answers for its own ring alone, at every block version.
+    // An input with rules is checked only against its own ring, at every block version.
     for (const version of V) {
       const payment = at(version);
       const { ring } = payment.prefix.inputs[0]!;
@@ -152,14 +153,14 @@ describe("before the signature is looked at, a transaction is refused", () => {
     expect(second).toBeDefined();
   });
 
-  test("for rings, then inputs, out of order", () => {
+  test("for unsorted rings, then for unsorted inputs", () => {
     const inputs = swapFirstTwo(at(3).prefix.inputs);
     expect(unsigned(at(3).with({ inputs }))).toEqual(code("UnsortedInputs"));
     const both = withRing(at(3).with({ inputs }), 1, swapFirstTwo);
     expect(unsigned(both)).toEqual(code("UnsortedRingElements"));
   });
 
-  test("for another number of proofs than ring members", () => {
+  test("if the number of proofs differs from the number of ring members", () => {
     const bent = at(3).withInput(1, (input) => ({ ...input, proofs: input.proofs.slice(1) }));
     expect(unsigned(bent)).toEqual(code("MissingTxOutMembershipProof"));
     expect(unsigned(bent, { rootProofs: [] })).toEqual(code("MissingTxOutMembershipProof"));
@@ -167,7 +168,7 @@ describe("before the signature is looked at, a transaction is refused", () => {
     expect(unsigned(more)).toEqual(code("MissingTxOutMembershipProof"));
   });
 
-  test("for another number of root proofs than ring members", () => {
+  test("if the number of root proofs differs from the number of ring members", () => {
     const { rootProofs } = at(3).context();
     expect(unsigned(at(3), { rootProofs: rootProofs.slice(1) })).toEqual(code("InvalidLedgerContext"));
     expect(unsigned(at(3), { rootProofs: [...rootProofs, rootProofs[0]!] })).toEqual(
@@ -175,7 +176,7 @@ describe("before the signature is looked at, a transaction is refused", () => {
     );
   });
 
-  test("for root proofs that are not well-formed: ranges of all of them first", () => {
+  test("for malformed root proofs, with all ranges checked first", () => {
     const rootProofs = [...at(3).context().rootProofs];
     const [leaf, ...siblings] = rootProofs[21]!.elements;
     const unordered = { ...rootProofs[21]!, elements: [leaf!, { ...leaf!, range: { from: 1n, to: 0n } }] };
@@ -193,7 +194,7 @@ describe("before the signature is looked at, a transaction is refused", () => {
       ...code("InvalidLedgerContext"),
       "membership: NumericLimitsExceeded",
     ]);
-    // Element by element: a wrong proof of the first ring member comes before a wrong root proof of the second.
+    // Members are checked in order, so a bad proof for the first is reported before a bad root proof for the second.
     const wrongFirst = withProof(at(3), (proof) => ({ ...proof, elements: [] }), 0);
     expect(unsigned(wrongFirst, { rootProofs: [rootProofs[0]!, noLeaf, ...rootProofs.slice(2)] })).toEqual([
       ...code("MembershipProofValidationError"),
@@ -201,7 +202,7 @@ describe("before the signature is looked at, a transaction is refused", () => {
     ]);
   });
 
-  test("for membership proofs that are not well-formed, or lead to another root", () => {
+  test("for membership proofs that are malformed or lead to a different root", () => {
     for (const [bend, reason] of [
       [(proof: TxOutMembershipProof) => ({ ...proof, highestIndex: 0n }), "HighestIndexMismatch"],
       [(proof: TxOutMembershipProof) => ({ ...proof, elements: [] }), "MissingLeafHash"],
@@ -244,12 +245,12 @@ describe("before the signature is looked at, a transaction is refused", () => {
     ]);
   });
 
-  test("for an output whose amount is of no version we know", () => {
+  test("for an output with an unknown masked amount version", () => {
     const bent = at(3).withOutput(1, (output) => ({ ...output, maskedAmount: undefined }));
     expect(unsigned(bent)).toEqual(code("UnknownMaskedAmountVersion"));
   });
 
-  test("for a ring member whose amount is of no version we know, though the ledger has it", () => {
+  test("for a ring member with an unknown masked amount version, even if it is in the ledger", () => {
     const payment = TestPayment.make(V3);
     const { txOuts } = payment.world.ledger;
     const at = Number(payment.prefix.inputs[1]!.proofs[2]!.index);
@@ -258,8 +259,8 @@ describe("before the signature is looked at, a transaction is refused", () => {
   });
 });
 
-describe("a transaction is refused", () => {
-  test("for its signature, with the reason", () => {
+describe("a transaction is rejected", () => {
+  test("for an invalid signature, with the underlying cause", () => {
     expect(unsigned(at(3).with({ tombstoneBlock: 120n }), { minimumFee: 1n << 40n })).toEqual([
       ...code("InvalidTransactionSignature"),
       "ringCt: RingSignature",
@@ -269,7 +270,7 @@ describe("a transaction is refused", () => {
     expect(bent).toEqual([...code("InvalidTransactionSignature"), "ringCt: ValueNotConserved"]);
   });
 
-  test("for two equal key images, which the signature's own check reports", () => {
+  test("for duplicate key images, which the signature check reports", () => {
     const { ringSignatures } = signed(3).signature;
     const signature = { ...signed(3).signature, ringSignatures: [ringSignatures[0]!, ringSignatures[0]!] };
     expect(at(3).rejections({}, { ...signed(3), signature })).toEqual([
@@ -278,7 +279,7 @@ describe("a transaction is refused", () => {
     ]);
   });
 
-  test("where all inputs were signed beforehand", () => {
+  test("if all inputs are presigned", () => {
     const bent = at(3)
       .withInput(0, (input) => ({ ...input, inputRules: NO_RULES }))
       .withInput(1, (input) => ({ ...input, inputRules: NO_RULES }));
@@ -291,7 +292,7 @@ describe("a transaction is refused", () => {
     expect(at(3).rejections({ minimumFee: fee + 1n }, signed(3))).toEqual(code("TxFeeError"));
   });
 
-  test("for two outputs with one public key, before their order is looked at", () => {
+  test("for two outputs with the same public key, before their order is checked", () => {
     const { publicKey } = at(3).prefix.outputs[0]!;
     const bent = at(3).withOutput(1, (output) => ({ ...output, publicKey }));
     expect(bent.rejections({ blockIndex: 1n << 40n })).toEqual(code("DuplicateOutputPublicKey"));
@@ -304,7 +305,7 @@ describe("a transaction is refused", () => {
     }
   });
 
-  test("for a tombstone block that has come or is too far ahead", () => {
+  test("for a tombstone block that has been reached or is too far ahead", () => {
     const { tombstoneBlock } = at(3).prefix;
     const verdict = (blockIndex: bigint): string[] => at(3).rejections({ blockIndex }, signed(3));
     expect(verdict(tombstoneBlock - 1n)).toEqual([]);
@@ -317,7 +318,7 @@ describe("a transaction is refused", () => {
     expect(never.rejections()).toEqual(code("TombstoneBlockTooFar"));
   });
 
-  test("for memos missing from block version 1, or there before", () => {
+  test("if memos are missing from block version 1 onward, or present earlier", () => {
     for (const version of [1, 2, 3, 4]) {
       const bent = at(version).withOutput(1, (output) => ({ ...output, eMemo: undefined }));
       expect(bent.rejections()).toEqual(code("MissingMemo"));
@@ -326,7 +327,7 @@ describe("a transaction is refused", () => {
     expect(memo.rejections()).toEqual(code("MemosNotAllowed"));
   });
 
-  test("for masked token ids missing from block version 2, or there before", () => {
+  test("if masked token ids are missing from block version 2 onward, or present earlier", () => {
     const withTokenId = (of: TestPayment, length: number, index = 0): TestPayment =>
       of.withOutput(index, (output) => ({
         ...output,
@@ -339,21 +340,21 @@ describe("a transaction is refused", () => {
     for (const version of [0, 1]) {
       expect(withTokenId(at(version), 8).rejections()).toEqual(code("MaskedTokenIdNotAllowed"));
     }
-    // Output by output: what is wrong with the first comes before what is wrong with the second.
+    // Outputs are checked in order, so an error in the first is reported before an error in the second.
     const both = withTokenId(at(3), 0).withOutput(1, (output) => ({ ...output, eMemo: undefined }));
     expect(both.rejections()).toEqual(code("MissingMaskedTokenId"));
     const same = withTokenId(at(3), 0, 1).withOutput(1, (output) => ({ ...output, eMemo: undefined }));
     expect(same.rejections()).toEqual(code("MissingMemo"));
   });
 
-  test("for outputs out of order, from block version 3", () => {
+  test("for unsorted outputs, from block version 3", () => {
     for (const version of V) {
       const bent = at(version).withOutputs(swapFirstTwo(at(version).outputs));
       expect(bent.rejections()).toEqual(version >= 3 ? code("UnsortedOutputs") : []);
     }
   });
 
-  test("for input rules before block version 3, and rules that do not hold after", () => {
+  test("for input rules before block version 3, and for violated rules afterwards", () => {
     const ruled = at(3).withRules(0, NO_RULES);
     expect(ruled.rejections()).toEqual([]);
     const bent = at(3).withRules(1, { ...NO_RULES, maxTombstoneBlock: 1n });
@@ -363,7 +364,7 @@ describe("a transaction is refused", () => {
       code("MissingMemo"),
     );
     for (const version of [0, 1, 2]) {
-      // No builder signs such a transaction, but its signature would hold.
+      // The builder would never sign such a transaction, but its signature would be valid.
       const early = at(version).withInput(1, (input) => ({ ...input, inputRules: NO_RULES }));
       const local = new LocalRingSigner(early.account);
       const tx = early.sign({
@@ -377,8 +378,8 @@ describe("a transaction is refused", () => {
   });
 });
 
-describe("as lenient as the network", () => {
-  test("the amount's version is not looked at", () => {
+describe("validation is as lenient as the network", () => {
+  test("the masked amount version is not checked", () => {
     const remask = (of: TestPayment, version: 1 | 2, maskedTokenId?: Uint8Array): TestPayment =>
       of.withOutput(0, (output) => {
         const { sharedSecret, secret } = of.outputs[0]!;
@@ -387,7 +388,7 @@ describe("as lenient as the network", () => {
           ...output,
           maskedAmount: {
             ...maskedAmount,
-            // Opening it is the recipient's problem; the commitment is the one that was proven.
+            // Only the recipient needs to unmask the amount. The commitment still matches the proof.
             commitment: output.maskedAmount!.commitment,
             maskedTokenId: maskedTokenId ?? maskedAmount.maskedTokenId,
           },
@@ -398,7 +399,7 @@ describe("as lenient as the network", () => {
     for (const version of [0, 1]) expect(remask(at(version), 2, new Uint8Array(0)).rejections()).toEqual([]);
   });
 
-  test("memos, hints, output keys and the fee map digest are not looked at", () => {
+  test("memos, hints, output keys and the fee map digest are not checked", () => {
     const nonsense = at(3).withOutput(1, (output) => ({
       ...output,
       eMemo: new Uint8Array(66),
@@ -429,19 +430,19 @@ describe("as lenient as the network", () => {
     expect(ascending(keyImages) && ascending(more)).toBe(false);
   });
 
-  test("the highest tombstone block of a rule is not held against the chain", () => {
+  test("the maximum tombstone block in input rules is not checked against the ledger", () => {
     const ruled = at(3).withRules(0, { ...NO_RULES, maxTombstoneBlock: (1n << 64n) - 1n });
     expect(ruled.rejections()).toEqual([]);
   });
 
-  test("proofs are not part of what rules sign: fresh ones do", () => {
+  test("a presigned input does not sign its proofs, so they can be replaced", () => {
     const ruled = at(3).withRules(0, NO_RULES);
     ruled.world.fund(ruled.account, mob(1n));
     expect(ruled.withFreshProofs().rejections()).toEqual([]);
   });
 });
 
-test("validating together reports what validating one by one does", () => {
+test("batch validation matches individual validation", () => {
   const [payment, tx] = [at(3), signed(3)];
   const bentRange = { ...tx, signature: { ...tx.signature, rangeProofs: signed(4).signature.rangeProofs } };
   const cases: { tx: Tx; context: ValidationContext }[] = [

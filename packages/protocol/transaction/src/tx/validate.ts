@@ -17,21 +17,21 @@ import { verifyRingCtBatch } from "./ring-ct-verify.ts";
 import { tombstoneBreach } from "./tombstone.ts";
 import type { Tx, TxIn, TxPrefix } from "./tx.ts";
 
-/** What a node knows when it validates a transaction (02 section 2.15). */
+/** The ledger state and network settings needed to validate a transaction (02 section 2.15). */
 export interface ValidationContext {
-  /** Index of the block that the transaction would go into. */
+  /** The index of the block that would include the transaction. */
   readonly blockIndex: bigint;
   readonly blockVersion: BlockVersion;
   /**
-   * From the node's own ledger, for every ring member of the transaction in input and ring order: the current proof
-   * for the TxOut at the highest index of the member's own proof.
+   * One proof from the node's own ledger per ring member, in input and ring order. Each is the current proof for the
+   * TxOut at the `highestIndex` of that member's proof.
    */
   readonly rootProofs: readonly TxOutMembershipProof[];
-  /** Minimum fee of the transaction's fee token, in its smallest unit. */
+  /** The minimum fee for the transaction's fee token, in the token's smallest unit. */
   readonly minimumFee: bigint;
 }
 
-/** One of several transactions validated together. */
+/** A transaction and its context, for batch validation. */
 export interface ValidationCandidate {
   readonly tx: Tx;
   readonly context: ValidationContext;
@@ -45,65 +45,71 @@ function refuse(
   return new TransactionError("validation", code, text, options);
 }
 
-// Rules bear the numbers of 02 section 2.15, in whose order they are looked at; docs/rules.md lists them all.
+// Rules are numbered and checked in the order of 02 section 2.15. See docs/rules.md for the full list.
 
-/** Rules 0 to 7d, and the presence of amounts. */
+/** Checks rules 0 to 7d, and that all amounts are present. */
 function validateBeforeSignature({ prefix }: Tx, context: ValidationContext): void {
   const { blockVersion, rootProofs } = context;
-  // 0: the block version is one that this program knows.
+  // 0: the block version is supported.
   if (!(blockVersion <= MAX_BLOCK_VERSION)) {
     throw refuse("Ledger", `invalid block version: ${blockVersion}`, { data: { blockVersion } });
   }
   validateCounts(prefix);
   for (const { ring } of prefix.inputs) validateRingSize(ring);
   validateDistinctRingElements(prefix.inputs);
-  // 5: every ring ascends by public key.
+  // 5: every ring is sorted by public key.
   for (const { ring } of prefix.inputs) {
     if (!isStrictlyAscending(ring.map(({ publicKey }) => publicKey))) {
-      throw refuse("UnsortedRingElements", "a ring is not strictly ascending by public key");
+      throw refuse("UnsortedRingElements", "a ring is not in strictly ascending order of public key");
     }
   }
-  // 6: inputs ascend by their first ring members.
+  // 6: inputs are sorted by their first ring member.
   if (!isStrictlyAscending(prefix.inputs.map(({ ring }) => ring[0]!.publicKey))) {
-    throw refuse("UnsortedInputs", "the inputs are not strictly ascending by their first ring members");
+    throw refuse(
+      "UnsortedInputs",
+      "the inputs are not in strictly ascending order of their first ring member",
+    );
   }
   validateMembership(prefix.inputs, rootProofs);
-  // 8: every ring member and output has an amount of a known version.
+  // 8: every ring member and output has a masked amount of a known version.
   const outputsWithAmount = [...prefix.inputs.flatMap(({ ring }) => ring), ...prefix.outputs];
   if (outputsWithAmount.some(({ maskedAmount }) => maskedAmount === undefined)) {
-    throw refuse("UnknownMaskedAmountVersion", "an output or ring member has no amount that we know");
+    throw refuse(
+      "UnknownMaskedAmountVersion",
+      "an output or ring member has no masked amount of a known version",
+    );
   }
 }
 
-/** 1 and 2: there are 1 to 16 inputs, and 1 to 16 outputs. */
+/** Checks rules 1 and 2: there are 1 to 16 inputs and 1 to 16 outputs. */
 function validateCounts({ inputs, outputs }: TxPrefix): void {
   if (inputs.length === 0) throw refuse("NoInputs", "the transaction has no inputs");
   if (inputs.length > MAX_INPUTS) {
-    throw refuse("TooManyInputs", `${inputs.length} inputs are more than ${MAX_INPUTS}`);
+    throw refuse("TooManyInputs", `expected at most ${MAX_INPUTS} inputs, got ${inputs.length}`);
   }
   if (outputs.length === 0) throw refuse("NoOutputs", "the transaction has no outputs");
   if (outputs.length > MAX_OUTPUTS) {
-    throw refuse("TooManyOutputs", `${outputs.length} outputs are more than ${MAX_OUTPUTS}`);
+    throw refuse("TooManyOutputs", `expected at most ${MAX_OUTPUTS} outputs, got ${outputs.length}`);
   }
 }
 
-/** 3: every ring has 11 members. */
+/** Checks rule 3: every ring has 11 members. */
 function validateRingSize(ring: readonly TxOut[]): void {
   if (ring.length > RING_SIZE)
-    throw refuse("ExcessiveRingSize", `a ring has ${ring.length} members, not ${RING_SIZE}`);
+    throw refuse("ExcessiveRingSize", `expected ${RING_SIZE} ring members, got ${ring.length}`);
   if (ring.length < RING_SIZE)
-    throw refuse("InsufficientRingSize", `a ring has ${ring.length} members, not ${RING_SIZE}`);
+    throw refuse("InsufficientRingSize", `expected ${RING_SIZE} ring members, got ${ring.length}`);
 }
 
 /**
- * 4: no output stands twice among the ring members. Inputs with rules were signed by others, who could not know the rest of the transaction: their rings may repeat
- * members of other rings, at every block version (MCIP 57).
+ * Checks rule 4: no output appears twice among the ring members. An input with rules was signed by a party who could
+ * not know the rest of the transaction, so its ring may overlap other rings, at every block version (MCIP 57).
  */
 function validateDistinctRingElements(inputs: readonly TxIn[]): void {
   const shared = inputs.filter(({ inputRules }) => inputRules === undefined).flatMap(({ ring }) => ring);
   const separate = inputs.filter(({ inputRules }) => inputRules !== undefined).map(({ ring }) => ring);
   if ([shared, ...separate].some(hasDuplicates)) {
-    throw refuse("DuplicateRingElements", "an output stands twice among the ring members");
+    throw refuse("DuplicateRingElements", "an output appears more than once among the ring members");
   }
 }
 
@@ -123,7 +129,7 @@ function isStrictlyAscending(keys: readonly Uint8Array[]): boolean {
   return keys.every((key, i) => i === 0 || compareBytes(keys[i - 1]!, key) < 0);
 }
 
-/** Rules 7 to 7d. */
+/** Checks rules 7 to 7d. */
 function validateMembership(
   inputs: readonly TxIn[],
   rootProofs: readonly TxOutMembershipProof[],
@@ -131,26 +137,33 @@ function validateMembership(
 ): void {
   // 7: every ring member has a membership proof.
   if (inputs.some(({ ring, proofs }) => ring.length !== proofs.length)) {
-    throw refuse("MissingTxOutMembershipProof", "an input has not one membership proof a ring member");
+    throw refuse(
+      "MissingTxOutMembershipProof",
+      "each input must have exactly one membership proof per ring member",
+    );
   }
   const members = inputs.flatMap(({ ring, proofs }) =>
     ring.map((txOut, i) => ({ txOut, proof: proofs[i]! })),
   );
-  // 7a: the ledger gives a root proof for every ring member.
+  // 7a: the ledger provides a root proof for every ring member.
   if (rootProofs.length !== members.length) {
-    throw refuse("InvalidLedgerContext", "the ledger gave not one root proof a ring member", {
-      data: { expected: members.length, found: rootProofs.length },
-    });
+    throw refuse(
+      "InvalidLedgerContext",
+      `expected ${members.length} root proofs from the ledger (one per ring member), got ${rootProofs.length}`,
+      {
+        data: { expected: members.length, found: rootProofs.length },
+      },
+    );
   }
-  // 7b: their ranges are in order.
+  // 7b: no range in a root proof ends before it starts.
   for (const rootProof of new Set(rootProofs)) {
     rejectedAs("validation", "MembershipProofValidationError", () => requireOrderedRanges(rootProof));
   }
   const rootOf = rootDerivation();
   for (const [i, { txOut, proof }] of members.entries()) {
-    // 7c: a root proof leads to a root.
+    // 7c: each root proof implies a root.
     const hash = rootOf(rootProofs[i]!);
-    // 7d: the member's own proof leads to the same.
+    // 7d: the member's own proof leads to that root.
     const provenRoot = provenRoots[i];
     if (provenRoot !== undefined && compareBytes(provenRoot, hash) === 0) continue;
     if (
@@ -158,15 +171,15 @@ function validateMembership(
         isMembershipProofValid(txOut, proof, hash),
       )
     ) {
-      throw refuse(
-        "InvalidTxOutMembershipProof",
-        "a membership proof leads to another root than the ledger's",
-      );
+      throw refuse("InvalidTxOutMembershipProof", "a membership proof does not lead to the ledger's root");
     }
   }
 }
 
-/** Derives the root hash that a ledger proof stands for; members proven at one height share a proof, which is derived once. */
+/**
+ * Returns a function that derives the root hash implied by a ledger proof. Results are memoized, because members proven
+ * at the same ledger height share a proof.
+ */
 function rootDerivation(): (rootProof: TxOutMembershipProof) => Uint8Array {
   const roots = new Map<TxOutMembershipProof, Uint8Array>();
   return (rootProof) => {
@@ -181,43 +194,44 @@ function rootDerivation(): (rootProof: TxOutMembershipProof) => Uint8Array {
 }
 
 /**
- * The root hashes (32 bytes each) that a transaction's membership proofs are compared with under these root proofs.
+ * Returns the 32-byte root hashes that these root proofs imply. A transaction's membership proofs are compared against
+ * them.
  *
- * @throws TransactionError area `validation`: `InvalidLedgerContext`.
+ * @throws TransactionError `InvalidLedgerContext` (area `validation`).
  */
 export function memberRoots(rootProofs: readonly TxOutMembershipProof[]): Uint8Array[] {
   return rootProofs.map(rootDerivation());
 }
 
-/** Rules 9 to 17. */
+/** Checks rules 9 to 17. */
 function validateAfterSignature({ prefix }: Tx, context: ValidationContext): void {
   const { blockIndex, blockVersion, minimumFee } = context;
   validateFee(prefix, minimumFee);
-  // 10: key images are distinct. It cannot fail here: the signature has been verified, and asks for it first.
-  // 11: no two outputs have one public key.
+  // 10: key images are distinct. This cannot fail here, because signature verification has already checked it.
+  // 11: output public keys are distinct.
   if (hasRepeated(prefix.outputs.map(({ publicKey }) => publicKey))) {
-    throw refuse("DuplicateOutputPublicKey", "two outputs have one public key");
+    throw refuse("DuplicateOutputPublicKey", "two outputs have the same public key");
   }
   validateTombstone(prefix.tombstoneBlock, blockIndex);
   for (const output of prefix.outputs) validateOutputForm(output, blockVersion);
-  // 16: from block version 3 on outputs ascend by public key.
+  // 16: from block version 3, outputs are sorted by public key.
   if (
     supports(blockVersion, "sortedOutputs") &&
     !isStrictlyAscending(prefix.outputs.map(({ publicKey }) => publicKey))
   ) {
-    throw refuse("UnsortedOutputs", "the outputs are not strictly ascending by public key");
+    throw refuse("UnsortedOutputs", "the outputs are not in strictly ascending order of public key");
   }
-  // 17: the rules of every input hold; before block version 3 there are none.
+  // 17: every input's rules are satisfied. Input rules are not allowed before block version 3.
   for (const [index, { inputRules }] of prefix.inputs.entries()) {
     if (inputRules === undefined) continue;
     if (!supports(blockVersion, "inputRules")) {
-      throw refuse("InputRulesNotAllowed", `block version ${blockVersion} has no input rules`);
+      throw refuse("InputRulesNotAllowed", `block version ${blockVersion} does not support input rules`);
     }
     try {
       verifyInputRules(inputRules, prefix);
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("InputRule", `the rules of input ${index} do not hold: ${cause.message}`, {
+      throw refuse("InputRule", `the transaction violates the rules of input ${index}: ${cause.message}`, {
         cause,
         data: { index },
       });
@@ -225,43 +239,50 @@ function validateAfterSignature({ prefix }: Tx, context: ValidationContext): voi
   }
 }
 
-/** 9: the fee is at least the minimum of its token. */
+/** Checks rule 9: the fee is at least the minimum for its token. */
 function validateFee({ fee }: TxPrefix, minimumFee: bigint): void {
-  if (fee < minimumFee) throw refuse("TxFeeError", "the fee is below the minimum of its token");
+  if (fee < minimumFee) throw refuse("TxFeeError", "the fee is below the minimum for its token");
 }
 
 function hasRepeated(values: readonly Uint8Array[]): boolean {
   return new Set(values.map(bytesToHex)).size !== values.length;
 }
 
-/** 12 and 13: the tombstone block lies ahead, at most 20,160 blocks. */
+/** Checks rules 12 and 13: the tombstone block is in the future, by at most 20,160 blocks. */
 function validateTombstone(tombstoneBlock: bigint, blockIndex: bigint): void {
   const breach = tombstoneBreach(tombstoneBlock, blockIndex);
   if (breach !== undefined) throw refuse(breach.code, breach.message, { data: breach.data });
 }
 
-/** 14 and 15: memos from block version 1 on, masked token ids from 2 on, and none before. */
+/**
+ * Checks rules 14 and 15: memos are required from block version 1 and masked token ids from version 2. Each is
+ * forbidden earlier.
+ */
 function validateOutputForm({ eMemo, maskedAmount }: TxOut, blockVersion: BlockVersion): void {
   if (supports(blockVersion, "encryptedMemos")) {
     if (eMemo === undefined) throw refuse("MissingMemo", "an output has no memo");
   } else if (eMemo !== undefined) {
-    throw refuse("MemosNotAllowed", `block version ${blockVersion} has no memos`);
+    throw refuse("MemosNotAllowed", `block version ${blockVersion} does not support memos`);
   }
   const tokenIdLength = maskedAmount?.maskedTokenId.length;
   if (supports(blockVersion, "maskedTokenId")) {
     if (tokenIdLength !== 8) throw refuse("MissingMaskedTokenId", "an output has no masked token id");
   } else if (tokenIdLength !== 0) {
-    throw refuse("MaskedTokenIdNotAllowed", `block version ${blockVersion} has no masked token ids`);
+    throw refuse(
+      "MaskedTokenIdNotAllowed",
+      `block version ${blockVersion} does not support masked token ids`,
+    );
   }
 }
 
 /**
- * The rules whose outcome can change between one validation of a transaction and the next: membership under the ledger's
- * present roots, minimum fee and tombstone. A transaction that was valid once, at the same block version, is valid now
- * exactly where these hold; all else about it depends on the transaction alone.
+ * Rechecks only the rules whose outcome can change over time: membership under the ledger's current roots, the minimum
+ * fee and the tombstone block. All other rules depend only on the transaction. A transaction that was valid at the same
+ * block version is therefore still valid if and only if it passes these checks.
  *
- * @param provenRoots `memberRoots` of the earlier validation. A member whose root is still the same is not proven again.
- * @throws TransactionError area `validation`: the first of these rules that does not hold.
+ * @param provenRoots The `memberRoots` from the earlier validation. A member whose root is unchanged is not verified
+ * again.
+ * @throws TransactionError in area `validation` for the first rule that fails.
  */
 export function validateAgain(
   { prefix }: Tx,
@@ -274,10 +295,10 @@ export function validateAgain(
 }
 
 /**
- * Validates transactions together, which makes each range proof cost a fraction of what it costs alone. The rejections
- * are those of validating each by itself; transactions are not compared with one another.
+ * Validates a batch of transactions, which makes each range proof much cheaper to verify. Each result is the same as if
+ * that transaction were validated alone. Transactions are not checked against each other.
  *
- * @returns for each candidate its rejection, or undefined where it is valid.
+ * @returns For each candidate, its error, or undefined if it is valid.
  */
 export function validateTransactions(
   candidates: readonly ValidationCandidate[],
@@ -302,16 +323,16 @@ export function validateTransactions(
     results[index] =
       cause === undefined
         ? rejectionOf(() => validateAfterSignature(tx, context))
-        : refuse("InvalidTransactionSignature", `the signature does not hold: ${cause.message}`, { cause });
+        : refuse("InvalidTransactionSignature", `invalid transaction signature: ${cause.message}`, { cause });
   }
   return results;
 }
 
 /**
- * Validates a transaction as every node does (02 section 2.15), exactly as strict and as lenient; returns where it
- * holds. Whether its key images and output keys are new to the ledger is the ledger's business.
+ * Validates a transaction with exactly the rules that every node applies (02 section 2.15). It does not check whether
+ * the key images or output public keys are already in the ledger; the caller must do that.
  *
- * @throws TransactionError area `validation`: the first rule of the table that does not hold.
+ * @throws TransactionError in area `validation` for the first rule that fails.
  */
 export function validateTransaction(
   tx: Tx,

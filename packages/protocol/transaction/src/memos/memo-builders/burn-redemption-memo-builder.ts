@@ -12,7 +12,7 @@ import {
   requireSameToken,
 } from "./memo-builder.ts";
 
-/** A burn redemption memo on the one output, which goes to the burn address (MCIP 39, 02 section 2.7.5). */
+/** Writes a burn redemption memo on a single output, which must pay the burn address (MCIP 39, 02 section 2.7.5). */
 export class BurnRedemptionMemoBuilder implements MemoBuilder {
   readonly #burnAddress = burnAddress();
   readonly #memoData: Uint8Array;
@@ -22,8 +22,8 @@ export class BurnRedemptionMemoBuilder implements MemoBuilder {
   #destinationWritten = false;
 
   /**
-   * @param memoData 64 bytes of free form, checked when the memo is made.
-   * @param options `destinationMemo`: whether the change output records the burn; off unless said.
+   * @param memoData 64 bytes of free-form data. The length is checked when the memo is created.
+   * @param options Set `destinationMemo` to record the burn on the change output. Defaults to false.
    */
   constructor(memoData: Uint8Array, options: { readonly destinationMemo?: boolean } = {}) {
     this.#memoData = memoData;
@@ -32,16 +32,17 @@ export class BurnRedemptionMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#destinationWritten)
-      throw refuse("FeeAfterChange", "the destination memo with the fee is written");
+      throw refuse("FeeAfterChange", "cannot change the fee after the destination memo has been written");
     this.#fee = fee;
   }
 
   memoForOutput(amount: Amount, recipient: PublicAddress, _context: MemoContext): Uint8Array {
     if (!addressesEqual(recipient, this.#burnAddress)) {
-      throw refuse("InvalidRecipient", "burn redemption pays the burn address only");
+      throw refuse("InvalidRecipient", "a burn redemption must pay the burn address");
     }
-    // Outputs after the change output need no check of their own: that memo is written only after a burn.
-    if (this.#burnt !== undefined) throw refuse("MultipleOutputs", "burn redemption has one output");
+    // Outputs added after the change need no separate check, because the destination memo is written only after a burn.
+    if (this.#burnt !== undefined)
+      throw refuse("MultipleOutputs", "a burn redemption can have only one output");
     const payload = formatMemo({ kind: "burnRedemption", data: this.#memoData });
     this.#burnt = amount;
     return payload;
@@ -49,9 +50,10 @@ export class BurnRedemptionMemoBuilder implements MemoBuilder {
 
   memoForChange(amount: Amount, _change: ReservedSubaddresses, _context: MemoContext): Uint8Array {
     if (!this.#destinationMemo) return formatMemo({ kind: "unused" });
-    if (this.#destinationWritten) throw refuse("MultipleChangeOutputs", "the destination memo is written");
+    if (this.#destinationWritten)
+      throw refuse("MultipleChangeOutputs", "the destination memo has already been written");
     if (this.#burnt === undefined)
-      throw refuse("MissingOutput", "the burn output must come before the change");
+      throw refuse("MissingOutput", "add the burn output before the change output");
     requireSameToken(this.#burnt, this.#fee);
     requireSameToken(this.#burnt, amount);
     const payload = formatWithFee({

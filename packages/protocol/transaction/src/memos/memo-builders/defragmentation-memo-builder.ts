@@ -12,26 +12,28 @@ import {
 } from "./memo-builder.ts";
 
 /**
- * Defragmentation memos on the merged output and on the empty decoy beside it (MCIP 61, 02 section 2.7.5). Both go
- * to the change subaddress, where such memos are believed.
+ * Writes defragmentation memos on the merged output and on the zero-value decoy output (MCIP 61, 02 section 2.7.5).
+ * Both outputs go to the change subaddress so that their memos are trusted.
  */
 export class DefragmentationMemoBuilder implements MemoBuilder {
   readonly #defragId: bigint;
   #fee = INITIAL_FEE;
   #mainWritten = false;
 
-  /** `defragId` tells the transactions of one defragmentation from those of another. */
+  /** Creates a builder. `defragId` groups the transactions that belong to the same defragmentation. */
   constructor(defragId = 0n) {
     this.#defragId = defragId;
   }
 
   setFee(fee: Amount): void {
-    if (this.#mainWritten) throw refuse("FeeAfterChange", "the memo with the fee is written");
+    if (this.#mainWritten)
+      throw refuse("FeeAfterChange", "cannot change the fee after the memo has been written");
     this.#fee = fee;
   }
 
   memoForOutput(amount: Amount, _recipient: PublicAddress, _context: MemoContext): Uint8Array {
-    if (this.#mainWritten) throw refuse("MultipleOutputs", "defragmentation has one output beside the decoy");
+    if (this.#mainWritten)
+      throw refuse("MultipleOutputs", "a defragmentation can have only one output besides the decoy");
     requireSameToken(amount, this.#fee);
     const totalOutlay = addToOutlay(this.#fee.value, amount.value);
     const payload = this.#format(this.#fee.value, totalOutlay);
@@ -39,11 +41,12 @@ export class DefragmentationMemoBuilder implements MemoBuilder {
     return payload;
   }
 
-  /** The decoy may be asked for again and again: that it was written is not recorded, as in the reference. */
+  /** Returns the decoy's memo. As in the reference, the call is not recorded, so it can be repeated. */
   memoForChange(amount: Amount, _change: ReservedSubaddresses, _context: MemoContext): Uint8Array {
-    if (!this.#mainWritten) throw refuse("MissingOutput", "the merged output must come before the decoy");
+    if (!this.#mainWritten) throw refuse("MissingOutput", "add the merged output before the decoy");
     requireSameToken(amount, this.#fee);
-    if (amount.value !== 0n) throw refuse("DefragWithChange", "the decoy of a defragmentation has no value");
+    if (amount.value !== 0n)
+      throw refuse("DefragWithChange", "the decoy output of a defragmentation must have a value of 0");
     return this.#format(0n, 0n);
   }
 

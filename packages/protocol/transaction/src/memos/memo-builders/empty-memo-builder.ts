@@ -1,7 +1,7 @@
 import { formatMemo } from "../memo.ts";
 import type { MemoBuilder } from "./memo-builder.ts";
 
-/** Unused memos on every output. */
+/** Writes an unused memo on every output. */
 export class EmptyMemoBuilder implements MemoBuilder {
   setFee(): void {}
 

@@ -2,29 +2,34 @@ import type { Amount } from "../../tx-out/amount.ts";
 import { formatMemo } from "../memo.ts";
 import { INITIAL_FEE, type MemoBuilder, refuse, requireMemoFee, requireSameToken } from "./memo-builder.ts";
 
-/** Taking a gift code back: the only output is our own change output (MCIP 32, 02 section 2.7.5). */
+/**
+ * Writes the memo for cancelling a gift code. The only output is the funder's change output (MCIP 32, 02 section
+ * 2.7.5).
+ */
 export class GiftCodeCancellationMemoBuilder implements MemoBuilder {
   readonly #globalIndex: bigint;
   #fee = INITIAL_FEE;
   #changeWritten = false;
 
-  /** `globalIndex`: of the gift code's output in the ledger. */
+  /** Creates a builder. `globalIndex` is the ledger index of the gift code's output. */
   constructor(globalIndex: bigint) {
     this.#globalIndex = globalIndex;
   }
 
   setFee(fee: Amount): void {
-    if (this.#changeWritten) throw refuse("FeeAfterChange", "the memo with the fee is written");
+    if (this.#changeWritten)
+      throw refuse("FeeAfterChange", "cannot change the fee after the memo has been written");
     requireMemoFee(fee);
     this.#fee = fee;
   }
 
   memoForOutput(): Uint8Array {
-    throw refuse("DestinationMemoNotAllowed", "cancelling a gift code pays the change subaddress only");
+    throw refuse("DestinationMemoNotAllowed", "a gift code cancellation can pay only the change subaddress");
   }
 
   memoForChange(amount: Amount): Uint8Array {
-    if (this.#changeWritten) throw refuse("MultipleChangeOutputs", "the cancellation memo is written");
+    if (this.#changeWritten)
+      throw refuse("MultipleChangeOutputs", "the cancellation memo has already been written");
     requireSameToken(this.#fee, amount);
     this.#changeWritten = true;
     return formatMemo({

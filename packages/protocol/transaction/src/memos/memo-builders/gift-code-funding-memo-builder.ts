@@ -14,43 +14,52 @@ import {
   requireSameToken,
 } from "./memo-builder.ts";
 
-/** Funding of a gift code: the change output's memo points to the gift output (MCIP 32, 02 section 2.7.5). */
+/**
+ * Writes the memos for funding a gift code. The change output's memo refers to the gift output (MCIP 32, 02 section
+ * 2.7.5).
+ */
 export class GiftCodeFundingMemoBuilder implements MemoBuilder {
   readonly #note: string;
   #fee = INITIAL_FEE;
-  /** Public key of the gift output, until the change memo has used it. */
+  /** The public key of the gift output. It is cleared once the change memo is written. */
   #giftPublicKey: Uint8Array | undefined;
   #changeWritten = false;
 
-  /** Throws `BadInputs` (area `memoBuilder`) for a note of more than 53 bytes of UTF-8, or without UTF-8 form. */
+  /**
+   * Creates a builder. Throws `BadInputs` (area `memoBuilder`) if the note is not valid Unicode or exceeds 53 bytes of
+   * UTF-8.
+   */
   constructor(note: string) {
     requireGiftCodeNote(note, GIFT_CODE_FUNDING_NOTE_MAX_BYTES);
     this.#note = note;
   }
 
   setFee(fee: Amount): void {
-    if (this.#changeWritten) throw refuse("FeeAfterChange", "the memo with the fee is written");
+    if (this.#changeWritten)
+      throw refuse("FeeAfterChange", "cannot change the fee after the memo has been written");
     requireMemoFee(fee);
     this.#fee = fee;
   }
 
   memoForOutput(_amount: Amount, _recipient: PublicAddress, context: MemoContext): Uint8Array {
     if (this.#giftPublicKey !== undefined)
-      throw refuse("MultipleOutputs", "one gift code is funded at a time");
-    if (this.#changeWritten) throw refuse("OutputsAfterChange", "the change output must come last");
+      throw refuse("MultipleOutputs", "a transaction can fund only one gift code");
+    if (this.#changeWritten)
+      throw refuse("OutputsAfterChange", "cannot add an output after the change output");
     this.#giftPublicKey = Uint8Array.from(context.txPublicKey);
     return formatMemo({ kind: "unused" });
   }
 
   memoForChange(amount: Amount, _change: ReservedSubaddresses, context: MemoContext): Uint8Array {
-    if (this.#changeWritten) throw refuse("MultipleChangeOutputs", "the funding memo is written");
+    if (this.#changeWritten)
+      throw refuse("MultipleChangeOutputs", "the funding memo has already been written");
     const giftPublicKey = this.#giftPublicKey;
     if (giftPublicKey !== undefined && equalBytes(giftPublicKey, context.txPublicKey)) {
-      throw refuse("BadInputs", "the memo must point to the gift output, not to the output that carries it");
+      throw refuse("BadInputs", "the gift output and the change output must have different public keys");
     }
     requireSameToken(this.#fee, amount);
     if (giftPublicKey === undefined) {
-      throw refuse("MissingOutput", "the gift output must come before the change");
+      throw refuse("MissingOutput", "add the gift output before the change output");
     }
     this.#giftPublicKey = undefined;
     this.#changeWritten = true;

@@ -7,13 +7,13 @@ import type { Memo } from "../memo.ts";
 import { formatMemo } from "../memo.ts";
 import { MAX_MEMO_FEE } from "../memo-field.ts";
 
-/** What is known of an output when its memo is made. */
+/** The information about an output that is available when its memo is created. */
 export interface MemoContext {
-  /** Public key of the output that carries the memo, 32 bytes. */
+  /** The 32-byte public key of the output that carries the memo. */
   readonly txPublicKey: Uint8Array;
 }
 
-/** The subaddresses that a wallet pays itself on, beside its primary address. */
+/** A wallet's primary address and the subaddresses that it uses to pay itself. */
 export interface ReservedSubaddresses {
   readonly primaryAddress: PublicAddress;
   readonly changeSubaddress: PublicAddress;
@@ -21,20 +21,25 @@ export interface ReservedSubaddresses {
 }
 
 /**
- * A policy of what memos a transaction's outputs carry (02 section 2.7.5). The transaction builder sets the fee, then
- * asks for the memo of each output as it is added; the change output comes last. Builders have state, serve one
- * transaction, and are not rolled back when a call fails.
+ * A policy that determines the memo for each output of a transaction (02 section 2.7.5).
+ *
+ * The transaction builder sets the fee, then requests a memo for each output as it is added. The change output comes
+ * last. Memo builders are stateful: use each one for a single transaction. Their state is not rolled back if a call
+ * fails.
  */
 export interface MemoBuilder {
-  /** Throws `FeeAfterChange`, or `MaxFeeExceeded` where the memo has 7 bytes for the fee (area `memoBuilder`). */
+  /**
+   * Sets the fee. Throws `FeeAfterChange` if a memo already records the fee, or `MaxFeeExceeded` if the fee does not
+   * fit in the memo's 7-byte field (area `memoBuilder`).
+   */
   setFee(fee: Amount): void;
-  /** The 66-byte payload of an output to a recipient. Throws TransactionError of area `memoBuilder`. */
+  /** Returns the 66-byte memo payload for an output to a recipient. Throws a TransactionError in area `memoBuilder`. */
   memoForOutput(amount: Amount, recipient: PublicAddress, context: MemoContext): Uint8Array;
-  /** The 66-byte payload of an output to our change subaddress. Throws TransactionError of area `memoBuilder`. */
+  /** Returns the 66-byte memo payload for the change output. Throws a TransactionError in area `memoBuilder`. */
   memoForChange(amount: Amount, change: ReservedSubaddresses, context: MemoContext): Uint8Array;
 }
 
-/** The fee that memos state before the transaction builder says otherwise. */
+/** The fee that memo builders use until the transaction builder sets one. */
 export const INITIAL_FEE: Amount = { value: DEFAULT_MINIMUM_FEE, tokenId: MOB_TOKEN_ID };
 
 const MAX_U64 = (1n << 64n) - 1n;
@@ -47,22 +52,22 @@ export function refuse(
   return new TransactionError("memoBuilder", code, message, options);
 }
 
-/** Adds to an outlay. Throws `LimitsExceeded("total_outlay")` beyond a u64. */
+/** Returns the sum of an outlay and a value. Throws `LimitsExceeded("total_outlay")` if it overflows a u64. */
 export function addToOutlay(outlay: bigint, value: bigint): bigint {
   const sum = outlay + value;
   if (sum > MAX_U64) throw limitsExceeded("total_outlay");
   return sum;
 }
 
-/** A refusal because a number grew too large for its place in the memo. */
+/** Creates the error for a number that is too large for its memo field. */
 export function limitsExceeded(
   limit: "total_outlay" | "num_recipients" | "fee",
   cause?: unknown,
 ): TransactionError {
-  return refuse("LimitsExceeded", `${limit} exceeds what a memo can state`, { cause, data: { limit } });
+  return refuse("LimitsExceeded", `${limit} is too large to store in a memo`, { cause, data: { limit } });
 }
 
-/** Formats a memo whose fee nobody checked before. Throws `LimitsExceeded("fee")`. */
+/** Formats a memo whose fee has not been range-checked. Throws `LimitsExceeded("fee")` if the fee is too large. */
 export function formatWithFee(memo: Memo): Uint8Array {
   try {
     return formatMemo(memo);
@@ -72,19 +77,19 @@ export function formatWithFee(memo: Memo): Uint8Array {
   }
 }
 
-/** Throws `MixedTokenIds` unless the tokens are the same. */
+/** Throws `MixedTokenIds` if the two amounts use different tokens. */
 export function requireSameToken(a: Amount, b: Amount): void {
   if (a.tokenId !== b.tokenId) throw mixedTokenIds();
 }
 
 export function mixedTokenIds(): TransactionError {
-  return refuse("MixedTokenIds", "one memo cannot state amounts of different tokens");
+  return refuse("MixedTokenIds", "all amounts in a memo must use the same token");
 }
 
-/** Throws `MaxFeeExceeded` for a fee that does not fit 7 bytes. */
+/** Throws `MaxFeeExceeded` if the fee does not fit in 7 bytes. */
 export function requireMemoFee(fee: Amount): void {
   if (fee.value > MAX_MEMO_FEE) {
-    throw refuse("MaxFeeExceeded", "fee does not fit the 56 bits a memo has for it", {
+    throw refuse("MaxFeeExceeded", "the fee does not fit in the memo's 56-bit field", {
       data: { max: MAX_MEMO_FEE },
     });
   }

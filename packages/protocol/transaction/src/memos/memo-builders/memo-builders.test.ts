@@ -35,12 +35,12 @@ const changeOutput = { txPublicKey: Point.multiplyBase(Scalar.fromBigInt(12n)).e
 const mob = (value: bigint) => ({ value, tokenId: 0n });
 const other = (value: bigint) => ({ value, tokenId: 1n });
 
-/** The memo for an output of `amount`, or its rejection. */
+/** Returns the memo for an output of `amount`, or the builder's error. */
 function pay(builder: MemoBuilder, amount = mob(10n), recipient = bobAddress) {
   return rejection(() => parseMemo(builder.memoForOutput(amount, recipient, output)));
 }
 
-/** The memo for a change output of `amount`, or its rejection. */
+/** Returns the memo for a change output of `amount`, or the builder's error. */
 function change(builder: MemoBuilder, amount = mob(1n), context = changeOutput) {
   return rejection(() => parseMemo(builder.memoForChange(amount, reserved, context)));
 }
@@ -50,7 +50,7 @@ function setFee(builder: MemoBuilder, fee = mob(7n)) {
 }
 
 describe("empty", () => {
-  test("every memo is unused", () => {
+  test("writes only unused memos", () => {
     const builder = new EmptyMemoBuilder();
     builder.setFee();
     expect(pay(builder)).toEqual({ kind: "unused" });
@@ -62,7 +62,7 @@ describe("recoverable transaction history", () => {
   const full = (options: RthMemoOptions = {}) =>
     new RthMemoBuilder({ senderCredential, destinationMemo: true, ...options });
 
-  test("sender and destination memos", () => {
+  test("writes sender and destination memos", () => {
     const builder = full();
     expect(setFee(builder)).toBeUndefined();
     const payload = builder.memoForOutput(mob(10n), bobAddress, output);
@@ -78,7 +78,7 @@ describe("recoverable transaction history", () => {
     });
   });
 
-  test("request and intent ids are stated on both sides", () => {
+  test("includes request and intent ids in both memos", () => {
     const request = full({ paymentRequestId: 5n });
     expect(pay(request)).toMatchObject({
       kind: "authenticatedSenderWithPaymentRequestId",
@@ -93,7 +93,7 @@ describe("recoverable transaction history", () => {
     expect(change(intent)).toMatchObject({ kind: "destinationWithPaymentIntentId", paymentIntentId: 6n });
   });
 
-  test("unused without credential and without destination memo; then nothing is refused", () => {
+  test("writes unused memos and rejects nothing if sender and destination memos are disabled", () => {
     const builder = new RthMemoBuilder({ paymentRequestId: 1n, paymentIntentId: 2n });
     expect(pay(builder)).toEqual({ kind: "unused" });
     expect(change(builder, other(1n))).toEqual({ kind: "unused" });
@@ -102,7 +102,7 @@ describe("recoverable transaction history", () => {
     expect(setFee(builder)).toBeUndefined();
   });
 
-  test("several recipients: the last one is recorded, all are counted; the first fee is the default", () => {
+  test("records the last recipient, counts all recipients and starts with the default fee", () => {
     const builder = full();
     pay(builder);
     pay(builder, mob(20n), alice.subaddress(9n));
@@ -115,7 +115,7 @@ describe("recoverable transaction history", () => {
     });
   });
 
-  test("no recipient: hash of zeros, count zero", () => {
+  test("writes a zero hash and a zero count if there are no recipients", () => {
     expect(change(full())).toMatchObject({ recipientHash: new Uint8Array(16), recipientCount: 0 });
   });
 
@@ -128,7 +128,7 @@ describe("recoverable transaction history", () => {
     expect(change(builder)).toBe("memoBuilder: MultipleChangeOutputs");
   });
 
-  test("MixedTokenIds: against the first output, against the fee; a failed call still fixes the token", () => {
+  test("throws MixedTokenIds if a token differs from the first output or the fee, even after a failed call", () => {
     const outputs = full();
     pay(outputs);
     expect(pay(outputs, other(1n))).toBe("memoBuilder: MixedTokenIds");
@@ -154,7 +154,7 @@ describe("recoverable transaction history", () => {
     setFee(fee, mob(MAX_FEE + 1n));
     expect(change(fee)).toBe("memoBuilder: LimitsExceeded");
     setFee(fee, mob(1n));
-    // Not rolled back: the fee that was refused still counts as outlay.
+    // State is not rolled back, so the rejected fee still counts toward the outlay.
     expect(change(fee)).toMatchObject({ totalOutlay: MAX_FEE + 2n });
   });
 
@@ -169,7 +169,7 @@ describe("burn redemption", () => {
   const data = new Uint8Array(64).fill(3);
   const burn = (destinationMemo = true) => new BurnRedemptionMemoBuilder(data, { destinationMemo });
 
-  test("burn and destination memos", () => {
+  test("writes burn and destination memos", () => {
     const builder = burn();
     setFee(builder);
     expect(pay(builder, mob(10n), burnAddress())).toEqual({ kind: "burnRedemption", data });
@@ -182,11 +182,11 @@ describe("burn redemption", () => {
     });
     expect(change(builder)).toBe("memoBuilder: MultipleChangeOutputs");
     expect(setFee(builder)).toBe("memoBuilder: FeeAfterChange");
-    // After the change output too, the burn that came before it is what is reported.
+    // Even after the change output, the error refers to the earlier burn output.
     expect(pay(builder, mob(10n), burnAddress())).toBe("memoBuilder: MultipleOutputs");
   });
 
-  test("change is unused when destination memos are off", () => {
+  test("writes an unused change memo if destination memos are disabled", () => {
     expect(change(new BurnRedemptionMemoBuilder(data))).toEqual({ kind: "unused" });
     expect(change(burn(false), other(1n))).toEqual({ kind: "unused" });
   });
@@ -224,7 +224,7 @@ describe("burn redemption", () => {
     expect(change(fee)).toMatchObject({ fee: MAX_FEE, totalOutlay: MAX_FEE + 1n });
   });
 
-  test("memo data of another length than 64 is refused", () => {
+  test("rejects memo data that is not 64 bytes long", () => {
     expect(pay(new BurnRedemptionMemoBuilder(new Uint8Array(63)), mob(1n), burnAddress())).toBe(
       "memo: BadLength",
     );
@@ -232,7 +232,7 @@ describe("burn redemption", () => {
 });
 
 describe("defragmentation", () => {
-  test("main output and decoy", () => {
+  test("writes memos for the main output and the decoy", () => {
     const builder = new DefragmentationMemoBuilder(9n);
     setFee(builder);
     expect(pay(builder)).toEqual({ kind: "defragmentation", fee: 7n, totalOutlay: 17n, defragId: 9n });
@@ -265,7 +265,7 @@ describe("defragmentation", () => {
 describe("gift code funding", () => {
   const funding = (note = "for you") => new GiftCodeFundingMemoBuilder(note);
 
-  test("the change memo points to the gift output", () => {
+  test("refers to the gift output in the change memo", () => {
     const builder = funding();
     setFee(builder);
     expect(pay(builder, other(10n))).toEqual({ kind: "unused" });
@@ -280,7 +280,7 @@ describe("gift code funding", () => {
     expect(pay(builder)).toBe("memoBuilder: OutputsAfterChange");
   });
 
-  test("MultipleOutputs, BadInputs, MixedTokenIds, MissingOutput in this order", () => {
+  test("checks MultipleOutputs, BadInputs, MixedTokenIds and MissingOutput in order", () => {
     const builder = funding();
     expect(change(builder, other(1n))).toBe("memoBuilder: MixedTokenIds");
     expect(change(builder)).toBe("memoBuilder: MissingOutput");
@@ -297,7 +297,7 @@ describe("gift code funding", () => {
     expect(setFee(builder, mob(MAX_FEE + 1n))).toBe("memoBuilder: MaxFeeExceeded");
   });
 
-  test("notes of up to 53 bytes", () => {
+  test("accepts notes of up to 53 bytes", () => {
     expect(rejection(() => funding("x".repeat(53)))).toBeInstanceOf(GiftCodeFundingMemoBuilder);
     expect(rejection(() => funding("x".repeat(54)))).toBe("memoBuilder: BadInputs");
     expect(rejection(() => funding("\udc00"))).toBe("memoBuilder: BadInputs");
@@ -334,7 +334,7 @@ describe.each([
   });
 });
 
-test("gift code sender notes of up to 57 bytes", () => {
+test("the gift code sender builder accepts notes of up to 57 bytes", () => {
   expect(rejection(() => new GiftCodeSenderMemoBuilder("é".repeat(28)))).toBeInstanceOf(
     GiftCodeSenderMemoBuilder,
   );

@@ -16,20 +16,20 @@ import {
 } from "./memo-builder.ts";
 
 export interface RthMemoOptions {
-  /** Without it recipients get unused memos. */
+  /** The credential for authenticated sender memos. If omitted, recipients get unused memos. */
   readonly senderCredential?: SenderMemoCredential | undefined;
-  /** Of the payment request being answered; excludes `paymentIntentId`. */
+  /** The id of the payment request being paid. Cannot be combined with `paymentIntentId`. */
   readonly paymentRequestId?: bigint | undefined;
   readonly paymentIntentId?: bigint | undefined;
-  /** Whether the change output records the payment. Off unless said. */
+  /** Whether to record the payment in the change output's memo. Defaults to false. */
   readonly destinationMemo?: boolean | undefined;
 }
 
 const MAX_RECIPIENTS = 255;
 
 /**
- * Recoverable transaction history, RTH (MCIP 4, 02 section 2.7.5): authenticated sender memos for recipients, a
- * destination memo on the change output, from which a restored wallet reads what it had sent.
+ * Writes recoverable transaction history (RTH) memos (MCIP 4, 02 section 2.7.5). Recipients get authenticated sender
+ * memos. The change output gets a destination memo, from which a restored wallet can recover its sent payments.
  */
 export class RthMemoBuilder implements MemoBuilder {
   readonly #options: RthMemoOptions;
@@ -46,12 +46,13 @@ export class RthMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#destinationWritten)
-      throw refuse("FeeAfterChange", "the destination memo with the fee is written");
+      throw refuse("FeeAfterChange", "cannot change the fee after the destination memo has been written");
     this.#fee = fee;
   }
 
   memoForOutput(amount: Amount, recipient: PublicAddress, context: MemoContext): Uint8Array {
-    if (this.#destinationWritten) throw refuse("OutputsAfterChange", "the change output must come last");
+    if (this.#destinationWritten)
+      throw refuse("OutputsAfterChange", "cannot add an output after the change output");
     this.#requireOutlayToken(amount);
     this.#outlay = addToOutlay(this.#outlay, amount.value);
     if (this.#recipients === MAX_RECIPIENTS) throw limitsExceeded("num_recipients");
@@ -66,7 +67,8 @@ export class RthMemoBuilder implements MemoBuilder {
 
   memoForChange(amount: Amount, _change: ReservedSubaddresses, _context: MemoContext): Uint8Array {
     if (!this.#options.destinationMemo) return formatMemo({ kind: "unused" });
-    if (this.#destinationWritten) throw refuse("MultipleChangeOutputs", "the destination memo is written");
+    if (this.#destinationWritten)
+      throw refuse("MultipleChangeOutputs", "the destination memo has already been written");
     this.#requireOutlayToken(amount);
     if (this.#fee.tokenId !== amount.tokenId) throw mixedTokenIds();
     this.#outlay = addToOutlay(this.#outlay, this.#fee.value);
@@ -104,13 +106,16 @@ export class RthMemoBuilder implements MemoBuilder {
     if (paymentRequestId !== undefined && paymentIntentId !== undefined) {
       throw refuse(
         "RequestAndIntentIdSet",
-        "a memo states a payment request id or a payment intent id, not both",
+        "a memo cannot have both a payment request id and a payment intent id",
       );
     }
     return { paymentRequestId, paymentIntentId };
   }
 
-  /** The first output or change output fixes the token of the outlay, even when the call fails later. */
+  /**
+   * Checks the token of the outlay. The first output or change output determines the token, even if that call later
+   * fails.
+   */
   #requireOutlayToken(amount: Amount): void {
     this.#outlayTokenId ??= amount.tokenId;
     if (this.#outlayTokenId !== amount.tokenId) throw mixedTokenIds();

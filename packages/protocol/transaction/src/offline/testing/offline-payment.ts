@@ -17,7 +17,7 @@ export const ID = new Uint8Array(32).fill(0xab);
 
 export const code = (name: string) => [`offlineSigner: ${name}`];
 
-/** A payment by an account whose keys are elsewhere. */
+/** Builds an unsigned payment for an account whose keys are offline. */
 export function payment(version: BlockVersion = V3, seed = "offline") {
   const world = new TestWorld(version, seed);
   const secrets = createSignerSecrets(world.random);
@@ -35,7 +35,7 @@ export function payment(version: BlockVersion = V3, seed = "offline") {
   return { world, secrets, account, unsigned: builder.buildUnsigned() };
 }
 
-/** The payment with an offer of somebody else in it. */
+/** Returns the payment with a presigned swap offer added. */
 export function withOffer(): UnsignedTx {
   const { world, account, unsigned } = payment();
   const offer = new SignedContingentInputBuilder({

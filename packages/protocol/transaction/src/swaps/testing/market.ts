@@ -25,7 +25,7 @@ export const mob = (value: bigint): Amount => ({ value, tokenId: MOB });
 
 export const usd = (value: bigint): Amount => ({ value, tokenId: USD });
 
-/** Alice offers US dollars for MOB, Bob takes the offer. */
+/** A test fixture in which Alice offers US dollars for MOB and Bob fills the offer. */
 export class Market {
   readonly world: TestWorld;
   readonly alice: AccountKey;
@@ -51,14 +51,14 @@ export class Market {
     return builder.build(new LocalRingSigner(this.alice));
   }
 
-  /** The whole 1000 dollars for 5000 units of MOB. */
+  /** Returns an all-or-nothing offer of 1000 dollars for 5000 units of MOB. */
   wholeOffer(): SignedContingentInput {
     const builder = this.offer();
     builder.addRequiredOutput(mob(5_000n), this.alice.defaultSubaddress);
     return this.sign(builder);
   }
 
-  /** Up to 1000 dollars for `price` units of MOB, at least `least` dollars at a time. */
+  /** Returns an offer of up to 1000 dollars for `price` units of MOB, with a minimum fill of `least` dollars. */
   partialOffer(least = 0n, price = 5_000n): SignedContingentInput {
     const builder = this.offer();
     builder.addPartialFillOutput(mob(price), this.alice.defaultSubaddress);
@@ -71,7 +71,7 @@ export class Market {
     return withMembershipProofs(sci, this.world.proofsOf(sci.txOutGlobalIndices));
   }
 
-  /** Bob's transaction: his MOB input and `take`, which fills an offer. */
+  /** Builds Bob's transaction from his MOB input. The `take` callback fills an offer. */
   fill(
     mobSpent: bigint,
     take: (builder: TransactionBuilder) => void,
@@ -93,7 +93,7 @@ export function withRules(sci: SignedContingentInput, change: Partial<InputRules
 
 export const code = (name: string) => [`sci: ${name}`];
 
-/** The revealed output with another value under the same secrets. */
+/** Returns a copy of a revealed output with a different value and the same secrets. */
 export function remasked(output: RevealedTxOut, value: bigint): RevealedTxOut {
   const whole = revealAmount(output);
   const { maskedAmount } = output.txOut;

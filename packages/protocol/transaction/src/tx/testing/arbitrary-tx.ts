@@ -5,7 +5,7 @@ import type { InputRules, RevealedTxOut } from "../input-rules.ts";
 import type { TxOutMembershipProof } from "../membership-proof.ts";
 import type { SignatureRctBulletproofs, Tx, TxIn, TxPrefix } from "../tx.ts";
 
-/** Records of every shape that the ledger form can hold, valid or not; for property tests. */
+/** Property test generators for any record that the ledger encoding can represent, valid or not. */
 
 const u64 = fc.bigInt(0n, (1n << 64n) - 1n);
 const bytes = (length: number): fc.Arbitrary<Uint8Array> =>

@@ -1,6 +1,9 @@
 import { TransactionError } from "../../error.ts";
 
-/** `area: code` of the rejection that `call` throws, then of its causes; empty where it throws nothing; for tests. */
+/**
+ * Returns `area: code` for the error that `call` throws and for each of its causes, or an empty list if it succeeds.
+ * For use in tests.
+ */
 export function rejectionsOf(call: () => unknown): string[] {
   try {
     call();
@@ -11,7 +14,7 @@ export function rejectionsOf(call: () => unknown): string[] {
   }
 }
 
-/** `area: code` of an error and of its causes; for tests. */
+/** Returns `area: code` for an error and for each of its causes. For use in tests. */
 export function chainOf(error: unknown): string[] {
   return error instanceof TransactionError ? [`${error.area}: ${error.code}`, ...chainOf(error.cause)] : [];
 }

@@ -17,17 +17,17 @@ import { type Tx, type TxIn, type TxPrefix, txInSignedDigest } from "../tx.ts";
 import { type ValidationContext, validateTransaction } from "../validate.ts";
 import { rejectionsOf } from "./rejections-of.ts";
 
-/** What a payment moves; one of MOB with two inputs and two outputs unless given. */
+/** The amounts in a test payment. Defaults to a MOB payment with two inputs and two outputs. */
 export interface TestPaymentOptions {
   readonly inputs?: readonly Amount[];
   readonly outputs?: readonly Amount[];
   readonly fee?: Amount;
   readonly seed?: string;
-  /** How many outputs of others to hide among. */
+  /** The number of decoy outputs in the ledger. */
   readonly decoys?: number;
 }
 
-/** An output with what opens it; the shared secret also yields the amount's own secret. */
+/** An output and its secrets. The amount shared secret can be derived from `sharedSecret`. */
 export interface TestOutput {
   readonly txOut: TxOut;
   readonly secret: OutputSecret;
@@ -37,9 +37,8 @@ export interface TestOutput {
 const mob = (value: bigint): Amount => ({ value, tokenId: 0n });
 
 /**
- * A payment of any block version taken apart, so that a test can bend each part and sign the result again; for tests.
- *
- * Without bending it is valid.
+ * A payment at any block version, split into parts so that a test can modify them and sign the result again. The
+ * unmodified payment is valid.
  */
 export class TestPayment {
   readonly world: TestWorld;
@@ -114,7 +113,7 @@ export class TestPayment {
     return this.outputs.map(({ secret }) => secret);
   }
 
-  /** The same payment with another prefix; rings and secrets stay. */
+  /** Returns a copy with a modified prefix and the same rings and secrets. */
   with(changes: Partial<TxPrefix>): TestPayment {
     return new TestPayment(
       this.world,
@@ -125,28 +124,28 @@ export class TestPayment {
     );
   }
 
-  /** The same payment with one output bent. */
+  /** Returns a copy with one output modified. */
   withOutput(index: number, bend: (output: TxOut) => TxOut): TestPayment {
     return this.with({ outputs: this.prefix.outputs.map((out, i) => (i === index ? bend(out) : out)) });
   }
 
-  /** The same payment with one input bent. */
+  /** Returns a copy with one input modified. */
   withInput(index: number, bend: (input: TxIn) => TxIn): TestPayment {
     return this.with({ inputs: this.prefix.inputs.map((input, i) => (i === index ? bend(input) : input)) });
   }
 
-  /** The same payment with other rings. */
+  /** Returns a copy with the given rings. */
   withRings(rings: readonly InputRing[]): TestPayment {
     return new TestPayment(this.world, this.account, this.prefix, rings, this.outputs);
   }
 
-  /** The same payment with these outputs. */
+  /** Returns a copy with the given outputs. */
   withOutputs(outputs: readonly TestOutput[]): TestPayment {
     const prefix = { ...this.prefix, outputs: outputs.map(({ txOut }) => txOut) };
     return new TestPayment(this.world, this.account, prefix, this.rings, outputs);
   }
 
-  /** The same payment with rings and proofs as the ledger now has them. */
+  /** Returns a copy whose rings and proofs reflect the current ledger. */
   withFreshProofs(): TestPayment {
     const inputs = this.prefix.inputs.map((input) => ({
       ...input,
@@ -156,7 +155,7 @@ export class TestPayment {
     return this.with({ inputs });
   }
 
-  /** The same payment with one input signed beforehand, under rules. */
+  /** Returns a copy in which one input is presigned with the given rules. */
   withRules(index: number, rules: InputRules): TestPayment {
     const ruled = this.withInput(index, (input) => ({ ...input, inputRules: rules }));
     return ruled.withRings(
@@ -164,10 +163,10 @@ export class TestPayment {
     );
   }
 
-  /** A signable ring, as the signer sees it. */
+  /** Returns the signable ring at `index`, as passed to the signer. */
   signable(index: number): SignableInputRing {
     const ring = this.rings[index];
-    if (ring?.kind !== "signable") throw new Error(`ring ${index} is signed beforehand`);
+    if (ring?.kind !== "signable") throw new Error(`ring ${index} is presigned`);
     return ring.ring;
   }
 
@@ -183,7 +182,7 @@ export class TestPayment {
     return { prefix: this.prefix, signature, feeMapDigest: new Uint8Array(0) };
   }
 
-  /** What a node with this ledger knows. */
+  /** Returns the validation context of a node that has this ledger. */
   context(changes: Partial<ValidationContext> = {}): ValidationContext {
     return {
       blockIndex: this.world.blockIndex,
@@ -196,14 +195,14 @@ export class TestPayment {
     };
   }
 
-  /** `area: code` of the rejection and its causes; none for a valid payment. */
+  /** Validates the payment and returns `area: code` for the error and its causes, or an empty list if it is valid. */
   rejections(changes: Partial<ValidationContext> = {}, tx: Tx = this.sign()): string[] {
     return rejectionsOf(() => validateTransaction(tx, this.context(changes), this.world.random));
   }
 }
 
 function presign({ account, world }: TestPayment, ring: InputRing, ruledInput: TxIn): InputRing {
-  if (ring.kind !== "signable") throw new Error("the ring is signed beforehand");
+  if (ring.kind !== "signable") throw new Error("the ring is already presigned");
   const blinding = Scalar.random(world.random);
   const message = txInSignedDigest(ruledInput)!;
   return {
