@@ -43,16 +43,16 @@ export function resolveFogHint(
 ): ResolvedFogHint {
   if (address.fogReportUrl === "") return { eFogHint: fakeFogHint(random), expiry: MAX_TOMBSTONE_BLOCK };
   if (resolver === undefined)
-    throw fogRefusal("the recipient uses Fog, but no Fog resolver was provided: set the fogResolver option");
+    throw fogKeyError("the recipient uses Fog, but no Fog resolver was provided: set the fogResolver option");
   let key: FogPublicKey;
   try {
     key = resolver.resolve(address);
   } catch (cause) {
-    throw fogRefusal("cannot resolve the recipient's Fog public key", cause);
+    throw fogKeyError("cannot resolve the recipient's Fog public key", cause);
   }
   return { eFogHint: encryptFogHint(key.ingressPublicKey, address, random), expiry: key.expiry };
 }
 
-function fogRefusal(message: string, cause?: unknown): TransactionError<"builder"> {
+function fogKeyError(message: string, cause?: unknown): TransactionError<"builder"> {
   return new TransactionError("builder", "FogPublicKey", message, { cause });
 }

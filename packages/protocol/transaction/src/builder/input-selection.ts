@@ -92,8 +92,8 @@ function bestSums(values: readonly bigint[], maxCount: number): (position: numbe
 function withValue(largest: bigint[], value: bigint, maxCount: number): bigint[] {
   const isFull = largest.length === maxCount;
   if (isFull && largest[maxCount - 1]! >= value) return largest;
-  const place = largest.findIndex((other) => other < value);
-  largest.splice(place < 0 ? largest.length : place, 0, value);
+  const position = largest.findIndex((other) => other < value);
+  largest.splice(position < 0 ? largest.length : position, 0, value);
   if (isFull) largest.pop();
   return largest;
 }

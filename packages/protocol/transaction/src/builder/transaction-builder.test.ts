@@ -369,12 +369,12 @@ describe("amounts", () => {
     fc.assert(
       fc.property(versions, values, values, fc.nat(1000), (version, inputs, outputs, seed) => {
         const paid = outputs.reduce((sum, value) => sum + value, FEE.value);
-        const brought = inputs.reduce((sum, value) => sum + value, 0n);
+        const inputSum = inputs.reduce((sum, value) => sum + value, 0n);
         const { world, alice, bob, builder, signer } = setUp(version, { random: seededRandom(seed) });
         for (const value of inputs) builder.addInput(world.credentials(world.fund(alice, mob(value))));
         for (const value of outputs) builder.addOutput(mob(value), bob);
-        if (brought < paid) builder.addInput(world.credentials(world.fund(alice, mob(paid - brought))));
-        else builder.addChangeOutput(mob(brought - paid), reservedSubaddresses(alice));
+        if (inputSum < paid) builder.addInput(world.credentials(world.fund(alice, mob(paid - inputSum))));
+        else builder.addChangeOutput(mob(inputSum - paid), reservedSubaddresses(alice));
         builder.setTombstoneBlock(150n);
         world.validate(builder.build(signer));
       }),

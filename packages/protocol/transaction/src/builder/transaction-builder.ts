@@ -254,7 +254,7 @@ export class TransactionBuilder {
   #check(): void {
     const version = this.#blockVersion;
     if (version > MAX_BLOCK_VERSION) {
-      throw refuse(
+      throw builderError(
         "BlockVersionTooNew",
         `block version ${version} is not supported: the maximum is ${MAX_BLOCK_VERSION}`,
         {
@@ -264,7 +264,7 @@ export class TransactionBuilder {
       );
     }
     if (!supports(version, "maskedTokenId") && this.#fee.tokenId !== 0n) {
-      throw refuse(
+      throw builderError(
         "FeatureNotSupportedAtBlockVersion",
         `block version ${version} does not support nonzero token ids`,
         {
@@ -274,12 +274,12 @@ export class TransactionBuilder {
       );
     }
     const [first] = this.#inputs;
-    if (first === undefined) throw refuse("NoInputs", "the transaction has no inputs");
+    if (first === undefined) throw builderError("NoInputs", "the transaction has no inputs");
     const ringSize = membersOf(first).ring.length;
     for (const input of this.#inputs) {
       const found = membersOf(input).ring.length;
       if (found !== ringSize || found === 0) {
-        throw refuse("InvalidRingSize", "all rings must be non-empty and have the same size", {
+        throw builderError("InvalidRingSize", "all rings must be non-empty and have the same size", {
           ringSize,
           found,
         });
@@ -288,7 +288,7 @@ export class TransactionBuilder {
     for (const input of this.#inputs) {
       this.#requireFeeToken(tokenIdOf(input));
       if (input.kind === "presigned" && !supports(version, "inputRules")) {
-        throw refuse(
+        throw builderError(
           "SignedInputRulesNotAllowed",
           `block version ${version} does not support signed input rules`,
           {
@@ -298,7 +298,7 @@ export class TransactionBuilder {
       }
       const { ring, proofs } = membersOf(input);
       if (ring.length !== proofs.length) {
-        throw refuse(
+        throw builderError(
           "MissingMembershipProofs",
           `expected ${ring.length} membership proofs (one per ring member), got ${proofs.length}`,
           {
@@ -313,7 +313,7 @@ export class TransactionBuilder {
   #requireFeeToken(tokenId: bigint): void {
     const version = this.#blockVersion;
     if (supports(version, "mixedTransactions") || tokenId === this.#fee.tokenId) return;
-    throw refuse(
+    throw builderError(
       "MixedTransactionsNotAllowed",
       `block version ${version} requires all inputs and outputs to use the fee token`,
       {
@@ -348,7 +348,7 @@ function firstPublicKey(txIn: TxIn): Uint8Array {
   return txIn.ring[0]!.publicKey;
 }
 
-function refuse(
+function builderError(
   code:
     | "BlockVersionTooNew"
     | "FeatureNotSupportedAtBlockVersion"

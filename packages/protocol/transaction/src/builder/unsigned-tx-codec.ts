@@ -190,27 +190,27 @@ function secretMessage({ amount, blinding }: OutputSecret): OutputSecretMessage 
 
 function ringRecord(message: RingMessage | undefined, path: string): InputRing {
   const ring = present(message, path);
-  const place = `${path}.${ring.case}`;
+  const ringPath = `${path}.${ring.case}`;
   if (ring.case === "presigned") {
-    const secret = present(ring.value.pseudoOutputSecret, `${place}.pseudo_output_secret`);
+    const secret = present(ring.value.pseudoOutputSecret, `${ringPath}.pseudo_output_secret`);
     return {
       kind: "presigned",
       ring: {
-        mlsag: present(ring.value.mlsag, `${place}.mlsag`),
-        pseudoOutputSecret: secretRecord(secret, `${place}.pseudo_output_secret`),
+        mlsag: present(ring.value.mlsag, `${ringPath}.mlsag`),
+        pseudoOutputSecret: secretRecord(secret, `${ringPath}.pseudo_output_secret`),
       },
     };
   }
   const { members, realInputIndex } = ring.value;
-  const secretPlace = `${place}.input_secret`;
-  const secret = present(ring.value.inputSecret, secretPlace);
-  const keyData = present(secret.onetimeKeyDeriveData, `${secretPlace}.onetime_key_derive_data`);
+  const secretPath = `${ringPath}.input_secret`;
+  const secret = present(ring.value.inputSecret, secretPath);
+  const keyData = present(secret.onetimeKeyDeriveData, `${secretPath}.onetime_key_derive_data`);
   const inputSecret: InputSecret = {
     onetimeKeyDeriveData:
       keyData.case === "onetimePrivateKey"
         ? { kind: "onetimeKey", privateKey: keyData.value }
         : { kind: "subaddressIndex", index: keyData.value },
-    ...secretRecord(secret, secretPlace),
+    ...secretRecord(secret, secretPath),
   };
   return { kind: "signable", ring: { members, realInputIndex, inputSecret } };
 }

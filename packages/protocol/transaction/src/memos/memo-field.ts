@@ -54,7 +54,7 @@ export function u64Field(offset: number): MemoField<bigint> {
 }
 
 /** Defines a 56-bit fee field at `offset`. Writing a larger fee throws an error with the given code. */
-export function feeField(offset: number, refusal: "FeeTooLarge" | "MaxFeeExceeded"): MemoField<bigint> {
+export function feeField(offset: number, code: "FeeTooLarge" | "MaxFeeExceeded"): MemoField<bigint> {
   return {
     read(data) {
       let fee = 0n;
@@ -63,7 +63,7 @@ export function feeField(offset: number, refusal: "FeeTooLarge" | "MaxFeeExceede
     },
     write(data, value) {
       if (value > MAX_MEMO_FEE) {
-        throw new TransactionError("memo", refusal, "the fee does not fit in the memo's 56-bit field", {
+        throw new TransactionError("memo", code, "the fee does not fit in the memo's 56-bit field", {
           data: { max: MAX_MEMO_FEE },
         });
       }

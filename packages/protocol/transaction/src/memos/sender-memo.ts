@@ -63,12 +63,12 @@ export function validateSenderMemo(
   const spendPublicKey = decodeKey(sender.spendPublicKey, "spend_public_key");
   const sharedSecret = spendPublicKey.multiply(recipientSubaddressViewPrivateKey).encode();
   const namesSender = equalBytes(payload.subarray(2, 18), shortAddressHash(sender));
-  const macHolds = equalBytes(
+  const isMacValid = equalBytes(
     payload.subarray(payload.length - MEMO_MAC_LENGTH),
     macOf(payload, sharedSecret, txOutPublicKey),
   );
   // Both checks run before either result is used, so timing does not reveal which one failed.
-  return namesSender && macHolds;
+  return namesSender && isMacValid;
 }
 
 /** The first type byte of every sender memo. */

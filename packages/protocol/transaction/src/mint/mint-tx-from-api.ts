@@ -5,13 +5,13 @@ import {
   type SignerSet,
 } from "@mobilecoin-ts/crypto";
 import type * as Api from "@mobilecoin-ts/wire/gen/external_pb";
-import { type ApiBytes, apiOptional, apiPublicKey, apiWrapped, refuseApi } from "../tx/api-fields.ts";
+import { type ApiBytes, apiOptional, apiPublicKey, apiWrapped, conversionError } from "../tx/api-fields.ts";
 import { ENCRYPTED_FOG_HINT_LENGTH } from "../tx-out/tx-out.ts";
 import type { MintConfigTx, MintTx, ValidatedMintConfigTx } from "./mint-tx.ts";
 
 const NO_BYTES = new Uint8Array(0);
 const ED25519_SIGNATURE_LENGTH = 64;
-const NOBODY: SignerSet = { individualSigners: [], multiSigners: [], threshold: 0 };
+const EMPTY_SIGNER_SET: SignerSet = { individualSigners: [], multiSigners: [], threshold: 0 };
 
 function ed25519Public(message: ApiBytes, field: string): Uint8Array {
   const bytes = apiWrapped(message, 32, field);
@@ -19,7 +19,7 @@ function ed25519Public(message: ApiBytes, field: string): Uint8Array {
     checkEd25519PublicKey(bytes);
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;
-    throw refuseApi("ArrayCastError", field, "is not a valid Ed25519 public key", cause);
+    throw conversionError("ArrayCastError", field, "is not a valid Ed25519 public key", cause);
   }
   return bytes;
 }
@@ -39,8 +39,8 @@ function signerSetAtDepth(
   field: string,
   depth: number,
 ): SignerSet {
-  if (message === undefined) return NOBODY;
-  if (depth > MAX_SIGNER_SET_DEPTH) throw refuseApi("Other", "signer_set", "is nested too deeply");
+  if (message === undefined) return EMPTY_SIGNER_SET;
+  if (depth > MAX_SIGNER_SET_DEPTH) throw conversionError("Other", "signer_set", "is nested too deeply");
   return {
     individualSigners: message.individualSigners.map((key, i) =>
       ed25519Public(key, `${field}.individual_signers[${i}]`),

@@ -103,8 +103,8 @@ describe("mint transactions", () => {
   test("must contain valid points when decoded, unlike outputs", () => {
     const [tx] = fc.sample(mintTx, 1);
     for (const key of ["viewPublicKey", "spendPublicKey"] as const) {
-      const bent = mintTxCodec.encode({ ...tx!, prefix: { ...tx!.prefix, [key]: NO_KEY } });
-      expect(() => mintTxCodec.decode(bent)).toThrow(WireError);
+      const mutated = mintTxCodec.encode({ ...tx!, prefix: { ...tx!.prefix, [key]: NO_KEY } });
+      expect(() => mintTxCodec.decode(mutated)).toThrow(WireError);
     }
   });
 });
@@ -118,9 +118,9 @@ describe("signer sets", () => {
   });
 
   test("must contain valid Ed25519 keys when decoded", () => {
-    const bent = signerSetCodec.encode({ ...one, individualSigners: [NO_KEY] });
-    expect(() => signerSetCodec.decode(bent)).toThrow(WireError);
-    const message = fromBinary(Api.Ed25519SignerSetSchema, bent);
+    const mutated = signerSetCodec.encode({ ...one, individualSigners: [NO_KEY] });
+    expect(() => signerSetCodec.decode(mutated)).toThrow(WireError);
+    const message = fromBinary(Api.Ed25519SignerSetSchema, mutated);
     expect(() => signerSetFromApi(message)).toThrow(expect.objectContaining({ code: "ArrayCastError" }));
   });
 
@@ -141,7 +141,7 @@ describe("signer sets", () => {
 
 describe("strict API conversion", () => {
   const prefix = { viewPublicKey: { data: G }, spendPublicKey: { data: G } };
-  const refusal = (convert: () => unknown): unknown => {
+  const conversionFailure = (convert: () => unknown): unknown => {
     try {
       return convert();
     } catch (error) {
@@ -151,7 +151,7 @@ describe("strict API conversion", () => {
     }
   };
   const mint = (init: Parameters<typeof create<typeof Api.MintTxSchema>>[1]): unknown =>
-    refusal(() => mintTxFromApi(create(Api.MintTxSchema, init)));
+    conversionFailure(() => mintTxFromApi(create(Api.MintTxSchema, init)));
 
   test("requires keys to be present, 32 bytes long and valid points", () => {
     expect(mint({})).toEqual(["conversion", "ArrayCastError", "prefix.view_public_key"]);
@@ -186,7 +186,7 @@ describe("strict API conversion", () => {
       { signerSet: { multiSigners: [{ individualSigners: [{ data: new Uint8Array(31) }] }] } },
     ];
     const configTx = create(Api.MintConfigTxSchema, { prefix: { configs } });
-    expect(refusal(() => mintConfigTxFromApi(configTx))).toEqual([
+    expect(conversionFailure(() => mintConfigTxFromApi(configTx))).toEqual([
       "conversion",
       "ArrayCastError",
       "prefix.configs[0].signer_set.multi_signers[0].individual_signers[0]",

@@ -57,11 +57,11 @@ interface MintCase {
   readonly signatures?: number;
 }
 
-function mint(bent: MintCase = {}): string[] {
-  const bentPrefix = { ...prefix, ...bent.prefix };
-  const tx = { prefix: bentPrefix, signature: sign(mintTxPrefixHash(bentPrefix), bent.signatures) };
+function mint(mutated: MintCase = {}): string[] {
+  const mutatedPrefix = { ...prefix, ...mutated.prefix };
+  const tx = { prefix: mutatedPrefix, signature: sign(mintTxPrefixHash(mutatedPrefix), mutated.signatures) };
   return rejectionsOf(() =>
-    validateMintTx(tx, { ...config, ...bent.config }, { ...context, ...bent.context }),
+    validateMintTx(tx, { ...config, ...mutated.config }, { ...context, ...mutated.context }),
   );
 }
 
@@ -72,11 +72,14 @@ interface ConfigCase {
   readonly signatures?: number;
 }
 
-function configure(bent: ConfigCase = {}): string[] {
-  const bentPrefix = { ...configPrefix, ...bent.prefix };
-  const tx = { prefix: bentPrefix, signature: sign(mintConfigTxPrefixHash(bentPrefix), bent.signatures) };
+function configure(mutated: ConfigCase = {}): string[] {
+  const mutatedPrefix = { ...configPrefix, ...mutated.prefix };
+  const tx = {
+    prefix: mutatedPrefix,
+    signature: sign(mintConfigTxPrefixHash(mutatedPrefix), mutated.signatures),
+  };
   return rejectionsOf(() =>
-    validateMintConfigTx(tx, bent.governors ?? signers, { ...context, ...bent.context }),
+    validateMintConfigTx(tx, mutated.governors ?? signers, { ...context, ...mutated.context }),
   );
 }
 
@@ -116,9 +119,9 @@ describe("a mint transaction", () => {
       const later = all.slice(i).reverse();
       expect(
         mint({
-          prefix: Object.assign({}, ...later.map((bent) => bent.prefix)),
-          config: Object.assign({}, ...later.map((bent) => bent.config)),
-          context: Object.assign({}, ...later.map((bent) => bent.context)),
+          prefix: Object.assign({}, ...later.map((mutated) => mutated.prefix)),
+          config: Object.assign({}, ...later.map((mutated) => mutated.config)),
+          context: Object.assign({}, ...later.map((mutated) => mutated.context)),
           signatures: 1,
         }),
       ).toEqual(code(name));
@@ -195,8 +198,8 @@ describe("a mint configuration transaction", () => {
       const later = all.slice(i).reverse();
       expect(
         configure({
-          prefix: Object.assign({}, ...later.map((bent) => bent.prefix)),
-          context: Object.assign({}, ...later.map((bent) => bent.context)),
+          prefix: Object.assign({}, ...later.map((mutated) => mutated.prefix)),
+          context: Object.assign({}, ...later.map((mutated) => mutated.context)),
           signatures: 1,
         }),
       ).toEqual(code(name));
@@ -218,9 +221,9 @@ describe("a mint configuration transaction", () => {
   });
 
   test("is rejected for nested sets before block version 3, except in the governors", () => {
-    const bent = { prefix: { configs: [{ ...config, signerSet: nested }] } };
-    expect(configure(bent)).toEqual([]);
-    expect(configure({ ...bent, context: { blockVersion: V2 } })).toEqual(code("InvalidSignerSet"));
+    const mutated = { prefix: { configs: [{ ...config, signerSet: nested }] } };
+    expect(configure(mutated)).toEqual([]);
+    expect(configure({ ...mutated, context: { blockVersion: V2 } })).toEqual(code("InvalidSignerSet"));
     expect(configure({ governors: nested, context: { blockVersion: V2 } })).toEqual([]);
   });
 

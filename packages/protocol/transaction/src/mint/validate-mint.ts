@@ -19,7 +19,7 @@ export interface MintValidationContext {
   readonly blockIndex?: bigint | undefined;
 }
 
-function refuse(
+function mintError(
   code: TransactionErrorCodes["mint"],
   text: string,
   data: Readonly<Record<string, number | bigint>> = {},
@@ -29,7 +29,7 @@ function refuse(
 
 function requireBlockVersion(blockVersion: BlockVersion): void {
   if (!supports(blockVersion, "mintTransactions") || blockVersion > MAX_BLOCK_VERSION) {
-    throw refuse("InvalidBlockVersion", `block version ${blockVersion} does not support minting`, {
+    throw mintError("InvalidBlockVersion", `block version ${blockVersion} does not support minting`, {
       blockVersion,
       since: firstVersionWith("mintTransactions"),
     });
@@ -37,12 +37,12 @@ function requireBlockVersion(blockVersion: BlockVersion): void {
 }
 
 function requireTokenId(tokenId: bigint): void {
-  if (tokenId === MOB_TOKEN_ID) throw refuse("InvalidTokenId", "token 0 cannot be minted", { tokenId });
+  if (tokenId === MOB_TOKEN_ID) throw mintError("InvalidTokenId", "token 0 cannot be minted", { tokenId });
 }
 
 function requireNonce(nonce: Uint8Array): void {
   if (nonce.length !== MINT_NONCE_LENGTH) {
-    throw refuse(
+    throw mintError(
       "InvalidNonceLength",
       `expected a nonce of ${MINT_NONCE_LENGTH} bytes, got ${nonce.length}`,
       {
@@ -54,12 +54,12 @@ function requireNonce(nonce: Uint8Array): void {
 
 function requireTombstone(tombstoneBlock: bigint, blockIndex: bigint | undefined): void {
   const breach = blockIndex === undefined ? undefined : tombstoneBreach(tombstoneBlock, blockIndex);
-  if (breach !== undefined) throw refuse(breach.code, breach.message, breach.data);
+  if (breach !== undefined) throw mintError(breach.code, breach.message, breach.data);
 }
 
 function requireSignature(signerSet: SignerSet, digest: Uint8Array, signature: readonly Uint8Array[]): void {
   if (verifyMultiSig(signerSet, digest, signature) === undefined) {
-    throw refuse("InvalidSignature", "the signatures do not satisfy the signer set");
+    throw mintError("InvalidSignature", "the signatures do not satisfy the signer set");
   }
 }
 
@@ -80,12 +80,13 @@ export function validateMintConfigTx(
   requireTokenId(prefix.tokenId);
   for (const { tokenId, signerSet } of prefix.configs) {
     if (tokenId !== prefix.tokenId) {
-      throw refuse("InvalidTokenId", "a mint configuration's token id does not match the transaction's", {
+      throw mintError("InvalidTokenId", "a mint configuration's token id does not match the transaction's", {
         tokenId,
       });
     }
     const nested = signerSet.multiSigners.length > 0 && !supports(context.blockVersion, "nestedMultisigs");
-    if (nested || !isValidSignerSet(signerSet)) throw refuse("InvalidSignerSet", "a signer set is not valid");
+    if (nested || !isValidSignerSet(signerSet))
+      throw mintError("InvalidSignerSet", "a signer set is not valid");
   }
   requireNonce(prefix.nonce);
   requireTombstone(prefix.tombstoneBlock, context.blockIndex);
@@ -107,15 +108,15 @@ export function validateMintTx(tx: MintTx, config: MintConfig, context: MintVali
   requireNonce(prefix.nonce);
   requireTombstone(prefix.tombstoneBlock, context.blockIndex);
   if (config.tokenId !== prefix.tokenId) {
-    throw refuse("InvalidTokenId", "the mint configuration is for a different token", {
+    throw mintError("InvalidTokenId", "the mint configuration is for a different token", {
       tokenId: prefix.tokenId,
     });
   }
   if (prefix.amount > config.mintLimit)
-    throw refuse("AmountExceedsMintLimit", "the amount exceeds the configuration's mint limit");
+    throw mintError("AmountExceedsMintLimit", "the amount exceeds the configuration's mint limit");
   requireSignature(config.signerSet, mintTxPrefixHash(prefix), signature);
   if (prefix.eFogHint !== undefined && !supports(context.blockVersion, "mintToFog")) {
-    throw refuse(
+    throw mintError(
       "MintingToFogNotSupported",
       `block version ${context.blockVersion} does not support minting to Fog addresses`,
     );

@@ -37,7 +37,7 @@ export function createSignerSecrets(random: RandomBytes = systemRandom): SignerS
 /** Returns the secrets for an existing mnemonic. Throws TransactionError `InvalidMnemonic` (area `offlineSigner`). */
 export function importSignerSecrets(mnemonic: string): SignerSecrets {
   // Normalize the mnemonic, because other signers accept only the canonical form.
-  return readingPhrase(() => ({ mnemonic: mnemonicFromEntropy(mnemonicEntropy(mnemonic)) }));
+  return wrapMnemonicError(() => ({ mnemonic: mnemonicFromEntropy(mnemonicEntropy(mnemonic)) }));
 }
 
 /**
@@ -45,7 +45,7 @@ export function importSignerSecrets(mnemonic: string): SignerSecrets {
  * `IndexOutOfRange`.
  */
 export function signerAccount(secrets: SignerSecrets, accountIndex = 0): AccountKey {
-  return readingPhrase(() => AccountKey.fromMnemonic(secrets.mnemonic, accountIndex));
+  return wrapMnemonicError(() => AccountKey.fromMnemonic(secrets.mnemonic, accountIndex));
 }
 
 /** Returns the keys for a view-only wallet, which can find the account's outputs but cannot spend them. */
@@ -134,7 +134,7 @@ function requestedKey(bytes: Uint8Array, index: number): ReturnType<typeof decod
   }
 }
 
-function readingPhrase<T>(read: () => T): T {
+function wrapMnemonicError<T>(read: () => T): T {
   try {
     return read();
   } catch (cause) {

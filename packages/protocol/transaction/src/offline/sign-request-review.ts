@@ -85,7 +85,9 @@ export function reviewSignRequest(
   return outputs.map((output) => {
     if (output.kind !== "own" || output.amount.value === 0n) return output;
     if (output.subaddress < SCANNED_SUBADDRESSES || scanned.includes(output.subaddress)) return output;
-    return sumLike(output, received) > sumLike(output, spent) ? { ...output, isUnusual: true } : output;
+    return sumMatching(output, received) > sumMatching(output, spent)
+      ? { ...output, isUnusual: true }
+      : output;
   });
 }
 
@@ -106,7 +108,7 @@ interface SubaddressAmount {
 }
 
 /** Returns the total of the entries that have the same subaddress and token as the first argument. */
-function sumLike({ subaddress, amount }: SubaddressAmount, entries: readonly SubaddressAmount[]): bigint {
+function sumMatching({ subaddress, amount }: SubaddressAmount, entries: readonly SubaddressAmount[]): bigint {
   return entries
     .filter((entry) => entry.subaddress === subaddress && entry.amount.tokenId === amount.tokenId)
     .reduce((sum, entry) => sum + entry.amount.value, 0n);
@@ -158,9 +160,9 @@ function signingAccount(
   request: TxSignRequest,
   known: readonly bigint[],
 ): SigningAccount {
-  const ofInputs = ownInputsOf(request).map(({ subaddress }) => subaddress);
+  const inputSubaddresses = ownInputsOf(request).map(({ subaddress }) => subaddress);
   const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
-  return { viewPrivateKey, spendPublicKey, subaddresses: [...known, ...ofInputs] };
+  return { viewPrivateKey, spendPublicKey, subaddresses: [...known, ...inputSubaddresses] };
 }
 
 function unblindingDataOf(disclosure: OutputDisclosure): readonly TxOutSummaryUnblindingData[] {

@@ -10,23 +10,23 @@ describe("response checks in the view-only wallet", () => {
   const { account, unsigned } = payment();
   const request = txSignRequest(unsigned, ID);
   const response = signTransaction(account, request, seededRandom("sign"));
-  const refuses = (change: Partial<typeof response>) =>
+  const acceptErrors = (change: Partial<typeof response>) =>
     rejections(() => acceptSignedTx(request, { ...response, ...change }));
 
   test("AccountMismatch", () => {
-    expect(refuses({ accountId: new Uint8Array(32) })).toEqual(code("AccountMismatch"));
+    expect(acceptErrors({ accountId: new Uint8Array(32) })).toEqual(code("AccountMismatch"));
   });
 
   test("throws PrefixMismatch for a different transaction", () => {
     const prefix = { ...response.tx.prefix, tombstoneBlock: 151n };
-    expect(refuses({ tx: { ...response.tx, prefix } })).toEqual(code("PrefixMismatch"));
+    expect(acceptErrors({ tx: { ...response.tx, prefix } })).toEqual(code("PrefixMismatch"));
   });
 
   test("throws TxosMismatch and KeyImageMismatch", () => {
     const [first, second] = response.txos;
-    expect(refuses({ txos: [first!] })).toEqual(code("TxosMismatch"));
-    expect(refuses({ txos: [second!, first!] })).toEqual(code("TxosMismatch"));
-    expect(refuses({ txos: [{ ...first!, keyImage: second!.keyImage }, second!] })).toEqual(
+    expect(acceptErrors({ txos: [first!] })).toEqual(code("TxosMismatch"));
+    expect(acceptErrors({ txos: [second!, first!] })).toEqual(code("TxosMismatch"));
+    expect(acceptErrors({ txos: [{ ...first!, keyImage: second!.keyImage }, second!] })).toEqual(
       code("KeyImageMismatch"),
     );
   });
@@ -35,7 +35,7 @@ describe("response checks in the view-only wallet", () => {
     const [first, ...others] = response.tx.signature.ringSignatures;
     const ringSignatures = [{ ...first!, cZero: Scalar.ONE.toBytes() }, ...others];
     expect(
-      refuses({ tx: { ...response.tx, signature: { ...response.tx.signature, ringSignatures } } }),
+      acceptErrors({ tx: { ...response.tx, signature: { ...response.tx.signature, ringSignatures } } }),
     ).toEqual([
       "offlineSigner: InvalidSignature",
       "ringCt: RingSignature",

@@ -63,7 +63,7 @@ export function acceptSignedTx(
   const { tx, txos } = response;
   requireAccount(request.accountId, response.accountId);
   if (compareBytes(txPrefixHash(request.txPrefix), txPrefixHash(tx.prefix)) !== 0) {
-    throw refuse("PrefixMismatch", "the transaction in the response does not match the request");
+    throw signerError("PrefixMismatch", "the transaction in the response does not match the request");
   }
   const realInputs = request.rings.flatMap((ring) => {
     const real = ring.kind === "signable" ? ring.ring.members[ring.ring.realInputIndex] : undefined;
@@ -75,7 +75,10 @@ export function acceptSignedTx(
   for (const [index, { keyImage }] of txos.entries()) {
     const signature = ownSignatures[index];
     if (signature === undefined || compareBytes(signature.keyImage, keyImage) !== 0) {
-      throw refuse("KeyImageMismatch", `key image ${index} in the response does not match the transaction`);
+      throw signerError(
+        "KeyImageMismatch",
+        `key image ${index} in the response does not match the transaction`,
+      );
     }
   }
   try {
@@ -89,7 +92,7 @@ export function acceptSignedTx(
     );
   } catch (cause) {
     if (!(cause instanceof TransactionError) || cause.area === "unsignedTx") throw cause;
-    throw refuse("InvalidSignature", `signature verification failed: ${cause.message}`, cause);
+    throw signerError("InvalidSignature", `signature verification failed: ${cause.message}`, cause);
   }
   return {
     ...tx,
@@ -99,7 +102,7 @@ export function acceptSignedTx(
 
 function requireAccount(expected: Uint8Array, found: Uint8Array): void {
   if (compareBytes(expected, found) !== 0) {
-    throw refuse("AccountMismatch", "the account id in the response does not match the request");
+    throw signerError("AccountMismatch", "the account id in the response does not match the request");
   }
 }
 
@@ -107,10 +110,10 @@ function requireTxos(expected: readonly Uint8Array[], found: readonly SyncedTxo[
   const same =
     expected.length === found.length &&
     expected.every((publicKey, index) => compareBytes(publicKey, found[index]!.txOutPublicKey) === 0);
-  if (!same) throw refuse("TxosMismatch", "the outputs in the response do not match the request");
+  if (!same) throw signerError("TxosMismatch", "the outputs in the response do not match the request");
 }
 
-function refuse(
+function signerError(
   code: BuilderErrorCodes["offlineSigner"],
   message: string,
   cause?: unknown,

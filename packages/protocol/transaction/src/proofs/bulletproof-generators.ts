@@ -103,11 +103,11 @@ export function generatorsForProver(bits: number, parties: number): ProverGenera
       (_, at) => at < parties * GENERATORS_PER_PARTY && at % GENERATORS_PER_PARTY < bits,
     );
   const h = own("H");
-  const made = {
+  const generators = {
     g: PointVector.from(own("G")),
     h: PointVector.from(h),
     negativeH: PointVector.from(h.map((point) => point.negate())),
   };
-  proverGenerators.set(key, made);
-  return made;
+  proverGenerators.set(key, generators);
+  return generators;
 }

@@ -99,7 +99,7 @@ function equationOf(bits: number, parties: number): Equation {
   };
 
   const u = Array.from({ length: rounds }, (_, t) => U + t);
-  const uInverse = u.map((place) => place + rounds);
+  const uInverse = u.map((slot) => slot + rounds);
   const minusWeight = multiply(WEIGHT, MINUS_ONE);
   const zPowers = [multiply(Z, Z)];
   for (let j = 1; j <= parties; j++) zPowers.push(multiply(zPowers[j - 1]!, Z));

@@ -135,7 +135,7 @@ interface Term {
 /**
  * A randomly weighted sum of verification equations, which must equal the identity. Shared generators appear only once.
  */
-class WeighedSum {
+class WeightedSum {
   readonly #terms: Term[] = [];
   readonly #bases = new Map<string, { readonly base: Point; readonly coefficient: Scalar }>();
   readonly #products: Product[] = [];
@@ -207,8 +207,8 @@ class WeighedSum {
  * Returns whether all statements are valid, using one multiscalar multiplication (02 section 2.12, verifier). An
  * invalid statement passes with a probability of about 2^-250.
  */
-export function allHold(statements: readonly PreparedStatement[], random: RandomBytes): boolean {
-  const total = new WeighedSum();
+export function areAllValid(statements: readonly PreparedStatement[], random: RandomBytes): boolean {
+  const total = new WeightedSum();
   for (const statement of statements) {
     const weight = statements.length === 1 ? Scalar.ONE : Scalar.random(random);
     total.add(statement, weight, Scalar.random(random));

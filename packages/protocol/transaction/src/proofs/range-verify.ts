@@ -1,7 +1,7 @@
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 import {
-  allHold,
+  areAllValid,
   type PreparedStatement,
   prepare,
   type RangeStatement,
@@ -31,7 +31,7 @@ export interface RangeFailure {
 
 /** Returns the indices of the invalid statements, by recursively bisecting any set that fails verification. */
 function findFailures(statements: readonly PreparedStatement[], random: RandomBytes): number[] {
-  if (statements.length === 0 || allHold(statements, random)) return [];
+  if (statements.length === 0 || areAllValid(statements, random)) return [];
   if (statements.length === 1) return [statements[0]!.index];
   const middle = statements.length >> 1;
   return [
@@ -81,7 +81,7 @@ export function verifyRangeBatch(
 ): RangeFailure[] {
   const failures: RangeFailure[] = [];
   const padded: RangeStatement[] = [];
-  const places: number[] = [];
+  const positions: number[] = [];
   for (const [index, { tokenId, commitments, proof }] of statements.entries()) {
     try {
       padded.push({
@@ -89,14 +89,14 @@ export function verifyRangeBatch(
         commitments: padToPowerOfTwo(commitments),
         proof,
       });
-      places.push(index);
+      positions.push(index);
     } catch (error) {
       if (!isRangeProofError(error)) throw error;
       failures.push({ index, error });
     }
   }
   for (const { index, error } of verifyRangeStatements(padded, random)) {
-    failures.push({ index: places[index]!, error });
+    failures.push({ index: positions[index]!, error });
   }
   return failures.sort((a, b) => a.index - b.index);
 }

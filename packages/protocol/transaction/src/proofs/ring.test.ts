@@ -148,7 +148,7 @@ describe("signRing and verifyRing", () => {
     const { cZero, responses, keyImage } = proof.signature;
     for (let at = 0; at < 32; at++) {
       const bit = at % 8;
-      const bent = [
+      const mutated = [
         { cZero: flip(cZero, at, bit), responses, keyImage },
         { cZero, responses, keyImage: flip(keyImage, at, bit) },
         ...responses.map((response, i) => ({
@@ -157,7 +157,7 @@ describe("signRing and verifyRing", () => {
           keyImage,
         })),
       ];
-      for (const signature of bent) expect(verdict({ ...proof, signature })).not.toBe("accepted");
+      for (const signature of mutated) expect(verdict({ ...proof, signature })).not.toBe("accepted");
     }
   });
 
@@ -218,7 +218,7 @@ describe("signRing and verifyRing", () => {
 
 describe("verifyRing errors", () => {
   const proof = signed(signer(20, 3, 1));
-  const bendMember = (index: number, part: "targetKey" | "commitment") =>
+  const mutateMember = (index: number, part: "targetKey" | "commitment") =>
     replaced(proof.ring, index, { ...proof.ring[index]!, [part]: NOT_A_POINT });
 
   test("LengthMismatch for an empty ring", () => {
@@ -230,7 +230,12 @@ describe("verifyRing errors", () => {
     for (const part of ["targetKey", "commitment"] as const) {
       for (let index = 0; index < 3; index++) {
         const signature = { cZero: IDENTITY, responses: [], keyImage: NOT_A_POINT };
-        const options = { ...proof, ring: bendMember(index, part), outputCommitment: NOT_A_POINT, signature };
+        const options = {
+          ...proof,
+          ring: mutateMember(index, part),
+          outputCommitment: NOT_A_POINT,
+          signature,
+        };
         try {
           verifyRing(options);
           expect.unreachable();
@@ -288,19 +293,19 @@ test("batch verification matches individual verification for any number and size
     signed(signer(42, 3, 2)),
     signed(signer(43, 5, 1)),
   ];
-  const bent = (proof: VerifyRingOptions, change: Partial<VerifyRingOptions["signature"]>) => ({
+  const mutated = (proof: VerifyRingOptions, change: Partial<VerifyRingOptions["signature"]>) => ({
     ...proof,
     signature: { ...proof.signature, ...change },
   });
   const proofs = [
     large,
     small,
-    bent(middle, { keyImage: NOT_A_POINT }),
+    mutated(middle, { keyImage: NOT_A_POINT }),
     middle,
-    bent(large, { cZero: IDENTITY }),
+    mutated(large, { cZero: IDENTITY }),
     middle,
-    bent(small, { responses: [] }),
-    bent(middle, { cZero: IDENTITY }),
+    mutated(small, { responses: [] }),
+    mutated(middle, { cZero: IDENTITY }),
     large,
   ];
   const alone = proofs.map(verdict);

@@ -2,7 +2,7 @@ import { mulRoundUp } from "@mobilecoin-ts/crypto";
 import { rejectedAs } from "../rejection.ts";
 import { revealAmount } from "../tx/input-rules.ts";
 import type { Amount } from "../tx-out/amount.ts";
-import { refuseSci, requireRules, type SignedContingentInput } from "./signed-contingent-input.ts";
+import { requireRules, type SignedContingentInput, sciError } from "./signed-contingent-input.ts";
 
 /** A change in the balance of one token, in the token's smallest unit. */
 export interface BalanceChange {
@@ -33,12 +33,12 @@ export function sciBalance(sci: SignedContingentInput, fillValue = 0n): readonly
   const { partialFillChange, partialFillOutputs } = rules;
   if (partialFillChange === undefined) {
     if (fillValue !== 0n)
-      throw refuseSci("PartialFillValueTooLarge", "the offer does not allow partial fills");
+      throw sciError("PartialFillValueTooLarge", "the offer does not allow partial fills");
   } else {
     const change = rejectedAs("sci", "RevealedTxOut", () => revealAmount(partialFillChange));
-    if (change.value === 0n) throw refuseSci("ZeroPartialFillChange", "the partial fill change is zero");
+    if (change.value === 0n) throw sciError("ZeroPartialFillChange", "the partial fill change is zero");
     if (fillValue > change.value) {
-      throw refuseSci("PartialFillValueTooLarge", "the fill value exceeds the partial fill change");
+      throw sciError("PartialFillValueTooLarge", "the fill value exceeds the partial fill change");
     }
     add({ value: change.value - fillValue, tokenId: change.tokenId }, 1n);
     for (const output of partialFillOutputs) {

@@ -15,7 +15,7 @@ import type { Amount } from "../tx-out/amount.ts";
 import { type BlockVersion, firstVersionWith, MAX_BLOCK_VERSION, supports } from "../tx-out/block-version.ts";
 import { MOB_TOKEN_ID } from "../tx-out/constants.ts";
 import { amountSharedSecret } from "../tx-out/masked-amount.ts";
-import { refuseSci, type SignedContingentInput } from "./signed-contingent-input.ts";
+import { type SignedContingentInput, sciError } from "./signed-contingent-input.ts";
 
 export interface SignedContingentInputBuilderOptions {
   readonly blockVersion: BlockVersion;
@@ -51,7 +51,7 @@ export class SignedContingentInputBuilder {
   constructor(options: SignedContingentInputBuilderOptions) {
     const { ring, proofs } = options.credentials;
     if (ring.length !== proofs.length) {
-      throw refuseSci(
+      throw sciError(
         "MissingProofs",
         `expected ${ring.length} membership proofs (one per ring member), got ${proofs.length}`,
         {
@@ -125,7 +125,7 @@ export class SignedContingentInputBuilder {
   addPartialFillChange(amount: Amount, reserved: ReservedSubaddresses): BuiltOutput {
     this.#requirePartialFills();
     if (this.#partialFillChange !== undefined) {
-      throw refuseSci("AlreadyHavePartialFillChange", "the offer already has a partial fill change output");
+      throw sciError("AlreadyHavePartialFillChange", "the offer already has a partial fill change output");
     }
     const output = this.#changeOutput(amount, reserved);
     this.#partialFillChange = reveal(output);
@@ -141,7 +141,7 @@ export class SignedContingentInputBuilder {
   build(signer: RingSigner = new LocalRingSigner()): SignedContingentInput {
     const version = this.#blockVersion;
     if (!supports(version, "inputRules")) {
-      throw refuseSci(
+      throw sciError(
         "BlockVersionTooOld",
         `block version ${version} does not support signed contingent inputs`,
         {
@@ -151,7 +151,7 @@ export class SignedContingentInputBuilder {
       );
     }
     if (version > MAX_BLOCK_VERSION) {
-      throw refuseSci(
+      throw sciError(
         "BlockVersionTooNew",
         `block version ${version} is not supported: the maximum is ${MAX_BLOCK_VERSION}`,
         {
@@ -231,7 +231,7 @@ export class SignedContingentInputBuilder {
   #requirePartialFills(): void {
     const version = this.#blockVersion;
     if (supports(version, "inputRules")) return;
-    throw refuseSci(
+    throw sciError(
       "FeatureNotSupportedAtBlockVersion",
       `block version ${version} does not support partial fills`,
       {

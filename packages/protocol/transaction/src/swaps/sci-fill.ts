@@ -7,11 +7,11 @@ import { type BlockVersion, firstVersionWith, supports } from "../tx-out/block-v
 import type { TxOut } from "../tx-out/tx-out.ts";
 import { fractionOf } from "./sci-balance.ts";
 import {
-  refuseSci,
   requireAmountCount,
   requireMinimumWithin,
   requireRules,
   type SignedContingentInput,
+  sciError,
 } from "./signed-contingent-input.ts";
 
 /** An output that an offer adds to the transaction that fills it. */
@@ -46,7 +46,7 @@ export function fillWhole(sci: SignedContingentInput, blockVersion: BlockVersion
       rules.partialFillOutputs.length > 0 ||
       rules.minPartialFillValue !== 0n)
   ) {
-    throw refuseSci(
+    throw sciError(
       "PartialFillInputNotAllowedHere",
       "the offer has partial fill rules: use addPresignedPartialFillInput",
     );
@@ -64,7 +64,7 @@ export function fillPartially(
   blockVersion: BlockVersion,
 ): PartialSciContribution {
   if (!supports(blockVersion, "inputRules")) {
-    throw refuseSci(
+    throw sciError(
       "FeatureNotSupportedAtBlockVersion",
       `block version ${blockVersion} does not support partial fills`,
       {
@@ -78,16 +78,16 @@ export function fillPartially(
   const rules = requireRules(sci);
   const { partialFillChange, partialFillOutputs, minPartialFillValue } = rules;
   if (partialFillChange === undefined) {
-    throw refuseSci("MissingPartialFillChange", "the offer has no partial fill change");
+    throw sciError("MissingPartialFillChange", "the offer has no partial fill change");
   }
   const offered = revealed(partialFillChange);
-  if (offered.value === 0n) throw refuseSci("ZeroPartialFillChange", "the partial fill change is zero");
+  if (offered.value === 0n) throw sciError("ZeroPartialFillChange", "the partial fill change is zero");
   requireMinimumWithin(rules, offered.value);
   if (change.tokenId !== offered.tokenId) {
-    throw refuseSci("TokenIdMismatch", "the returned change must use the same token as the offered change");
+    throw sciError("TokenIdMismatch", "the returned change must use the same token as the offered change");
   }
   if (change.value > offered.value - minPartialFillValue) {
-    throw refuseSci("ChangeLimitExceeded", "the fill is below the offer's minimum fill value");
+    throw sciError("ChangeLimitExceeded", "the fill is below the offer's minimum fill value");
   }
   const taken = offered.value - change.value;
   const fractional: ContributedOutput[] = [];
@@ -108,7 +108,7 @@ function contribution(
   fractional: readonly ContributedOutput[],
 ): SciContribution {
   if (sci.blockVersion !== blockVersion) {
-    throw refuseSci(
+    throw sciError(
       "BlockVersionMismatch",
       `expected an offer for block version ${blockVersion}, got version ${sci.blockVersion}`,
       {
@@ -167,7 +167,7 @@ function withoutRecipient(unmaskedAmount: UnmaskedAmount): OutputWithSecrets["un
 /** Throws `MissingProofs` (area `sci`) unless there is one membership proof for each ring member. */
 function requireProofs({ txIn }: SignedContingentInput): void {
   if (txIn.proofs.length === txIn.ring.length) return;
-  throw refuseSci(
+  throw sciError(
     "MissingProofs",
     "the offer needs one current membership proof per ring member: call withMembershipProofs first",
     {

@@ -21,21 +21,21 @@ beforeEach(() => {
 });
 
 describe("offer validation errors", () => {
-  const refuses = (sci: SignedContingentInput, ...expected: string[]) =>
+  const expectRejected = (sci: SignedContingentInput, ...expected: string[]) =>
     expect(rejections(() => validateSignedContingentInput(sci))).toEqual(expected);
 
   test("throws WrongNumberOfGlobalIndices before any other error", () => {
     const sci = market.wholeOffer();
     const unruled = { ...sci, txIn: { ...sci.txIn, inputRules: undefined } };
-    refuses({ ...unruled, txOutGlobalIndices: [] }, "sci: WrongNumberOfGlobalIndices");
-    refuses(unruled, "sci: MissingRules");
+    expectRejected({ ...unruled, txOutGlobalIndices: [] }, "sci: WrongNumberOfGlobalIndices");
+    expectRejected(unruled, "sci: MissingRules");
   });
 
   test("throws TxOutConversion for a ring member without an amount, before checking the signature", () => {
     const sci = market.wholeOffer();
     const [first, ...others] = sci.txIn.ring;
     const ring = [{ ...first!, maskedAmount: undefined }, ...others];
-    refuses(
+    expectRejected(
       { ...sci, txIn: { ...sci.txIn, ring } },
       "sci: TxOutConversion",
       "txOut: UnknownMaskedAmountVersion",
@@ -45,11 +45,11 @@ describe("offer validation errors", () => {
   test("throws RingSignature if any signed field is altered or the ring is empty", () => {
     const sci = market.partialOffer();
     const invalid = ["sci: RingSignature", "ring-signature: InvalidSignature"];
-    refuses(withRules(sci, { maxTombstoneBlock: 1n }), ...invalid);
-    refuses(withRules(sci, { minPartialFillValue: 1n }), ...invalid);
-    refuses(withRules(sci, { partialFillOutputs: [] }), ...invalid);
-    refuses({ ...sci, pseudoOutputAmount: { ...sci.pseudoOutputAmount, value: 1_001n } }, ...invalid);
-    refuses(
+    expectRejected(withRules(sci, { maxTombstoneBlock: 1n }), ...invalid);
+    expectRejected(withRules(sci, { minPartialFillValue: 1n }), ...invalid);
+    expectRejected(withRules(sci, { partialFillOutputs: [] }), ...invalid);
+    expectRejected({ ...sci, pseudoOutputAmount: { ...sci.pseudoOutputAmount, value: 1_001n } }, ...invalid);
+    expectRejected(
       { ...sci, txIn: { ...sci.txIn, ring: [] }, txOutGlobalIndices: [] },
       "sci: RingSignature",
       "ring-signature: LengthMismatch",
@@ -59,13 +59,13 @@ describe("offer validation errors", () => {
   test("throws WrongNumberOfRequiredOutputAmounts and RequiredOutputMismatch", () => {
     const sci = market.wholeOffer();
     const [amount] = sci.requiredOutputAmounts;
-    refuses({ ...sci, requiredOutputAmounts: [] }, "sci: WrongNumberOfRequiredOutputAmounts");
+    expectRejected({ ...sci, requiredOutputAmounts: [] }, "sci: WrongNumberOfRequiredOutputAmounts");
     for (const wrong of [
       { ...amount!, value: 1n },
       { ...amount!, tokenId: 7n },
       { ...amount!, blinding: Scalar.ONE },
     ]) {
-      refuses({ ...sci, requiredOutputAmounts: [wrong] }, "sci: RequiredOutputMismatch");
+      expectRejected({ ...sci, requiredOutputAmounts: [wrong] }, "sci: RequiredOutputMismatch");
     }
   });
 
@@ -86,34 +86,34 @@ describe("offer validation errors", () => {
     const [output] = market.wholeOffer().txIn.inputRules!.requiredOutputs;
     const sci = signedWith({ requiredOutputs: [{ ...output!, maskedAmount: undefined }] });
     const amounts = market.wholeOffer().requiredOutputAmounts;
-    refuses({ ...sci, requiredOutputAmounts: amounts }, "sci: TxOutConversion");
+    expectRejected({ ...sci, requiredOutputAmounts: amounts }, "sci: TxOutConversion");
   });
 
   test("rejects inconsistent partial fill rules", () => {
     const { partialFillChange, partialFillOutputs } = market.partialOffer().txIn.inputRules!;
     const [output] = partialFillOutputs;
-    refuses(signedWith({ partialFillOutputs }), "sci: MissingPartialFillChange");
-    refuses(signedWith({ minPartialFillValue: 1n }), "sci: MissingPartialFillChange");
-    refuses(
+    expectRejected(signedWith({ partialFillOutputs }), "sci: MissingPartialFillChange");
+    expectRejected(signedWith({ minPartialFillValue: 1n }), "sci: MissingPartialFillChange");
+    expectRejected(
       signedWith({ partialFillChange, minPartialFillValue: 1_001n }),
       "sci: MinPartialFillValueExceedsPartialChange",
     );
-    refuses(
+    expectRejected(
       signedWith({ partialFillChange: remasked(partialFillChange!, 0n) }),
       "sci: ZeroPartialFillChange",
     );
-    refuses(
+    expectRejected(
       signedWith({ partialFillChange, partialFillOutputs: [remasked(output!, 0n)] }),
       "sci: ZeroPartialFillOutput",
     );
     const short = { ...partialFillChange!, amountSharedSecret: new Uint8Array(31) };
-    refuses(
+    expectRejected(
       signedWith({ partialFillChange: short }),
       "sci: RevealedTxOut",
       "revealedTxOut: InvalidAmountSharedSecret",
     );
     const wrong = { ...output!, amountSharedSecret: new Uint8Array(32) };
-    refuses(
+    expectRejected(
       signedWith({ partialFillChange, partialFillOutputs: [wrong] }),
       "sci: RevealedTxOut",
       "revealedTxOut: Amount",

@@ -34,7 +34,7 @@ export interface SignedContingentInput {
 
 type SciCode = BuilderErrorCodes["sci"];
 
-export function refuseSci(
+export function sciError(
   code: SciCode,
   message: string,
   data: Readonly<Record<string, number | bigint | string>> = {},
@@ -44,7 +44,7 @@ export function refuseSci(
 
 /** Returns the input's rules. Throws `MissingRules` (area `sci`) if it has none. */
 export function requireRules(sci: SignedContingentInput): InputRules {
-  if (sci.txIn.inputRules === undefined) throw refuseSci("MissingRules", "the input has no rules");
+  if (sci.txIn.inputRules === undefined) throw sciError("MissingRules", "the input has no rules");
   return sci.txIn.inputRules;
 }
 
@@ -90,7 +90,7 @@ export function validateSignedContingentInput(sci: SignedContingentInput): void 
 
   const ring = txIn.ring.map((txOut) => rejectedAs("sci", "TxOutConversion", () => reduceTxOut(txOut)));
   const message = txInSignedDigest(txIn);
-  if (message === undefined) throw refuseSci("MissingRules", "the input has no rules");
+  if (message === undefined) throw sciError("MissingRules", "the input has no rules");
   rejectedAs("sci", "RingSignature", () =>
     verifyRing({ message, ring, outputCommitment: commitmentTo(pseudoOutputAmount), signature: mlsag }),
   );
@@ -114,7 +114,7 @@ export function requireAmountCount(rules: InputRules, amounts: readonly Unmasked
 
 function requireCount(code: SciCode, what: string, expected: number, found: number): void {
   if (found !== expected)
-    throw refuseSci(code, `expected ${expected} ${what}, got ${found}`, { expected, found });
+    throw sciError(code, `expected ${expected} ${what}, got ${found}`, { expected, found });
 }
 
 function commitmentTo({ value, blinding, tokenId }: UnmaskedAmount): Uint8Array {
@@ -123,12 +123,12 @@ function commitmentTo({ value, blinding, tokenId }: UnmaskedAmount): Uint8Array 
 
 function requireCommitment(txOut: TxOut, amount: UnmaskedAmount, index: number): void {
   if (txOut.maskedAmount === undefined) {
-    throw refuseSci("TxOutConversion", "a required output has no masked amount of a known version", {
+    throw sciError("TxOutConversion", "a required output has no masked amount of a known version", {
       index,
     });
   }
   if (compareBytes(txOut.maskedAmount.commitment, commitmentTo(amount)) !== 0) {
-    throw refuseSci("RequiredOutputMismatch", "a required output does not match its stated amount", {
+    throw sciError("RequiredOutputMismatch", "a required output does not match its stated amount", {
       index,
     });
   }
@@ -138,21 +138,21 @@ function validatePartialFillRules(rules: InputRules): void {
   const { partialFillChange, partialFillOutputs, minPartialFillValue } = rules;
   if (partialFillChange === undefined) {
     if (partialFillOutputs.length === 0 && minPartialFillValue === 0n) return;
-    throw refuseSci("MissingPartialFillChange", "partial fill rules require a partial fill change output");
+    throw sciError("MissingPartialFillChange", "partial fill rules require a partial fill change output");
   }
   const change = rejectedAs("sci", "RevealedTxOut", () => revealAmount(partialFillChange));
   requireMinimumWithin(rules, change.value);
-  if (change.value === 0n) throw refuseSci("ZeroPartialFillChange", "the partial fill change is zero");
+  if (change.value === 0n) throw sciError("ZeroPartialFillChange", "the partial fill change is zero");
   for (const output of partialFillOutputs) {
     const { value } = rejectedAs("sci", "RevealedTxOut", () => revealAmount(output));
-    if (value === 0n) throw refuseSci("ZeroPartialFillOutput", "a partial fill output is zero");
+    if (value === 0n) throw sciError("ZeroPartialFillOutput", "a partial fill output is zero");
   }
 }
 
 /** Throws `MinPartialFillValueExceedsPartialChange` (area `sci`) if the minimum fill value exceeds `change`. */
 export function requireMinimumWithin({ minPartialFillValue }: InputRules, change: bigint): void {
   if (minPartialFillValue > change) {
-    throw refuseSci(
+    throw sciError(
       "MinPartialFillValueExceedsPartialChange",
       "the minimum fill value exceeds the partial fill change",
     );

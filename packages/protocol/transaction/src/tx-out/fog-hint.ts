@@ -18,6 +18,6 @@ export function encryptFogHint(
 
 /** Returns an 84-byte hint for a recipient who does not use Fog. It contains zeros encrypted to a random key. */
 export function fakeFogHint(random: RandomBytes = systemRandom): Uint8Array {
-  const nobody = Point.fromUniformBytes(random(64));
-  return cryptoBoxEncrypt(nobody, new Uint8Array(32 + HINT_PADDING.length), random);
+  const randomKey = Point.fromUniformBytes(random(64));
+  return cryptoBoxEncrypt(randomKey, new Uint8Array(32 + HINT_PADDING.length), random);
 }

@@ -23,7 +23,7 @@ function pay(recipient: PublicAddress, bv = 3, amount = { value: 5n, tokenId: 0n
 }
 
 test("finds the account's outputs in order, for every block version and subaddress", () => {
-  const made = [
+  const created = [
     pay(bob.defaultSubaddress),
     pay(alice.defaultSubaddress, 0),
     pay(bob.defaultSubaddress, 0),
@@ -34,7 +34,7 @@ test("finds the account's outputs in order, for every block version and subaddre
     pay(alice.defaultSubaddress, 4, { value: 0n, tokenId: 2n ** 64n - 1n }),
     pay(alice.subaddress(77n), 3),
   ];
-  const txOuts = made.map(({ txOut }) => txOut);
+  const txOuts = created.map(({ txOut }) => txOut);
   const hits = scanTxOuts(view, txOuts, table, { orphans: true });
   expect(scanTxOuts(view, txOuts, table)).toEqual(hits.filter((hit) => hit.kind === "owned"));
   expect(hits.map((hit) => [hit.position, hit.kind === "owned" ? hit.subaddressIndex : "orphaned"])).toEqual([
@@ -46,8 +46,8 @@ test("finds the account's outputs in order, for every block version and subaddre
     [8, "orphaned"],
   ]);
   for (const { position, amount, sharedSecret } of hits) {
-    expect(amount).toEqual(made[position]!.amount);
-    expect(sharedSecret).toEqual(made[position]!.sharedSecret);
+    expect(amount).toEqual(created[position]!.amount);
+    expect(sharedSecret).toEqual(created[position]!.sharedSecret);
   }
 });
 

@@ -71,7 +71,7 @@ export function scanTxOuts(
     );
     const spendKeys = recoverSpendKeys(candidates, sharedSecrets);
     candidates.forEach((candidate, i) => {
-      const hit = judge(candidate, sharedSecrets[i]!, spendKeys[i], subaddresses, options);
+      const hit = classify(candidate, sharedSecrets[i]!, spendKeys[i], subaddresses, options);
       if (hit !== undefined) hits.push(hit);
     });
   }
@@ -154,7 +154,7 @@ function recoverSpendKeys(
   return spendKeys;
 }
 
-function judge(
+function classify(
   { masked, position }: Candidate,
   sharedSecret: Uint8Array,
   spendKey: Uint8Array | undefined,

@@ -10,7 +10,7 @@ export interface ApiBytes {
  * Creates the error for an invalid API message. `field` is the path to the invalid field, using the protocol's field
  * names.
  */
-export function refuseApi(
+export function conversionError(
   code: TransactionErrorCodes["conversion"],
   field: string,
   reason: string,
@@ -26,7 +26,7 @@ export function refuseApi(
 export function apiArray(bytes: Uint8Array | undefined, length: number, field: string): Uint8Array {
   const found = bytes?.length ?? 0;
   if (bytes === undefined || found !== length) {
-    throw refuseApi("ArrayCastError", field, `must be ${length} bytes long, got ${found}`);
+    throw conversionError("ArrayCastError", field, `must be ${length} bytes long, got ${found}`);
   }
   return bytes;
 }
@@ -49,16 +49,16 @@ export function apiOptional(
 }
 
 /** The error code for an invalid key. The reference uses `KeyCastError` only for the keys of outputs. */
-type KeyRefusal = Extract<TransactionErrorCodes["conversion"], "ArrayCastError" | "KeyCastError">;
+type KeyErrorCode = Extract<TransactionErrorCodes["conversion"], "ArrayCastError" | "KeyCastError">;
 
 /** Returns a 32-byte public key. Throws an error with the given code if it is not a valid point. */
 export function apiPublicKey(
   message: ApiBytes | undefined,
   field: string,
-  refusal: KeyRefusal = "ArrayCastError",
+  code: KeyErrorCode = "ArrayCastError",
 ): Uint8Array {
   const bytes = message?.data ?? new Uint8Array(0);
-  if (bytes.length !== 32) throw refuseApi(refusal, field, `must be 32 bytes long, got ${bytes.length}`);
-  if (Point.tryDecode(bytes) === undefined) throw refuseApi(refusal, field, "is not a valid point");
+  if (bytes.length !== 32) throw conversionError(code, field, `must be 32 bytes long, got ${bytes.length}`);
+  if (Point.tryDecode(bytes) === undefined) throw conversionError(code, field, "is not a valid point");
   return bytes;
 }

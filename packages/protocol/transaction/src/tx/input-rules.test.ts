@@ -87,7 +87,7 @@ describe("rules without partial fill", () => {
     const rules = plain({ requiredOutputs: [txOut, change.revealed.txOut, txOut] });
     expect(verdict(rules, [change.revealed.txOut, txOut])).toEqual([]);
     expect(verdict(rules, [txOut])).toEqual(code("MissingRequiredOutput"));
-    for (const bent of [
+    for (const mutated of [
       { ...txOut, targetKey: change.revealed.txOut.targetKey },
       { ...txOut, publicKey: change.revealed.txOut.publicKey },
       { ...txOut, eFogHint: new Uint8Array(84) },
@@ -95,7 +95,7 @@ describe("rules without partial fill", () => {
       { ...txOut, maskedAmount: { ...txOut.maskedAmount!, version: 1 as const } },
       { ...txOut, maskedAmount: { ...txOut.maskedAmount!, maskedValue: 0n } },
     ]) {
-      expect(verdict(rules, [bent, change.revealed.txOut])).toEqual(code("MissingRequiredOutput"));
+      expect(verdict(rules, [mutated, change.revealed.txOut])).toEqual(code("MissingRequiredOutput"));
     }
   });
 
@@ -263,12 +263,12 @@ describe("a revealed amount", () => {
     ],
   ];
 
-  test.each(cases)("is rejected for %s, wherever it appears", (_, bent, expected) => {
-    expect(rejectionsOf(() => revealAmount(bent))).toEqual(expected);
+  test.each(cases)("is rejected for %s, wherever it appears", (_, mutated, expected) => {
+    expect(rejectionsOf(() => revealAmount(mutated))).toEqual(expected);
     const inRule = [...code("RevealedTxOut"), ...expected];
-    expect(verdict(partial({ partialFillChange: bent }), [])).toEqual(inRule);
+    expect(verdict(partial({ partialFillChange: mutated }), [])).toEqual(inRule);
     const outputs = [change.filled(usd(0n)), price.filled(eur(30n))];
-    expect(verdict(partial({ partialFillOutputs: [bent] }), outputs)).toEqual(inRule);
+    expect(verdict(partial({ partialFillOutputs: [mutated] }), outputs)).toEqual(inRule);
   });
 
   test("is also checked in the transaction's outputs", () => {
@@ -277,13 +277,13 @@ describe("a revealed amount", () => {
       "revealedTxOut: Amount",
       "amount: InconsistentCommitment",
     ];
-    const bend = (output: TxOut): TxOut => ({
+    const mutate = (output: TxOut): TxOut => ({
       ...output,
       maskedAmount: { ...output.maskedAmount!, maskedValue: 1n },
     });
     const [good, goodChange] = [price.filled(eur(30n)), change.filled(usd(0n))];
-    expect(verdict(partial(), [good, bend(goodChange)])).toEqual(inconsistent);
-    expect(verdict(partial(), [bend(good), goodChange])).toEqual(inconsistent);
+    expect(verdict(partial(), [good, mutate(goodChange)])).toEqual(inconsistent);
+    expect(verdict(partial(), [mutate(good), goodChange])).toEqual(inconsistent);
     const none = { ...goodChange, maskedAmount: undefined };
     expect(verdict(partial(), [good, none])).toEqual([
       ...code("RevealedTxOut"),

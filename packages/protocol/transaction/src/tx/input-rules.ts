@@ -116,7 +116,7 @@ function revealAmountOf({ maskedAmount }: TxOut, amountSharedSecret: Uint8Array)
   }
 }
 
-function refuse(
+function inputRuleError(
   code: TransactionErrorCodes["inputRule"],
   text: string,
   options: { readonly cause?: unknown; readonly data?: Readonly<Record<string, number | bigint>> } = {},
@@ -129,7 +129,7 @@ function revealForRule(txOut: TxOut, amountSharedSecret: Uint8Array): UnmaskedAm
     return revealAmountOf(txOut, amountSharedSecret);
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw refuse("RevealedTxOut", `invalid revealed output: ${cause.message}`, { cause });
+    throw inputRuleError("RevealedTxOut", `invalid revealed output: ${cause.message}`, { cause });
   }
 }
 
@@ -147,23 +147,28 @@ export interface RuledTransaction {
 export function verifyInputRules(rules: InputRules, transaction: RuledTransaction): void {
   const { outputs, tombstoneBlock } = transaction;
   if (rules.maxTombstoneBlock !== 0n && tombstoneBlock > rules.maxTombstoneBlock) {
-    throw refuse("MaxTombstoneBlockExceeded", "the tombstone block exceeds the maximum in the input rules");
+    throw inputRuleError(
+      "MaxTombstoneBlockExceeded",
+      "the tombstone block exceeds the maximum in the input rules",
+    );
   }
   for (const [index, required] of rules.requiredOutputs.entries()) {
     // A single output can satisfy several rules, even across inputs.
     if (!outputs.some((output) => txOutEquals(output, required))) {
-      throw refuse("MissingRequiredOutput", `required output ${index} is missing`, { data: { index } });
+      throw inputRuleError("MissingRequiredOutput", `required output ${index} is missing`, {
+        data: { index },
+      });
     }
   }
   if (rules.partialFillChange === undefined) {
     if (rules.partialFillOutputs.length > 0) {
-      throw refuse(
+      throw inputRuleError(
         "PartialFillOutputsNotExpected",
         "partial fill outputs require a partial fill change output",
       );
     }
     if (rules.minPartialFillValue !== 0n) {
-      throw refuse(
+      throw inputRuleError(
         "MinPartialFillValueNotExpected",
         "a minimum fill value requires a partial fill change output",
       );
@@ -176,21 +181,27 @@ export function verifyInputRules(rules: InputRules, transaction: RuledTransactio
 function verifyPartialFill(rules: InputRules, offered: RevealedTxOut, outputs: readonly TxOut[]): void {
   const change = revealForRule(offered.txOut, offered.amountSharedSecret);
   if (change.value < rules.minPartialFillValue) {
-    throw refuse(
+    throw inputRuleError(
       "MinPartialFillValueExceedsPartialFillChange",
       "the minimum fill value exceeds the partial fill change",
     );
   }
-  if (change.value === 0n) throw refuse("ZeroPartialFillChange", "the partial fill change is zero");
+  if (change.value === 0n) throw inputRuleError("ZeroPartialFillChange", "the partial fill change is zero");
 
   const changeOutput = outputs.find((output) => txOutEqualsIgnoringAmount(output, offered.txOut));
   if (changeOutput === undefined) {
-    throw refuse("MissingFractionalChangeOutput", "the change output for the unfilled amount is missing");
+    throw inputRuleError(
+      "MissingFractionalChangeOutput",
+      "the change output for the unfilled amount is missing",
+    );
   }
   const returned = revealForRule(changeOutput, offered.amountSharedSecret);
   requireSameToken(returned, change);
   if (returned.value > change.value - rules.minPartialFillValue) {
-    throw refuse("FractionalChangeOutputAmountExceedsLimit", "the fill is below the minimum fill value");
+    throw inputRuleError(
+      "FractionalChangeOutputAmountExceedsLimit",
+      "the fill is below the minimum fill value",
+    );
   }
 
   const filled = change.value - returned.value;
@@ -198,12 +209,14 @@ function verifyPartialFill(rules: InputRules, offered: RevealedTxOut, outputs: r
     const whole = revealForRule(partial.txOut, partial.amountSharedSecret);
     const output = outputs.find((candidate) => txOutEqualsIgnoringAmount(candidate, partial.txOut));
     if (output === undefined) {
-      throw refuse("MissingFractionalOutput", `partial fill output ${index} is missing`, { data: { index } });
+      throw inputRuleError("MissingFractionalOutput", `partial fill output ${index} is missing`, {
+        data: { index },
+      });
     }
     const part = revealForRule(output, partial.amountSharedSecret);
     requireSameToken(part, whole);
     if (whole.value === 0n || part.value * change.value < filled * whole.value) {
-      throw refuse(
+      throw inputRuleError(
         "FractionalOutputAmountDoesNotRespectFillFraction",
         `partial fill output ${index} is paid less than the filled fraction`,
         { data: { index } },
@@ -214,7 +227,7 @@ function verifyPartialFill(rules: InputRules, offered: RevealedTxOut, outputs: r
 
 function requireSameToken(a: UnmaskedAmount, b: UnmaskedAmount): void {
   if (a.tokenId !== b.tokenId) {
-    throw refuse(
+    throw inputRuleError(
       "FractionalOutputTokenIdMismatch",
       "an output's token does not match the token in the input rules",
     );

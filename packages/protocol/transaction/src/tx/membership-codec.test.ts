@@ -67,8 +67,8 @@ test.each(["store", "wire"] as const)(
     const usual = { range: { from: 256n, to: 511n }, hash: new Uint8Array(32).fill(8) };
     const bytes = declared.encode({ list: [usual], single: usual }, form);
     // Change only the first element's bytes. The second element catches reads past its end.
-    for (let place = 0; place < bytes.length / 2; place++) {
-      for (let byte = 0; byte < 256; byte++) expectSameOutcome(bytes.with(place, byte), { form });
+    for (let offset = 0; offset < bytes.length / 2; offset++) {
+      for (let byte = 0; byte < 256; byte++) expectSameOutcome(bytes.with(offset, byte), { form });
     }
   },
 );

@@ -57,7 +57,7 @@ export const membershipElementCodec: Codec<TxOutMembershipElement> = {
     const { pos } = reader;
     const { maxDepth, maxMessages } = state.limits;
     const isAllowed = state.depth < maxDepth && state.messages + INNER_MESSAGES <= maxMessages;
-    const element = isAllowed ? readUsualElement(reader, end) : undefined;
+    const element = isAllowed ? readCommonElement(reader, end) : undefined;
     if (element === undefined) {
       reader.pos = pos;
       return declaredElementCodec.merge(reader, end, current, state);
@@ -71,7 +71,7 @@ export const membershipElementCodec: Codec<TxOutMembershipElement> = {
  * Reads an element in the common layout. Returns undefined if the bytes up to `end` use another layout or an index is
  * 2^28 or more.
  */
-function readUsualElement(reader: Reader, end: number): TxOutMembershipElement | undefined {
+function readCommonElement(reader: Reader, end: number): TxOutMembershipElement | undefined {
   const rangeLength = numberAfter(reader, RANGE);
   if (rangeLength === undefined) return undefined;
   const rangeEnd = reader.pos + rangeLength;

@@ -57,13 +57,13 @@ function withElement(position: number, range: MembershipRange): TxOutMembershipP
 }
 
 function verdict(
-  bent: TxOutMembershipProof,
+  mutated: TxOutMembershipProof,
   txOut: TxOut = ledger.txOuts[3]!,
   known: Uint8Array = root.hash,
 ): unknown {
   let valid: unknown;
   const rejections = rejectionsOf(() => {
-    valid = isMembershipProofValid(txOut, bent, known);
+    valid = isMembershipProofValid(txOut, mutated, known);
   });
   return rejections.length > 0 ? rejections : valid;
 }
@@ -161,8 +161,8 @@ describe("a membership proof", () => {
 
   test("runs its checks in the specified order", () => {
     expect(verdict({ ...withElements([]), highestIndex: 0n })).toEqual(["membership: HighestIndexMismatch"]);
-    const bent = withElement(2, { from: 1n, to: 0n });
-    expect(verdict(bent, ledger.txOuts[0])).toEqual(["membership: IncorrectLeafHash"]);
+    const mutated = withElement(2, { from: 1n, to: 0n });
+    expect(verdict(mutated, ledger.txOuts[0])).toEqual(["membership: IncorrectLeafHash"]);
   });
 
   test("round-trips with arbitrary field values", () => {

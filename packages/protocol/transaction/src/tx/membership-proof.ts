@@ -56,7 +56,7 @@ export const membershipProofDigestible: Digestible<TxOutMembershipProof> = d.str
   ],
 );
 
-function refuse(
+function membershipError(
   code: TransactionErrorCodes["membership"],
   text: string,
   data: Readonly<Record<string, bigint | number>> = {},
@@ -90,7 +90,7 @@ export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipE
     const isRight = next(to) === range.from;
     const isLeft = next(range.to) === from;
     if (isLeft === isRight) {
-      throw refuse(
+      throw membershipError(
         "UnexpectedMembershipElement",
         `element ${position} is not adjacent to the preceding elements`,
         {
@@ -110,7 +110,9 @@ export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipE
 export function requireOrderedRanges(proof: TxOutMembershipProof): void {
   const position = proof.elements.findIndex(({ range }) => range.from > range.to);
   if (position >= 0)
-    throw refuse("RangeError", `the range of element ${position} ends before it starts`, { position });
+    throw membershipError("RangeError", `the range of element ${position} ends before it starts`, {
+      position,
+    });
 }
 
 function isLeafAt(range: MembershipRange, index: bigint): boolean {
@@ -118,7 +120,9 @@ function isLeafAt(range: MembershipRange, index: bigint): boolean {
 }
 
 function missingLeaf(index: bigint): TransactionError<"membership"> {
-  return refuse("MissingLeafHash", "the first element is not the leaf at the proof's index", { index });
+  return membershipError("MissingLeafHash", "the first element is not the leaf at the proof's index", {
+    index,
+  });
 }
 
 /**
@@ -134,17 +138,19 @@ export function isMembershipProofValid(
   knownRootHash: Uint8Array,
 ): boolean {
   if (proof.index > proof.highestIndex) {
-    throw refuse("HighestIndexMismatch", "the proof's index exceeds its highest index");
+    throw membershipError("HighestIndexMismatch", "the proof's index exceeds its highest index");
   }
   const [leaf] = proof.elements;
   if (leaf === undefined || !isLeafAt(leaf.range, proof.index)) throw missingLeaf(proof.index);
   if (compareBytes(leaf.hash, txOutMerkleLeaf(txOut)) !== 0) {
-    throw refuse("IncorrectLeafHash", "the leaf hash does not match the TxOut", { index: proof.index });
+    throw membershipError("IncorrectLeafHash", "the leaf hash does not match the TxOut", {
+      index: proof.index,
+    });
   }
   const root = impliedMerkleRoot(proof);
-  if (root.range.from !== 0n) throw refuse("RootNotCoveringZero", "the root does not cover index 0");
+  if (root.range.from !== 0n) throw membershipError("RootNotCoveringZero", "the root does not cover index 0");
   if (proof.highestIndex > root.range.to) {
-    throw refuse("HighestIndexMismatch", "the root does not cover the highest index");
+    throw membershipError("HighestIndexMismatch", "the root does not cover the highest index");
   }
   return compareBytes(root.hash, knownRootHash) === 0;
 }
@@ -176,9 +182,13 @@ export function deriveProofAtIndex(proof: TxOutMembershipProof): TxOutMembership
     } else if (range.from === range.to || range.to <= index) {
       elements.push(element);
     } else {
-      throw refuse("UnexpectedMembershipElement", `element ${position} straddles the proof's index`, {
-        position,
-      });
+      throw membershipError(
+        "UnexpectedMembershipElement",
+        `element ${position} straddles the proof's index`,
+        {
+          position,
+        },
+      );
     }
   }
   return { index, highestIndex: index, elements };
@@ -188,6 +198,6 @@ export function deriveProofAtIndex(proof: TxOutMembershipProof): TxOutMembership
 function nextPowerOfTwo(count: bigint): bigint {
   let power = 1n;
   while (power < count) power <<= 1n;
-  if (power > U64_MASK) throw refuse("NumericLimitsExceeded", "the tree would exceed 2^63 leaves");
+  if (power > U64_MASK) throw membershipError("NumericLimitsExceeded", "the tree would exceed 2^63 leaves");
   return power;
 }

@@ -24,14 +24,14 @@ beforeAll(() => {
   payment = TestPayment.make(V3);
 });
 
-function withRing(of: TestPayment, index: number, bend: Partial<SignableInputRing>): TestPayment {
-  const bent: InputRing = { kind: "signable", ring: { ...of.signable(index), ...bend } };
-  return of.withRings(of.rings.map((ring, i) => (i === index ? bent : ring)));
+function withRing(of: TestPayment, index: number, mutate: Partial<SignableInputRing>): TestPayment {
+  const mutated: InputRing = { kind: "signable", ring: { ...of.signable(index), ...mutate } };
+  return of.withRings(of.rings.map((ring, i) => (i === index ? mutated : ring)));
 }
 
-const refusal = (of: TestPayment): string[] => rejectionsOf(() => of.sign());
+const signingErrors = (of: TestPayment): string[] => rejectionsOf(() => of.sign());
 const presign = (of: TestPayment, ...indices: number[]): TestPayment =>
-  indices.reduce((bent, index) => bent.withRules(index, NO_RULES), of);
+  indices.reduce((mutated, index) => mutated.withRules(index, NO_RULES), of);
 
 /** Returns a payment whose rings and outputs have the same values in a different token. */
 function inToken(of: TestPayment, ring: number, tokenId: bigint): TestPayment {
@@ -41,7 +41,7 @@ function inToken(of: TestPayment, ring: number, tokenId: bigint): TestPayment {
 
 describe("signing errors, in order of precedence", () => {
   test("TokenIdNotAllowed", () => {
-    expect(refusal(TestPayment.make(V1).with({ feeTokenId: 1n }).withRings([]))).toEqual([
+    expect(signingErrors(TestPayment.make(V1).with({ feeTokenId: 1n }).withRings([]))).toEqual([
       "ringCt: TokenIdNotAllowed",
     ]);
   });
@@ -49,76 +49,80 @@ describe("signing errors, in order of precedence", () => {
   test("MixedTransactionsNotAllowed before block version 3", () => {
     for (const version of [V0, V1, V2]) {
       const old = TestPayment.make(version);
-      expect(refusal(inToken(old, 0, 1n))).toEqual(["ringCt: MixedTransactionsNotAllowed"]);
+      expect(signingErrors(inToken(old, 0, 1n))).toEqual(["ringCt: MixedTransactionsNotAllowed"]);
     }
-    expect(refusal(TestPayment.make(V2).with({ feeTokenId: 1n }))).toEqual([
+    expect(signingErrors(TestPayment.make(V2).with({ feeTokenId: 1n }))).toEqual([
       "ringCt: MixedTransactionsNotAllowed",
     ]);
     const [first, ...others] = TestPayment.make(V2).outputs;
     const amount = { ...first!.secret.amount, tokenId: 1n };
     const outputs = [{ ...first!, secret: { ...first!.secret, amount } }, ...others];
-    expect(refusal(TestPayment.make(V2).withOutputs(outputs))).toEqual([
+    expect(signingErrors(TestPayment.make(V2).withOutputs(outputs))).toEqual([
       "ringCt: MixedTransactionsNotAllowed",
     ]);
     const both = presign(inToken(TestPayment.make(V2), 1, 1n), 0);
-    expect(refusal(both)).toEqual(["ringCt: MixedTransactionsNotAllowed"]);
+    expect(signingErrors(both)).toEqual(["ringCt: MixedTransactionsNotAllowed"]);
   });
 
   test("SignedInputRulesNotAllowed before block version 3", () => {
     for (const version of [V0, V1, V2]) {
-      expect(refusal(presign(TestPayment.make(version), 0))).toEqual(["ringCt: SignedInputRulesNotAllowed"]);
+      expect(signingErrors(presign(TestPayment.make(version), 0))).toEqual([
+        "ringCt: SignedInputRulesNotAllowed",
+      ]);
     }
-    expect(refusal(presign(TestPayment.make(V2), 0, 1))).toEqual(["ringCt: SignedInputRulesNotAllowed"]);
+    expect(signingErrors(presign(TestPayment.make(V2), 0, 1))).toEqual([
+      "ringCt: SignedInputRulesNotAllowed",
+    ]);
   });
 
   test("NoInputs", () => {
-    expect(refusal(payment.withRings([]))).toEqual(["ringCt: NoInputs"]);
+    expect(signingErrors(payment.withRings([]))).toEqual(["ringCt: NoInputs"]);
   });
 
   test("AllRingsPresigned", () => {
-    expect(refusal(presign(payment, 0, 1))).toEqual(["ringCt: AllRingsPresigned"]);
-    expect(refusal(presign(payment, 0))).toEqual([]);
+    expect(signingErrors(presign(payment, 0, 1))).toEqual(["ringCt: AllRingsPresigned"]);
+    expect(signingErrors(presign(payment, 0))).toEqual([]);
   });
 
   test("InvalidRingSize for an empty first ring or rings of different sizes", () => {
-    expect(refusal(withRing(payment, 0, { members: [] }))).toEqual(["ringCt: InvalidRingSize"]);
+    expect(signingErrors(withRing(payment, 0, { members: [] }))).toEqual(["ringCt: InvalidRingSize"]);
     const allEmpty = withRing(withRing(payment, 0, { members: [] }), 1, { members: [] });
-    expect(refusal(allEmpty)).toEqual(["ringCt: InvalidRingSize"]);
+    expect(signingErrors(allEmpty)).toEqual(["ringCt: InvalidRingSize"]);
     const { members } = payment.signable(1);
-    expect(refusal(withRing(payment, 1, { members: members.slice(1), realInputIndex: 99 }))).toEqual([
+    expect(signingErrors(withRing(payment, 1, { members: members.slice(1), realInputIndex: 99 }))).toEqual([
       "ringCt: InvalidRingSize",
     ]);
     // Presigned rings can have any size.
     const ruled = presign(payment, 0);
     const shorter = withRing(ruled, 1, { members: members.slice(0, 5) });
-    expect(refusal(shorter)).not.toContain("ringCt: InvalidRingSize");
+    expect(signingErrors(shorter)).not.toContain("ringCt: InvalidRingSize");
   });
 
   test("IndexOutOfBounds", () => {
-    expect(refusal(withRing(payment, 1, { realInputIndex: 11 }))).toEqual(["ringCt: IndexOutOfBounds"]);
+    expect(signingErrors(withRing(payment, 1, { realInputIndex: 11 }))).toEqual(["ringCt: IndexOutOfBounds"]);
   });
 
   test("ZipExact if the number of rings differs from the number of inputs", () => {
     const { inputs } = payment.prefix;
-    expect(refusal(payment.with({ inputs: inputs.slice(1) }))).toEqual(["ringCt: ZipExact"]);
-    expect(refusal(payment.with({ inputs: [...inputs, inputs[0]!] }))).toEqual(["ringCt: ZipExact"]);
+    expect(signingErrors(payment.with({ inputs: inputs.slice(1) }))).toEqual(["ringCt: ZipExact"]);
+    expect(signingErrors(payment.with({ inputs: [...inputs, inputs[0]!] }))).toEqual(["ringCt: ZipExact"]);
   });
 
   test("NoCommitmentsForTokenId if no input or output uses the fee token", () => {
-    expect(refusal(payment.with({ feeTokenId: 9n }))).toEqual(["ringCt: NoCommitmentsForTokenId"]);
+    expect(signingErrors(payment.with({ feeTokenId: 9n }))).toEqual(["ringCt: NoCommitmentsForTokenId"]);
   });
 
   test("ValueNotConserved at every block version", () => {
     for (const version of V) {
       const old = TestPayment.make(version);
-      expect(refusal(old.with({ fee: old.prefix.fee - 1n }))).toEqual(["ringCt: ValueNotConserved"]);
+      expect(signingErrors(old.with({ fee: old.prefix.fee - 1n }))).toEqual(["ringCt: ValueNotConserved"]);
     }
   });
 
   test("RangeProof if a value is not a u64", () => {
     const { inputSecret } = payment.signable(0);
     const huge = { ...inputSecret, amount: { value: 1n << 64n, tokenId: 0n } };
-    expect(refusal(withRing(payment, 0, { inputSecret: huge }))[0]).toBe("ringCt: RangeProof");
+    expect(signingErrors(withRing(payment, 0, { inputSecret: huge }))[0]).toBe("ringCt: RangeProof");
   });
 
   test("Signer, with the signer's error as the cause", () => {
@@ -140,14 +144,14 @@ describe("signing errors, in order of precedence", () => {
 
 describe("signing does not check", () => {
   test("that the output secrets match the outputs", () => {
-    const bent = payment.withOutput(0, (output) => ({ ...output, maskedAmount: undefined }));
-    expect(refusal(bent)).toEqual([]);
-    expect(refusal(payment.with({ outputs: [] }))).toEqual([]);
+    const mutated = payment.withOutput(0, (output) => ({ ...output, maskedAmount: undefined }));
+    expect(signingErrors(mutated)).toEqual([]);
+    expect(signingErrors(payment.with({ outputs: [] }))).toEqual([]);
   });
 
   test("that the rings match the inputs", () => {
     const [first, second] = payment.prefix.inputs;
-    expect(refusal(payment.with({ inputs: [second!, first!] }))).toEqual([]);
+    expect(signingErrors(payment.with({ inputs: [second!, first!] }))).toEqual([]);
   });
 });
 
@@ -219,8 +223,10 @@ describe("a signature", () => {
 
 describe("the local signer", () => {
   const message = new Uint8Array(32);
-  const sign = (bend: Partial<SignableInputRing>, signer = new LocalRingSigner(payment.account)): string[] =>
-    rejectionsOf(() => signer.sign(message, { ...payment.signable(0), ...bend }, Scalar.ONE));
+  const sign = (
+    mutate: Partial<SignableInputRing>,
+    signer = new LocalRingSigner(payment.account),
+  ): string[] => rejectionsOf(() => signer.sign(message, { ...payment.signable(0), ...mutate }, Scalar.ONE));
 
   test("signs with a subaddress index or a one-time key", () => {
     const target = Scalar.random(payment.world.random);
@@ -230,9 +236,9 @@ describe("the local signer", () => {
     );
     expect(sign({})).toEqual([]);
     const onetimeKeyDeriveData = { kind: "onetimeKey", privateKey: target } as const;
-    const bent = { members: owned, inputSecret: { ...inputSecret, onetimeKeyDeriveData } };
-    expect(sign(bent, new LocalRingSigner())).toEqual([]);
-    expect(sign({ ...bent, members })).toEqual(["ringSigner: TrueInputNotOwned"]);
+    const mutated = { members: owned, inputSecret: { ...inputSecret, onetimeKeyDeriveData } };
+    expect(sign(mutated, new LocalRingSigner())).toEqual([]);
+    expect(sign({ ...mutated, members })).toEqual(["ringSigner: TrueInputNotOwned"]);
   });
 
   test("rejects an out-of-range real index before deriving the key", () => {

@@ -33,7 +33,7 @@ export interface SigningDataOptions {
   readonly random?: RandomBytes | undefined;
 }
 
-function refuse(
+function ringCtError(
   code: TransactionErrorCodes["ringCt"],
   text: string,
   options: { readonly cause?: unknown; readonly data?: Readonly<Record<string, number | bigint>> } = {},
@@ -49,42 +49,48 @@ function ringAmount(ring: InputRing): OutputSecret["amount"] {
 function check({ blockVersion, prefix, rings, outputSecrets }: SigningDataOptions): void {
   const { feeTokenId } = prefix;
   if (!supports(blockVersion, "maskedTokenId") && feeTokenId !== 0n) {
-    throw refuse("TokenIdNotAllowed", `block version ${blockVersion} supports fees only in token 0`);
+    throw ringCtError("TokenIdNotAllowed", `block version ${blockVersion} supports fees only in token 0`);
   }
   if (!supports(blockVersion, "mixedTransactions")) {
     const amounts = [...rings.map(ringAmount), ...outputSecrets.map(({ amount }) => amount)];
     if (amounts.some(({ tokenId }) => tokenId !== feeTokenId)) {
-      throw refuse(
+      throw ringCtError(
         "MixedTransactionsNotAllowed",
         `block version ${blockVersion} requires all inputs and outputs to use the fee token`,
       );
     }
     if (rings.some(({ kind }) => kind === "presigned")) {
-      throw refuse(
+      throw ringCtError(
         "SignedInputRulesNotAllowed",
         `block version ${blockVersion} does not support presigned rings`,
       );
     }
   }
-  if (rings.length === 0) throw refuse("NoInputs", "there are no rings to sign");
+  if (rings.length === 0) throw ringCtError("NoInputs", "there are no rings to sign");
   const signable = rings.flatMap((ring) => (ring.kind === "signable" ? [ring.ring] : []));
   const [first] = signable;
   if (first === undefined)
-    throw refuse(
+    throw ringCtError(
       "AllRingsPresigned",
       "all rings are presigned: at least one must sign the transaction itself",
     );
   const size = first.members.length;
   if (size === 0 || signable.some(({ members }) => members.length !== size)) {
-    throw refuse("InvalidRingSize", "all rings must be non-empty and have the same size", { data: { size } });
+    throw ringCtError("InvalidRingSize", "all rings must be non-empty and have the same size", {
+      data: { size },
+    });
   }
   if (signable.some(({ realInputIndex }) => realInputIndex >= size)) {
-    throw refuse("IndexOutOfBounds", "a real index is out of range for its ring", { data: { size } });
+    throw ringCtError("IndexOutOfBounds", "a real index is out of range for its ring", { data: { size } });
   }
   if (rings.length !== prefix.inputs.length) {
-    throw refuse("ZipExact", `expected ${prefix.inputs.length} rings (one per input), got ${rings.length}`, {
-      data: { rings: rings.length, inputs: prefix.inputs.length },
-    });
+    throw ringCtError(
+      "ZipExact",
+      `expected ${prefix.inputs.length} rings (one per input), got ${rings.length}`,
+      {
+        data: { rings: rings.length, inputs: prefix.inputs.length },
+      },
+    );
   }
 }
 
@@ -139,7 +145,7 @@ export function makeSigningData(options: SigningDataOptions): SigningData {
     : [{ tokenId: prefix.feeTokenId, entries: committed }];
   const proofs = groups.map(({ tokenId, entries }) => {
     if (entries.length === 0) {
-      throw refuse("NoCommitmentsForTokenId", "no input or output uses the fee token", {
+      throw ringCtError("NoCommitmentsForTokenId", "no input or output uses the fee token", {
         data: { tokenId },
       });
     }
@@ -153,7 +159,7 @@ export function makeSigningData(options: SigningDataOptions): SigningData {
       ).proof;
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("RangeProof", `cannot create a range proof: ${cause.message}`, { cause });
+      throw ringCtError("RangeProof", `cannot create a range proof: ${cause.message}`, { cause });
     }
   });
 
@@ -183,10 +189,10 @@ function requireBalance(
 ): void {
   const outputs = outputSecrets.map(({ amount, blinding }) => commit(amount.value, blinding, amount.tokenId));
   const fee = valueGenerator(prefix.feeTokenId).multiplyPublic(Scalar.fromBigInt(prefix.fee));
-  const paid = outputs.reduce((sum, point) => sum.add(point), fee);
-  const brought = pseudoOutputs.reduce((sum, point) => sum.add(point), Point.IDENTITY);
-  if (!paid.equals(brought))
-    throw refuse("ValueNotConserved", "the inputs do not equal the outputs plus the fee");
+  const outputSum = outputs.reduce((sum, point) => sum.add(point), fee);
+  const inputSum = pseudoOutputs.reduce((sum, point) => sum.add(point), Point.IDENTITY);
+  if (!outputSum.equals(inputSum))
+    throw ringCtError("ValueNotConserved", "the inputs do not equal the outputs plus the fee");
 }
 
 export interface SignRingCtOptions extends SigningDataOptions {
@@ -217,7 +223,7 @@ export function signRings(
       return signer.sign(data.ringSigningMessage, ring.ring, data.pseudoOutputBlindings[i]!, random);
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("Signer", `cannot sign ring ${i}: ${cause.message}`, { cause, data: { ring: i } });
+      throw ringCtError("Signer", `cannot sign ring ${i}: ${cause.message}`, { cause, data: { ring: i } });
     }
   });
   const { pseudoOutputCommitments, rangeProofBytes, rangeProofs, pseudoOutputTokenIds, outputTokenIds } =

@@ -1,5 +1,5 @@
 /** A committed value and its claimed token id. */
-export interface Tokened {
+export interface HasTokenId {
   readonly tokenId: bigint;
 }
 
@@ -7,7 +7,7 @@ export interface Tokened {
  * Groups entries by token, with one group per range proof (02 section 2.12). Groups are sorted by token id, and entries
  * keep their order. The fee token always has a group, even if it has no entries.
  */
-export function groupByToken<Entry extends Tokened>(
+export function groupByToken<Entry extends HasTokenId>(
   feeTokenId: bigint,
   entries: readonly Entry[],
 ): { readonly tokenId: bigint; readonly entries: readonly Entry[] }[] {

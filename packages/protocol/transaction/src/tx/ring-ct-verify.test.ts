@@ -94,9 +94,9 @@ describe("a valid signature verifies", () => {
 
 describe("a signature is rejected", () => {
   test("with TokenIdNotAllowed for a nonzero fee token before block version 2", () => {
-    const bent = withPrefix(at(1), { feeTokenId: 1n });
-    expect(verdict(1, bent)).toEqual(["ringCt: TokenIdNotAllowed"]);
-    expect(verdict(0, withRules(bent, 0, 1))).toEqual(["ringCt: TokenIdNotAllowed"]);
+    const mutated = withPrefix(at(1), { feeTokenId: 1n });
+    expect(verdict(1, mutated)).toEqual(["ringCt: TokenIdNotAllowed"]);
+    expect(verdict(0, withRules(mutated, 0, 1))).toEqual(["ringCt: TokenIdNotAllowed"]);
     expect(verdict(2, withPrefix(at(2), { feeTokenId: 1n }))).not.toContain("ringCt: TokenIdNotAllowed");
   });
 
@@ -142,10 +142,10 @@ describe("a signature is rejected", () => {
 
   test("with DuplicateKeyImage before any point is decoded", () => {
     const [first] = at(3).signature.ringSignatures;
-    const bent = withCommitment(at(3), 0, NO_POINT);
-    expect(verdict(3, bent, { ringSignatures: [first!, first!] })).toEqual(["ringCt: DuplicateKeyImage"]);
+    const mutated = withCommitment(at(3), 0, NO_POINT);
+    expect(verdict(3, mutated, { ringSignatures: [first!, first!] })).toEqual(["ringCt: DuplicateKeyImage"]);
     // The token id lists are checked first.
-    expect(verdict(3, bent, { ringSignatures: [first!, first!], outputTokenIds: [] })).toEqual([
+    expect(verdict(3, mutated, { ringSignatures: [first!, first!], outputTokenIds: [] })).toEqual([
       "ringCt: MissingOutputTokenIds",
     ]);
   });
@@ -171,15 +171,15 @@ describe("a signature is rejected", () => {
   });
 
   test("with RangeProofDeserialization for a malformed range proof", () => {
-    const bent = ["ringCt: RangeProofDeserialization", "range-proof: FormatError"];
-    expect(verdict(2, at(2), { rangeProofBytes: NO_BYTES })).toEqual(bent);
-    expect(verdict(3, at(3), { rangeProofs: [new Uint8Array(31)] })).toEqual(bent);
+    const mutated = ["ringCt: RangeProofDeserialization", "range-proof: FormatError"];
+    expect(verdict(2, at(2), { rangeProofBytes: NO_BYTES })).toEqual(mutated);
+    expect(verdict(3, at(3), { rangeProofs: [new Uint8Array(31)] })).toEqual(mutated);
   });
 
   test("with RangeProof for an invalid range proof", () => {
-    const bent = ["ringCt: RangeProof", "range-proof: VerificationError"];
-    expect(verdict(2, at(2), { rangeProofBytes: at(1).signature.rangeProofBytes })).toEqual(bent);
-    expect(verdict(3, at(3), { rangeProofs: at(4).signature.rangeProofs })).toEqual(bent);
+    const mutated = ["ringCt: RangeProof", "range-proof: VerificationError"];
+    expect(verdict(2, at(2), { rangeProofBytes: at(1).signature.rangeProofBytes })).toEqual(mutated);
+    expect(verdict(3, at(3), { rangeProofs: at(4).signature.rangeProofs })).toEqual(mutated);
     // The output claims a different token, so the proof fails under that token's generator.
     expect(verdict(3, at(3), { outputTokenIds: [0n, 1n], rangeProofs: [NO_BYTES, NO_BYTES] })).toEqual([
       "ringCt: RangeProofDeserialization",
@@ -203,16 +203,16 @@ describe("a signature is rejected", () => {
 
   test("with NoCommitmentsForTokenId if no input or output uses the fee token", () => {
     const [proof] = at(3).signature.rangeProofs;
-    const bent = withPrefix(at(3), { feeTokenId: 5n });
-    expect(verdict(3, bent)).toEqual(["ringCt: MissingRangeProofs"]);
-    expect(verdict(3, bent, { rangeProofs: [proof!, NO_BYTES] })).toEqual([
+    const mutated = withPrefix(at(3), { feeTokenId: 5n });
+    expect(verdict(3, mutated)).toEqual(["ringCt: MissingRangeProofs"]);
+    expect(verdict(3, mutated, { rangeProofs: [proof!, NO_BYTES] })).toEqual([
       "ringCt: NoCommitmentsForTokenId",
     ]);
     // Tokens are checked in ascending order, so only an error in a lower token id takes precedence.
     const before = [NO_BYTES, proof!];
-    expect(verdict(3, bent, { rangeProofs: before })).toContain("ringCt: RangeProofDeserialization");
+    expect(verdict(3, mutated, { rangeProofs: before })).toContain("ringCt: RangeProofDeserialization");
     const lowest = { pseudoOutputTokenIds: [9n, 9n], outputTokenIds: [9n, 9n], rangeProofs: before };
-    expect(verdict(3, bent, lowest)).toEqual(["ringCt: NoCommitmentsForTokenId"]);
+    expect(verdict(3, mutated, lowest)).toEqual(["ringCt: NoCommitmentsForTokenId"]);
   });
 
   test("for the lowest token id whose proof fails", () => {
@@ -236,13 +236,13 @@ describe("a signature is rejected", () => {
     const tx = at(3);
     const [first, second] = tx.signature.ringSignatures;
     const ringFails = (code: string): string[] => ["ringCt: RingSignature", `ring-signature: ${code}`];
-    const bentRing = (index: number, bend: Partial<NonNullable<typeof first>>): string[] =>
+    const mutatedRing = (index: number, mutate: Partial<NonNullable<typeof first>>): string[] =>
       verdict(3, tx, {
-        ringSignatures: tx.signature.ringSignatures.map((s, i) => (i === index ? { ...s, ...bend } : s)),
+        ringSignatures: tx.signature.ringSignatures.map((s, i) => (i === index ? { ...s, ...mutate } : s)),
       });
-    expect(bentRing(0, { responses: first!.responses.slice(2) })).toEqual(ringFails("LengthMismatch"));
-    expect(bentRing(1, { keyImage: NO_POINT })).toEqual(ringFails("InvalidKeyImage"));
-    expect(bentRing(1, { cZero: Scalar.ONE.toBytes() })).toEqual(ringFails("InvalidSignature"));
+    expect(mutatedRing(0, { responses: first!.responses.slice(2) })).toEqual(ringFails("LengthMismatch"));
+    expect(mutatedRing(1, { keyImage: NO_POINT })).toEqual(ringFails("InvalidKeyImage"));
+    expect(mutatedRing(1, { cZero: Scalar.ONE.toBytes() })).toEqual(ringFails("InvalidSignature"));
     expect(verdict(3, tx, { ringSignatures: [second!, first!] })).toEqual(ringFails("InvalidSignature"));
     // If two rings fail, the first is reported, even though the second fails sooner.
     const both = [
@@ -278,20 +278,24 @@ describe("a signature is rejected", () => {
 describe("lenient checks", () => {
   test("the public keys of outputs and ring members do not have to be valid points", () => {
     const payment = payments.get(blockVersion(3))!;
-    const bent = payment.withOutput(0, (output) => ({ ...output, publicKey: NO_POINT, targetKey: NO_POINT }));
-    expect(verdict(3, bent.sign())).toEqual([]);
+    const mutated = payment.withOutput(0, (output) => ({
+      ...output,
+      publicKey: NO_POINT,
+      targetKey: NO_POINT,
+    }));
+    expect(verdict(3, mutated.sign())).toEqual([]);
   });
 
   test("rings of any size verify", () => {
     const payment = payments.get(blockVersion(3))!;
     const index = payment.signable(0).realInputIndex;
     const cut = (size: number): TestPayment =>
-      [0, 1].reduce<TestPayment>((bent, i) => {
-        const signable = bent.signable(i);
-        return bent
+      [0, 1].reduce<TestPayment>((mutated, i) => {
+        const signable = mutated.signable(i);
+        return mutated
           .withInput(i, (input) => ({ ...input, ring: input.ring.slice(0, size) }))
           .withRings(
-            bent.rings.map((ring, k) =>
+            mutated.rings.map((ring, k) =>
               k === i
                 ? { kind: "signable", ring: { ...signable, members: signable.members.slice(0, size) } }
                 : ring,

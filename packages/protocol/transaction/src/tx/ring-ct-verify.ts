@@ -18,7 +18,7 @@ export interface RingCtStatement {
   readonly signature: SignatureRctBulletproofs;
 }
 
-function refuse(
+function ringCtError(
   code: TransactionErrorCodes["ringCt"],
   text: string,
   options: { readonly cause?: unknown; readonly data?: Readonly<Record<string, number | bigint>> } = {},
@@ -29,7 +29,7 @@ function refuse(
 /** A token's range proof to verify, or the error that explains why it cannot be verified. */
 type RangeStep =
   | { readonly kind: "statement"; readonly statement: TokenRangeStatement }
-  | { readonly kind: "refusal"; readonly refusal: TransactionError<"ringCt"> };
+  | { readonly kind: "error"; readonly error: TransactionError<"ringCt"> };
 
 interface Commitment {
   readonly encoded: Uint8Array;
@@ -51,11 +51,11 @@ function prepare(statement: RingCtStatement): Prepared {
   const { blockVersion, prefix, signature } = statement;
   const ringCount = prefix.inputs.length;
   if (!supports(blockVersion, "maskedTokenId") && prefix.feeTokenId !== 0n) {
-    throw refuse("TokenIdNotAllowed", `block version ${blockVersion} supports fees only in token 0`);
+    throw ringCtError("TokenIdNotAllowed", `block version ${blockVersion} supports fees only in token 0`);
   }
   const signedDigests = prefix.inputs.map(txInSignedDigest);
   if (signedDigests.every((digest) => digest !== undefined)) {
-    throw refuse(
+    throw ringCtError(
       "AllRingsPresigned",
       "all rings are presigned: at least one must sign the transaction itself",
     );
@@ -79,7 +79,7 @@ function prepare(statement: RingCtStatement): Prepared {
 
 function requireCount(expected: number, found: number, what: string): void {
   if (found !== expected) {
-    throw refuse("LengthMismatch", `expected ${expected} ${what} (one per input), got ${found}`, {
+    throw ringCtError("LengthMismatch", `expected ${expected} ${what} (one per input), got ${found}`, {
       data: { expected, found },
     });
   }
@@ -89,21 +89,21 @@ function requireTokenIdLists({ blockVersion, prefix, signature }: RingCtStatemen
   const { pseudoOutputTokenIds, outputTokenIds } = signature;
   if (supports(blockVersion, "mixedTransactions")) {
     if (pseudoOutputTokenIds.length !== prefix.inputs.length) {
-      throw refuse("MissingPseudoOutputTokenIds", "expected exactly one token id per pseudo-output");
+      throw ringCtError("MissingPseudoOutputTokenIds", "expected exactly one token id per pseudo-output");
     }
     if (outputTokenIds.length !== prefix.outputs.length) {
-      throw refuse("MissingOutputTokenIds", "expected exactly one token id per output");
+      throw ringCtError("MissingOutputTokenIds", "expected exactly one token id per output");
     }
     return;
   }
   if (pseudoOutputTokenIds.length > 0) {
-    throw refuse(
+    throw ringCtError(
       "PseudoOutputTokenIdsNotAllowed",
       `block version ${blockVersion} does not support pseudo-output token ids`,
     );
   }
   if (outputTokenIds.length > 0) {
-    throw refuse(
+    throw ringCtError(
       "OutputTokenIdsNotAllowed",
       `block version ${blockVersion} does not support output token ids`,
     );
@@ -113,7 +113,7 @@ function requireTokenIdLists({ blockVersion, prefix, signature }: RingCtStatemen
 function requireDistinctKeyImages({ ringSignatures }: SignatureRctBulletproofs): void {
   const distinct = new Set(ringSignatures.map(({ keyImage }) => bytesToHex(keyImage)));
   if (distinct.size !== ringSignatures.length)
-    throw refuse("DuplicateKeyImage", "two rings have the same key image");
+    throw ringCtError("DuplicateKeyImage", "two rings have the same key image");
 }
 
 function decodeCommitments(encodings: readonly Uint8Array[]): Point[] {
@@ -124,7 +124,7 @@ function decodeCommitments(encodings: readonly Uint8Array[]): Point[] {
       "InvalidCurvePoint",
       "a commitment is not a valid point",
     );
-    throw refuse("RingSignature", "a commitment is not a valid point", { cause });
+    throw ringCtError("RingSignature", "a commitment is not a valid point", { cause });
   });
 }
 
@@ -137,7 +137,7 @@ function rangeSteps(
   const outputCommitments = outputs.map(({ commitment }) => commitment);
   if (!supports(blockVersion, "mixedTransactions")) {
     if (rangeProofs.length > 0)
-      throw refuse(
+      throw ringCtError(
         "TooManyRangeProofs",
         `block version ${blockVersion} does not support per-token range proofs`,
       );
@@ -147,7 +147,7 @@ function rangeSteps(
     ];
   }
   if (rangeProofBytes.length > 0) {
-    throw refuse(
+    throw ringCtError(
       "UnexpectedRangeProof",
       `block version ${blockVersion} requires one range proof per token instead of a single range proof`,
     );
@@ -158,7 +158,7 @@ function rangeSteps(
   ];
   const groups = groupByToken(prefix.feeTokenId, committed);
   if (rangeProofs.length !== groups.length) {
-    throw refuse(
+    throw ringCtError(
       "MissingRangeProofs",
       `expected ${groups.length} range proofs (one per token), got ${rangeProofs.length}`,
       {
@@ -169,8 +169,8 @@ function rangeSteps(
   return groups.map(({ tokenId, entries }, i): RangeStep => {
     if (entries.length === 0) {
       return {
-        kind: "refusal",
-        refusal: refuse("NoCommitmentsForTokenId", "no input or output uses the fee token", {
+        kind: "error",
+        error: ringCtError("NoCommitmentsForTokenId", "no input or output uses the fee token", {
           data: { tokenId },
         }),
       };
@@ -190,10 +190,10 @@ function signedRings({
 }: Prepared): VerifyRingOptions[] {
   const { blockVersion, prefix, signature } = statement;
   const fee = valueGenerator(prefix.feeTokenId).multiplyPublic(Scalar.fromBigInt(prefix.fee));
-  const paid = outputPoints.reduce((sum, point) => sum.add(point), fee);
-  const brought = pseudoOutputPoints.reduce((sum, point) => sum.add(point), Point.IDENTITY);
-  if (!paid.equals(brought))
-    throw refuse("ValueNotConserved", "the inputs do not equal the outputs plus the fee");
+  const outputSum = outputPoints.reduce((sum, point) => sum.add(point), fee);
+  const inputSum = pseudoOutputPoints.reduce((sum, point) => sum.add(point), Point.IDENTITY);
+  if (!outputSum.equals(inputSum))
+    throw ringCtError("ValueNotConserved", "the inputs do not equal the outputs plus the fee");
 
   const message = ringSigningMessage(blockVersion, prefix, signature);
   return rings.map((ring, i) => ({
@@ -204,14 +204,14 @@ function signedRings({
   }));
 }
 
-function ringRefusal(ring: number, cause: TransactionError): TransactionError<"ringCt"> {
+function ringError(ring: number, cause: TransactionError): TransactionError<"ringCt"> {
   const text = `ring ${ring} failed verification: ${cause.message}`;
-  return refuse("RingSignature", text, { cause, data: { ring } });
+  return ringCtError("RingSignature", text, { cause, data: { ring } });
 }
 
-function rangeRefusal({ error }: RangeFailure): TransactionError<"ringCt"> {
+function rangeProofError({ error }: RangeFailure): TransactionError<"ringCt"> {
   const code = error.code === "FormatError" ? "RangeProofDeserialization" : "RangeProof";
-  return refuse(code, `a range proof failed verification: ${error.message}`, { cause: error });
+  return ringCtError(code, `a range proof failed verification: ${error.message}`, { cause: error });
 }
 
 /**
@@ -234,20 +234,20 @@ export function verifyRingCtBatch(
     });
     for (const step of prepared.get(index)?.rangeSteps ?? []) {
       // Proofs that follow a token without commitments are never verified.
-      if (step.kind === "refusal") break;
+      if (step.kind === "error") break;
       owners.push(index);
       ranges.push(step.statement);
     }
   }
   for (const failure of verifyRangeBatch(ranges, random)) {
     const owner = owners[failure.index]!;
-    results[owner] ??= rangeRefusal(failure);
+    results[owner] ??= rangeProofError(failure);
   }
   const rings: (VerifyRingOptions & { readonly owner: number; readonly input: number })[] = [];
   for (const [owner, candidate] of prepared) {
-    const refusal = candidate.rangeSteps.find((step) => step.kind === "refusal");
+    const error = candidate.rangeSteps.find((step) => step.kind === "error");
     results[owner] ??=
-      refusal?.refusal ??
+      error?.error ??
       rejectionOf(() => {
         rings.push(...signedRings(candidate).map((ring, input) => ({ ...ring, owner, input })));
       });
@@ -255,7 +255,7 @@ export function verifyRingCtBatch(
   for (const [i, cause] of verifyRings(rings).entries()) {
     const { owner, input } = rings[i]!;
     // Report the first failure in input order.
-    if (cause !== undefined) results[owner] ??= ringRefusal(input, cause);
+    if (cause !== undefined) results[owner] ??= ringError(input, cause);
   }
   return results;
 }

@@ -24,7 +24,7 @@ export interface RingSigner {
   ): RingMLSAG;
 }
 
-function refuse(
+function signerError(
   code: TransactionErrorCodes["ringSigner"],
   text: string,
   cause?: unknown,
@@ -52,10 +52,10 @@ export class LocalRingSigner implements RingSigner {
     const { members, realInputIndex, inputSecret } = ring;
     const real = members[realInputIndex];
     if (real === undefined)
-      throw refuse("RealInputIndexOutOfBounds", "the real index is out of range for the ring");
+      throw signerError("RealInputIndexOutOfBounds", "the real index is out of range for the ring");
     const onetimePrivateKey = this.#onetimePrivateKey(inputSecret.onetimeKeyDeriveData, real.publicKey);
     if (compareBytes(Point.multiplyBase(onetimePrivateKey).encode(), real.targetKey) !== 0) {
-      throw refuse("TrueInputNotOwned", "the one-time key does not match the real input");
+      throw signerError("TrueInputNotOwned", "the one-time key does not match the real input");
     }
     try {
       return signRing({
@@ -71,14 +71,14 @@ export class LocalRingSigner implements RingSigner {
       });
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("RingSignature", `cannot create the ring signature: ${cause.message}`, cause);
+      throw signerError("RingSignature", `cannot create the ring signature: ${cause.message}`, cause);
     }
   }
 
   #onetimePrivateKey(data: OnetimeKeyDeriveData, publicKey: Uint8Array): Scalar {
     if (data.kind === "onetimeKey") return data.privateKey;
     if (this.#account === undefined) {
-      throw refuse(
+      throw signerError(
         "NoPathToSpendKey",
         "cannot derive a key from a subaddress index: create the signer with the account's keys",
       );

@@ -29,13 +29,13 @@ const NO_POINT = { data: new Uint8Array(32).fill(255) };
 const SHORT = { data: new Uint8Array(31) };
 
 /** Modifies a message in place and returns the code and field of the resulting error. */
-function refusal(bend: (message: Api.Tx) => void): unknown {
+function conversionFailure(mutate: (message: Api.Tx) => void): unknown {
   const message = received();
-  bend(message);
-  return refusalOf(() => txFromApi(message));
+  mutate(message);
+  return errorOf(() => txFromApi(message));
 }
 
-function refusalOf(convert: () => unknown): unknown {
+function errorOf(convert: () => unknown): unknown {
   try {
     return convert();
   } catch (error) {
@@ -67,7 +67,7 @@ describe("an API transaction", () => {
 
   test("is rejected if an amount is missing", () => {
     expect(
-      refusal((message) => {
+      conversionFailure((message) => {
         message.prefix!.outputs[1]!.maskedAmount = { case: undefined };
       }),
     ).toEqual(["ObjectMissing", "prefix.outputs[1].masked_amount"]);
@@ -75,22 +75,22 @@ describe("an API transaction", () => {
 
   test("is rejected for invalid or missing keys, including in ring members, unlike the ledger encoding", () => {
     expect(
-      refusal((message) => {
+      conversionFailure((message) => {
         message.prefix!.inputs[1]!.ring[2]!.targetKey = wrapper(NO_POINT);
       }),
     ).toEqual(["KeyCastError", "prefix.inputs[1].ring[2].target_key"]);
     expect(
-      refusal((message) => {
+      conversionFailure((message) => {
         message.prefix!.outputs[0]!.publicKey = wrapper(NO_POINT);
       }),
     ).toEqual(["KeyCastError", "prefix.outputs[0].public_key"]);
-    expect(refusal(({ prefix }) => delete prefix!.outputs[0]!.targetKey)).toEqual([
+    expect(conversionFailure(({ prefix }) => delete prefix!.outputs[0]!.targetKey)).toEqual([
       "KeyCastError",
       "prefix.outputs[0].target_key",
     ]);
-    const bent = received();
-    bent.prefix!.outputs[0]!.publicKey = wrapper(NO_POINT);
-    expect(() => txCodec.decode(toBinary(Api.TxSchema, bent))).not.toThrow();
+    const mutated = received();
+    mutated.prefix!.outputs[0]!.publicKey = wrapper(NO_POINT);
+    expect(() => txCodec.decode(toBinary(Api.TxSchema, mutated))).not.toThrow();
   });
 
   test("is rejected for fields that are missing or have the wrong length", () => {
@@ -137,12 +137,12 @@ describe("an API transaction", () => {
         },
       ],
     ];
-    for (const [field, bend] of cases) expect(refusal(bend)).toEqual(["ArrayCastError", field]);
+    for (const [field, mutate] of cases) expect(conversionFailure(mutate)).toEqual(["ArrayCastError", field]);
   });
 
   test("is rejected if a revealed output has no output", () => {
     expect(
-      refusal(({ prefix }) => delete prefix!.inputs[0]!.inputRules!.partialFillOutputs[0]!.txOut),
+      conversionFailure(({ prefix }) => delete prefix!.inputs[0]!.inputRules!.partialFillOutputs[0]!.txOut),
     ).toEqual(["ObjectMissing", "prefix.inputs[0].input_rules.partial_fill_outputs[0].tx_out"]);
   });
 
@@ -187,7 +187,7 @@ describe("an API membership proof", () => {
       { range: { from: 2n, to: 1n }, hash },
     ];
     const proof = create(Api.TxOutMembershipProofSchema, { index: 2n, highestIndex: 2n, elements });
-    expect(refusalOf(() => membershipProofFromApi(proof))).toEqual(["Other", "proof.elements[1].range"]);
+    expect(errorOf(() => membershipProofFromApi(proof))).toEqual(["Other", "proof.elements[1].range"]);
   });
 
   test("treats a missing range as [0, 0]", () => {

@@ -3,7 +3,14 @@ import type * as Api from "@mobilecoin-ts/wire/gen/external_pb";
 import type { RingMLSAG } from "../proofs/ring-mlsag.ts";
 import type { MaskedAmount } from "../tx-out/masked-amount.ts";
 import { ENCRYPTED_FOG_HINT_LENGTH, ENCRYPTED_MEMO_LENGTH, type TxOut } from "../tx-out/tx-out.ts";
-import { type ApiBytes, apiArray, apiOptional, apiPublicKey, apiWrapped, refuseApi } from "./api-fields.ts";
+import {
+  type ApiBytes,
+  apiArray,
+  apiOptional,
+  apiPublicKey,
+  apiWrapped,
+  conversionError,
+} from "./api-fields.ts";
 import type { InputRules, RevealedTxOut } from "./input-rules.ts";
 import {
   MEMBERSHIP_HASH_LENGTH,
@@ -47,7 +54,8 @@ export function txOutFromApi(message: Api.TxOut, field = "tx_out"): TxOut {
 }
 
 function maskedAmount(amount: Api.TxOut["maskedAmount"], field: string): MaskedAmount {
-  if (amount.case === undefined) throw refuseApi("ObjectMissing", `${field}.masked_amount`, "is missing");
+  if (amount.case === undefined)
+    throw conversionError("ObjectMissing", `${field}.masked_amount`, "is missing");
   const version = amount.case === "maskedAmountV1" ? 1 : 2;
   const { commitment, maskedValue, maskedTokenId } = amount.value;
   return {
@@ -85,12 +93,12 @@ export function membershipElementFromApi(
   field = "element",
 ): TxOutMembershipElement {
   const { from, to } = message.range ?? { from: 0n, to: 0n };
-  if (from > to) throw refuseApi("Other", `${field}.range`, "ends before it starts");
+  if (from > to) throw conversionError("Other", `${field}.range`, "ends before it starts");
   return { range: { from, to }, hash: apiWrapped(message.hash, MEMBERSHIP_HASH_LENGTH, `${field}.hash`) };
 }
 
 function revealedTxOut(message: Api.RevealedTxOut, field: string): RevealedTxOut {
-  if (message.txOut === undefined) throw refuseApi("ObjectMissing", `${field}.tx_out`, "is missing");
+  if (message.txOut === undefined) throw conversionError("ObjectMissing", `${field}.tx_out`, "is missing");
   return {
     txOut: txOutFromApi(message.txOut, `${field}.tx_out`),
     amountSharedSecret: apiArray(message.amountSharedSecret, 32, `${field}.amount_shared_secret`),

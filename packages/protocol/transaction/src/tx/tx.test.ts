@@ -146,10 +146,10 @@ describe("the ledger encoding", () => {
     let rest = ORDER;
     for (let i = 0; i < 32; i++, rest >>= 8n) unreduced[i] = Number(rest & 0xffn);
     const zero = `0a20${"00".repeat(32)}`;
-    const bent = hex(canonical).replaceAll(zero, `0a20${hex(unreduced)}`);
-    expect(bent).not.toBe(hex(canonical));
+    const mutated = hex(canonical).replaceAll(zero, `0a20${hex(unreduced)}`);
+    expect(mutated).not.toBe(hex(canonical));
     const decoded = txCodec.decode(
-      Uint8Array.from(bent.match(/../g)!.map((byte) => Number.parseInt(byte, 16))),
+      Uint8Array.from(mutated.match(/../g)!.map((byte) => Number.parseInt(byte, 16))),
     );
     expect(decoded).toEqual(tx);
     expect(hex(txHash(decoded))).toBe(hex(txHash(tx)));

@@ -23,8 +23,8 @@ beforeAll(() => {
 type Change = (of: ValidationContext) => Partial<ValidationContext>;
 
 const withProofs =
-  (bend: (proof: TxOutMembershipProof, position: number) => TxOutMembershipProof): Change =>
-  ({ rootProofs }) => ({ rootProofs: rootProofs.map(bend) });
+  (mutate: (proof: TxOutMembershipProof, position: number) => TxOutMembershipProof): Change =>
+  ({ rootProofs }) => ({ rootProofs: rootProofs.map(mutate) });
 
 const withElement = (
   proof: TxOutMembershipProof,
@@ -105,11 +105,11 @@ describe("revalidating a valid transaction with", () => {
   test("previously unverified roots verifies the proofs again", () => {
     const strange = provenRoots.map(() => new Uint8Array(32));
     expect(rejectionsOf(() => validateAgain(tx, context, strange))).toEqual([]);
-    const bent = payment.withInput(0, (input) => ({
+    const mutated = payment.withInput(0, (input) => ({
       ...input,
       proofs: input.proofs.map((proof) => withElement(proof, 1, { hash: new Uint8Array(32) })),
     }));
-    expect(rejectionsOf(() => validateAgain({ ...tx, prefix: bent.prefix }, context, strange))).toEqual([
+    expect(rejectionsOf(() => validateAgain({ ...tx, prefix: mutated.prefix }, context, strange))).toEqual([
       "validation: InvalidTxOutMembershipProof",
     ]);
   });

@@ -44,7 +44,7 @@ function verdicts(candidates: readonly ValidationCandidate[]): string[][] {
 const verdict = (tx: Tx, context: ValidationContext): string[] => verdicts([{ tx, context }])[0]!;
 
 /** A way to break one rule of 02 section 2.15. */
-interface Bend {
+interface Mutation {
   readonly code: string;
   readonly payment?: (of: TestPayment) => TestPayment;
   readonly context?: (of: ValidationContext) => ValidationContext;
@@ -54,13 +54,13 @@ interface Bend {
   readonly early?: true;
 }
 
-const bendInput =
-  (index: number, bend: (input: TxIn) => TxIn) =>
+const mutateInput =
+  (index: number, mutate: (input: TxIn) => TxIn) =>
   (of: TestPayment): TestPayment =>
-    of.withInput(index, bend);
+    of.withInput(index, mutate);
 
 /** One mutation per rule, in table order. Each may also break later rules, but never an earlier one. */
-const BENDS: readonly Bend[] = [
+const MUTATIONS: readonly Mutation[] = [
   { code: "Ledger", early: true, context: (of) => ({ ...of, blockVersion: 5 as BlockVersion }) },
   {
     code: "TooManyInputs",
@@ -71,17 +71,17 @@ const BENDS: readonly Bend[] = [
   {
     code: "InsufficientRingSize",
     early: true,
-    payment: bendInput(1, (input) => ({ ...input, ring: input.ring.slice(0, 10) })),
+    payment: mutateInput(1, (input) => ({ ...input, ring: input.ring.slice(0, 10) })),
   },
   {
     code: "DuplicateRingElements",
     early: true,
-    payment: bendInput(0, (input) => ({ ...input, ring: input.ring.toSpliced(10, 1, input.ring[9]!) })),
+    payment: mutateInput(0, (input) => ({ ...input, ring: input.ring.toSpliced(10, 1, input.ring[9]!) })),
   },
   {
     code: "UnsortedRingElements",
     early: true,
-    payment: bendInput(0, (input) => ({
+    payment: mutateInput(0, (input) => ({
       ...input,
       ring: input.ring.toSpliced(5, 2, input.ring[6]!, input.ring[5]!),
     })),
@@ -94,7 +94,7 @@ const BENDS: readonly Bend[] = [
   {
     code: "MissingTxOutMembershipProof",
     early: true,
-    payment: bendInput(1, (input) => ({ ...input, proofs: input.proofs.slice(1) })),
+    payment: mutateInput(1, (input) => ({ ...input, proofs: input.proofs.slice(1) })),
   },
   {
     code: "InvalidLedgerContext",
@@ -114,7 +114,7 @@ const BENDS: readonly Bend[] = [
   {
     code: "InvalidTxOutMembershipProof",
     early: true,
-    payment: bendInput(0, (input) => {
+    payment: mutateInput(0, (input) => {
       const [proof] = input.proofs;
       const elements = proof!.elements.map((element, i) =>
         i === 1 ? { ...element, hash: new Uint8Array(32) } : element,
@@ -157,23 +157,24 @@ const BENDS: readonly Bend[] = [
 
 describe("if two rules are broken, the earlier one is reported:", () => {
   /** Returns the validation result for a block version 3 payment with all these mutations, applied last to first. */
-  function bent(bends: readonly Bend[]): string[] {
+  function mutated(mutations: readonly Mutation[]): string[] {
     const { payment, tx, context } = at(3);
-    const result = bends.reduceRight((of, bend) => bend.payment?.(of) ?? of, payment);
-    const early = bends.some((bend) => bend.early);
-    const bentTx = early ? { ...tx, prefix: result.prefix } : result.sign();
+    const result = mutations.reduceRight((of, mutate) => mutate.payment?.(of) ?? of, payment);
+    const early = mutations.some((mutate) => mutate.early);
+    const mutatedTx = early ? { ...tx, prefix: result.prefix } : result.sign();
     return verdict(
-      bentTx,
-      bends.reduceRight((of, bend) => bend.context?.(of) ?? of, context),
+      mutatedTx,
+      mutations.reduceRight((of, mutate) => mutate.context?.(of) ?? of, context),
     );
   }
 
-  test.each(BENDS.map((bend, i) => [bend.code, bend, BENDS.slice(i + 1)] as const))(
+  test.each(MUTATIONS.map((mutate, i) => [mutate.code, mutate, MUTATIONS.slice(i + 1)] as const))(
     "%s",
-    (_, bend, later) => {
-      const expected = `validation: ${bend.code}`;
-      expect(bent([bend])[0]).toBe(expected);
-      for (const other of later) expect([other.code, bent([bend, other])[0]]).toEqual([other.code, expected]);
+    (_, mutate, later) => {
+      const expected = `validation: ${mutate.code}`;
+      expect(mutated([mutate])[0]).toBe(expected);
+      for (const other of later)
+        expect([other.code, mutated([mutate, other])[0]]).toEqual([other.code, expected]);
     },
   );
 });
@@ -186,7 +187,7 @@ describe("tampering", () => {
       fromEnd: fc.oneof(fc.nat(), fc.nat({ max: 2400 })),
       mask: fc.integer({ min: 1, max: 255 }),
     });
-    let refused = 0;
+    let rejectedCount = 0;
     fc.assert(
       fc.property(place, ({ version, fromEnd, mask }) => {
         const { tx, context } = at(version);
@@ -203,11 +204,11 @@ describe("tampering", () => {
         // An unknown tag replaced a field that held its default value.
         if (bytesToHex(txHash(tampered)) === bytesToHex(txHash(tx))) return;
         expect(verdict(tampered, context)).not.toEqual([]);
-        refused += 1;
+        rejectedCount += 1;
       }),
       { numRuns: 80 },
     );
-    expect(refused).toBeGreaterThan(40);
+    expect(rejectedCount).toBeGreaterThan(40);
   });
 
   test("with a field that a presigned input does not sign is caught by the other inputs' signatures", () => {

@@ -39,27 +39,27 @@ const signed = (version: number): Tx => txs.get(blockVersion(version))!;
 const code = (name: string): string[] => [`validation: ${name}`];
 
 /** Validates a modified prefix without signing it again, to test the rules that precede the signature check. */
-function unsigned(bent: TestPayment, changes: Partial<ValidationContext> = {}): string[] {
-  const { signature } = signed(bent.blockVersion);
-  return bent.rejections(changes, { prefix: bent.prefix, signature, feeMapDigest: new Uint8Array(0) });
+function unsigned(mutated: TestPayment, changes: Partial<ValidationContext> = {}): string[] {
+  const { signature } = signed(mutated.blockVersion);
+  return mutated.rejections(changes, { prefix: mutated.prefix, signature, feeMapDigest: new Uint8Array(0) });
 }
 
 function withRing(
   of: TestPayment,
   index: number,
-  bend: (ring: readonly TxOut[]) => readonly TxOut[],
+  mutate: (ring: readonly TxOut[]) => readonly TxOut[],
 ): TestPayment {
-  return of.withInput(index, (input) => ({ ...input, ring: bend(input.ring) }));
+  return of.withInput(index, (input) => ({ ...input, ring: mutate(input.ring) }));
 }
 
 function withProof(
   of: TestPayment,
-  bend: (proof: TxOutMembershipProof) => TxOutMembershipProof,
+  mutate: (proof: TxOutMembershipProof) => TxOutMembershipProof,
   position = 4,
 ): TestPayment {
   return of.withInput(0, (input) => ({
     ...input,
-    proofs: input.proofs.map((proof, i) => (i === position ? bend(proof) : proof)),
+    proofs: input.proofs.map((proof, i) => (i === position ? mutate(proof) : proof)),
   }));
 }
 
@@ -161,9 +161,9 @@ describe("before the signature check, a transaction is rejected", () => {
   });
 
   test("if the number of proofs differs from the number of ring members", () => {
-    const bent = at(3).withInput(1, (input) => ({ ...input, proofs: input.proofs.slice(1) }));
-    expect(unsigned(bent)).toEqual(code("MissingTxOutMembershipProof"));
-    expect(unsigned(bent, { rootProofs: [] })).toEqual(code("MissingTxOutMembershipProof"));
+    const mutated = at(3).withInput(1, (input) => ({ ...input, proofs: input.proofs.slice(1) }));
+    expect(unsigned(mutated)).toEqual(code("MissingTxOutMembershipProof"));
+    expect(unsigned(mutated, { rootProofs: [] })).toEqual(code("MissingTxOutMembershipProof"));
     const more = at(3).withInput(1, (input) => ({ ...input, proofs: [...input.proofs, input.proofs[0]!] }));
     expect(unsigned(more)).toEqual(code("MissingTxOutMembershipProof"));
   });
@@ -203,7 +203,7 @@ describe("before the signature check, a transaction is rejected", () => {
   });
 
   test("for membership proofs that are malformed or lead to a different root", () => {
-    for (const [bend, reason] of [
+    for (const [mutate, reason] of [
       [(proof: TxOutMembershipProof) => ({ ...proof, highestIndex: 0n }), "HighestIndexMismatch"],
       [(proof: TxOutMembershipProof) => ({ ...proof, elements: [] }), "MissingLeafHash"],
       [
@@ -223,7 +223,7 @@ describe("before the signature check, a transaction is rejected", () => {
       ],
     ] as const) {
       const rootProofs = at(3).context().rootProofs;
-      expect(unsigned(withProof(at(3), bend), { rootProofs })).toEqual([
+      expect(unsigned(withProof(at(3), mutate), { rootProofs })).toEqual([
         ...code("MembershipProofValidationError"),
         `membership: ${reason}`,
       ]);
@@ -246,8 +246,8 @@ describe("before the signature check, a transaction is rejected", () => {
   });
 
   test("for an output with an unknown masked amount version", () => {
-    const bent = at(3).withOutput(1, (output) => ({ ...output, maskedAmount: undefined }));
-    expect(unsigned(bent)).toEqual(code("UnknownMaskedAmountVersion"));
+    const mutated = at(3).withOutput(1, (output) => ({ ...output, maskedAmount: undefined }));
+    expect(unsigned(mutated)).toEqual(code("UnknownMaskedAmountVersion"));
   });
 
   test("for a ring member with an unknown masked amount version, even if it is in the ledger", () => {
@@ -266,8 +266,8 @@ describe("a transaction is rejected", () => {
       "ringCt: RingSignature",
       "ring-signature: InvalidSignature",
     ]);
-    const bent = unsigned(at(3).with({ fee: 1n }), { minimumFee: 1n << 40n });
-    expect(bent).toEqual([...code("InvalidTransactionSignature"), "ringCt: ValueNotConserved"]);
+    const mutated = unsigned(at(3).with({ fee: 1n }), { minimumFee: 1n << 40n });
+    expect(mutated).toEqual([...code("InvalidTransactionSignature"), "ringCt: ValueNotConserved"]);
   });
 
   test("for duplicate key images, which the signature check reports", () => {
@@ -280,10 +280,10 @@ describe("a transaction is rejected", () => {
   });
 
   test("if all inputs are presigned", () => {
-    const bent = at(3)
+    const mutated = at(3)
       .withInput(0, (input) => ({ ...input, inputRules: NO_RULES }))
       .withInput(1, (input) => ({ ...input, inputRules: NO_RULES }));
-    expect(unsigned(bent)).toEqual([...code("InvalidTransactionSignature"), "ringCt: AllRingsPresigned"]);
+    expect(unsigned(mutated)).toEqual([...code("InvalidTransactionSignature"), "ringCt: AllRingsPresigned"]);
   });
 
   test("for a fee below the minimum", () => {
@@ -294,8 +294,8 @@ describe("a transaction is rejected", () => {
 
   test("for two outputs with the same public key, before their order is checked", () => {
     const { publicKey } = at(3).prefix.outputs[0]!;
-    const bent = at(3).withOutput(1, (output) => ({ ...output, publicKey }));
-    expect(bent.rejections({ blockIndex: 1n << 40n })).toEqual(code("DuplicateOutputPublicKey"));
+    const mutated = at(3).withOutput(1, (output) => ({ ...output, publicKey }));
+    expect(mutated.rejections({ blockIndex: 1n << 40n })).toEqual(code("DuplicateOutputPublicKey"));
     for (const version of [0, 2]) {
       const old = at(version);
       const key = old.prefix.outputs[0]!.publicKey;
@@ -320,8 +320,8 @@ describe("a transaction is rejected", () => {
 
   test("if memos are missing from block version 1 onward, or present earlier", () => {
     for (const version of [1, 2, 3, 4]) {
-      const bent = at(version).withOutput(1, (output) => ({ ...output, eMemo: undefined }));
-      expect(bent.rejections()).toEqual(code("MissingMemo"));
+      const mutated = at(version).withOutput(1, (output) => ({ ...output, eMemo: undefined }));
+      expect(mutated.rejections()).toEqual(code("MissingMemo"));
     }
     const memo = at(0).withOutput(0, (output) => ({ ...output, eMemo: new Uint8Array(66) }));
     expect(memo.rejections()).toEqual(code("MemosNotAllowed"));
@@ -349,16 +349,16 @@ describe("a transaction is rejected", () => {
 
   test("for unsorted outputs, from block version 3", () => {
     for (const version of V) {
-      const bent = at(version).withOutputs(swapFirstTwo(at(version).outputs));
-      expect(bent.rejections()).toEqual(version >= 3 ? code("UnsortedOutputs") : []);
+      const mutated = at(version).withOutputs(swapFirstTwo(at(version).outputs));
+      expect(mutated.rejections()).toEqual(version >= 3 ? code("UnsortedOutputs") : []);
     }
   });
 
   test("for input rules before block version 3, and for violated rules afterwards", () => {
     const ruled = at(3).withRules(0, NO_RULES);
     expect(ruled.rejections()).toEqual([]);
-    const bent = at(3).withRules(1, { ...NO_RULES, maxTombstoneBlock: 1n });
-    expect(bent.rejections()).toEqual([...code("InputRule"), "inputRule: MaxTombstoneBlockExceeded"]);
+    const mutated = at(3).withRules(1, { ...NO_RULES, maxTombstoneBlock: 1n });
+    expect(mutated.rejections()).toEqual([...code("InputRule"), "inputRule: MaxTombstoneBlockExceeded"]);
     const both = at(3).withOutput(1, (output) => ({ ...output, eMemo: undefined }));
     expect(both.withRules(1, { ...NO_RULES, maxTombstoneBlock: 1n }).rejections()).toEqual(
       code("MissingMemo"),
@@ -444,10 +444,13 @@ describe("validation is as lenient as the network", () => {
 
 test("batch validation matches individual validation", () => {
   const [payment, tx] = [at(3), signed(3)];
-  const bentRange = { ...tx, signature: { ...tx.signature, rangeProofs: signed(4).signature.rangeProofs } };
+  const mutatedRange = {
+    ...tx,
+    signature: { ...tx.signature, rangeProofs: signed(4).signature.rangeProofs },
+  };
   const cases: { tx: Tx; context: ValidationContext }[] = [
     { tx, context: payment.context() },
-    { tx: bentRange, context: payment.context() },
+    { tx: mutatedRange, context: payment.context() },
     { tx, context: payment.context({ minimumFee: 1n << 40n }) },
     { tx: signed(2), context: at(2).context() },
     { tx: { ...tx, prefix: { ...tx.prefix, inputs: [] } }, context: payment.context() },

@@ -37,7 +37,7 @@ export interface ValidationCandidate {
   readonly context: ValidationContext;
 }
 
-function refuse(
+function validationError(
   code: TransactionErrorCodes["validation"],
   text: string,
   options: { readonly cause?: unknown; readonly data?: Readonly<Record<string, number | bigint>> } = {},
@@ -52,7 +52,7 @@ function validateBeforeSignature({ prefix }: Tx, context: ValidationContext): vo
   const { blockVersion, rootProofs } = context;
   // 0: the block version is supported.
   if (!(blockVersion <= MAX_BLOCK_VERSION)) {
-    throw refuse("Ledger", `invalid block version: ${blockVersion}`, { data: { blockVersion } });
+    throw validationError("Ledger", `invalid block version: ${blockVersion}`, { data: { blockVersion } });
   }
   validateCounts(prefix);
   for (const { ring } of prefix.inputs) validateRingSize(ring);
@@ -60,12 +60,15 @@ function validateBeforeSignature({ prefix }: Tx, context: ValidationContext): vo
   // 5: every ring is sorted by public key.
   for (const { ring } of prefix.inputs) {
     if (!isStrictlyAscending(ring.map(({ publicKey }) => publicKey))) {
-      throw refuse("UnsortedRingElements", "a ring is not in strictly ascending order of public key");
+      throw validationError(
+        "UnsortedRingElements",
+        "a ring is not in strictly ascending order of public key",
+      );
     }
   }
   // 6: inputs are sorted by their first ring member.
   if (!isStrictlyAscending(prefix.inputs.map(({ ring }) => ring[0]!.publicKey))) {
-    throw refuse(
+    throw validationError(
       "UnsortedInputs",
       "the inputs are not in strictly ascending order of their first ring member",
     );
@@ -74,7 +77,7 @@ function validateBeforeSignature({ prefix }: Tx, context: ValidationContext): vo
   // 8: every ring member and output has a masked amount of a known version.
   const outputsWithAmount = [...prefix.inputs.flatMap(({ ring }) => ring), ...prefix.outputs];
   if (outputsWithAmount.some(({ maskedAmount }) => maskedAmount === undefined)) {
-    throw refuse(
+    throw validationError(
       "UnknownMaskedAmountVersion",
       "an output or ring member has no masked amount of a known version",
     );
@@ -83,22 +86,22 @@ function validateBeforeSignature({ prefix }: Tx, context: ValidationContext): vo
 
 /** Checks rules 1 and 2: there are 1 to 16 inputs and 1 to 16 outputs. */
 function validateCounts({ inputs, outputs }: TxPrefix): void {
-  if (inputs.length === 0) throw refuse("NoInputs", "the transaction has no inputs");
+  if (inputs.length === 0) throw validationError("NoInputs", "the transaction has no inputs");
   if (inputs.length > MAX_INPUTS) {
-    throw refuse("TooManyInputs", `expected at most ${MAX_INPUTS} inputs, got ${inputs.length}`);
+    throw validationError("TooManyInputs", `expected at most ${MAX_INPUTS} inputs, got ${inputs.length}`);
   }
-  if (outputs.length === 0) throw refuse("NoOutputs", "the transaction has no outputs");
+  if (outputs.length === 0) throw validationError("NoOutputs", "the transaction has no outputs");
   if (outputs.length > MAX_OUTPUTS) {
-    throw refuse("TooManyOutputs", `expected at most ${MAX_OUTPUTS} outputs, got ${outputs.length}`);
+    throw validationError("TooManyOutputs", `expected at most ${MAX_OUTPUTS} outputs, got ${outputs.length}`);
   }
 }
 
 /** Checks rule 3: every ring has 11 members. */
 function validateRingSize(ring: readonly TxOut[]): void {
   if (ring.length > RING_SIZE)
-    throw refuse("ExcessiveRingSize", `expected ${RING_SIZE} ring members, got ${ring.length}`);
+    throw validationError("ExcessiveRingSize", `expected ${RING_SIZE} ring members, got ${ring.length}`);
   if (ring.length < RING_SIZE)
-    throw refuse("InsufficientRingSize", `expected ${RING_SIZE} ring members, got ${ring.length}`);
+    throw validationError("InsufficientRingSize", `expected ${RING_SIZE} ring members, got ${ring.length}`);
 }
 
 /**
@@ -109,7 +112,7 @@ function validateDistinctRingElements(inputs: readonly TxIn[]): void {
   const shared = inputs.filter(({ inputRules }) => inputRules === undefined).flatMap(({ ring }) => ring);
   const separate = inputs.filter(({ inputRules }) => inputRules !== undefined).map(({ ring }) => ring);
   if ([shared, ...separate].some(hasDuplicates)) {
-    throw refuse("DuplicateRingElements", "an output appears more than once among the ring members");
+    throw validationError("DuplicateRingElements", "an output appears more than once among the ring members");
   }
 }
 
@@ -137,7 +140,7 @@ function validateMembership(
 ): void {
   // 7: every ring member has a membership proof.
   if (inputs.some(({ ring, proofs }) => ring.length !== proofs.length)) {
-    throw refuse(
+    throw validationError(
       "MissingTxOutMembershipProof",
       "each input must have exactly one membership proof per ring member",
     );
@@ -147,7 +150,7 @@ function validateMembership(
   );
   // 7a: the ledger provides a root proof for every ring member.
   if (rootProofs.length !== members.length) {
-    throw refuse(
+    throw validationError(
       "InvalidLedgerContext",
       `expected ${members.length} root proofs from the ledger (one per ring member), got ${rootProofs.length}`,
       {
@@ -171,7 +174,10 @@ function validateMembership(
         isMembershipProofValid(txOut, proof, hash),
       )
     ) {
-      throw refuse("InvalidTxOutMembershipProof", "a membership proof does not lead to the ledger's root");
+      throw validationError(
+        "InvalidTxOutMembershipProof",
+        "a membership proof does not lead to the ledger's root",
+      );
     }
   }
 }
@@ -210,7 +216,7 @@ function validateAfterSignature({ prefix }: Tx, context: ValidationContext): voi
   // 10: key images are distinct. This cannot fail here, because signature verification has already checked it.
   // 11: output public keys are distinct.
   if (hasRepeated(prefix.outputs.map(({ publicKey }) => publicKey))) {
-    throw refuse("DuplicateOutputPublicKey", "two outputs have the same public key");
+    throw validationError("DuplicateOutputPublicKey", "two outputs have the same public key");
   }
   validateTombstone(prefix.tombstoneBlock, blockIndex);
   for (const output of prefix.outputs) validateOutputForm(output, blockVersion);
@@ -219,29 +225,36 @@ function validateAfterSignature({ prefix }: Tx, context: ValidationContext): voi
     supports(blockVersion, "sortedOutputs") &&
     !isStrictlyAscending(prefix.outputs.map(({ publicKey }) => publicKey))
   ) {
-    throw refuse("UnsortedOutputs", "the outputs are not in strictly ascending order of public key");
+    throw validationError("UnsortedOutputs", "the outputs are not in strictly ascending order of public key");
   }
   // 17: every input's rules are satisfied. Input rules are not allowed before block version 3.
   for (const [index, { inputRules }] of prefix.inputs.entries()) {
     if (inputRules === undefined) continue;
     if (!supports(blockVersion, "inputRules")) {
-      throw refuse("InputRulesNotAllowed", `block version ${blockVersion} does not support input rules`);
+      throw validationError(
+        "InputRulesNotAllowed",
+        `block version ${blockVersion} does not support input rules`,
+      );
     }
     try {
       verifyInputRules(inputRules, prefix);
     } catch (cause) {
       if (!(cause instanceof TransactionError)) throw cause;
-      throw refuse("InputRule", `the transaction violates the rules of input ${index}: ${cause.message}`, {
-        cause,
-        data: { index },
-      });
+      throw validationError(
+        "InputRule",
+        `the transaction violates the rules of input ${index}: ${cause.message}`,
+        {
+          cause,
+          data: { index },
+        },
+      );
     }
   }
 }
 
 /** Checks rule 9: the fee is at least the minimum for its token. */
 function validateFee({ fee }: TxPrefix, minimumFee: bigint): void {
-  if (fee < minimumFee) throw refuse("TxFeeError", "the fee is below the minimum for its token");
+  if (fee < minimumFee) throw validationError("TxFeeError", "the fee is below the minimum for its token");
 }
 
 function hasRepeated(values: readonly Uint8Array[]): boolean {
@@ -251,7 +264,7 @@ function hasRepeated(values: readonly Uint8Array[]): boolean {
 /** Checks rules 12 and 13: the tombstone block is in the future, by at most 20,160 blocks. */
 function validateTombstone(tombstoneBlock: bigint, blockIndex: bigint): void {
   const breach = tombstoneBreach(tombstoneBlock, blockIndex);
-  if (breach !== undefined) throw refuse(breach.code, breach.message, { data: breach.data });
+  if (breach !== undefined) throw validationError(breach.code, breach.message, { data: breach.data });
 }
 
 /**
@@ -260,15 +273,16 @@ function validateTombstone(tombstoneBlock: bigint, blockIndex: bigint): void {
  */
 function validateOutputForm({ eMemo, maskedAmount }: TxOut, blockVersion: BlockVersion): void {
   if (supports(blockVersion, "encryptedMemos")) {
-    if (eMemo === undefined) throw refuse("MissingMemo", "an output has no memo");
+    if (eMemo === undefined) throw validationError("MissingMemo", "an output has no memo");
   } else if (eMemo !== undefined) {
-    throw refuse("MemosNotAllowed", `block version ${blockVersion} does not support memos`);
+    throw validationError("MemosNotAllowed", `block version ${blockVersion} does not support memos`);
   }
   const tokenIdLength = maskedAmount?.maskedTokenId.length;
   if (supports(blockVersion, "maskedTokenId")) {
-    if (tokenIdLength !== 8) throw refuse("MissingMaskedTokenId", "an output has no masked token id");
+    if (tokenIdLength !== 8)
+      throw validationError("MissingMaskedTokenId", "an output has no masked token id");
   } else if (tokenIdLength !== 0) {
-    throw refuse(
+    throw validationError(
       "MaskedTokenIdNotAllowed",
       `block version ${blockVersion} does not support masked token ids`,
     );
@@ -307,23 +321,25 @@ export function validateTransactions(
   const results = candidates.map(({ tx, context }) =>
     rejectionOf(() => validateBeforeSignature(tx, context)),
   );
-  const standing = candidates.flatMap(({ tx, context }, index) =>
+  const remaining = candidates.flatMap(({ tx, context }, index) =>
     results[index] === undefined ? [{ index, tx, context }] : [],
   );
   const signatures = verifyRingCtBatch(
-    standing.map(({ tx, context }) => ({
+    remaining.map(({ tx, context }) => ({
       blockVersion: context.blockVersion,
       prefix: tx.prefix,
       signature: tx.signature,
     })),
     random,
   );
-  for (const [i, { index, tx, context }] of standing.entries()) {
+  for (const [i, { index, tx, context }] of remaining.entries()) {
     const cause = signatures[i];
     results[index] =
       cause === undefined
         ? rejectionOf(() => validateAfterSignature(tx, context))
-        : refuse("InvalidTransactionSignature", `invalid transaction signature: ${cause.message}`, { cause });
+        : validationError("InvalidTransactionSignature", `invalid transaction signature: ${cause.message}`, {
+            cause,
+          });
   }
   return results;
 }

@@ -7,8 +7,8 @@ import {
   INITIAL_FEE,
   type MemoBuilder,
   type MemoContext,
+  memoBuilderError,
   type ReservedSubaddresses,
-  refuse,
   requireSameToken,
 } from "./memo-builder.ts";
 
@@ -32,17 +32,20 @@ export class BurnRedemptionMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#destinationWritten)
-      throw refuse("FeeAfterChange", "cannot change the fee after the destination memo has been written");
+      throw memoBuilderError(
+        "FeeAfterChange",
+        "cannot change the fee after the destination memo has been written",
+      );
     this.#fee = fee;
   }
 
   memoForOutput(amount: Amount, recipient: PublicAddress, _context: MemoContext): Uint8Array {
     if (!addressesEqual(recipient, this.#burnAddress)) {
-      throw refuse("InvalidRecipient", "a burn redemption must pay the burn address");
+      throw memoBuilderError("InvalidRecipient", "a burn redemption must pay the burn address");
     }
     // Outputs added after the change need no separate check, because the destination memo is written only after a burn.
     if (this.#burnt !== undefined)
-      throw refuse("MultipleOutputs", "a burn redemption can have only one output");
+      throw memoBuilderError("MultipleOutputs", "a burn redemption can have only one output");
     const payload = formatMemo({ kind: "burnRedemption", data: this.#memoData });
     this.#burnt = amount;
     return payload;
@@ -51,9 +54,9 @@ export class BurnRedemptionMemoBuilder implements MemoBuilder {
   memoForChange(amount: Amount, _change: ReservedSubaddresses, _context: MemoContext): Uint8Array {
     if (!this.#destinationMemo) return formatMemo({ kind: "unused" });
     if (this.#destinationWritten)
-      throw refuse("MultipleChangeOutputs", "the destination memo has already been written");
+      throw memoBuilderError("MultipleChangeOutputs", "the destination memo has already been written");
     if (this.#burnt === undefined)
-      throw refuse("MissingOutput", "add the burn output before the change output");
+      throw memoBuilderError("MissingOutput", "add the burn output before the change output");
     requireSameToken(this.#burnt, this.#fee);
     requireSameToken(this.#burnt, amount);
     const payload = formatWithFee({

@@ -6,8 +6,8 @@ import {
   INITIAL_FEE,
   type MemoBuilder,
   type MemoContext,
+  memoBuilderError,
   type ReservedSubaddresses,
-  refuse,
   requireSameToken,
 } from "./memo-builder.ts";
 
@@ -27,13 +27,16 @@ export class DefragmentationMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#mainWritten)
-      throw refuse("FeeAfterChange", "cannot change the fee after the memo has been written");
+      throw memoBuilderError("FeeAfterChange", "cannot change the fee after the memo has been written");
     this.#fee = fee;
   }
 
   memoForOutput(amount: Amount, _recipient: PublicAddress, _context: MemoContext): Uint8Array {
     if (this.#mainWritten)
-      throw refuse("MultipleOutputs", "a defragmentation can have only one output besides the decoy");
+      throw memoBuilderError(
+        "MultipleOutputs",
+        "a defragmentation can have only one output besides the decoy",
+      );
     requireSameToken(amount, this.#fee);
     const totalOutlay = addToOutlay(this.#fee.value, amount.value);
     const payload = this.#format(this.#fee.value, totalOutlay);
@@ -43,10 +46,13 @@ export class DefragmentationMemoBuilder implements MemoBuilder {
 
   /** Returns the decoy's memo. As in the reference, the call is not recorded, so it can be repeated. */
   memoForChange(amount: Amount, _change: ReservedSubaddresses, _context: MemoContext): Uint8Array {
-    if (!this.#mainWritten) throw refuse("MissingOutput", "add the merged output before the decoy");
+    if (!this.#mainWritten) throw memoBuilderError("MissingOutput", "add the merged output before the decoy");
     requireSameToken(amount, this.#fee);
     if (amount.value !== 0n)
-      throw refuse("DefragWithChange", "the decoy output of a defragmentation must have a value of 0");
+      throw memoBuilderError(
+        "DefragWithChange",
+        "the decoy output of a defragmentation must have a value of 0",
+      );
     return this.#format(0n, 0n);
   }
 

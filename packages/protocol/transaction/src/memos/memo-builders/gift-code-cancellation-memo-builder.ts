@@ -1,6 +1,12 @@
 import type { Amount } from "../../tx-out/amount.ts";
 import { formatMemo } from "../memo.ts";
-import { INITIAL_FEE, type MemoBuilder, refuse, requireMemoFee, requireSameToken } from "./memo-builder.ts";
+import {
+  INITIAL_FEE,
+  type MemoBuilder,
+  memoBuilderError,
+  requireMemoFee,
+  requireSameToken,
+} from "./memo-builder.ts";
 
 /**
  * Writes the memo for cancelling a gift code. The only output is the funder's change output (MCIP 32, 02 section
@@ -18,18 +24,21 @@ export class GiftCodeCancellationMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#changeWritten)
-      throw refuse("FeeAfterChange", "cannot change the fee after the memo has been written");
+      throw memoBuilderError("FeeAfterChange", "cannot change the fee after the memo has been written");
     requireMemoFee(fee);
     this.#fee = fee;
   }
 
   memoForOutput(): Uint8Array {
-    throw refuse("DestinationMemoNotAllowed", "a gift code cancellation can pay only the change subaddress");
+    throw memoBuilderError(
+      "DestinationMemoNotAllowed",
+      "a gift code cancellation can pay only the change subaddress",
+    );
   }
 
   memoForChange(amount: Amount): Uint8Array {
     if (this.#changeWritten)
-      throw refuse("MultipleChangeOutputs", "the cancellation memo has already been written");
+      throw memoBuilderError("MultipleChangeOutputs", "the cancellation memo has already been written");
     requireSameToken(this.#fee, amount);
     this.#changeWritten = true;
     return formatMemo({

@@ -8,8 +8,8 @@ import {
   INITIAL_FEE,
   type MemoBuilder,
   type MemoContext,
+  memoBuilderError,
   type ReservedSubaddresses,
-  refuse,
   requireMemoFee,
   requireSameToken,
 } from "./memo-builder.ts";
@@ -36,30 +36,33 @@ export class GiftCodeFundingMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#changeWritten)
-      throw refuse("FeeAfterChange", "cannot change the fee after the memo has been written");
+      throw memoBuilderError("FeeAfterChange", "cannot change the fee after the memo has been written");
     requireMemoFee(fee);
     this.#fee = fee;
   }
 
   memoForOutput(_amount: Amount, _recipient: PublicAddress, context: MemoContext): Uint8Array {
     if (this.#giftPublicKey !== undefined)
-      throw refuse("MultipleOutputs", "a transaction can fund only one gift code");
+      throw memoBuilderError("MultipleOutputs", "a transaction can fund only one gift code");
     if (this.#changeWritten)
-      throw refuse("OutputsAfterChange", "cannot add an output after the change output");
+      throw memoBuilderError("OutputsAfterChange", "cannot add an output after the change output");
     this.#giftPublicKey = Uint8Array.from(context.txPublicKey);
     return formatMemo({ kind: "unused" });
   }
 
   memoForChange(amount: Amount, _change: ReservedSubaddresses, context: MemoContext): Uint8Array {
     if (this.#changeWritten)
-      throw refuse("MultipleChangeOutputs", "the funding memo has already been written");
+      throw memoBuilderError("MultipleChangeOutputs", "the funding memo has already been written");
     const giftPublicKey = this.#giftPublicKey;
     if (giftPublicKey !== undefined && equalBytes(giftPublicKey, context.txPublicKey)) {
-      throw refuse("BadInputs", "the gift output and the change output must have different public keys");
+      throw memoBuilderError(
+        "BadInputs",
+        "the gift output and the change output must have different public keys",
+      );
     }
     requireSameToken(this.#fee, amount);
     if (giftPublicKey === undefined) {
-      throw refuse("MissingOutput", "add the gift output before the change output");
+      throw memoBuilderError("MissingOutput", "add the gift output before the change output");
     }
     this.#giftPublicKey = undefined;
     this.#changeWritten = true;

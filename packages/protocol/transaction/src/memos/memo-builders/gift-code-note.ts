@@ -1,6 +1,6 @@
 import { TransactionError } from "../../error.ts";
 import { encodeNote } from "../memo-field.ts";
-import { refuse } from "./memo-builder.ts";
+import { memoBuilderError } from "./memo-builder.ts";
 
 /** Throws `BadInputs` if a note is too long for its memo or cannot be encoded as UTF-8. */
 export function requireGiftCodeNote(note: string, maxBytes: number): void {
@@ -8,6 +8,9 @@ export function requireGiftCodeNote(note: string, maxBytes: number): void {
     encodeNote(note, maxBytes);
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw refuse("BadInputs", `invalid gift code note: ${cause.message}`, { cause, data: { max: maxBytes } });
+    throw memoBuilderError("BadInputs", `invalid gift code note: ${cause.message}`, {
+      cause,
+      data: { max: maxBytes },
+    });
   }
 }

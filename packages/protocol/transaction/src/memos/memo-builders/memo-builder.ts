@@ -44,7 +44,7 @@ export const INITIAL_FEE: Amount = { value: DEFAULT_MINIMUM_FEE, tokenId: MOB_TO
 
 const MAX_U64 = (1n << 64n) - 1n;
 
-export function refuse(
+export function memoBuilderError(
   code: TxOutErrorCodes["memoBuilder"],
   message: string,
   options?: { readonly cause?: unknown; readonly data?: Readonly<Record<string, number | bigint | string>> },
@@ -64,7 +64,10 @@ export function limitsExceeded(
   limit: "total_outlay" | "num_recipients" | "fee",
   cause?: unknown,
 ): TransactionError {
-  return refuse("LimitsExceeded", `${limit} is too large to store in a memo`, { cause, data: { limit } });
+  return memoBuilderError("LimitsExceeded", `${limit} is too large to store in a memo`, {
+    cause,
+    data: { limit },
+  });
 }
 
 /** Formats a memo whose fee has not been range-checked. Throws `LimitsExceeded("fee")` if the fee is too large. */
@@ -83,13 +86,13 @@ export function requireSameToken(a: Amount, b: Amount): void {
 }
 
 export function mixedTokenIds(): TransactionError {
-  return refuse("MixedTokenIds", "all amounts in a memo must use the same token");
+  return memoBuilderError("MixedTokenIds", "all amounts in a memo must use the same token");
 }
 
 /** Throws `MaxFeeExceeded` if the fee does not fit in 7 bytes. */
 export function requireMemoFee(fee: Amount): void {
   if (fee.value > MAX_MEMO_FEE) {
-    throw refuse("MaxFeeExceeded", "the fee does not fit in the memo's 56-bit field", {
+    throw memoBuilderError("MaxFeeExceeded", "the fee does not fit in the memo's 56-bit field", {
       data: { max: MAX_MEMO_FEE },
     });
   }

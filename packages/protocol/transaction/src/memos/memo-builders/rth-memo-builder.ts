@@ -10,9 +10,9 @@ import {
   limitsExceeded,
   type MemoBuilder,
   type MemoContext,
+  memoBuilderError,
   mixedTokenIds,
   type ReservedSubaddresses,
-  refuse,
 } from "./memo-builder.ts";
 
 export interface RthMemoOptions {
@@ -46,13 +46,16 @@ export class RthMemoBuilder implements MemoBuilder {
 
   setFee(fee: Amount): void {
     if (this.#destinationWritten)
-      throw refuse("FeeAfterChange", "cannot change the fee after the destination memo has been written");
+      throw memoBuilderError(
+        "FeeAfterChange",
+        "cannot change the fee after the destination memo has been written",
+      );
     this.#fee = fee;
   }
 
   memoForOutput(amount: Amount, recipient: PublicAddress, context: MemoContext): Uint8Array {
     if (this.#destinationWritten)
-      throw refuse("OutputsAfterChange", "cannot add an output after the change output");
+      throw memoBuilderError("OutputsAfterChange", "cannot add an output after the change output");
     this.#requireOutlayToken(amount);
     this.#outlay = addToOutlay(this.#outlay, amount.value);
     if (this.#recipients === MAX_RECIPIENTS) throw limitsExceeded("num_recipients");
@@ -68,7 +71,7 @@ export class RthMemoBuilder implements MemoBuilder {
   memoForChange(amount: Amount, _change: ReservedSubaddresses, _context: MemoContext): Uint8Array {
     if (!this.#options.destinationMemo) return formatMemo({ kind: "unused" });
     if (this.#destinationWritten)
-      throw refuse("MultipleChangeOutputs", "the destination memo has already been written");
+      throw memoBuilderError("MultipleChangeOutputs", "the destination memo has already been written");
     this.#requireOutlayToken(amount);
     if (this.#fee.tokenId !== amount.tokenId) throw mixedTokenIds();
     this.#outlay = addToOutlay(this.#outlay, this.#fee.value);
@@ -104,7 +107,7 @@ export class RthMemoBuilder implements MemoBuilder {
   #ids(): { readonly paymentRequestId: bigint | undefined; readonly paymentIntentId: bigint | undefined } {
     const { paymentRequestId, paymentIntentId } = this.#options;
     if (paymentRequestId !== undefined && paymentIntentId !== undefined) {
-      throw refuse(
+      throw memoBuilderError(
         "RequestAndIntentIdSet",
         "a memo cannot have both a payment request id and a payment intent id",
       );

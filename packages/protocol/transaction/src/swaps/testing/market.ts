@@ -58,12 +58,12 @@ export class Market {
     return this.sign(builder);
   }
 
-  /** Returns an offer of up to 1000 dollars for `price` units of MOB, with a minimum fill of `least` dollars. */
-  partialOffer(least = 0n, price = 5_000n): SignedContingentInput {
+  /** Returns an offer of up to 1000 dollars for `price` units of MOB, with a minimum fill of `minimumFill` dollars. */
+  partialOffer(minimumFill = 0n, price = 5_000n): SignedContingentInput {
     const builder = this.offer();
     builder.addPartialFillOutput(mob(price), this.alice.defaultSubaddress);
     builder.addPartialFillChange(usd(1_000n), reservedSubaddresses(this.alice));
-    builder.setMinPartialFillValue(least);
+    builder.setMinPartialFillValue(minimumFill);
     return this.sign(builder);
   }
 

@@ -71,12 +71,12 @@ export class TestPayment {
     const credentials = spent
       .map((owned) => world.credentials(owned))
       .sort((a, b) => compareBytes(a.ring[0]!.publicKey, b.ring[0]!.publicKey));
-    const made = outputs
+    const created = outputs
       .map((amount) => TestPayment.#output(world, amount))
       .sort((a, b) => compareBytes(a.txOut.publicKey, b.txOut.publicKey));
     const prefix: TxPrefix = {
       inputs: credentials.map(({ ring, proofs }) => ({ ring, proofs, inputRules: undefined })),
-      outputs: made.map(({ txOut }) => txOut),
+      outputs: created.map(({ txOut }) => txOut),
       fee: fee.value,
       feeTokenId: fee.tokenId,
       tombstoneBlock: world.blockIndex + 50n,
@@ -87,7 +87,7 @@ export class TestPayment {
         ring: signableRing(credential),
       }),
     );
-    return new TestPayment(world, account, prefix, rings, made);
+    return new TestPayment(world, account, prefix, rings, created);
   }
 
   static #output(world: TestWorld, amount: Amount): TestOutput {
@@ -125,13 +125,13 @@ export class TestPayment {
   }
 
   /** Returns a copy with one output modified. */
-  withOutput(index: number, bend: (output: TxOut) => TxOut): TestPayment {
-    return this.with({ outputs: this.prefix.outputs.map((out, i) => (i === index ? bend(out) : out)) });
+  withOutput(index: number, mutate: (output: TxOut) => TxOut): TestPayment {
+    return this.with({ outputs: this.prefix.outputs.map((out, i) => (i === index ? mutate(out) : out)) });
   }
 
   /** Returns a copy with one input modified. */
-  withInput(index: number, bend: (input: TxIn) => TxIn): TestPayment {
-    return this.with({ inputs: this.prefix.inputs.map((input, i) => (i === index ? bend(input) : input)) });
+  withInput(index: number, mutate: (input: TxIn) => TxIn): TestPayment {
+    return this.with({ inputs: this.prefix.inputs.map((input, i) => (i === index ? mutate(input) : input)) });
   }
 
   /** Returns a copy with the given rings. */
