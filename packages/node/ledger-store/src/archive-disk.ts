@@ -4,10 +4,14 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inOnePart, LedgerError, type OpenArchiveFile } from "@mobilecoin-ts/ledger";
 
-/** Longer files are read in parts. */
+/** Files larger than this are streamed instead of read in one call. */
 const MAX_WHOLE_BYTES = 1024 * 1024;
 
-/** Opens a file of an archive folder, at a `file:` URL. @throws LedgerError `IO` (area `archive`) */
+/**
+ * Opens an archive file at a `file:` URL. Returns undefined if the file does not exist.
+ *
+ * @throws LedgerError `IO` (area `archive`)
+ */
 export const openArchiveFileOnDisk: OpenArchiveFile = async (url, signal) => {
   const path = fileURLToPath(url);
   try {
@@ -33,16 +37,17 @@ function isMissing(error: unknown): boolean {
 }
 
 function unreadable(path: string, cause: unknown): LedgerError<"archive"> {
-  return new LedgerError("archive", "IO", `${path} cannot be read`, { cause, data: { file: path } });
+  return new LedgerError("archive", "IO", `cannot read ${path}`, { cause, data: { file: path } });
 }
 
-/** Folders of two hex digits that lead to the file of a block. */
+/** The number of directory levels above a block file. Each level is named with two hex digits. */
 const FOLDERS = 7;
 
 /**
- * The next block after an index that an archive folder has; undefined for archives that are elsewhere.
+ * Returns the index of the first block after `index` in an archive directory. Returns undefined if the archive is not
+ * on the local disk.
  *
- * @throws LedgerError area `archive`: `NoBlocks` where there is no such folder, `IO`.
+ * @throws LedgerError area `archive`: `NoBlocks` if the directory does not exist, or `IO`.
  */
 export function nextBlockOnDisk(archive: URL, index: bigint): Promise<bigint | undefined> | undefined {
   return archive.protocol === "file:" ? nextBlockIn(fileURLToPath(archive), "", index) : undefined;
@@ -70,7 +75,7 @@ async function namesIn(folder: string, isArchive: boolean): Promise<readonly str
     return (await readdir(folder)).sort();
   } catch (cause) {
     if (isMissing(cause) && isArchive) {
-      throw new LedgerError("archive", "NoBlocks", `there is no folder ${folder}`, {
+      throw new LedgerError("archive", "NoBlocks", `directory ${folder} does not exist`, {
         data: { file: folder },
       });
     }

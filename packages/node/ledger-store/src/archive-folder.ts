@@ -17,9 +17,9 @@ import type { LedgerStore } from "./ledger-store.ts";
 import { mergedArchiveOf } from "./merged-archive.ts";
 
 export interface ExportArchiveOptions {
-  /** Sizes of merged files to write, in blocks; sizes of 0 and 1 are passed over. */
+  /** The sizes of the merged files to write, in blocks. Sizes 0 and 1 are ignored. */
   readonly mergeBuckets?: readonly bigint[];
-  /** Whether this ledger was exported to the folder just before, so that its newest file need not be read and compared. */
+  /** Set this if the same ledger was just exported to the directory. It skips reading and comparing the newest file. */
   readonly isContinued?: boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: {
@@ -29,8 +29,8 @@ export interface ExportArchiveOptions {
 }
 
 /**
- * Writes a file whole or not at all: a reader never meets half of it. Synced before and after it gets its name, so that
- * after a loss of power, too, a block's file says that all before it are there.
+ * Writes a file atomically, so that readers never see a partial file. Syncs before and after the rename, so that even
+ * after a power failure, the presence of a block's file implies that all earlier files exist.
  */
 async function writeWhole(path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.part`;
@@ -40,7 +40,7 @@ async function writeWhole(path: string, bytes: Uint8Array): Promise<void> {
     await rename(temporary, path);
     await syncFolder(dirname(path));
   } catch (cause) {
-    throw new LedgerError("archive", "IO", `${path} cannot be written; the files before it are whole`, {
+    throw new LedgerError("archive", "IO", `cannot write ${path}; the files written before it are intact`, {
       cause,
       data: { file: path },
     });
@@ -48,22 +48,22 @@ async function writeWhole(path: string, bytes: Uint8Array): Promise<void> {
 }
 
 async function syncFolder(folder: string): Promise<void> {
-  // Windows does not open folders; there a rename is journalled by itself.
+  // Windows cannot open directories, but it journals renames automatically.
   if (process.platform === "win32") return;
   await using handle = await open(folder, "r");
   await handle.sync();
 }
 
-/** Throws `IO`. */
+/** Reads a whole file. Throws `IO` on failure. */
 async function readWhole(path: string): Promise<Uint8Array> {
   try {
     return await readFile(path);
   } catch (cause) {
-    throw new LedgerError("archive", "IO", `${path} cannot be read`, { cause, data: { file: path } });
+    throw new LedgerError("archive", "IO", `cannot read ${path}`, { cause, data: { file: path } });
   }
 }
 
-/** The first block that has no file of its own yet: after the newest that has one (03 section 2.8.2). */
+/** Returns the index of the next block to export: one past the newest block that has a file (03 section 2.8.2). */
 export function nextBlockToExport(store: LedgerStore, folder: string): bigint {
   if (!existsSync(folder)) return 0n;
   for (let index = store.blockCount() - 1n; index >= 0n; index--) {
@@ -73,12 +73,13 @@ export function nextBlockToExport(store: LedgerStore, folder: string): bigint {
 }
 
 /**
- * Writes a ledger's blocks to an archive folder: a file a block, and a merged file whenever a bucket is full. Goes on
- * after the last block that is there, so an export that was interrupted, or a ledger that grew, needs only the rest.
+ * Writes a ledger's blocks to an archive directory: one file per block, plus a merged file whenever a bucket is full.
+ * Resumes after the last exported block, so only the remaining blocks are written after an interruption or after the
+ * ledger has grown.
  *
  * @returns the number of blocks written.
- * @throws LedgerError area `archive`: `DestinationMismatch` where the folder holds another chain, `NotAnArchive` where
- * its newest file is damaged, `IO` where a file cannot be read or written.
+ * @throws LedgerError area `archive`: `DestinationMismatch` if the directory holds a different chain, `NotAnArchive` if
+ * its newest file is corrupt, or `IO` if a file cannot be read or written.
  */
 export async function exportArchive(
   store: LedgerStore,
@@ -91,7 +92,7 @@ export async function exportArchive(
   if (next > 0n && options.isContinued !== true) await requireSameChain(store, folder, next - 1n);
   for (let index = next; index < store.blockCount(); index++) {
     options.signal?.throwIfAborted();
-    // The block's own file comes last: it is by this file that an interrupted export knows what is done.
+    // Write the single-block file last, because a resumed export treats it as the sign that the block is complete.
     for (const size of buckets) {
       if ((index + 1n) % size !== 0n) continue;
       const first = index + 1n - size;
@@ -111,25 +112,31 @@ async function requireSameChain(store: LedgerStore, folder: string, index: bigin
   const path = join(folder, archiveBlockPath(index));
   const { block } = decodeSingle(await readWhole(path), path);
   if (compareBytes(block.id, store.block(index).id) !== 0) {
-    throw new LedgerError("archive", "DestinationMismatch", `${path} holds a block of another chain`, {
-      data: { file: path, blockIndex: index },
-    });
+    throw new LedgerError(
+      "archive",
+      "DestinationMismatch",
+      `${path} contains a block from a different chain`,
+      {
+        data: { file: path, blockIndex: index },
+      },
+    );
   }
 }
 
 /**
- * Reads archive files by path, single or merged, in the order given, checking each (03 section 2.8.3).
+ * Reads and validates single or merged archive files, and yields their blocks in the order of `paths` (03 section
+ * 2.8.3).
  *
- * @throws LedgerError `NotAnArchive` (area `archive`), naming the file and, as the cause, what is wrong with it;
- * `IO` where it cannot be read.
+ * @throws LedgerError area `archive`: `NotAnArchive`, with the file name in the message and the validation error as its
+ * cause, or `IO` if a file cannot be read.
  */
 export async function* readArchiveFiles(paths: readonly string[]): AsyncGenerator<BlockData> {
   for (const path of paths) yield* decodeArchiveFile(await readWhole(path), path);
 }
 
 /**
- * The blocks of an archive file of either kind. A file of one block is, byte for byte, no merged file: there the block
- * stands one level deeper.
+ * Decodes a single-block or merged archive file. The two encodings never coincide, because a merged file nests its
+ * blocks one level deeper.
  */
 function decodeArchiveFile(bytes: Uint8Array, path: string): BlockData[] {
   const failures: unknown[] = [];
@@ -140,7 +147,8 @@ function decodeArchiveFile(bytes: Uint8Array, path: string): BlockData[] {
       failures.push(cause);
     }
   }
-  // Read as the kind it is not, a file is no message or an empty one; a refused block tells the right kind.
+  // Decoding with the wrong format yields an invalid or empty message. A block validation error means that the format
+  // was right.
   const telling = failures.find((error) => error instanceof LedgerError && error.code !== "ObjectMissing");
   throw notAnArchive(path, telling ?? failures[0]);
 }
@@ -154,7 +162,7 @@ function decodeSingle(bytes: Uint8Array, path: string): BlockData {
 }
 
 function notAnArchive(path: string, cause: unknown): LedgerError<"archive"> {
-  const reason = cause instanceof Error ? cause.message : "it cannot be read";
+  const reason = cause instanceof Error ? cause.message : "the file cannot be read";
   return new LedgerError("archive", "NotAnArchive", `${path} is not a valid archive file: ${reason}`, {
     cause,
     data: { file: path, ...(cause instanceof LedgerError ? cause.data : {}) },

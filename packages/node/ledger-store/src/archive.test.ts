@@ -35,8 +35,8 @@ afterEach(async () => {
 const archive = () => join(folder, "archive");
 const fileOf = (index: bigint) => join(archive(), archiveBlockPath(index));
 
-describe("archive folders", () => {
-  test("hold what a ledger holds, in single and merged files", async () => {
+describe("archive directories", () => {
+  test("contain the ledger's blocks as single and merged files", async () => {
     expect(await exportArchive(store, archive(), { mergeBuckets: [0n, 1n, 2n, 3n] })).toBe(7);
     expect(existsSync(join(archive(), mergedArchivePath(3n, 3n)))).toBe(true);
     expect(existsSync(join(archive(), mergedArchivePath(2n, 6n)))).toBe(false);
@@ -49,7 +49,7 @@ describe("archive folders", () => {
     expect(await Array.fromAsync(readArchiveFiles(merged))).toEqual(chain.slice(0, 4));
   });
 
-  test("are merged block by block, with time for other work between", async () => {
+  test("build merged files block by block, yielding to the event loop in between", async () => {
     const read = store.blockData.bind(store);
     let isSameTurn = false;
     let inSameTurn = 0;
@@ -67,7 +67,7 @@ describe("archive folders", () => {
     expect(new Uint8Array(merged)).toEqual(encodeArchiveBlocks(chain));
   });
 
-  test("are continued where they end", async () => {
+  test("are extended from their last block", async () => {
     const controller = new AbortController();
     const interrupted = exportArchive(store, archive(), {
       signal: controller.signal,
@@ -79,14 +79,14 @@ describe("archive folders", () => {
     expect(await exportArchive(store, archive())).toBe(0);
   });
 
-  test("are not read again by who has just written them", async () => {
+  test("are not reread by the exporter that just wrote them", async () => {
     await exportArchive(store, archive());
     writeFileSync(fileOf(6n), "damaged");
     expect(await exportArchive(store, archive(), { isContinued: true })).toBe(0);
     await expect(exportArchive(store, archive())).rejects.toMatchObject({ code: "NotAnArchive" });
   });
 
-  test("are imported, also over HTTP and in several goes", async () => {
+  test("can be imported incrementally, from disk or over HTTP", async () => {
     await exportArchive(store, archive(), { mergeBuckets: [2n] });
     await using copy = LedgerStore.open(join(folder, "copy"), { create: true });
     expect(await importArchive(copy, openArchives([archive()]), { blockCount: 3n })).toBe(3);
@@ -100,7 +100,7 @@ describe("archive folders", () => {
     expect(await verifyLedger(copy)).toMatchObject({ blocks: 7, lastBlockIndex: 6n, signatures: 7 });
   });
 
-  test("stop an import at the first bad block, keeping those before it", async () => {
+  test("stop an import at the first invalid block and keep the earlier blocks", async () => {
     await exportArchive(store, archive(), { mergeBuckets: [] });
     const bytes = await readFile(fileOf(4n));
     writeFileSync(fileOf(4n), bytes.subarray(0, bytes.length - 9));
@@ -112,7 +112,7 @@ describe("archive folders", () => {
     expect(copy.blockCount()).toBe(4n);
   });
 
-  test("are left alone where they hold another chain or a damaged end", async () => {
+  test("are not modified if they hold a different chain or their last file is corrupt", async () => {
     await exportArchive(store, archive());
     writeFileSync(fileOf(6n), encodeArchiveBlock(sampleChain({ blockCount: 1, seed: 9 })[0]!));
     await expect(exportArchive(store, archive())).rejects.toMatchObject({
@@ -123,7 +123,7 @@ describe("archive folders", () => {
     await expect(exportArchive(store, archive())).rejects.toMatchObject({ code: "NotAnArchive" });
   });
 
-  test("have a full bucket's merged file before its last block's own", async () => {
+  test("receive a full bucket's merged file before the file of its last block", async () => {
     const controller = new AbortController();
     const interrupted = exportArchive(store, archive(), {
       mergeBuckets: [3n],
@@ -136,18 +136,18 @@ describe("archive folders", () => {
     expect(existsSync(join(archive(), mergedArchivePath(3n, 3n)))).toBe(true);
   });
 
-  test("name the bad block of a merged file, and why it is bad", async () => {
+  test("report which block of a merged file is invalid, and why", async () => {
     const path = join(folder, "merged.pb");
     const bent = { ...chain[3]!, contents: chain[4]!.contents };
     writeFileSync(path, encodeArchiveBlocks([chain[2]!, bent]));
     await expect(Array.fromAsync(readArchiveFiles([path]))).rejects.toMatchObject({
       code: "NotAnArchive",
-      message: expect.stringContaining("the contents are not those of the block"),
+      message: expect.stringContaining("the block contents do not match"),
       data: { file: path, index: 3n },
     });
   });
 
-  test("tell a file that cannot be read from one that is missing, and a mirror that does not answer", async () => {
+  test("distinguish an unreadable file, a missing file and an unresponsive mirror", async () => {
     mkdirSync(fileOf(0n), { recursive: true });
     const read = openArchives([archive()]).block(0n);
     await expect(read).rejects.toMatchObject({ area: "archive", code: "IO" });
@@ -158,7 +158,7 @@ describe("archive folders", () => {
     await expect(read1).rejects.toMatchObject({ code: "ReqwestError" });
   });
 
-  test("name a file that cannot be read or written", async () => {
+  test("report the path of a file that cannot be read or written", async () => {
     const missing = join(folder, "missing.pb");
     await expect(Array.fromAsync(readArchiveFiles([missing]))).rejects.toMatchObject({
       area: "archive",
@@ -170,7 +170,7 @@ describe("archive folders", () => {
     await expect(exportArchive(store, file)).rejects.toMatchObject({ area: "archive", code: "IO" });
   });
 
-  test("name a file that is no archive", async () => {
+  test("report the path of a file that is not an archive file", async () => {
     const path = join(folder, "page.pb");
     writeFileSync(path, "<html>");
     await expect(Array.fromAsync(readArchiveFiles([path]))).rejects.toMatchObject({
@@ -191,7 +191,7 @@ describe("ledger verification", () => {
     "blockNumberByTxOutIndex",
     "merkleHashByRange",
   ] as const;
-  test.each(indexes)("notices damage in any row of %s", async (name) => {
+  test.each(indexes)("detects corruption in any row of %s", async (name) => {
     await store.close();
     const path = join(folder, "ledger");
     const damage = async (change: (tables: LedgerTables) => void) => {
@@ -202,7 +202,7 @@ describe("ledger verification", () => {
     const tables = new LedgerTables(path, false);
     const rows = [...tables.entries(name)];
     await tables.close();
-    // Seven leaves, then the four, two and one nodes over them.
+    // Seven leaves, then the three levels above them with four, two and one nodes.
     if (name === "merkleHashByRange") expect(rows).toHaveLength(14);
     for (const { key, value } of rows) {
       await damage((opened) => opened.put(name, key, new Uint8Array(value.length).fill(7)));
@@ -215,7 +215,7 @@ describe("ledger verification", () => {
     await expect(verifyLedger(store)).resolves.toMatchObject({ blocks: 7 });
   });
 
-  test("verifies what is appended meanwhile, too", async () => {
+  test("also verifies blocks that are appended during verification", async () => {
     const longer = sampleChain({ blockCount: 40, outputsPerBlock: 3 });
     const path = join(folder, "growing");
     await using writer = LedgerStore.open(path, { create: true });
@@ -232,7 +232,7 @@ describe("ledger verification", () => {
     await expect(verifyLedger(writer)).resolves.toMatchObject({ blocks: 40, txOuts: 120 });
   });
 
-  test("notices a block that was replaced", async () => {
+  test("detects a replaced block", async () => {
     await store.close();
     const tables = new LedgerTables(join(folder, "ledger"), false);
     const other = tables.get("blocks", integerKey(2n))!.slice();

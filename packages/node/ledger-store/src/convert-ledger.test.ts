@@ -16,12 +16,12 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("a ledger of the reference's programs is refused with the command that converts it", () => {
+test("rejects a ledger written by the reference and suggests the conversion command", () => {
   const advice = `mobilecoin ledger convert ${at("reference")} ${at("reference")}-converted`;
   expect(() => LedgerStore.open(at("reference"))).toThrow(advice);
 });
 
-test("it is taken over whole, and stays as it is", async () => {
+test("converts the whole ledger without modifying the source", async () => {
   const before = readFileSync(at("reference/data.mdb"));
   expect(await copyOriginLedger(at("mine"), at("reference"))).toBe(true);
   expect(readdirSync(at("reference"))).toEqual(["data.mdb"]);
@@ -34,12 +34,12 @@ test("it is taken over whole, and stays as it is", async () => {
   expect(store.keyImageBlockIndex(chain.at(-1)!.contents.keyImages[139]!)).toBe(2n);
 });
 
-test("of a damaged one nothing is taken over", async () => {
+test("copies nothing from a corrupt ledger", async () => {
   const whole = readFileSync(at("reference/data.mdb"));
   for (const [name, content] of [
-    ["cut off", whole.subarray(0, whole.length / 2)],
-    ["without its last pages", whole.subarray(0, whole.length - 4096)],
-    ["with zeros within", Buffer.from(whole).fill(0, 40_960, 57_344)],
+    ["truncated", whole.subarray(0, whole.length / 2)],
+    ["missing its last pages", whole.subarray(0, whole.length - 4096)],
+    ["partly zeroed", Buffer.from(whole).fill(0, 40_960, 57_344)],
   ] as const) {
     writeOldLedger(at(name));
     writeFileSync(join(at(name), "data.mdb"), content);

@@ -11,15 +11,16 @@ import { LedgerTables, TABLE_NAMES } from "./tables.ts";
 
 type Entry = readonly [key: Uint8Array, value: Uint8Array];
 
-/** Entries that are written in one transaction. */
+/** The number of entries written per transaction. */
 const BATCH = 20_000;
 
 /**
- * Writes the ledger of the reference's programs, whose LMDB has an older data format, into a folder that is made anew.
- * Tables, keys and values are the same in both. The origin is only read.
+ * Converts a ledger written by the reference implementation, which uses an older LMDB data format, and writes it to
+ * `folder`, replacing that directory. Tables, keys and values are identical in both formats. The source is not
+ * modified.
  *
- * @throws LedgerError area `store`: `VersionIncompatible` for tables of another format; `InUse` where a program writes to
- * the origin; `Corrupt`, `NotFound`, `IO`
+ * @throws LedgerError area `store`: `VersionIncompatible` if the tables have a different format version, `InUse` if a
+ * process is writing to the source, `Corrupt`, `NotFound` or `IO`.
  */
 export async function convertLedger(origin: string, folder: string, signal?: AbortSignal): Promise<void> {
   using old = new OldDataFile(join(origin, DATA_FILE));
@@ -39,7 +40,7 @@ export async function convertLedger(origin: string, folder: string, signal?: Abo
     old.requireUnchanged();
     await tables.flush();
   } catch (error) {
-    // What looks like damage may be a page that was just written over.
+    // Apparent corruption may just be a page that another process overwrote.
     old.requireUnchanged();
     throw error;
   } finally {
@@ -52,14 +53,16 @@ export async function convertLedger(origin: string, folder: string, signal?: Abo
 function requireKnownTables(old: OldDataFile, origin: string): void {
   const [version] = [...old.table("ledger_db_metadata")].filter(([key]) => isVersionKey(key));
   if (version === undefined) {
-    throw new LedgerError("store", "NotFound", `${origin} holds no ledger`, { data: { folder: origin } });
+    throw new LedgerError("store", "NotFound", `${origin} does not contain a ledger`, {
+      data: { folder: origin },
+    });
   }
   const { databaseFormatVersion: found } = metadataVersionCodec.decode(version[1]);
   if (found === LEDGER_FORMAT_VERSION) return;
   throw new LedgerError(
     "store",
     "VersionIncompatible",
-    `the ledger in ${origin} has tables of format ${found}, and ${LEDGER_FORMAT_VERSION} is needed; bring it there with the reference's mc-ledger-migration, or begin from an archive`,
+    `the ledger in ${origin} has table format ${found}, but ${LEDGER_FORMAT_VERSION} is required; upgrade it with the reference's mc-ledger-migration, or import an archive instead`,
     { data: { found, required: LEDGER_FORMAT_VERSION } },
   );
 }

@@ -22,14 +22,14 @@ function setUint32(bytes: Uint8Array, offset: number, value: number): Uint8Array
 
 test.each<[string, (good: Uint8Array) => Uint8Array, string]>([
   ["zeros", () => new Uint8Array(8192), "Corrupt"],
-  ["a text", () => new TextEncoder().encode("hello ".repeat(20_000)), "Corrupt"],
-  ["a file of 100 bytes", (good) => good.slice(0, 100), "Corrupt"],
-  ["a file of one page", (good) => good.slice(0, 4096), "Corrupt"],
-  ["a file of two pages", (good) => good.slice(0, 8192), "Corrupt"],
-  ["a page size of nothing", (good) => setUint32(good, 48, 0), "Corrupt"],
-  ["LMDB's format 1", () => setUint32(new Uint8Array(8192), 16, 0xbeefc0de), "VersionIncompatible"],
-  ["LMDB's format 3", (good) => setUint32(good, 28, 3), "VersionIncompatible"],
-])("a ledger file is refused that is %s", async (_name, change, code) => {
+  ["a text file", () => new TextEncoder().encode("hello ".repeat(20_000)), "Corrupt"],
+  ["a 100-byte file", (good) => good.slice(0, 100), "Corrupt"],
+  ["a one-page file", (good) => good.slice(0, 4096), "Corrupt"],
+  ["a two-page file", (good) => good.slice(0, 8192), "Corrupt"],
+  ["a file with a page size of zero", (good) => setUint32(good, 48, 0), "Corrupt"],
+  ["a file in LMDB format 1", () => setUint32(new Uint8Array(8192), 16, 0xbeefc0de), "VersionIncompatible"],
+  ["a file in LMDB format 3", (good) => setUint32(good, 28, 3), "VersionIncompatible"],
+])("rejects %s as a ledger", async (_name, change, code) => {
   const store = LedgerStore.open(folder, { create: true });
   for (const data of sampleChain({ blockCount: 3 })) store.appendBlock(data);
   await store.close();
@@ -44,7 +44,7 @@ test.each<[string, (good: Uint8Array) => Uint8Array, string]>([
   expect(Uint8Array.from(readFileSync(file))).toEqual(changed);
 });
 
-test("an empty ledger file is none, and is begun where that is asked for", async () => {
+test("treats an empty data file as no ledger, and initializes it on request", async () => {
   writeFileSync(join(folder, "data.mdb"), "");
   for (const options of [{}, { readOnly: true }]) {
     expect(() => LedgerStore.open(folder, options)).toThrow(expect.objectContaining({ code: "NotFound" }));
@@ -53,7 +53,7 @@ test("an empty ledger file is none, and is begun where that is asked for", async
   expect(store.blockCount()).toBe(0n);
 });
 
-test("a folder that cannot be made or read is named", () => {
+test("reports the path of a directory that cannot be created or read", () => {
   const file = join(folder, "file");
   writeFileSync(file, "");
   expect(() => LedgerStore.open(file, { create: true })).toThrow(

@@ -2,10 +2,10 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 
-/** Name of the file with an LMDB environment's data. */
+/** The name of an LMDB environment's data file. */
 export const DATA_FILE = "data.mdb";
 
-/** Offsets in an LMDB meta page of data format 2: after a page header of 24 bytes, little-endian. */
+/** Offsets of the little-endian fields in an LMDB format 2 meta page. They follow a 24-byte page header. */
 const META = {
   magic: 24,
   version: 28,
@@ -18,34 +18,35 @@ const META = {
 const MAGIC = 0xbeefc0de;
 const DATA_FORMAT = 2;
 const MAX_PAGE_SIZE = 65_536;
-/** Root of a table without a page. */
+/** The root page number of an empty table. */
 const NO_PAGE = 0xffff_ffff_ffff_ffffn;
 
 /**
- * Looks at the head of an LMDB data file before the library maps it: the library ends the whole process, with no error
- * to catch, for a file that is not its own or is cut off before its root pages. A file cut off later is not noticed.
+ * Validates the header of an LMDB data file before the library maps it. The library aborts the process, without a
+ * catchable error, if the file is not an LMDB file or is truncated before its root pages. Truncation after the root
+ * pages is not detected.
  *
- * @returns false for a file without a byte: an environment that was never begun.
- * @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible` for LMDB's data format 1, `IO`.
+ * @returns false if the file is empty, which means that the environment was never initialized.
+ * @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible` for any LMDB data format other than 2, or `IO`.
  */
 export function isDataFileBegun(path: string): boolean {
   const { size, read } = readHead(path);
   if (size === 0) return false;
   const first = read(0, META.end);
   if (first === undefined || first.getUint32(META.magic, true) !== MAGIC) {
-    // Format 1 has a shorter page header, so its magic number stands 8 bytes earlier.
+    // Format 1 has a shorter page header, so its magic number appears 8 bytes earlier.
     if (first?.getUint32(META.magic - 8, true) === MAGIC) throw olderFormat(path);
-    throw corrupt(path, "it is no LMDB data file");
+    throw corrupt(path, "it is not an LMDB data file");
   }
   if (first.getUint32(META.version, true) !== DATA_FORMAT) throw otherFormat(path);
   const pageSize = first.getUint32(META.pageSize, true);
   const second = pageSize < META.end ? undefined : read(pageSize, META.end);
-  if (second === undefined) throw corrupt(path, "it is cut off");
+  if (second === undefined) throw corrupt(path, "it is truncated");
   const newest = newerOf(first, second);
   for (const offset of [META.freeRoot, META.mainRoot]) {
     const root = newest.getBigUint64(offset, true);
     if (root !== NO_PAGE && (root + 1n) * BigInt(pageSize) > BigInt(size))
-      throw corrupt(path, "it is cut off");
+      throw corrupt(path, "it is truncated");
   }
   return true;
 }
@@ -58,7 +59,7 @@ function newerOf(a: DataView, b: DataView): DataView {
   return transactionOf(a) > transactionOf(b) ? a : b;
 }
 
-/** Number of the newest transaction in an open data file whose head `isDataFileBegun` has seen. */
+/** Returns the id of the newest transaction in an open data file whose header has already been validated. */
 export function newestTransaction(file: number): bigint {
   const first = readMeta(file, 0);
   const second = readMeta(file, first.getUint32(META.pageSize, true));
@@ -73,7 +74,7 @@ function readMeta(file: number, position: number): DataView {
 
 interface Head {
   readonly size: number;
-  /** Undefined where the file has fewer bytes. */
+  /** Returns a view of the given range, or undefined if the file is too short. */
   readonly read: (position: number, length: number) => DataView | undefined;
 }
 
@@ -92,7 +93,7 @@ function readHead(path: string): Head {
       closeSync(file);
     }
   } catch (cause) {
-    throw new LedgerError("store", "IO", `${path} cannot be read`, { cause, data: { file: path } });
+    throw new LedgerError("store", "IO", `cannot read ${path}`, { cause, data: { file: path } });
   }
 }
 
@@ -100,7 +101,7 @@ function corrupt(path: string, reason: string): LedgerError<"store"> {
   return new LedgerError(
     "store",
     "Corrupt",
-    `${path} is damaged: ${reason}; restore it or import an archive`,
+    `${path} is corrupt: ${reason}; restore it from a backup or import an archive`,
     {
       data: { file: path },
     },
@@ -112,7 +113,7 @@ function olderFormat(path: string): LedgerError<"store"> {
   return new LedgerError(
     "store",
     "VersionIncompatible",
-    `${path} has LMDB's data format 1, as the reference's programs write it; make a ledger of it that this program reads, in a new folder: mobilecoin ledger convert ${folder} ${folder}-converted`,
+    `${path} uses LMDB data format 1, which the reference implementation writes; convert it into a new directory with: mobilecoin ledger convert ${folder} ${folder}-converted`,
     { data: { file: path, required: DATA_FORMAT } },
   );
 }
@@ -121,7 +122,7 @@ function otherFormat(path: string): LedgerError<"store"> {
   return new LedgerError(
     "store",
     "VersionIncompatible",
-    `${path} has another LMDB data format than ${DATA_FORMAT}; exchange ledgers by archive`,
+    `${path} does not use LMDB data format ${DATA_FORMAT}; transfer the ledger as an archive instead`,
     { data: { file: path, required: DATA_FORMAT } },
   );
 }

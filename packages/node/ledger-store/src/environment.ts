@@ -6,27 +6,31 @@ import { open, type RootDatabase, type RootDatabaseOptionsWithPath } from "lmdb"
 import { DATA_FILE, isDataFileBegun } from "./data-file.ts";
 import { hasReaderTable } from "./unlocked-reading.ts";
 
-/** An LMDB environment with binary keys and values; its own entries are the names of its tables. */
+/** An LMDB environment with binary keys and values. The keys of the root database are the table names. */
 export type Environment = RootDatabase<Uint8Array, Uint8Array>;
 
 export interface EnvironmentOptions {
   readonly readOnly: boolean;
   readonly maxTables: number;
-  /** Name of the table by which an environment is known as the caller's own. */
+  /** The name of a table that identifies the environment as belonging to the caller. */
   readonly mark: string;
 }
 
-/** Whether a folder holds an environment, of whomever. @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible`, `IO`. */
+/**
+ * Returns whether a directory contains an LMDB environment, regardless of which application created it.
+ *
+ * @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible` or `IO`.
+ */
 export function hasEnvironment(folder: string): boolean {
   const file = join(folder, DATA_FILE);
   return existsSync(file) && isDataFileBegun(file);
 }
 
 /**
- * Opens the environment of a folder: an empty one or the caller's own.
+ * Opens the environment in a directory. It must be empty or belong to the caller.
  *
- * @throws LedgerError area `store`: `ForeignDatabase` where another program keeps its tables there, `CannotLock` where a
- * process of another container has this one's number, `IO`.
+ * @throws LedgerError area `store`: `ForeignDatabase` if it contains another application's tables, `CannotLock` if a
+ * process in another container uses it with the same process id, or `IO`.
  */
 export function openEnvironment(
   folder: string,
@@ -34,14 +38,14 @@ export function openEnvironment(
 ): Environment {
   const root = openWithPlace(folder, {
     path: folder,
-    // A folder may have a name with a dot, which would else be taken for a file.
+    // Without this, the library treats a directory name that contains a dot as a file name.
     noSubdir: false,
     readOnly,
     maxDbs,
     keyEncoding: "binary",
     encoding: "binary",
   });
-  // Whoever reads without locks has to look first whether somebody writes.
+  // Without locks, nothing may be read until the caller has checked that there is no writer.
   if (!hasReaderTable(root)) return root;
   const tables = [...root.getKeys()].map((name) => new TextDecoder().decode(name));
   if (tables.length === 0 || tables.some((name) => name.startsWith(mark))) return root;
@@ -49,14 +53,14 @@ export function openEnvironment(
   throw new LedgerError(
     "store",
     "ForeignDatabase",
-    `${folder} holds another program's database: name another folder`,
+    `${folder} contains another application's database; choose a different directory`,
     {
       data: { folder },
     },
   );
 }
 
-/** With its first read a process gets its place in the table of readers, or fails to. */
+/** Opens the environment and reads once, because the first read is what acquires a slot in the reader table. */
 function openWithPlace(folder: string, options: RootDatabaseOptionsWithPath): Environment {
   const timers: NodeJS.Timeout[] = [];
   const watch = createHook({
@@ -69,18 +73,19 @@ function openWithPlace(folder: string, options: RootDatabaseOptionsWithPath): En
     root.get(Uint8Array.of(0));
     return root;
   } catch (cause) {
-    // The library tries for ten seconds, and then reads from a transaction that it did not get.
+    // If it cannot get a slot, the library retries for ten seconds and then reads from a transaction that does not
+    // exist.
     const hasNoPlace = cause instanceof TypeError || String(cause).includes("No transaction to renew");
     if (!hasNoPlace) {
-      const reason = `the database in ${folder} cannot be opened; check your right to read and write there`;
+      const reason = `cannot open the database in ${folder}; check that you have read and write permission`;
       throw new LedgerError("store", "IO", reason, { cause, data: { folder } });
     }
-    // A timer of the library's would end that transaction, and by failing the process.
+    // The library has set a timer to end that transaction, which would crash the process.
     for (const timer of timers) clearTimeout(timer);
     throw new LedgerError(
       "store",
       "CannotLock",
-      `the database in ${folder} is in use by another container's process that has the number of this one, ${process.pid}, and LMDB tells processes apart by number; let the containers share their process numbers (docker run --pid container:NAME, shareProcessNamespace in Kubernetes), or read an archive (mobilecoin ledger export)`,
+      `the database in ${folder} is in use by a process in another container with the same process id (${process.pid}), and LMDB identifies processes by id; share the PID namespace between the containers (docker run --pid container:NAME, or shareProcessNamespace in Kubernetes), or read from an archive (mobilecoin ledger export)`,
       { data: { folder } },
     );
   } finally {

@@ -12,9 +12,9 @@ import { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 import type { LedgerStore } from "./ledger-store.ts";
 
 /**
- * A fetcher over archive folders and `http:`, `https:` or `file:` URLs, used in turn.
+ * Creates a fetcher that rotates through the given archives, each a directory or an `http:`, `https:` or `file:` URL.
  *
- * @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse`, `UnknownScheme`.
+ * @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse` or `UnknownScheme`.
  */
 export function openArchives(
   sources: readonly string[],
@@ -23,7 +23,7 @@ export function openArchives(
   const urls = sources.map((source) => {
     if (!/^([a-z][a-z0-9+.-]*:\/\/|file:)/i.test(source)) return pathToFileURL(`${resolve(source)}/`).href;
     if (!/^(https?|file):/i.test(source)) {
-      const text = `"${source}" is no folder and no http, https or file URL`;
+      const text = `"${source}" is not a directory or an http, https or file URL`;
       throw new LedgerError("archive", "UnknownScheme", text);
     }
     return source;
@@ -33,23 +33,23 @@ export function openArchives(
   return new ArchiveFetcher({ ...options, urls, openFile, nextBlock: nextBlockOnDisk });
 }
 
-/** How many blocks are appended before others get a turn. */
+/** The number of blocks to append before yielding to the event loop. */
 const BLOCKS_PER_TURN = 16n;
 
 export interface ImportArchiveOptions {
-  /** Stop when the ledger has this many blocks. */
+  /** The block count at which to stop importing. */
   readonly blockCount?: BlockCount;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly blockIndex: BlockIndex }) => void;
 }
 
 /**
- * Appends the blocks that archives have and the ledger lacks, each checked by itself and by the rules of appending
- * (03 section 2.10), to their end. Goes on where the ledger ends, so it can be interrupted.
+ * Appends all blocks that the archives have and the ledger lacks. Each block is validated on its own and against the
+ * append rules (03 section 2.10). The import starts at the end of the ledger, so it can be interrupted and resumed.
  *
  * @returns the number of blocks appended.
- * @throws LedgerError area `archive` or `store`, naming the first block that is bad, missing or cannot be had; the blocks
- * before it stay.
+ * @throws LedgerError area `archive` or `store` for the first block that is invalid, missing or unavailable. Earlier
+ * blocks remain in the ledger.
  */
 export async function importArchive(
   store: LedgerStore,
@@ -71,11 +71,11 @@ export async function importArchive(
       }
       store.appendBlock(data);
       onProgress?.({ blockIndex: index });
-      // Blocks of a merged file come without waiting for anything; signals and timers need their turn.
+      // Blocks from a merged file arrive without any I/O, so yield to let signal handlers and timers run.
       if (index % BLOCKS_PER_TURN === 0n) await new Promise(setImmediate);
     }
   } finally {
-    // A merged file may still be on its way.
+    // Cancel any merged file that is still downloading.
     ended.abort();
   }
 }

@@ -55,7 +55,7 @@ function refusalOf(data: BlockData): string {
 }
 
 describe("ledger store", () => {
-  test("gives back what was appended, also after reopening", async () => {
+  test("returns the appended blocks, including after reopening", async () => {
     append(...chain);
     await store.close();
     store = LedgerStore.open(folder);
@@ -75,7 +75,7 @@ describe("ledger store", () => {
     expect(store.blockIndexOfTxOut(5n)).toBe(2n);
   });
 
-  test("proves membership of every output under one root", () => {
+  test("proves membership of every output against the same root", () => {
     append(...chain);
     const tree = new MerkleTree();
     for (const { contents } of chain)
@@ -93,7 +93,7 @@ describe("ledger store", () => {
     );
   });
 
-  test("says what is not there", () => {
+  test("reports missing records", () => {
     for (const read of [
       () => store.block(0n),
       () => store.blockContents(0n),
@@ -112,7 +112,7 @@ describe("ledger store", () => {
     );
   });
 
-  test("refuses another format", async () => {
+  test("rejects a different format version", async () => {
     append(chain[0]!);
     await store.close();
     const tables = new LedgerTables(folder, false);
@@ -125,11 +125,11 @@ describe("ledger store", () => {
     store = LedgerStore.open(join(folder, "fresh"), { create: true });
   });
 
-  describe("refuses a first block", () => {
+  describe("rejects a first block", () => {
     const origin = chain[0]!;
     test.each([
-      ["of another version", rebuilt(origin, { version: 1 }), "InvalidBlockVersion"],
-      ["with another index", rebuilt(origin, { index: 1n }), "InvalidBlockIndex"],
+      ["with a nonzero version", rebuilt(origin, { version: 1 }), "InvalidBlockVersion"],
+      ["with a nonzero index", rebuilt(origin, { index: 1n }), "InvalidBlockIndex"],
       ["with a parent", rebuilt(origin, { parentId: new Uint8Array(32).fill(1) }), "InvalidParentBlockID"],
       ["without outputs", rebuilt(origin, {}, { outputs: [] }), "NoOutputs"],
     ])("%s", (_, data, code) => {
@@ -137,34 +137,38 @@ describe("ledger store", () => {
     });
   });
 
-  describe("refuses a next block", () => {
+  describe("rejects a subsequent block", () => {
     const next = chain[1]!;
     const outputs = next.contents.outputs;
     test.each<[string, () => BlockData, string]>([
-      ["of a version that is not known", () => rebuilt(next, { version: 5 }), "InvalidBlockVersion"],
-      ["with a gap before it", () => rebuilt(next, { index: 2n }), "InvalidBlockIndex"],
+      ["with an unknown version", () => rebuilt(next, { version: 5 }), "InvalidBlockVersion"],
+      ["that skips an index", () => rebuilt(next, { index: 2n }), "InvalidBlockIndex"],
       [
-        "that is no child",
+        "with the wrong parent",
         () => rebuilt(next, { parentId: otherChain[0]!.block.id }),
         "InvalidParentBlockID",
       ],
       ["without outputs", () => rebuilt(next, {}, { outputs: [] }), "NoOutputs"],
       ["without key images", () => rebuilt(next, {}, { keyImages: [] }), "NoKeyImages"],
-      ["with other contents", () => ({ ...next, contents: chain[2]!.contents }), "InvalidBlockContents"],
+      ["with mismatched contents", () => ({ ...next, contents: chain[2]!.contents }), "InvalidBlockContents"],
       [
-        "with an output without amount",
+        "with an output that has no amount",
         () => rebuilt(next, {}, { outputs: [{ ...outputs[0]!, maskedAmount: undefined }] }),
         "MissingMaskedAmount",
       ],
       [
-        "with an output of an earlier block",
+        "that repeats an output from an earlier block",
         () => rebuilt(next, {}, { outputs: [chain[0]!.contents.outputs[0]!] }),
         "DuplicateOutputPublicKey",
       ],
-      ["with an output twice", () => rebuilt(next, {}, { outputs: [outputs[0]!, outputs[0]!] }), "KeyExist"],
-      ["with a wrong id", () => rebuilt(next, { id: new Uint8Array(32) }), "InvalidBlockID"],
       [
-        "of version 3 without metadata",
+        "with a duplicate output",
+        () => rebuilt(next, {}, { outputs: [outputs[0]!, outputs[0]!] }),
+        "KeyExist",
+      ],
+      ["with the wrong id", () => rebuilt(next, { id: new Uint8Array(32) }), "InvalidBlockID"],
+      [
+        "with version 3 and no metadata",
         () => ({ ...rebuilt(next, { version: 3 }), metadata: undefined }),
         "BlockMetadataRequired",
       ],
@@ -182,13 +186,13 @@ describe("ledger store", () => {
       );
     });
 
-    test("that spends again", () => {
+    test("that reuses a key image", () => {
       append(chain[0]!, next);
       const again = rebuilt(chain[2]!, {}, { keyImages: next.contents.keyImages });
       expect(refusalOf(again)).toBe("KeyImageAlreadySpent");
     });
 
-    test("of a lower version", () => {
+    test("with a lower version", () => {
       const later = rebuilt(next, { version: 1 });
       append(chain[0]!, later);
       const lower = rebuilt(chain[2]!, { parentId: later.block.id, version: 0 });
@@ -196,7 +200,7 @@ describe("ledger store", () => {
     });
   });
 
-  test("does not detect a key image twice within one block, as the reference", () => {
+  test("does not detect a duplicate key image within one block, matching the reference", () => {
     append(chain[0]!);
     const keyImages = [chain[1]!.contents.keyImages[0]!, chain[1]!.contents.keyImages[0]!];
     expect(refusalOf(rebuilt(chain[1]!, {}, { keyImages }))).toBe("accepted");
@@ -238,7 +242,7 @@ function mintConfigTx(configs: readonly MintConfig[], totalMintLimit: bigint, no
 describe("minting in the ledger store", () => {
   const governors = { individualSigners: [ed25519PublicKey(seedOf(50))], multiSigners: [], threshold: 1 };
 
-  /** The next block with these mints, on top of whatever the store holds. */
+  /** Builds the next block on top of the store's latest block, with the given mints. */
   function next(contents: Partial<BlockContents>, outputSeed: number): BlockData {
     const { outputs } = sampleChain({ blockCount: 1, seed: outputSeed, outputsPerBlock: 3 })[0]!.contents;
     const latest = store.latestBlock();
@@ -259,7 +263,7 @@ describe("minting in the ledger store", () => {
     append(chain[0]!);
   });
 
-  test("charges the first configuration that a mint satisfies and that has room", () => {
+  test("charges the first configuration that authorizes the mint and has capacity left", () => {
     append(next(configure([mintConfig(1, 10n), mintConfig(2, 100n), mintConfig(1, 50n)], 70n, 1), 20));
     expect(minted()).toEqual([0n, 0n, 0n]);
     append(next({ mintTxs: [signedMint(8n, 1, 1), signedMint(8n, 2, 1), signedMint(40n, 3, 2)] }, 21));
@@ -276,7 +280,7 @@ describe("minting in the ledger store", () => {
     expect([...store.allActiveMintConfigs().keys()]).toEqual([1n]);
   });
 
-  test("replaces configurations, forgetting what was minted", () => {
+  test("resets the minted totals when configurations are replaced", () => {
     append(next(configure([mintConfig(1, 10n)], 70n, 1), 20));
     append(next({ mintTxs: [signedMint(8n, 1, 1)] }, 21));
     append(next(configure([mintConfig(2, 10n)], 70n, 2), 22));
@@ -285,7 +289,7 @@ describe("minting in the ledger store", () => {
     expect(minted()).toEqual([]);
   });
 
-  test("charges the first of equal configurations even where the second is chosen, as the reference", () => {
+  test("charges the first of two equal configurations even if the second is selected, matching the reference", () => {
     const twice = [mintConfig(1, 10n), mintConfig(1, 10n)];
     append(next(configure(twice, 100n, 1), 20));
     append(next({ mintTxs: [signedMint(8n, 1, 1)] }, 21));
@@ -295,7 +299,7 @@ describe("minting in the ledger store", () => {
     expect(minted()).toEqual([9n, 0n]);
   });
 
-  test("refuses a mint where the table does not agree with the transaction that made it", async () => {
+  test("rejects a mint if the active configurations do not match the transaction that set them", async () => {
     append(next(configure([mintConfig(1, 10n)], 70n, 1), 20));
     const damaged = {
       configs: [{ mintConfig: mintConfig(1, 1000n), totalMinted: 0n }],
@@ -312,7 +316,7 @@ describe("minting in the ledger store", () => {
     expect(refusalOf(mint)).toBe("InvalidMintConfig");
   });
 
-  test("takes amounts up to the whole of a u64, and no more", () => {
+  test("accepts amounts up to the u64 maximum", () => {
     const most = 2n ** 64n - 1n;
     append(next(configure([mintConfig(1, most)], most, 1), 20));
     append(next({ mintTxs: [signedMint(most - 1n, 1, 1)] }, 21));
@@ -321,12 +325,12 @@ describe("minting in the ledger store", () => {
     expect(minted()).toEqual([most]);
   });
 
-  test("tells the block and the limit in a refusal", () => {
+  test("includes the block and the limit in the error", () => {
     append(next(configure([mintConfig(1, 10n)], 70n, 1), 20));
     expect(() => store.appendBlock(next({ mintTxs: [signedMint(11n, 1, 1)] }, 21))).toThrow(
       expect.objectContaining({
         code: "MintLimitExceeded",
-        message: expect.stringMatching(/^block 2 is refused: /),
+        message: expect.stringMatching(/^block 2 was rejected: /),
         data: { tokenId: 1n, amount: 11n, minted: 0n, limit: 10n, blockIndex: 2n },
       }),
     );
@@ -334,31 +338,31 @@ describe("minting in the ledger store", () => {
 
   test.each<[string, Partial<BlockContents>, string]>([
     ["without a configuration", { mintTxs: [signedMint(1n, 1, 1, 7n)] }, "NotFound"],
-    ["that nobody configured signed", { mintTxs: [signedMint(1n, 1, 3)] }, "NotFound"],
+    ["without a configured signer", { mintTxs: [signedMint(1n, 1, 3)] }, "NotFound"],
     ["above the limit of its configuration", { mintTxs: [signedMint(11n, 1, 1)] }, "MintLimitExceeded"],
-    ["above the limit of all", { mintTxs: [signedMint(60n, 1, 2)] }, "MintLimitExceeded"],
+    ["above the total limit", { mintTxs: [signedMint(60n, 1, 2)] }, "MintLimitExceeded"],
     [
-      "above the limit together with another",
+      "that exceeds the limit together with another mint",
       { mintTxs: [signedMint(6n, 1, 1), signedMint(5n, 2, 1)] },
       "MintLimitExceeded",
     ],
-    ["twice in one block", { mintTxs: [signedMint(1n, 1, 1), signedMint(1n, 1, 1)] }, "KeyExist"],
-    ["twice over blocks", { mintTxs: [signedMint(1n, 99, 1)] }, "DuplicateMintTx"],
     [
-      "allowed by a configuration of its own block only",
+      "that appears twice in one block",
+      { mintTxs: [signedMint(1n, 1, 1), signedMint(1n, 1, 1)] },
+      "KeyExist",
+    ],
+    ["that appeared in an earlier block", { mintTxs: [signedMint(1n, 99, 1)] }, "DuplicateMintTx"],
+    [
+      "allowed only by a configuration in the same block",
       {
         mintTxs: [signedMint(1n, 1, 3)],
         ...configure([mintConfig(3, 10n)], 70n, 2),
       },
       "NotFound",
     ],
-    ["and a configuration with a used nonce", configure([], 0n, 1), "DuplicateMintConfigTx"],
-    [
-      "and a configuration for another token",
-      configure([mintConfig(1, 10n, 2n)], 70n, 2),
-      "InvalidMintConfig",
-    ],
-  ])("refuses a mint %s, and stores nothing", (_, contents, code) => {
+    ["configuration with a used nonce", configure([], 0n, 1), "DuplicateMintConfigTx"],
+    ["configuration for a different token", configure([mintConfig(1, 10n, 2n)], 70n, 2), "InvalidMintConfig"],
+  ])("rejects a mint %s and stores nothing", (_, contents, code) => {
     append(next(configure([mintConfig(1, 10n), mintConfig(2, 100n)], 50n, 1), 20));
     append(next({ mintTxs: [signedMint(1n, 99, 1)] }, 21));
     const before = minted();
@@ -368,7 +372,7 @@ describe("minting in the ledger store", () => {
 });
 
 describe("ledger tables", () => {
-  test("roll a failed change back", async () => {
+  test("roll back a failed transaction", async () => {
     const path = join(folder, "tables");
     const tables = new LedgerTables(path, false);
     expect(() =>
@@ -394,7 +398,7 @@ describe("ledger tables", () => {
   });
 });
 
-test("a second reader follows the appends, and needs something to read", async () => {
+test("a separate reader sees appended blocks and requires an existing ledger", async () => {
   expect(() => LedgerStore.open(join(folder, "nothing"), { readOnly: true })).toThrow(
     expect.objectContaining({ code: "NotFound" }),
   );
@@ -405,13 +409,13 @@ test("a second reader follows the appends, and needs something to read", async (
   expect(() => reader.appendBlock(chain[2]!)).toThrow();
   const root = reader.rootElement();
   append(chain[2]!);
-  // Still the state of before, whole.
+  // The reader still sees a consistent snapshot of the earlier state.
   expect(reader.blockCount()).toBe(2n);
   expect(reader.membershipProofs([0n, 3n]).map(impliedMerkleRoot)).toEqual([root, root]);
   await expect.poll(() => reader.blockCount()).toBe(3n);
 });
 
-test("blocks of version 3 need metadata and keep it", () => {
+test("requires and stores metadata for version 3 blocks", () => {
   const [origin, next] = sampleChain({ blockCount: 2, version: blockVersion(3) });
   append(origin!, next!);
   expect(store.blockMetadata(1n)).toEqual(next!.metadata);

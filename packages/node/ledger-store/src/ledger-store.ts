@@ -41,25 +41,28 @@ import {
 import { integerKey, LedgerTables, readIntegerKey } from "./tables.ts";
 import { TxOutStore } from "./tx-out-store.ts";
 
-/** Version of the table formats (03 section 2.9.4). */
+/** The version of the table formats (03 section 2.9.4). */
 export const LEDGER_FORMAT_VERSION = 20_220_921n;
 
-/** First block version whose blocks must come with metadata. */
+/** The first block version that requires metadata. */
 const METADATA_SINCE_VERSION = 3;
 
 const VERSION_KEY = utf8("version");
 
 export interface OpenLedgerOptions {
-  /** Opens for reading only; the ledger must exist. Another process may be appending to it. Without this, none may. */
+  /**
+   * Opens an existing ledger read-only, which works while another process appends to it. Otherwise, no other writer may
+   * have it open.
+   */
   readonly readOnly?: boolean;
-  /** Makes an empty ledger where there is none. */
+  /** Creates an empty ledger if none exists. */
   readonly create?: boolean;
 }
 
-/** Tables that say where key images were spent, and where outputs with a hash or a public key are. */
+/** The tables that map key images to the block that spent them, and output hashes and public keys to output indices. */
 export type IndexName = "keyImages" | "txOutIndexByHash" | "txOutIndexByPublicKey";
 
-/** Told of a block that was appended, and of the time that it took, in seconds. */
+/** A callback that receives each appended block and the time the append took, in seconds. */
 export type AppendListener = (data: BlockData, seconds: number) => void;
 
 function u16be(value: number): Uint8Array {
@@ -75,12 +78,12 @@ function refuse(
 }
 
 /**
- * A ledger in an LMDB folder (03 section 2.9). A block is appended in one transaction, or not at all: whenever the
- * process is killed, the ledger stands at the last block appended or the one before. Reads that follow one another
- * without an `await` between them see one state of the ledger.
+ * A ledger stored in an LMDB directory (03 section 2.9). Each block is appended in one atomic transaction, so if the
+ * process is killed, the ledger ends either at the block being appended or at the previous one. Consecutive reads with
+ * no `await` between them see the same snapshot.
  */
 export class LedgerStore {
-  /** As it was named when the ledger was opened. */
+  /** The directory, exactly as passed to `open`. */
   readonly folder: string;
   readonly #tables: LedgerTables;
   readonly #txOuts: TxOutStore;
@@ -88,7 +91,9 @@ export class LedgerStore {
 
   readonly #listeners = new Set<AppendListener>();
   readonly #readOnly: boolean;
-  /** The number of blocks where it is known: to the one writer, between its appends. Nodes ask for it at every turn. */
+  /**
+   * The cached block count, which nodes query constantly. Only the writer caches it, and each append invalidates it.
+   */
   #blockCount: BlockCount | undefined;
 
   private constructor(folder: string, readOnly: boolean) {
@@ -101,12 +106,13 @@ export class LedgerStore {
   }
 
   /**
-   * Opens the ledger in a folder.
+   * Opens the ledger in a directory.
    *
-   * @throws LedgerError area `store`: `NotFound` where there is none and `create` is not set, `VersionIncompatible`
-   * where its format is another, `Corrupt` where its file is none of LMDB, `ForeignDatabase` where it is another
-   * program's, `IO` where the folder cannot be made or read, `InUse` where another process writes to it, `CannotLock` where
-   * one does and this reader may not write `lock.mdb`.
+   * @throws LedgerError area `store`: `NotFound` if there is no ledger and `create` is not set, `VersionIncompatible`
+   * if it has a different format, `Corrupt` if its data file is not a valid LMDB file, `ForeignDatabase` if the
+   * database belongs to another application, `IO` if the directory cannot be created or read, `InUse` if another
+   * process is writing to it, or `CannotLock` if another process is writing and this reader has no write permission for
+   * `lock.mdb`.
    */
   static open(folder: string, options: OpenLedgerOptions = {}): LedgerStore {
     const exists = hasEnvironment(folder);
@@ -126,9 +132,10 @@ export class LedgerStore {
 
   #requireFormat(exists: boolean, readOnly: boolean): void {
     const stored = this.#tables.get("metadata", VERSION_KEY);
-    if (stored === undefined && readOnly) throw refuse("NotFound", "the folder holds no ledger yet");
+    if (stored === undefined && readOnly)
+      throw refuse("NotFound", "the directory does not contain a ledger yet");
     if (stored === undefined && exists && this.blockCount() > 0n) {
-      throw refuse("VersionIncompatible", "the ledger does not name its format");
+      throw refuse("VersionIncompatible", "the ledger has no format version");
     }
     if (stored === undefined) {
       const version = {
@@ -144,13 +151,13 @@ export class LedgerStore {
     if (databaseFormatVersion !== LEDGER_FORMAT_VERSION) {
       throw refuse(
         "VersionIncompatible",
-        `the ledger has format ${databaseFormatVersion}, this program reads ${LEDGER_FORMAT_VERSION}; make it anew in another folder from archives: mobilecoin ledger import`,
+        `the ledger has format version ${databaseFormatVersion}, but ${LEDGER_FORMAT_VERSION} is required; rebuild it from an archive in a new directory with: mobilecoin ledger import`,
         { found: databaseFormatVersion, required: LEDGER_FORMAT_VERSION },
       );
     }
   }
 
-  /** Number of blocks; the next block has this index. */
+  /** Returns the number of blocks, which is also the index of the next block. */
   blockCount(): BlockCount {
     if (this.#readOnly) return this.#storedBlockCount();
     this.#blockCount ??= this.#storedBlockCount();
@@ -162,19 +169,19 @@ export class LedgerStore {
     return value === undefined ? 0n : readIntegerKey(value);
   }
 
-  /** Number of TxOuts in all blocks. */
+  /** Returns the total number of TxOuts in all blocks. */
   txOutCount(): bigint {
     return this.#txOuts.count();
   }
 
-  /** A block's header. @throws LedgerError `NotFound`. */
+  /** Returns a block's header. @throws LedgerError `NotFound`. */
   block(index: bigint): Block {
     const value = this.#tables.get("blocks", integerKey(index));
-    if (value === undefined) throw refuse("NotFound", `there is no block ${index}`, { index });
+    if (value === undefined) throw refuse("NotFound", `block ${index} not found`, { index });
     return blockCodec.decode(value);
   }
 
-  /** @throws LedgerError `NotFound` for an empty ledger. */
+  /** Returns the header of the newest block. @throws LedgerError `NotFound` if the ledger is empty. */
   latestBlock(): Block {
     const count = this.blockCount();
     if (count === 0n) throw refuse("NotFound", "the ledger is empty");
@@ -191,7 +198,7 @@ export class LedgerStore {
     return value === undefined ? undefined : blockMetadataCodec.decode(value);
   }
 
-  /** @throws LedgerError `NotFound`. */
+  /** Returns a block's contents. @throws LedgerError `NotFound`. */
   blockContents(index: bigint): BlockContents {
     const { firstTxOutIndex, txOutCount } = this.#txOutsOfBlock(index);
     return {
@@ -204,7 +211,10 @@ export class LedgerStore {
     };
   }
 
-  /** The outputs of a block as they are stored, for those who only pass them on. @throws LedgerError `NotFound`. */
+  /**
+   * Returns a block's outputs in their stored encoding, for callers that only forward them. @throws LedgerError
+   * `NotFound`.
+   */
   encodedTxOutsOfBlock(index: bigint): Uint8Array[] {
     const { firstTxOutIndex, txOutCount } = this.#txOutsOfBlock(index);
     return Array.from({ length: Number(txOutCount) }, (_, i) =>
@@ -212,7 +222,7 @@ export class LedgerStore {
     );
   }
 
-  /** A block with contents, and signature and metadata where they are stored. @throws LedgerError `NotFound`. */
+  /** Returns a block with its contents, and its signature and metadata if stored. @throws LedgerError `NotFound`. */
   blockData(index: bigint): BlockData {
     return {
       block: this.block(index),
@@ -222,35 +232,35 @@ export class LedgerStore {
     };
   }
 
-  /** Key images (32 bytes each) spent in a block. @throws LedgerError `NotFound`. */
+  /** Returns the key images (32 bytes each) spent in a block. @throws LedgerError `NotFound`. */
   keyImagesOfBlock(index: bigint): readonly Uint8Array[] {
     const value = this.#tables.get("keyImagesByBlock", integerKey(index));
-    if (value === undefined) throw refuse("NotFound", `there is no block ${index}`, { index });
+    if (value === undefined) throw refuse("NotFound", `block ${index} not found`, { index });
     return keyImageListCodec.decode(value).keyImages;
   }
 
-  /** Global index of the first output of a block. @throws LedgerError `NotFound`. */
+  /** Returns the global index of a block's first output. @throws LedgerError `NotFound`. */
   firstTxOutIndexOfBlock(index: bigint): bigint {
     return this.#txOutsOfBlock(index).firstTxOutIndex;
   }
 
   #txOutsOfBlock(index: bigint): TxOutsByBlock {
     const value = this.#tables.get("txOutsByBlock", integerKey(index));
-    if (value === undefined) throw refuse("NotFound", `there is no block ${index}`, { index });
+    if (value === undefined) throw refuse("NotFound", `block ${index} not found`, { index });
     return txOutsByBlockCodec.decode(value);
   }
 
-  /** A TxOut by its global index. @throws LedgerError `NotFound`. */
+  /** Returns the TxOut at a global index. @throws LedgerError `NotFound`. */
   txOut(index: bigint): TxOut {
     return this.#txOuts.byIndex(index);
   }
 
-  /** Global index of the TxOut with this hash (32 bytes). */
+  /** Returns the global index of the TxOut with this hash (32 bytes), or undefined if there is none. */
   txOutIndexByHash(hash: Uint8Array): bigint | undefined {
     return this.#txOuts.indexByHash(hash);
   }
 
-  /** Global index of the TxOut with this public key (32 bytes). */
+  /** Returns the global index of the TxOut with this public key (32 bytes), or undefined if there is none. */
   txOutIndexByPublicKey(publicKey: Uint8Array): bigint | undefined {
     return this.#txOuts.indexByPublicKey(publicKey);
   }
@@ -259,23 +269,23 @@ export class LedgerStore {
     return this.#txOuts.indexByPublicKey(publicKey) !== undefined;
   }
 
-  /** Index of the block that holds a TxOut. @throws LedgerError `NotFound`. */
+  /** Returns the index of the block that contains a TxOut. @throws LedgerError `NotFound`. */
   blockIndexOfTxOut(txOutIndex: bigint): BlockIndex {
     const value = this.#tables.get("blockNumberByTxOutIndex", integerKey(txOutIndex));
-    if (value === undefined)
-      throw refuse("NotFound", `there is no TxOut ${txOutIndex}`, { index: txOutIndex });
+    if (value === undefined) throw refuse("NotFound", `TxOut ${txOutIndex} not found`, { index: txOutIndex });
     return readIntegerKey(value);
   }
 
-  /** Index of the block that spent a key image (32 bytes). */
+  /** Returns the index of the block that spent a key image (32 bytes), or undefined if it is unspent. */
   keyImageBlockIndex(keyImage: Uint8Array): BlockIndex | undefined {
     const value = this.#tables.get("keyImages", keyImage);
     return value === undefined ? undefined : readU64le(value);
   }
 
   /**
-   * The entries of an index whose keys (32 bytes) begin with two bytes from `start` on and before `end`, at most 65536, by ascending
-   * key: the place is the index of a block for `keyImages`, and of an output for the others.
+   * Yields the entries of an index in ascending key order. Includes the keys (32 bytes) whose first two bytes are in
+   * the range [`start`, `end`), where `end` is at most 65536. `place` is a block index for `keyImages` and an output
+   * index for the other tables.
    */
   *indexEntries(
     name: IndexName,
@@ -287,55 +297,66 @@ export class LedgerStore {
     for (const { key, value } of this.#tables.entries(name, range)) yield { key, place: readPlace(value) };
   }
 
-  /** Membership proofs, all of one state, in the order asked. @throws LedgerError `TxOutIndexOutOfBounds`. */
+  /**
+   * Returns membership proofs from a single snapshot, in the requested order. @throws LedgerError
+   * `TxOutIndexOutOfBounds`.
+   */
   membershipProofs(txOutIndices: readonly bigint[]): TxOutMembershipProof[] {
     return this.#txOuts.proofs(txOutIndices);
   }
 
   /**
-   * The stored hash (32 bytes) of a node of the Merkle tree: level 0 has the leaves. @throws LedgerError `Corrupt` for a
-   * node without a leaf under it, or one that is missing.
+   * Returns the stored hash (32 bytes) of a Merkle tree node. The leaves are at level 0.
+   *
+   * @throws LedgerError `Corrupt` if the node is missing or has no leaf below it.
    */
   merkleNode(level: number, position: bigint): Uint8Array {
     return this.#txOuts.node(level, position);
   }
 
-  /** Root of the tree over all TxOuts. @throws LedgerError `NoOutputs` (area `merkle`) for an empty ledger. */
+  /**
+   * Returns the root of the Merkle tree over all TxOuts. @throws LedgerError `NoOutputs` (area `merkle`) if the ledger
+   * is empty.
+   */
   rootElement(): TxOutMembershipElement {
     return this.#txOuts.rootElement();
   }
 
-  /** Mint configurations in force for a token. */
+  /** Returns the active mint configurations for a token, if any. */
   activeMintConfigs(tokenId: bigint): ActiveMintConfigs | undefined {
     return this.#mints.activeMintConfigs(tokenId);
   }
 
-  /** Mint configurations in force for all tokens, by token id. */
+  /** Returns the active mint configurations of all tokens, keyed by token id. */
   allActiveMintConfigs(): ReadonlyMap<bigint, ActiveMintConfigs> {
     return this.#mints.allActiveMintConfigs();
   }
 
-  /** The configuration a mint transaction would be charged to. Throws as `MintStore.activeMintConfigForMintTx`. */
+  /**
+   * Returns the configuration that a mint transaction would be charged to.
+   *
+   * @throws LedgerError area `store`: `NotFound`, `MintLimitExceeded` or `InvalidMintConfig`.
+   */
   activeMintConfigForMintTx(mintTx: MintTx): ActiveMintConfig {
     return this.#mints.activeMintConfigForMintTx(mintTx);
   }
 
-  /** The block that used this nonce (64 bytes) for a mint configuration of the token. */
+  /** Returns the index of the block that used this nonce (64 bytes) in a mint configuration for the token, if any. */
   mintConfigNonceBlock(nonce: Uint8Array, tokenId: bigint): bigint | undefined {
     return this.#mints.mintConfigNonceBlock(nonce, tokenId);
   }
 
-  /** The block that used this nonce (64 bytes) for a mint of the token. */
+  /** Returns the index of the block that used this nonce (64 bytes) to mint the token, if any. */
   mintNonceBlock(nonce: Uint8Array, tokenId: bigint): bigint | undefined {
     return this.#mints.mintNonceBlock(nonce, tokenId);
   }
 
   /**
-   * Appends a block in one transaction (03 section 2.9.1). Not checked, as in the reference: cumulative TxOut count, root
-   * element, signatures, and that the metadata is about this block; `verifyChain` checks them.
+   * Appends a block in one transaction (03 section 2.9.1). Like the reference, it does not check the cumulative TxOut
+   * count, the root element, signatures, or that the metadata belongs to this block. Use `verifyChain` to check those.
    *
-   * @throws LedgerError area `store`, the first rule in the order there; `data.blockIndex` names the block. Nothing is
-   * stored then.
+   * @throws LedgerError area `store` for the first violated rule, in the order of that section. `data.blockIndex`
+   * identifies the block, and nothing is stored.
    */
   appendBlock(data: BlockData): void {
     const started = performance.now();
@@ -345,7 +366,7 @@ export class LedgerStore {
     } catch (cause) {
       if (!(cause instanceof LedgerError)) throw cause;
       const blockIndex = data.block.index;
-      throw new LedgerError(cause.area, cause.code, `block ${blockIndex} is refused: ${cause.message}`, {
+      throw new LedgerError(cause.area, cause.code, `block ${blockIndex} was rejected: ${cause.message}`, {
         cause,
         data: { ...cause.data, blockIndex },
       });
@@ -356,12 +377,12 @@ export class LedgerStore {
     for (const listener of this.#listeners) listener(data, seconds);
   }
 
-  /** Calls `listener` after each block that is appended here; not for those of other processes. */
+  /** Calls `listener` after each block appended through this instance. Appends by other processes are not reported. */
   onAppend(listener: AppendListener): void {
     this.#listeners.add(listener);
   }
 
-  /** Bytes that the ledger has on the disk. */
+  /** Returns the size of the ledger's data file, in bytes. */
   fileSize(): number {
     return statSync(join(this.folder, DATA_FILE)).size;
   }
@@ -373,33 +394,36 @@ export class LedgerStore {
       throw refuse("NoOutputs", "the block has neither outputs nor mint configurations");
     }
     if (outputs.length < mintTxs.length)
-      throw refuse("TooFewOutputs", "the block has fewer outputs than mints");
+      throw refuse("TooFewOutputs", "the block has fewer outputs than mint transactions");
     if (
       block.index !== 0n &&
       keyImages.length === 0 &&
       mintTxs.length === 0 &&
       validatedMintConfigTxs.length === 0
     ) {
-      throw refuse("NoKeyImages", "the block spends and mints nothing");
+      throw refuse("NoKeyImages", "the block has no key images, mint transactions or mint configurations");
     }
     if (compareBytes(block.contentsHash, blockContentsHash(contents)) !== 0) {
-      throw refuse("InvalidBlockContents", "the contents are not those of the block");
+      throw refuse("InvalidBlockContents", "the block contents do not match the contents hash in the header");
     }
     if (outputs.some(({ maskedAmount }) => maskedAmount === undefined)) {
-      throw refuse("MissingMaskedAmount", "an output has no amount that we know");
+      throw refuse("MissingMaskedAmount", "an output has no masked amount in a supported format");
     }
     if (keyImages.some((keyImage) => this.keyImageBlockIndex(keyImage) !== undefined)) {
-      throw refuse("KeyImageAlreadySpent", "the block spends a key image that is spent");
+      throw refuse("KeyImageAlreadySpent", "the block contains a key image that is already spent");
     }
     if (outputs.some(({ publicKey }) => this.containsTxOutPublicKey(publicKey))) {
-      throw refuse("DuplicateOutputPublicKey", "the block has an output whose public key the ledger holds");
+      throw refuse(
+        "DuplicateOutputPublicKey",
+        "the block contains an output whose public key is already in the ledger",
+      );
     }
     if (!isBlockIdValid(block)) {
-      throw refuse("InvalidBlockID", "the id is not that of the block", { id: bytesToHex(block.id) });
+      throw refuse("InvalidBlockID", "the block id does not match the header", { id: bytesToHex(block.id) });
     }
     this.#mints.requireFreshNonces(contents);
     if (block.version >= METADATA_SINCE_VERSION && metadata === undefined) {
-      throw refuse("BlockMetadataRequired", `blocks of version ${block.version} must have metadata`);
+      throw refuse("BlockMetadataRequired", `version ${block.version} blocks must have metadata`);
     }
   }
 
@@ -410,7 +434,9 @@ export class LedgerStore {
         throw refuse("InvalidBlockVersion", "the first block must have version 0", { version });
       if (index !== 0n) throw refuse("InvalidBlockIndex", "the first block must have index 0", { index });
       if (compareBytes(parentId, NO_PARENT_ID) !== 0) {
-        throw refuse("InvalidParentBlockID", "the first block has a parent", { id: bytesToHex(id) });
+        throw refuse("InvalidParentBlockID", "the first block must not have a parent", {
+          id: bytesToHex(id),
+        });
       }
       return;
     }
@@ -418,16 +444,16 @@ export class LedgerStore {
     if (version < latest.version || version > MAX_BLOCK_VERSION) {
       throw refuse(
         "InvalidBlockVersion",
-        `a block of version ${version} cannot follow one of ${latest.version}`,
+        `a version ${version} block cannot follow a version ${latest.version} block`,
         {
           version,
         },
       );
     }
     if (index !== nextBlockIndex(count))
-      throw refuse("InvalidBlockIndex", `the next block has index ${count}, not ${index}`, { index });
+      throw refuse("InvalidBlockIndex", `expected block index ${count}, got ${index}`, { index });
     if (compareBytes(parentId, latest.id) !== 0) {
-      throw refuse("InvalidParentBlockID", "the block is no child of the last one", {
+      throw refuse("InvalidParentBlockID", "the parent id does not match the latest block", {
         parentId: bytesToHex(parentId),
       });
     }
@@ -436,7 +462,7 @@ export class LedgerStore {
   #write({ block, contents, signature, metadata }: BlockData): void {
     const key = integerKey(block.index);
     const firstTxOutIndex = this.txOutCount();
-    // Not looked up again here: a key image twice within one block overwrites itself, as in the reference.
+    // No duplicate check here: as in the reference, a key image repeated within one block overwrites its own entry.
     for (const keyImage of contents.keyImages) this.#tables.put("keyImages", keyImage, u64le(block.index));
     this.#tables.put("keyImagesByBlock", key, keyImageListCodec.encode({ keyImages: contents.keyImages }));
     this.#txOuts.push(contents.outputs);
@@ -454,19 +480,19 @@ export class LedgerStore {
   }
 
   /**
-   * Resolves when every block appended so far is on the disk: only then does it survive a loss of power. A kill of the
-   * process loses nothing that `appendBlock` returned from.
+   * Resolves once all appended blocks are on disk and will survive a power failure. Killing the process never loses a
+   * block once `appendBlock` has returned.
    */
   async flush(): Promise<void> {
     await this.#tables.flush();
   }
 
-  /** Copies the ledger as it is at this moment into an empty folder. Blocks may be appended meanwhile. */
+  /** Copies a snapshot of the ledger into an empty directory. Blocks may be appended during the copy. */
   async copyTo(folder: string): Promise<void> {
     await this.#tables.copyTo(folder);
   }
 
-  /** Waits for what is under way and releases the folder. */
+  /** Waits for pending operations, closes the database and releases the directory. */
   async close(): Promise<void> {
     await this.#tables.close();
   }

@@ -4,10 +4,11 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
 
 /**
- * The merged archive file of `size` blocks from `first` on. It is made block by block, as a program that publishes has to go on
- * meanwhile: merged files one behind the other are one (protobuf).
+ * Returns the merged archive file for `size` blocks starting at `first`. Encodes one block at a time and yields in
+ * between, so that the publishing process stays responsive. This works because concatenating protobuf messages merges
+ * them.
  *
- * @throws LedgerError `NotFound` where the ledger lacks one of the blocks
+ * @throws LedgerError `NotFound` if any of the blocks is missing from the ledger.
  */
 export async function mergedArchiveOf(
   store: LedgerStore,

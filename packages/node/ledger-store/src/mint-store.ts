@@ -28,7 +28,7 @@ function sameConfig(a: MintConfig, b: MintConfig): boolean {
   return compareBytes(mintConfigCodec.encode(a), mintConfigCodec.encode(b)) === 0;
 }
 
-/** What the ledger keeps of minting: configurations in force, amounts minted, nonces used (03 section 2.9.2). */
+/** The ledger's minting state: active configurations, minted amounts and used nonces (03 section 2.9.2). */
 export class MintStore {
   readonly #tables: LedgerTables;
 
@@ -36,13 +36,13 @@ export class MintStore {
     this.#tables = tables;
   }
 
-  /** The configurations in force for a token. */
+  /** Returns the active configurations for a token, if any. */
   activeMintConfigs(tokenId: bigint): ActiveMintConfigs | undefined {
     const value = this.#tables.get("activeMintConfigs", integerKey(tokenId));
     return value === undefined ? undefined : activeMintConfigsCodec.decode(value);
   }
 
-  /** The configurations in force for all tokens, by token id. */
+  /** Returns the active configurations of all tokens, keyed by token id. */
   allActiveMintConfigs(): ReadonlyMap<bigint, ActiveMintConfigs> {
     return new Map(
       [...this.#tables.entries("activeMintConfigs")].map(({ key, value }) => [
@@ -62,12 +62,12 @@ export class MintStore {
     return value === undefined ? [] : mintTxListCodec.decode(value).txs;
   }
 
-  /** The block that used this nonce for a mint configuration of the token. */
+  /** Returns the index of the block that used this nonce in a mint configuration for the token, if any. */
   mintConfigNonceBlock(nonce: Uint8Array, tokenId: bigint): bigint | undefined {
     return this.#nonceBlock("mintConfigNonces", nonce, tokenId);
   }
 
-  /** The block that used this nonce for a mint of the token. */
+  /** Returns the index of the block that used this nonce to mint the token, if any. */
   mintNonceBlock(nonce: Uint8Array, tokenId: bigint): bigint | undefined {
     return this.#nonceBlock("mintTxNonces", nonce, tokenId);
   }
@@ -77,25 +77,24 @@ export class MintStore {
     return value === undefined ? undefined : readIntegerKey(value);
   }
 
-  /** Throws `DuplicateMintTx`, `DuplicateMintConfigTx` for nonces of earlier blocks. */
+  /** Throws `DuplicateMintTx` or `DuplicateMintConfigTx` if a nonce was used in an earlier block. */
   requireFreshNonces({ mintTxs, validatedMintConfigTxs }: BlockContents): void {
     for (const { prefix } of mintTxs) {
       if (this.mintNonceBlock(prefix.nonce, prefix.tokenId) !== undefined) {
-        throw new LedgerError("store", "DuplicateMintTx", "the nonce of a mint transaction was used before");
+        throw new LedgerError("store", "DuplicateMintTx", "a mint transaction reuses a nonce");
       }
     }
     for (const { mintConfigTx } of validatedMintConfigTxs) {
       if (this.mintConfigNonceBlock(mintConfigTx.prefix.nonce, mintConfigTx.prefix.tokenId) !== undefined) {
-        throw new LedgerError(
-          "store",
-          "DuplicateMintConfigTx",
-          "the nonce of a mint configuration was used before",
-        );
+        throw new LedgerError("store", "DuplicateMintConfigTx", "a mint configuration reuses a nonce");
       }
     }
   }
 
-  /** Inside a transaction. Mints come first: a configuration never allows a mint of its own block. */
+  /**
+   * Writes a block's minting records. Must be called inside a transaction. Mints are written first, so a configuration
+   * never authorizes a mint in the same block.
+   */
   writeBlock(blockIndex: BlockIndex, { mintTxs, validatedMintConfigTxs }: BlockContents): void {
     const key = integerKey(blockIndex);
     this.#tables.put("mintTxsByBlock", key, mintTxListCodec.encode({ txs: mintTxs }));
@@ -108,7 +107,7 @@ export class MintStore {
     for (const { mintConfigTx } of validatedMintConfigTxs) {
       const { prefix } = mintConfigTx;
       if (prefix.configs.some(({ tokenId }) => tokenId !== prefix.tokenId)) {
-        throw new LedgerError("store", "InvalidMintConfig", "a mint configuration is for another token", {
+        throw new LedgerError("store", "InvalidMintConfig", "a mint configuration has the wrong token id", {
           data: { tokenId: prefix.tokenId },
         });
       }
@@ -127,8 +126,8 @@ export class MintStore {
   }
 
   /**
-   * Charges `total` to the first configuration that equals the chosen one, as the reference does: where a transaction
-   * lists the same configuration twice and the first is full, the second is chosen but the first is written.
+   * Charges `total` to the first configuration that equals the selected one, as the reference does. If a transaction
+   * lists the same configuration twice and the first is exhausted, the second is selected but the first is updated.
    */
   #updateTotalMinted(tokenId: bigint, active: ActiveMintConfigs, chosen: MintConfig, total: bigint): void {
     const position = active.configs.findIndex(({ mintConfig }) => sameConfig(mintConfig, chosen));
@@ -137,20 +136,21 @@ export class MintStore {
       throw new LedgerError(
         "store",
         "TotalMintedAmountCannotDecrease",
-        "what was minted under a configuration cannot become less",
+        "the total minted under a configuration cannot decrease",
         { data: { tokenId, total, minted: before.totalMinted } },
       );
     }
-    // The limits were checked when it was chosen, and charging the first of equals adds no more than that.
+    // The limits were checked during selection, and charging an equal configuration instead adds no more than was
+    // checked.
     const configs = active.configs.with(position, { ...before, totalMinted: total });
     this.#writeActive(tokenId, { ...active, configs });
   }
 
   /**
-   * The configuration a mint transaction would be charged to.
+   * Returns the configuration that a mint transaction would be charged to.
    *
-   * @throws LedgerError area `store`: `NotFound` (no configuration in force, or none that it satisfies),
-   * `MintLimitExceeded`, `InvalidMintConfig`.
+   * @throws LedgerError area `store`: `NotFound` if no active configuration authorizes it, `MintLimitExceeded` or
+   * `InvalidMintConfig`.
    */
   activeMintConfigForMintTx(mintTx: MintTx): ActiveMintConfig {
     const { active, position } = this.#chooseConfig(mintTx);
@@ -160,7 +160,7 @@ export class MintStore {
   #chooseConfig({ prefix, signature }: MintTx): {
     readonly active: ActiveMintConfigs;
     readonly position: number;
-    /** Minted under the chosen configuration, this amount included. */
+    /** The total minted under the selected configuration, including this amount. */
     readonly total: bigint;
   } {
     const { tokenId, amount } = prefix;
@@ -178,7 +178,7 @@ export class MintStore {
       throw new LedgerError(
         "store",
         "InvalidMintConfig",
-        "the configurations in force are not those of their transaction",
+        "the active mint configurations do not match the transaction that set them",
         {
           data: { tokenId },
         },
@@ -206,21 +206,21 @@ export class MintStore {
   ): void {
     const key = nonceKey(prefix);
     if (this.#tables.get(table, key) !== undefined) {
-      throw new LedgerError("store", "KeyExist", "a nonce stands twice in one block");
+      throw new LedgerError("store", "KeyExist", "a nonce appears twice in one block");
     }
     this.#tables.put(table, key, integerKey(blockIndex));
   }
 }
 
 function noConfig(tokenId: bigint): LedgerError<"store"> {
-  return new LedgerError("store", "NotFound", "no mint configuration in force allows the mint transaction", {
+  return new LedgerError("store", "NotFound", "no active mint configuration allows the mint transaction", {
     data: { tokenId },
   });
 }
 
-/** Mints are public: their amounts may be told. */
+/** Builds a `MintLimitExceeded` error. Mint amounts are public, so the error may include them. */
 function limitExceeded(tokenId: bigint, amount: bigint, minted: bigint, limit: bigint): LedgerError<"store"> {
-  return new LedgerError("store", "MintLimitExceeded", "more would be minted than the configuration allows", {
+  return new LedgerError("store", "MintLimitExceeded", "the mint would exceed the configured limit", {
     data: { tokenId, amount, minted, limit },
   });
 }

@@ -2,27 +2,30 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 
-/** An LMDB data file of format 1, which the LMDB 0.9 of the reference's programs writes on machines of 64 bits; all numbers are little-endian. */
+/**
+ * The magic number of an LMDB format 1 data file, which the reference writes with LMDB 0.9 on 64-bit machines. All
+ * numbers in the file are little-endian.
+ */
 const MAGIC = 0xbeefc0de;
 const DATA_FORMAT = 1;
 const PAGE_HEADER = 16;
 const MIN_PAGE_SIZE = 256;
 const MAX_PAGE_SIZE = 65_536;
 
-/** Offsets in a root page, of which there are two; the one with the later transaction counts. */
+/** Offsets in a meta page. There are two meta pages, and the one with the newer transaction is current. */
 const META = { magic: 16, version: 20, pageSize: 40, mainRoot: 128, transaction: 144, end: 152 };
 
-/** Offsets in what describes a table, 48 bytes. */
+/** Offsets in a 48-byte table descriptor. */
 const TABLE = { root: 40, length: 48 };
-/** Root of a table without a page. */
+/** The root page number of an empty table. */
 const NO_PAGE = 0xffff_ffff_ffff_ffffn;
 
 const PAGE_FLAGS = { branch: 0x01, leaf: 0x02, overflow: 0x04 };
-/** Of a node: its data are on pages of their own; they describe a table. */
+/** Node flags: `big` means that the data is on overflow pages, and `table` means that it is a table descriptor. */
 const NODE_FLAGS = { big: 0x01, table: 0x02 };
 const NODE_HEADER = 8;
 
-/** Deeper trees than LMDB makes would be loops. */
+/** LMDB never builds deeper trees, so a greater depth indicates a cycle. */
 const MAX_DEPTH = 32;
 
 interface Entry {
@@ -31,7 +34,10 @@ interface Entry {
   readonly isTable: boolean;
 }
 
-/** Reads the tables of a database that no process writes to, without touching it: the library for LMDB opens a later format only. */
+/**
+ * A read-only parser for LMDB format 1 files, which the LMDB library cannot open. No process may write to the file
+ * while it is being read.
+ */
 export class OldDataFile implements Disposable {
   readonly #path: string;
   readonly #file: number;
@@ -40,7 +46,7 @@ export class OldDataFile implements Disposable {
   readonly #mainRoot: bigint;
   readonly #transaction: bigint;
 
-  /** @throws LedgerError area `store`: `VersionIncompatible` for a file of another format, or none of LMDB's */
+  /** @throws LedgerError area `store`: `VersionIncompatible` if the file is not an LMDB format 1 file. */
   constructor(path: string) {
     this.#path = path;
     this.#file = openSync(path, "r");
@@ -49,7 +55,7 @@ export class OldDataFile implements Disposable {
     this.#pageSize = isOldMeta(first) ? first.getUint32(META.pageSize, true) : 0;
     if (this.#pageSize < MIN_PAGE_SIZE || this.#pageSize > MAX_PAGE_SIZE) {
       closeSync(this.#file);
-      throw new LedgerError("store", "VersionIncompatible", `${path} is no LMDB data file of format 1`, {
+      throw new LedgerError("store", "VersionIncompatible", `${path} is not an LMDB format 1 data file`, {
         data: { file: path },
       });
     }
@@ -58,7 +64,7 @@ export class OldDataFile implements Disposable {
     this.#transaction = meta.getBigUint64(META.transaction, true);
   }
 
-  /** Whether a file is of this format; false where it cannot be read. */
+  /** Returns whether a file is in format 1. Returns false if it cannot be read. */
   static is(path: string): boolean {
     try {
       using _file = new OldDataFile(path);
@@ -77,18 +83,21 @@ export class OldDataFile implements Disposable {
     return isSecondNewer ? second : first;
   }
 
-  /** @throws LedgerError `InUse` (area `store`) where something was written since the file was opened. */
+  /** @throws LedgerError `InUse` (area `store`) if the file has been written to since it was opened. */
   requireUnchanged(): void {
     if (this.#newestMeta().getBigUint64(META.transaction, true) === this.#transaction) return;
     throw new LedgerError(
       "store",
       "InUse",
-      `a program writes to ${this.#path}: end it, and run the same command again`,
+      `another process is writing to ${this.#path}; stop it and run the command again`,
       { data: { file: this.#path } },
     );
   }
 
-  /** The entries of a table, in the order of their keys; none where there is no such table. @throws LedgerError `Corrupt` (area `store`) */
+  /**
+   * Yields the entries of a table in key order, or nothing if the table does not exist. @throws LedgerError `Corrupt`
+   * (area `store`)
+   */
   *table(name: string): Generator<readonly [key: Uint8Array, value: Uint8Array]> {
     const wanted = Buffer.from(utf8(name));
     for (const { key, value, isTable } of this.#entries(this.#mainRoot)) {
@@ -159,7 +168,7 @@ export class OldDataFile implements Disposable {
     return new LedgerError(
       "store",
       "Corrupt",
-      `${this.#path} is damaged, or a program is writing to it: end that first`,
+      `${this.#path} is corrupt, or another process is writing to it; stop any writer and retry`,
       { data: { file: this.#path } },
     );
   }

@@ -27,23 +27,26 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test.each(["ledger", "archive"])("a ledger begins as a copy of the whole %s, once", async (name) => {
-  const copy = at(`copy of ${name}`);
-  // Empty, as an earlier start without an origin left it.
-  await LedgerStore.open(copy, { create: true }).close();
-  expect(await copyOriginLedger(copy, at(name))).toBe(true);
-  {
-    await using store = LedgerStore.open(copy);
-    expect(await verifyLedger(store)).toMatchObject({ blocks: 4 });
-    store.appendBlock(chain[4]!);
-  }
-  expect(await copyOriginLedger(copy, at("gone by now"))).toBe(false);
-  await using store = LedgerStore.open(copy, { readOnly: true });
-  expect(store.blockCount()).toBe(5n);
-  expect(readdirSync(copy).sort()).toEqual(["data.mdb", "lock.mdb", "writer.lock"]);
-});
+test.each(["ledger", "archive"])(
+  "initializes a ledger from a full copy of the %s, only once",
+  async (name) => {
+    const copy = at(`copy of ${name}`);
+    // An empty ledger, as left by an earlier start without an origin.
+    await LedgerStore.open(copy, { create: true }).close();
+    expect(await copyOriginLedger(copy, at(name))).toBe(true);
+    {
+      await using store = LedgerStore.open(copy);
+      expect(await verifyLedger(store)).toMatchObject({ blocks: 4 });
+      store.appendBlock(chain[4]!);
+    }
+    expect(await copyOriginLedger(copy, at("gone by now"))).toBe(false);
+    await using store = LedgerStore.open(copy, { readOnly: true });
+    expect(store.blockCount()).toBe(5n);
+    expect(readdirSync(copy).sort()).toEqual(["data.mdb", "lock.mdb", "writer.lock"]);
+  },
+);
 
-test("a copy that is stopped leaves no part of a ledger, and goes on the next time", async () => {
+test("an interrupted copy leaves no partial ledger and resumes on the next run", async () => {
   const controller = new AbortController();
   const copied: bigint[] = [];
   const onProgress = ({ blockIndex }: { readonly blockIndex: bigint }) => {
@@ -52,7 +55,7 @@ test("a copy that is stopped leaves no part of a ledger, and goes on the next ti
   };
   const { signal } = controller;
   const copy = at("stopped");
-  // Left by an attempt at another chain.
+  // Left over from an attempt to copy a different chain.
   await using other = LedgerStore.open(join(copy, "unfinished"), { create: true });
   other.appendBlock(sampleChain({ blockCount: 1, seed: 9 })[0]!);
   await other.close();
@@ -62,7 +65,7 @@ test("a copy that is stopped leaves no part of a ledger, and goes on the next ti
   expect(copied).toEqual([0n, 1n, 2n, 3n]);
 });
 
-test("another program's database is not copied over", async () => {
+test("does not overwrite another application's database", async () => {
   const foreign = at("foreign");
   const root = open({ path: foreign, noSubdir: false });
   await root.openDB({ name: "notes" }).put("mine", 1);
@@ -72,7 +75,7 @@ test("another program's database is not copied over", async () => {
   expect(readFileSync(join(foreign, "data.mdb"))).toEqual(before);
 });
 
-test("an origin without a block, or none at all, is an error", async () => {
+test("rejects an empty or missing origin", async () => {
   await LedgerStore.open(at("empty-ledger"), { create: true }).close();
   mkdirSync(at("empty-folder"));
   for (const name of ["empty-ledger", "empty-folder", "missing"]) {

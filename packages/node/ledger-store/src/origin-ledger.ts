@@ -11,16 +11,17 @@ import { LedgerStore } from "./ledger-store.ts";
 import { OldDataFile } from "./old-data-file.ts";
 import { WriterLock } from "./writer-lock.ts";
 
-/** Where a ledger is put together that is not whole yet, inside the folder it is for. */
+/** The subdirectory of the destination in which the copy is assembled until it is complete. */
 const UNFINISHED = "unfinished";
 
 /**
- * Begins a ledger as a copy of another one: of a ledger folder, which others may be appending to; of a folder of the
- * reference's programs, which nobody may write to meanwhile; or of an archive, whose blocks are checked. The folder has all of it in the end, or nothing; a copy of an archive goes on where an earlier
- * attempt stopped.
+ * Initializes a ledger by copying `origin`. The origin can be a ledger directory, which another process may be
+ * appending to; a ledger directory written by the reference, which must not be written to during the copy; or an
+ * archive, whose blocks are validated. The destination ends up with either the complete ledger or none. A copy from an
+ * archive resumes where an earlier attempt stopped.
  *
- * @returns false where the folder has blocks already; nothing is done then.
- * @throws LedgerError area `store` or `archive`; `NotFound` where the origin has no block
+ * @returns false, without changing anything, if the destination already contains blocks.
+ * @throws LedgerError area `store` or `archive`; `NotFound` if the origin has no blocks.
  */
 export async function copyOriginLedger(
   folder: string,
@@ -36,7 +37,7 @@ export async function copyOriginLedger(
     else if (existsSync(join(origin, DATA_FILE))) await copyFolder(origin, unfinished);
     else await copyArchive(origin, unfinished, options);
     if ((await blockCountOf(unfinished)) === 0n) {
-      throw new LedgerError("store", "NotFound", `${origin} has no block`, { data: { origin } });
+      throw new LedgerError("store", "NotFound", `${origin} has no blocks`, { data: { origin } });
     }
     await rename(join(unfinished, DATA_FILE), join(folder, DATA_FILE));
     await rm(unfinished, { recursive: true });
@@ -76,7 +77,7 @@ async function copyArchive(origin: string, folder: string, options: ImportArchiv
   await store.flush();
 }
 
-/** Whether an earlier attempt was at a copy of the same chain. */
+/** Returns whether the directory holds a partial copy of the same chain from an earlier attempt. */
 async function beginsWith(folder: string, { id }: Block): Promise<boolean> {
   if ((await blockCountOf(folder)) === 0n) return false;
   await using store = LedgerStore.open(folder, { readOnly: true });

@@ -11,7 +11,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** Version of the table formats, and of the program that wrote them. */
+/** The version of the table formats, and the version of the software that created them. */
 export interface MetadataVersion {
   readonly databaseFormatVersion: bigint;
   readonly createdByCrateVersion: string;
@@ -26,7 +26,7 @@ export const keyImageListCodec = message<{ readonly keyImages: readonly Uint8Arr
   keyImages: f.repeated(1, keyImageCodec),
 });
 
-/** Where the outputs of a block stand. */
+/** The range of global indices that a block's outputs occupy. */
 export interface TxOutsByBlock {
   readonly firstTxOutIndex: bigint;
   readonly txOutCount: bigint;
@@ -46,14 +46,14 @@ export const mintTxListCodec = message<{ readonly txs: readonly MintTx[] }>("Min
   txs: f.repeated(1, mintTxCodec),
 });
 
-/** A mint configuration in force, and what was minted under it. */
+/** An active mint configuration and the amount minted under it. */
 export interface ActiveMintConfig {
   readonly mintConfig: MintConfig;
-  /** In smallest units of the token. */
+  /** The total amount minted, in the token's smallest unit. */
   readonly totalMinted: bigint;
 }
 
-/** All configurations in force for a token, and the transaction that put them in force. */
+/** All active configurations for a token, and the transaction that activated them. */
 export interface ActiveMintConfigs {
   readonly configs: readonly ActiveMintConfig[];
   readonly mintConfigTx: MintConfigTx;

@@ -26,7 +26,7 @@ const keyImage = chain[1]!.contents.keyImages[0]!;
 const perBlock = <T>(encode: (data: (typeof chain)[number]) => T) =>
   chain.map((data, i) => [be64(i), encode(data)] as const);
 
-/** Keys and values as 03 section 2.9 has them; undefined where only the keys are worth spelling out. */
+/** The keys and values specified in 03 section 2.9. A value is undefined if only its key is checked. */
 const EXPECTED: Readonly<Record<string, readonly (readonly [string, string | undefined])[]>> = {
   ledger_db_metadata: [[text("version"), `08f997d209120d${text("mobilecoin-ts")}`]],
   "ledger_db:counts": [[text("num_blocks"), be64(2)]],
@@ -79,12 +79,12 @@ beforeAll(() => {
 
 afterAll(() => root.close());
 
-test("a ledger has the reference's tables and no others", () => {
+test("a ledger has exactly the same tables as the reference", () => {
   const names = [...root.getKeys()].map((key) => new TextDecoder().decode(key).replace(/\0$/, ""));
   expect(names.sort()).toEqual(Object.keys(EXPECTED).sort());
 });
 
-test.each(Object.entries(EXPECTED))("%s has the reference's keys and values", (name, rows) => {
+test.each(Object.entries(EXPECTED))("%s has the same keys and values as in the reference", (name, rows) => {
   const table = root.openDB<Uint8Array, Uint8Array>({ name, ...options });
   const stored = [...table.getRange()].map(({ key, value }) => [bytesToHex(key), bytesToHex(value)]);
   const expected = rows.toSorted(([a], [b]) => (a < b ? -1 : 1));

@@ -30,7 +30,7 @@ const NAMES = {
 
 export type TableName = keyof typeof NAMES;
 
-/** Every table, and what it is called in a file. */
+/** Each table with its LMDB database name. */
 export const TABLE_NAMES = Object.entries(NAMES) as readonly [TableName, string][];
 
 const MAX_TABLES = 19;
@@ -44,7 +44,10 @@ export class LedgerTables {
   readonly #writerLock: WriterLock | undefined;
   readonly #unlocked: UnlockedReading | undefined;
 
-  /** @throws LedgerError area `store`: `InUse` for a second writer, `CannotLock` for a reader LMDB cannot guard, `IO`. */
+  /**
+   * @throws LedgerError area `store`: `InUse` if there is already a writer, `CannotLock` if LMDB cannot protect this
+   * reader from a writer, or `IO`.
+   */
   constructor(folder: string, readOnly: boolean) {
     if (!readOnly) makeFolder(folder);
     this.#writerLock = readOnly ? undefined : WriterLock.take(folder);
@@ -62,20 +65,21 @@ export class LedgerTables {
   }
 
   get(name: TableName, key: Uint8Array): Uint8Array | undefined {
-    // Before, since LMDB may crash on pages that were written over; after, since they may have been meanwhile.
+    // Check before the read because LMDB can crash on overwritten pages, and after it because a write may have raced
+    // with it.
     this.#unlocked?.requireUnchanged();
     const value = this.#tables.get(name)!.get(key);
     this.#unlocked?.requireUnchanged();
-    // The library hands out Node.js buffers; a plain view keeps them out of records.
+    // The library returns Node.js Buffers. A plain Uint8Array view keeps them out of decoded records.
     return value === undefined ? undefined : new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
   }
 
-  /** Only inside `write`. */
+  /** Stores a value. Must be called inside `write`. */
   put(name: TableName, key: Uint8Array, value: Uint8Array): void {
     this.#tables.get(name)!.putSync(key, value);
   }
 
-  /** Every key and value of a table, by ascending key: all, or those from `start` on and before `end`. */
+  /** Yields the entries of a table in ascending key order, optionally limited to the range [`start`, `end`). */
   *entries(
     name: TableName,
     range: { readonly start?: Uint8Array; readonly end?: Uint8Array } = {},
@@ -88,17 +92,17 @@ export class LedgerTables {
     }
   }
 
-  /** Runs `change` in one transaction: all of it is stored, or, when it throws, nothing. */
+  /** Runs `change` in one transaction, which is rolled back if `change` throws. */
   write(change: () => void): void {
     this.#root.transactionSync(change);
   }
 
-  /** Resolves when all that was written is on the disk. */
+  /** Resolves once all writes are on disk. */
   async flush(): Promise<void> {
     await this.#root.flushed;
   }
 
-  /** Copies all tables, of one state, into an empty folder. */
+  /** Copies a snapshot of all tables into an empty directory. */
   async copyTo(folder: string): Promise<void> {
     await this.#root.backup(folder, false);
     this.#unlocked?.requireUnchanged();
@@ -117,7 +121,7 @@ function openTables(
 ): ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>> {
   return new Map(
     TABLE_NAMES.map(([key, name]) => {
-      // Where a reader finds no such table, the library gives none, other than its types say.
+      // Contrary to its type declarations, the library returns undefined for a missing table in read-only mode.
       const table: Database<Uint8Array, Uint8Array> | undefined = root.openDB({ name, ...BYTES });
       if (table === undefined) throw new LedgerError("store", "NotFound", `there is no ledger in ${folder}`);
       return [key, table];
@@ -129,14 +133,14 @@ function makeFolder(folder: string): void {
   try {
     mkdirSync(folder, { recursive: true });
   } catch (cause) {
-    throw new LedgerError("store", "IO", `the folder ${folder} cannot be made; name another`, {
+    throw new LedgerError("store", "IO", `cannot create directory ${folder}; choose a different path`, {
       cause,
       data: { folder },
     });
   }
 }
 
-/** A u64 as the eight big-endian bytes that integer keys and counts have. */
+/** Encodes a u64 as eight big-endian bytes, the format of integer keys and counts. */
 export const integerKey = u64be;
 
 /** The inverse of `integerKey`. */

@@ -17,7 +17,7 @@ import {
 import { TX_OUT_COUNT_KEY } from "./count-keys.ts";
 import { integerKey, type LedgerTables, readIntegerKey } from "./tables.ts";
 
-/** TxOuts by index, hash and public key, and the Merkle tree over them. */
+/** Stores TxOuts by index, hash and public key, and maintains the Merkle tree over them. */
 export class TxOutStore {
   readonly #tables: LedgerTables;
   readonly #nodes: MerkleNodes;
@@ -28,7 +28,7 @@ export class TxOutStore {
       get(level, position) {
         const hash = tables.get("merkleHashByRange", rangeKey(level, position));
         if (hash === undefined) {
-          throw new LedgerError("store", "Corrupt", "a node of the Merkle tree is missing", {
+          throw new LedgerError("store", "Corrupt", "a Merkle tree node is missing", {
             data: { level, position },
           });
         }
@@ -43,16 +43,16 @@ export class TxOutStore {
     return value === undefined ? 0n : readIntegerKey(value);
   }
 
-  /** Throws `NotFound`. */
+  /** Returns the TxOut at an index. Throws `NotFound`. */
   byIndex(index: bigint): TxOut {
     return txOutCodec.decode(this.encodedByIndex(index));
   }
 
-  /** Valid until the next read. Throws `NotFound`. */
+  /** Returns the encoded TxOut at an index. The bytes are only valid until the next read. Throws `NotFound`. */
   encodedByIndex(index: bigint): Uint8Array {
     const value = this.#tables.get("txOutByIndex", integerKey(index));
     if (value === undefined) {
-      throw new LedgerError("store", "NotFound", `there is no TxOut ${index}`, { data: { index } });
+      throw new LedgerError("store", "NotFound", `TxOut ${index} not found`, { data: { index } });
     }
     return value;
   }
@@ -67,7 +67,10 @@ export class TxOutStore {
     return value === undefined ? undefined : readIntegerKey(value);
   }
 
-  /** Inside a transaction. Throws `KeyExist` for an output whose hash or public key the ledger holds. */
+  /**
+   * Appends outputs. Must be called inside a transaction. Throws `KeyExist` if an output's hash or public key is
+   * already stored.
+   */
   push(txOuts: readonly TxOut[]): void {
     const first = this.count();
     const hashes = txOuts.map(txOutHash);
@@ -81,12 +84,12 @@ export class TxOutStore {
     pushLeaves(this.#nodes, first, hashes.map(merkleLeafOfHash));
   }
 
-  /** Proofs of one state of the ledger, in the order asked. Throws `TxOutIndexOutOfBounds`. */
+  /** Returns proofs from a single snapshot, in the requested order. Throws `TxOutIndexOutOfBounds`. */
   proofs(indices: readonly bigint[]): TxOutMembershipProof[] {
     const count = this.count();
     return indices.map((index) => {
       if (index < 0n || index >= count) {
-        throw new LedgerError("store", "TxOutIndexOutOfBounds", `there is no TxOut ${index}`, {
+        throw new LedgerError("store", "TxOutIndexOutOfBounds", `TxOut ${index} not found`, {
           data: { index, count },
         });
       }
@@ -94,25 +97,25 @@ export class TxOutStore {
     });
   }
 
-  /** A node's hash. Throws `Corrupt` where there is none. */
+  /** Returns the hash of a Merkle tree node. Throws `Corrupt` if the node is missing. */
   node(level: number, position: bigint): Uint8Array {
     return this.#nodes.get(level, position);
   }
 
-  /** Throws `NoOutputs` (area `merkle`) for an empty ledger. */
+  /** Returns the root of the Merkle tree. Throws `NoOutputs` (area `merkle`) if the ledger is empty. */
   rootElement(): TxOutMembershipElement {
     return rootElementOf(this.#nodes, this.count());
   }
 
   #putNew(table: "txOutIndexByHash" | "txOutIndexByPublicKey", key: Uint8Array, value: Uint8Array): void {
     if (this.#tables.get(table, key) !== undefined) {
-      throw new LedgerError("store", "KeyExist", "an output stands twice in one block");
+      throw new LedgerError("store", "KeyExist", "an output appears twice in one block");
     }
     this.#tables.put(table, key, value);
   }
 }
 
-/** The key of a node: its first and its last leaf. */
+/** Returns the key of a Merkle tree node: the indices of its first and last leaf. */
 export function rangeKey(level: number, position: bigint): Uint8Array {
   const from = position << BigInt(level);
   return concat(integerKey(from), integerKey(from + (1n << BigInt(level)) - 1n));

@@ -6,14 +6,17 @@ import { DATA_FILE, newestTransaction } from "./data-file.ts";
 import { WriterLock } from "./writer-lock.ts";
 
 /**
- * Whether readers of an environment are seen by those who write to it. LMDB does without where its lock file cannot be
- * written, and says nothing: writers then use pages again that are being read.
+ * Returns whether writers can see this environment's readers. If its lock file is not writable, LMDB silently runs
+ * without a reader table, and writers may then reuse pages that are still being read.
  */
 export function hasReaderTable(root: Pick<RootDatabase, "readerList">): boolean {
   return !root.readerList().startsWith("(no reader locks)");
 }
 
-/** Reading without LMDB's locks, which is right for as long as nobody writes: of a copy, a backup, a stopped node. */
+/**
+ * Guards reads that run without LMDB's locks. These are only safe while there is no writer, as with a copy, a backup or
+ * a stopped node.
+ */
 export class UnlockedReading {
   readonly #folder: string;
   readonly #file: number;
@@ -26,18 +29,18 @@ export class UnlockedReading {
     this.#transaction = newestTransaction(this.#file);
   }
 
-  /** @throws LedgerError `CannotLock` (area `store`) where a process has the ledger open for writing */
+  /** @throws LedgerError `CannotLock` (area `store`) if a process has the ledger open for writing. */
   static begin(folder: string): UnlockedReading {
     if (WriterLock.isTaken(folder)) throw cannotLock(folder);
     return new UnlockedReading(folder);
   }
 
-  /** @throws LedgerError `CannotLock` (area `store`) where something was written since the beginning */
+  /** @throws LedgerError `CannotLock` (area `store`) if the ledger has been written to since `begin`. */
   requireUnchanged(): void {
     if (newestTransaction(this.#file) !== this.#transaction) throw cannotLock(this.#folder);
   }
 
-  /** A second time does nothing. */
+  /** Closes the file. Calling it again has no effect. */
   end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
@@ -49,7 +52,7 @@ function cannotLock(folder: string): LedgerError<"store"> {
   return new LedgerError(
     "store",
     "CannotLock",
-    `the ledger in ${folder} is being written to, and this process may not write its lock.mdb, without which it would read wrong blocks; mount the folder writable and give write permission for lock.mdb, or read a copy or an archive (mobilecoin ledger export)`,
+    `the ledger in ${folder} is being written to, and this process cannot read it safely without write permission for lock.mdb; mount the directory read-write and make lock.mdb writable, or read from a copy or an archive (mobilecoin ledger export)`,
     { data: { folder } },
   );
 }

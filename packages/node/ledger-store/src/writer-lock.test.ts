@@ -19,7 +19,10 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A process that has the ledger open. `ask` makes it write or read a block; it says how many there are, or why not. */
+/**
+ * A process that holds the ledger open. `ask` makes it write or read a block, and returns the block count or an error
+ * code.
+ */
 function otherProcess(mode: "write" | "read" | "look", launcher: readonly string[] = []) {
   const [command = "", ...words] = [...launcher, process.execPath, program, mode, folder];
   const child = spawn(command, words, { stdio: ["pipe", "pipe", "inherit"] });
@@ -40,7 +43,7 @@ function otherProcess(mode: "write" | "read" | "look", launcher: readonly string
   };
 }
 
-test("a ledger has one writer, until that ends, however it ends", async () => {
+test("a ledger allows one writer until that process exits, cleanly or not", async () => {
   {
     await using writer = otherProcess("write");
     expect(await writer.says()).toBe("0");
@@ -62,7 +65,7 @@ test("a ledger has one writer, until that ends, however it ends", async () => {
   await last.close();
 });
 
-test("a reader that LMDB cannot guard reads while nobody writes, and is refused from then on", async () => {
+test("a reader without LMDB locks works until a writer appears, and then fails", async () => {
   const store = LedgerStore.open(folder, { create: true });
   store.appendBlock(numberedBlock(undefined));
   await store.close();
@@ -80,19 +83,19 @@ test("a reader that LMDB cannot guard reads while nobody writes, and is refused 
   expect(await early.ask()).toBe("CannotLock");
 });
 
-test("a folder whose lock cannot be had is named", () => {
+test("reports the path of a lock file that cannot be locked", () => {
   writeFileSync(join(folder, "writer.lock"), "something else");
   expect(() => LedgerStore.open(folder, { create: true })).toThrow(
     expect.objectContaining({ code: "IO", data: { file: join(folder, "writer.lock") } }),
   );
 });
 
-/** As in a container, where the first process has the number 1. */
+/** Mimics a container, where the first process has id 1. */
 const CONTAINER = ["unshare", "--user", "--map-root-user", "--pid", "--fork", "--kill-child"];
 const hasContainers = spawnSync(CONTAINER[0]!, [...CONTAINER.slice(1), "true"]).status === 0;
 
 test.runIf(hasContainers)(
-  "a reader with the process number of another container's is refused, and lives on",
+  "a reader with the same process id as one in another container gets an error instead of crashing",
   async () => {
     await using writer = otherProcess("write", CONTAINER);
     expect(await writer.says()).toBe("0");

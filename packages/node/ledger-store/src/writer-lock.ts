@@ -5,12 +5,12 @@ import { FileLock } from "@mobilecoin-ts/runtime/files";
 
 const LOCK_FILE = "writer.lock";
 
-/** For as long as somebody who only looks (`isTaken`) may hold a writer up, in milliseconds. */
+/** How long a writer waits for the lock, in milliseconds. `isTaken` may hold it briefly. */
 const PATIENCE = 500;
 
 /**
- * The right to write to a ledger folder, which one process has at a time. LMDB itself lets several write by turns, and
- * two nodes on one ledger would each append what the other does not expect.
+ * An exclusive lock on writing to a ledger directory. LMDB itself allows multiple writers to take turns, but two nodes
+ * sharing a ledger would each append blocks that the other does not expect.
  */
 export class WriterLock {
   readonly #lock: FileLock;
@@ -19,7 +19,12 @@ export class WriterLock {
     this.#lock = lock;
   }
 
-  /** @throws LedgerError area `store`: `InUse` where another has it, `IO` where the file cannot be made or written. */
+  /**
+   * Acquires the lock.
+   *
+   * @throws LedgerError area `store`: `InUse` if another process holds it, or `IO` if the lock file cannot be created
+   * or written.
+   */
   static take(folder: string): WriterLock {
     const file = join(folder, LOCK_FILE);
     let lock: FileLock | undefined;
@@ -31,7 +36,7 @@ export class WriterLock {
       throw new LedgerError(
         "store",
         "IO",
-        `${file} cannot be locked (${reasonOf(cause)}); whoever writes to a ledger must be allowed to write to its folder`,
+        `cannot lock ${file} (${reasonOf(cause)}); writing to a ledger requires write permission for its directory`,
         { cause, data: { file } },
       );
     }
@@ -39,23 +44,26 @@ export class WriterLock {
     throw new LedgerError(
       "store",
       "InUse",
-      `the ledger in ${folder} is in use: another process writes to it, and a ledger takes one writer; end that process or name another folder`,
+      `the ledger in ${folder} is in use by another writer, and only one is allowed; stop that process or choose a different directory`,
       { data: { folder } },
     );
   }
 
-  /** Whether a process has the lock of a folder, as far as this one may see it: all it needs is to read the file. */
+  /**
+   * Returns whether any process holds the lock on a directory, if it is visible to this process. Only requires read
+   * access to the lock file.
+   */
   static isTaken(folder: string): boolean {
     return FileLock.isTaken(join(folder, LOCK_FILE));
   }
 
-  /** A second time does nothing. */
+  /** Releases the lock. Calling it again has no effect. */
   release(): void {
     this.#lock.close();
   }
 }
 
-/** Whether a process writes to the ledger in a folder, such as a running node. */
+/** Returns whether a process, such as a running node, has the ledger in a directory open for writing. */
 export function isLedgerInUse(folder: string): boolean {
   return WriterLock.isTaken(folder);
 }

@@ -1,5 +1,5 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Every refusal of this package, by area; each code is named as the protocol names it (03 sections 2.8, 2.12, 2.13). */
+/** The error codes of this package, by area. The names follow the protocol (03 sections 2.8, 2.12 and 2.13). */
 export interface LedgerSyncErrorCodes {
   /** Catching up with a network (03 section 2.12). */
   sync:
@@ -41,11 +41,11 @@ export type LedgerSyncErrorArea = keyof LedgerSyncErrorCodes;
 
 export interface LedgerSyncErrorOptions {
   readonly cause?: unknown;
-  /** Indices, counts and names that explain the refusal. */
+  /** The indices, counts and names that explain the error. */
   readonly data?: Readonly<Record<string, number | bigint | string>>;
 }
 
-/** A refusal while reading or publishing a ledger: `area` names the task, `code` the rule. */
+/** An error in syncing, publishing or watching a ledger. `area` identifies the task and `code` the violated rule. */
 export class LedgerSyncError<Area extends LedgerSyncErrorArea = LedgerSyncErrorArea> extends CodedError<
   LedgerSyncErrorCodes[Area]
 > {

@@ -1,13 +1,13 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Why a service could not be set up or could not go on. */
+/** The reason why a service could not start or continue. */
 export type ServiceErrorCode =
-  /** The address cannot be listened on. */
+  /** The server cannot listen on the address. */
   | "Listen"
   /** An allowed host or origin is malformed and could never match. */
   | "AccessPolicy"
-  /** A certificate or key file is missing or unusable. */
+  /** A certificate or key file is missing or invalid. */
   | "TlsFiles"
-  /** The file of certificate authorities is missing or unusable. */
+  /** The CA bundle is missing or invalid. */
   | "CaBundle"
   /** A log filter is not of the form `level,target=level,…`. */
   | "LogFilter"
@@ -15,12 +15,12 @@ export type ServiceErrorCode =
   | "QueueFull"
   /** The queue, runner or connection was closed. */
   | "Closed"
-  /** The shared secret of the access tokens is unusable. */
+  /** The shared secret for access tokens is invalid. */
   | "TokenSecret"
-  /** An operation was still failing when its retries were used up; `cause` is the last failure. */
+  /** An operation was still failing after its last retry. `cause` is the last failure. */
   | "RetriesExhausted";
 
-/** A refusal by the service layer. The message says what happened, why, and what to do; it never holds a secret. */
+/** An error from the service layer. The message states the problem and the fix, and never contains a secret. */
 export class ServiceError extends CodedError<ServiceErrorCode> {
   constructor(code: ServiceErrorCode, message: string, cause?: unknown) {
     super("ServiceError", code, message, { cause });

@@ -1,10 +1,10 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { compressedFlag } from "@connectrpc/connect/protocol";
 
-/** Bytes before a message of gRPC: a flag that tells whether it is compressed, and its length (u32, big-endian). */
+/** The length of a gRPC message prefix: a compression flag and the message length (u32, big-endian). */
 const PREFIX_LENGTH = 5;
 
-/** A message as gRPC has it in the body of a request or an answer, not compressed. */
+/** Returns a message as an uncompressed gRPC frame, for a request or response body. */
 export function grpcFrame(message: Uint8Array): Uint8Array {
   const frame = new Uint8Array(PREFIX_LENGTH + message.length);
   for (let i = 1; i < PREFIX_LENGTH; i++) frame[i] = message.length >>> (8 * (4 - i));
@@ -12,7 +12,9 @@ export function grpcFrame(message: Uint8Array): Uint8Array {
   return frame;
 }
 
-/** Reads a body that holds one message, or one after another, as it arrives. Refusals are the library's, word for word. */
+/**
+ * Incrementally parses a body that contains one or more gRPC frames. Its error messages match the library's exactly.
+ */
 export class GrpcFrameReader {
   readonly #kind: "input" | "output";
   readonly #maxBytes: number;
@@ -22,8 +24,8 @@ export class GrpcFrameReader {
   #hasMore = false;
 
   /**
-   * @param kind whether it is a request's or an answer's
-   * @param maxBytes that the message may have
+   * @param kind `input` for a request or `output` for a response.
+   * @param maxBytes the maximum message size.
    */
   constructor(kind: "input" | "output", maxBytes: number) {
     this.#kind = kind;
@@ -34,12 +36,18 @@ export class GrpcFrameReader {
     return this.#length === 0;
   }
 
-  /** Takes the next bytes of a body of one message. @throws ConnectError RESOURCE_EXHAUSTED where that is to be longer than it may */
+  /**
+   * Adds a chunk of a single-message body. @throws ConnectError RESOURCE_EXHAUSTED if the message exceeds the size
+   * limit.
+   */
   add(chunk: Uint8Array): void {
     if (this.#take(chunk, 0) < chunk.length) this.#hasMore = true;
   }
 
-  /** Takes the next bytes of a body of many messages, and hands on each that is whole. @throws ConnectError as `add` and `end` */
+  /**
+   * Adds a chunk of a multi-message body, and passes each complete message to `onMessage`. Throws the same errors as
+   * `add` and `end`.
+   */
   addToMany(chunk: Uint8Array, onMessage: (message: Uint8Array) => void): void {
     for (let at = 0; at < chunk.length; ) {
       at = this.#take(chunk, at);
@@ -51,7 +59,7 @@ export class GrpcFrameReader {
     }
   }
 
-  /** Bytes that are held of a message that is not whole. */
+  /** The number of bytes buffered for an incomplete message. */
   get heldBytes(): number {
     return this.#length;
   }
@@ -60,7 +68,7 @@ export class GrpcFrameReader {
     return this.#message !== undefined && this.#length === PREFIX_LENGTH + this.#message.length;
   }
 
-  /** Takes of a chunk, from a place on, what belongs to the message under way. Returns where that ends. */
+  /** Consumes the bytes of the current message from `chunk`, starting at `from`. Returns the offset after them. */
   #take(chunk: Uint8Array, from: number): number {
     let at = from;
     while (this.#length < PREFIX_LENGTH && at < chunk.length) this.#prefix[this.#length++] = chunk[at++]!;
@@ -81,7 +89,10 @@ export class GrpcFrameReader {
     );
   }
 
-  /** The message, when the body has ended. @throws ConnectError where it holds something else than one */
+  /**
+   * Returns the message after the body has ended. @throws ConnectError if the body is not exactly one uncompressed
+   * message.
+   */
   end(): Uint8Array {
     if (this.#length === 0) {
       const reason = `protocol error: missing ${this.#kind} message for unary method`;

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { holdNativeSession } from "./hold-native-session.ts";
 
-test("finds the native part of a session in this version of Node.js", async () => {
+test("finds a session's native handle in this version of Node.js", async () => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const connected = new Promise<ServerHttp2Session>((resolve) => server.once("session", resolve));
@@ -16,7 +16,7 @@ test("finds the native part of a session in this version of Node.js", async () =
   await new Promise((resolve) => server.close(resolve));
 });
 
-test("a server outlives memory that is collected as a connection ends with refused trailers", async () => {
+test("a server survives garbage collection while a connection with rejected trailers closes", async () => {
   const program = fileURLToPath(new URL("./testing/refused-trailers.ts", import.meta.url));
   const { stdout } = await promisify(execFile)(process.execPath, ["--expose-gc", program], {
     timeout: 250_000,

@@ -8,11 +8,11 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { grpcTransport } from "./client/grpc-transport.ts";
 import { KeepAlive, PingAllowance } from "./keep-alive.ts";
 
-describe("a silent connection", () => {
+describe("an idle connection", () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  /** A session whose other end answers no ping. */
+  /** A session whose peer never acknowledges pings. */
   function watched(mayPing?: () => boolean) {
     const socket = { bytesRead: 0 };
     const ping = vi.fn<(answered: (error: Error | null) => void) => boolean>(() => true);
@@ -25,7 +25,7 @@ describe("a silent connection", () => {
     return { socket, ping, onSilent, keepAlive };
   }
 
-  test("is pinged, and given up when nothing comes", () => {
+  test("is pinged, and closed if nothing arrives", () => {
     const { ping, onSilent } = watched();
     vi.advanceTimersByTime(299);
     expect([ping.mock.calls.length, onSilent.mock.calls.length]).toEqual([1, 0]);
@@ -33,7 +33,7 @@ describe("a silent connection", () => {
     expect(onSilent).toHaveBeenCalledOnce();
   });
 
-  test("lives as long as anything comes, though no ping is answered", () => {
+  test("stays open while any data arrives, even if pings are not acknowledged", () => {
     const { socket, ping, onSilent } = watched();
     for (let i = 0; i < 100; i++) {
       vi.advanceTimersByTime(150);
@@ -43,7 +43,7 @@ describe("a silent connection", () => {
     expect(onSilent).not.toHaveBeenCalled();
   });
 
-  test("is pinged as soon as that is allowed and asked for", () => {
+  test("is pinged on the next check once pings are allowed", () => {
     let allowed = false;
     const { ping, keepAlive } = watched(() => allowed);
     vi.advanceTimersByTime(1050);
@@ -54,7 +54,7 @@ describe("a silent connection", () => {
   });
 });
 
-test("a client pings for its calls only, twice after what came, then every five minutes", () => {
+test("a client pings only during calls: twice after receiving data, then every five minutes", () => {
   let now = 0;
   const pings = new PingAllowance(() => now);
   expect(pings.take()).toBe(false);
@@ -71,8 +71,8 @@ test("a client pings for its calls only, twice after what came, then every five 
   expect(pings.take()).toBe(false);
 });
 
-test("a server that counts pings as gRPC servers do has nothing to object to", async () => {
-  // The algorithm that gRPC's proposal A8 suggests; here its distances are never reached.
+test("stays within the ping limits that gRPC servers enforce", async () => {
+  // The algorithm suggested in gRPC proposal A8. Its intervals never elapse in this test.
   let strikes = -1;
   let pings = 0;
   const sessions: ServerHttp2Session[] = [];

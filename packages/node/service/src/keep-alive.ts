@@ -1,19 +1,22 @@
 import type { Http2Session } from "node:http2";
 
 export interface KeepAliveOptions {
-  /** How long nothing may come before the other end is asked for a sign of life. */
+  /** The idle time after which the peer is pinged. */
   readonly intervalMs: number;
-  /** How long after that still nothing may come. */
+  /** How long to wait for any data after a ping. */
   readonly timeoutMs: number;
-  /** Whether it may be asked now; always unless given. Asked right before a ping, and only then. */
+  /**
+   * Returns whether a ping may be sent now. It is only called immediately before a ping. By default, pings are always
+   * allowed.
+   */
   readonly mayPing?: () => boolean;
-  /** Told that the other end is gone. */
+  /** Called when the peer is considered dead. */
   readonly onSilent: () => void;
 }
 
 /**
- * Finds out that a connection is dead, as gRPC's proposals A8 and A9 have it: pings it when it has been silent, and takes
- * whatever comes, not only the answer, for a sign of life. On a slow link the answer waits behind megabytes of data.
+ * Detects dead connections as described in gRPC proposals A8 and A9. Pings an idle connection, and treats any incoming
+ * data as a sign of life, because on a slow link the acknowledgment can be queued behind megabytes of data.
  */
 export class KeepAlive {
   readonly #session: Http2Session;
@@ -23,7 +26,7 @@ export class KeepAlive {
   #heardAt = performance.now();
   #pingedAt: number | undefined;
 
-  /** Lasts until the session is closed. */
+  /** Starts monitoring a session until it closes. */
   constructor(session: Http2Session, options: KeepAliveOptions) {
     this.#session = session;
     this.#options = options;
@@ -32,7 +35,7 @@ export class KeepAlive {
     session.once("close", () => clearTimeout(this.#timer));
   }
 
-  /** Pings at once where a ping is due and could not be sent before. */
+  /** Sends a ping immediately if one is due but could not be sent earlier. */
   check(): void {
     clearTimeout(this.#timer);
     if (this.#session.destroyed) return;
@@ -47,7 +50,10 @@ export class KeepAlive {
     else this.#wait(pause);
   }
 
-  /** Pings if need be. How long to wait then, milliseconds. */
+  /**
+   * Sends a ping if needed. Returns the delay until the next check in milliseconds, or "over" if the timeout has
+   * expired.
+   */
   #pause(now: number): number | "over" {
     const { intervalMs, timeoutMs, mayPing } = this.#options;
     if (this.#pingedAt !== undefined) {
@@ -69,15 +75,15 @@ export class KeepAlive {
   }
 }
 
-/** Pings that a server takes, whatever their distance, after it has sent something. */
+/** The number of pings that a server accepts at any interval after it has sent data. */
 const PINGS_AFTER_DATA = 2;
-/** How far apart others must be: 5 minutes by the servers' default, and some time for the way there. */
+/** The minimum interval between further pings: the server default of 5 minutes, plus a margin for network delay. */
 const PING_DISTANCE_MS = 5 * 60_000 + 20_000;
 
 /**
- * Whether a client may ping. Servers end connections whose clients ping too often ("too_many_pings"): without a call in
- * flight more than once in two hours, with one more than once in five minutes, twice excepted. What the server sends for
- * a call begins the count anew (gRPC's proposal A8, "Server Enforcement", with the defaults of its C core).
+ * Limits a client's ping rate. Servers close connections that ping too often ("too_many_pings"): more than once every
+ * two hours without a call in flight, or more than once every five minutes with one. They tolerate two violations, and
+ * reset the count when they send data for a call (gRPC proposal A8, "Server Enforcement", with the C core defaults).
  */
 export class PingAllowance {
   #calls = 0;
@@ -85,7 +91,7 @@ export class PingAllowance {
   #lastAt = 0;
   readonly #now: () => number;
 
-  /** @param now milliseconds of a clock that is never set back */
+  /** @param now a monotonic clock, in milliseconds. */
   constructor(now: () => number = () => performance.now()) {
     this.#now = now;
   }
@@ -98,12 +104,12 @@ export class PingAllowance {
     this.#calls -= 1;
   }
 
-  /** Notes that headers, data or trailers of a call came. */
+  /** Records that a call received headers, data or trailers. */
   dataCame(): void {
     this.#sinceData = 0;
   }
 
-  /** Takes a ping out of the allowance; false where there is none left. */
+  /** Consumes one ping from the allowance. Returns false if none is available. */
   take(): boolean {
     if (this.#calls === 0) return false;
     const now = this.#now();

@@ -13,15 +13,15 @@ test.each([
   ["a=info", "other", "error"],
   ["warn,a", "a::b", "trace"],
   ["a=info,a=warn", "a", "warn"],
-])("%j makes %s %s", (filter, name, level) => {
+])("%j sets %s to %s", (filter, name, level) => {
   expect(LogFilter.parse(filter).levelOf(name)).toBe(level);
 });
 
-test.each(["a=loud", "a=b=c", "a b=info", "=info", "x".repeat(5000)])("refuses %j", (filter) => {
+test.each(["a=loud", "a=b=c", "a b=info", "=info", "x".repeat(5000)])("rejects %j", (filter) => {
   expect(() => LogFilter.parse(filter)).toThrow(expect.objectContaining({ code: "LogFilter" }));
 });
 
-test("fields that hold secrets do not reach the log", () => {
+test("redacts secret fields from the log", () => {
   const lines: string[] = [];
   const logger = createLogger({ name: "a", destination: { write: (line) => lines.push(line) } });
   logger.info({ secret: "s1", call: { authorization: "s2", inner: { mnemonic: "s3" } }, kept: 1 }, "x");

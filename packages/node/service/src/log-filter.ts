@@ -3,7 +3,7 @@ import { ServiceError } from "./error.ts";
 const LEVELS = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
 export type LogLevel = (typeof LEVELS)[number];
 
-/** Names in filters; `off` is the reference's word for silence. */
+/** The level names accepted in filters. `off` is the reference's name for `silent`. */
 const LEVEL_OF: ReadonlyMap<string, LogLevel> = new Map<string, LogLevel>([
   ...LEVELS.map((level): [string, LogLevel] => [level, level]),
   ["off", "silent"],
@@ -13,25 +13,27 @@ const LEVEL_OF: ReadonlyMap<string, LogLevel> = new Map<string, LogLevel>([
 
 const MAX_FILTER_LENGTH = 4096;
 
-/** What of a log is wanted: `info,mc_consensus=debug`, in the manner of RUST_LOG (04 section 2.9.4). */
+/** A log filter in the style of RUST_LOG, such as `info,mc_consensus=debug` (04 section 2.9.4). */
 export class LogFilter {
   readonly #default: LogLevel;
   readonly #targets: readonly (readonly [string, LogLevel])[];
 
   private constructor(byDefault: LogLevel, targets: readonly (readonly [string, LogLevel])[]) {
     this.#default = byDefault;
-    // The longest prefix decides; of equal ones the last written.
+    // The longest prefix wins. Among equal prefixes, the last one wins.
     this.#targets = targets.toReversed().sort(([a], [b]) => b.length - a.length);
   }
 
   /**
-   * Parts are separated by commas: a level for all, `target=level` for a logger and those below it (`a` covers `a::b`
-   * and `a.b`), or a bare target for all of its messages. Without a level for all it is `error`; an empty text is
-   * `info`. @throws ServiceError `LogFilter`
+   * Parses a comma-separated filter. Each part is a default level, `target=level` for a logger and its descendants (`a`
+   * covers `a::b` and `a.b`), or a bare target to enable all of its messages. The default level is `error` if none is
+   * given, or `info` if the filter is empty.
+   *
+   * @throws ServiceError `LogFilter`
    */
   static parse(text: string): LogFilter {
     if (text.length > MAX_FILTER_LENGTH)
-      throw refusal(`has ${text.length} characters, at most ${MAX_FILTER_LENGTH}`);
+      throw refusal(`is too long: ${text.length} characters, but the maximum is ${MAX_FILTER_LENGTH}`);
     const parts = text
       .split(",")
       .map((part) => part.trim())
@@ -46,14 +48,15 @@ export class LogFilter {
         continue;
       }
       const level = levelName === undefined ? "trace" : LEVEL_OF.get(levelName.trim().toLowerCase());
-      if (level === undefined || more.length > 0) throw refusal(`has the part ${JSON.stringify(part)}`);
-      if (!/^[\w:.\-/@]+$/.test(target)) throw refusal(`has the part ${JSON.stringify(part)}`);
+      if (level === undefined || more.length > 0)
+        throw refusal(`has an invalid part ${JSON.stringify(part)}`);
+      if (!/^[\w:.\-/@]+$/.test(target)) throw refusal(`has an invalid part ${JSON.stringify(part)}`);
       targets.push([target, level]);
     }
     return new LogFilter(byDefault, targets);
   }
 
-  /** The least level a logger of this name writes. */
+  /** Returns the minimum level for the logger with this name. */
   levelOf(name: string): LogLevel {
     const found = this.#targets.find(
       ([target]) => name === target || name.startsWith(`${target}::`) || name.startsWith(`${target}.`),
@@ -65,6 +68,6 @@ export class LogFilter {
 function refusal(what: string): ServiceError {
   return new ServiceError(
     "LogFilter",
-    `the log filter ${what}; write level,target=level,… with ${LEVELS.join(", ")}`,
+    `the log filter ${what}; expected level,target=level,… with the levels ${LEVELS.join(", ")}`,
   );
 }

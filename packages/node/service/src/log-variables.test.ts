@@ -6,7 +6,7 @@ import { logOutput } from "./log-variables.ts";
 
 const logger = new URL("./logger.ts", import.meta.url).href;
 
-/** What a program says that logs with these variables. */
+/** Returns the output of a process that logs with these environment variables. */
 function logWith(variables: NodeJS.ProcessEnv) {
   const script = `
     const { createLogger } = await import(${JSON.stringify(logger)});
@@ -19,13 +19,13 @@ function logWith(variables: NodeJS.ProcessEnv) {
   return { stdout, stderr };
 }
 
-test("a log goes to standard error unless it is told otherwise", () => {
+test("logs to standard error by default", () => {
   const { stdout, stderr } = logWith({ MC_LOG_EXTRA_CONTEXT: "site=a,rack=b," });
   expect(stdout).toBe("");
   expect(JSON.parse(stderr)).toMatchObject({ name: "mc_x", module: "y", level: 40, site: "a", rack: "b" });
 });
 
-test("JSON that is asked for has the reference's fields, and packets get it too", async () => {
+test("uses the reference's fields for JSON logs, including those sent over UDP", async () => {
   const collector = createSocket("udp4").bind(0, "127.0.0.1");
   await once(collector, "listening");
   const packet = once(collector, "message");
@@ -47,6 +47,6 @@ test("JSON that is asked for has the reference's fields, and packets get it too"
   expect(new Date(sent.ts).getTime()).toBeGreaterThan(0);
 });
 
-test.each([{ MC_LOG_EXTRA_CONTEXT: "site" }, { MC_LOG_UDP_JSON: "collector" }])("refuses %j", (variables) => {
+test.each([{ MC_LOG_EXTRA_CONTEXT: "site" }, { MC_LOG_UDP_JSON: "collector" }])("rejects %j", (variables) => {
   expect(() => logOutput("x", variables).open()).toThrow(expect.objectContaining({ code: "LogFilter" }));
 });

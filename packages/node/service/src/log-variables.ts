@@ -3,11 +3,11 @@ import { hostname } from "node:os";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
 import { ServiceError } from "./error.ts";
 
-/** A longer message may not fit a UDP packet. */
+/** Longer messages may not fit in a UDP packet. */
 const MAX_PACKET_MESSAGE = 60_000;
 const CUT = "... <trimmed>";
 
-/** Numbers and names that the reference's logs have for levels. */
+/** The reference's number and name for each log level. */
 const REFERENCE_LEVELS: Readonly<Record<string, readonly [number, string]>> = {
   fatal: [1, "CRIT"],
   error: [2, "ERRO"],
@@ -17,21 +17,21 @@ const REFERENCE_LEVELS: Readonly<Record<string, readonly [number, string]>> = {
   trace: [6, "TRCE"],
 };
 
-/** What a log's lines look like and where they go. */
+/** The format and destination of log lines. */
 export interface LogOutput {
-  /** Whether somebody has asked for JSON, also in a terminal. */
+  /** Whether JSON was requested explicitly, in which case it is also used on a terminal. */
   readonly isJson: boolean;
   readonly form: LoggerOptions;
-  /** 2 is standard error. */
+  /** 1 for standard output, or 2 for standard error. */
   readonly fileDescriptor: 1 | 2;
   readonly open: () => DestinationStream;
 }
 
 /**
- * Reads the variables by which the reference's programs are told how to log: `MC_LOG_JSON=1`, `MC_LOG_STDERR`,
- * `MC_LOG_UDP_JSON=host:port`, `MC_LOG_EXTRA_CONTEXT=key=value,…`. JSON that is asked for has the reference's fields.
+ * Reads the reference's logging variables: `MC_LOG_JSON=1`, `MC_LOG_STDERR`, `MC_LOG_UDP_JSON=host:port` and
+ * `MC_LOG_EXTRA_CONTEXT=key=value,…`. If JSON is requested, it uses the reference's field names.
  *
- * @throws ServiceError `LogFilter` for a variable that cannot be read
+ * @throws ServiceError `LogFilter` if a variable is malformed.
  */
 export function logOutput(name: string, variables: NodeJS.ProcessEnv = process.env): LogOutput {
   const { MC_LOG_JSON, MC_LOG_STDERR = "1", MC_LOG_UDP_JSON, MC_LOG_EXTRA_CONTEXT = "" } = variables;
@@ -59,7 +59,7 @@ function contextOf(text: string): Readonly<Record<string, string>> {
       if (value !== undefined && more.length === 0) return [key, value];
       throw new ServiceError(
         "LogFilter",
-        `MC_LOG_EXTRA_CONTEXT has ${JSON.stringify(pair)}; write key=value,…`,
+        `invalid MC_LOG_EXTRA_CONTEXT entry ${JSON.stringify(pair)}; expected key=value,…`,
       );
     }),
   );
@@ -89,11 +89,14 @@ function referenceForm(name: string, context: Readonly<Record<string, string>>):
   };
 }
 
-/** Sends each line as a packet. Nobody is told of those that are lost. */
+/** Returns a stream that sends each line as a UDP packet. Lost packets are not reported. */
 function packetStream(address: string): DestinationStream {
   const [, host = "", port = ""] = /^\[?(.*?)\]?:(\d{1,5})$/.exec(address) ?? [];
   if (host === "" || Number(port) > 65_535) {
-    throw new ServiceError("LogFilter", `MC_LOG_UDP_JSON has ${JSON.stringify(address)}; write host:port`);
+    throw new ServiceError(
+      "LogFilter",
+      `invalid MC_LOG_UDP_JSON ${JSON.stringify(address)}; expected host:port`,
+    );
   }
   const socket = createSocket(host.includes(":") ? "udp6" : "udp4");
   socket.on("error", () => {});

@@ -3,24 +3,30 @@ import { type DestinationStream, type Logger as PinoLogger, pino } from "pino";
 import { LogFilter } from "./log-filter.ts";
 import { type LogOutput, logOutput } from "./log-variables.ts";
 
-/** A structured log: pino's. */
+/** A structured pino logger. */
 export type Logger = PinoLogger;
 
-/** A log that says nothing. */
+/** A logger that discards all messages. */
 export const silentLogger: Logger = pino({ level: "silent" });
 
 export interface LoggerOptions {
-  /** Which service speaks, and what filters select by: `mc_consensus`. */
+  /** The service name that filters match against, such as `mc_consensus`. */
   readonly name: string;
-  /** A filter such as `info,mc_consensus=debug`; `info` by default. */
+  /** A filter such as `info,mc_consensus=debug`. Defaults to `info`. */
   readonly level?: string;
-  /** For people instead of machines; by default where the output is a terminal and the formatter is installed. */
+  /**
+   * Writes human-readable text instead of JSON. Defaults to true if the output is a terminal and pino-pretty is
+   * installed.
+   */
   readonly pretty?: boolean;
-  /** Where lines go; by default where the environment says, else to standard error: a command's output stays its own. */
+  /**
+   * The log destination. Defaults to the one set in the environment, or else to standard error, which keeps a command's
+   * output clean.
+   */
   readonly destination?: DestinationStream;
 }
 
-/** Fields that hold secrets wherever they stand; what is logged by mistake does not reach the file. */
+/** The fields that always hold secrets. They are redacted in case they are logged by mistake. */
 const SECRET_FIELDS = [
   "authorization",
   "cookie",
@@ -36,10 +42,10 @@ const SECRET_FIELDS = [
   "viewPrivateKey",
 ];
 
-/** Child loggers a change of the filter still reaches. */
+/** The maximum number of child loggers that follow filter changes. */
 const MAX_CHILDREN = 10_000;
 
-/** The filter of a family of loggers. */
+/** The filter shared by a logger and its descendants. */
 class LogControl {
   readonly #name: string;
   readonly #loggers = new Set<WeakRef<Logger>>();
@@ -87,8 +93,10 @@ class LogControl {
 const controls = new WeakMap<Logger, LogControl>();
 
 /**
- * Makes a log: JSON lines, or text on a terminal. A child made by `logger.child({ module: "ledger" })` is what filters
- * call `<name>.ledger`. @throws ServiceError `LogFilter`
+ * Creates a logger that writes JSON lines, or text on a terminal. Filters refer to a child created with `logger.child({
+ * module: "ledger" })` as `<name>.ledger`.
+ *
+ * @throws ServiceError `LogFilter`
  */
 export function createLogger(options: LoggerOptions): Logger {
   const { name, level = "info", destination } = options;
@@ -108,14 +116,16 @@ export function createLogger(options: LoggerOptions): Logger {
   return logger;
 }
 
-/** The filter in force, as it was given; of a logger made elsewhere, its level. */
+/** Returns the current filter string. For a logger not created by `createLogger`, returns its level. */
 export function logFilterOf(logger: Logger): string {
   return controls.get(logger)?.text ?? logger.level;
 }
 
 /**
- * Replaces the filter of a logger, of all made from it and of the one it was made from; of a logger made elsewhere, its
- * level. @throws ServiceError `LogFilter`; the old filter then stays
+ * Replaces the filter of a logger, which also affects its parent and descendants. For a logger not created by
+ * `createLogger`, sets its level.
+ *
+ * @throws ServiceError `LogFilter` if the filter is invalid. The old filter then remains in effect.
  */
 export function setLogFilter(logger: Logger, filter: string): void {
   const control = controls.get(logger);

@@ -13,10 +13,10 @@ export interface MemoryTransportOptions {
 }
 
 /**
- * A connection to a server that listens nowhere: nothing leaves the process, and calls run through the same code as over a
- * socket.
+ * Creates a transport to an in-process server. Nothing leaves the process, but calls run through the same code as over
+ * a socket.
  *
- * @param uri what the server is called; nobody is dialled
+ * @param uri the server's nominal address. No connection is made to it.
  */
 export function memoryTransport(uri: ServiceUri, options: MemoryTransportOptions): GrpcTransport {
   const never = new AbortController().signal;

@@ -18,30 +18,30 @@ export interface MetricOptions<Label extends string = string> {
 }
 
 export interface GaugeOptions<Label extends string = string> extends MetricOptions<Label> {
-  /** Called before the metrics are read, to set the value of the moment. */
+  /** Called before the metrics are read, to set the current value. */
   readonly collect?: (gauge: Gauge<Label>) => void;
 }
 
 export interface HistogramOptions<Label extends string = string> extends MetricOptions<Label> {
-  /** Upper bounds, rising. */
+  /** The upper bounds of the buckets, in ascending order. */
   readonly buckets?: readonly number[];
 }
 
 export interface MetricsOptions {
   /**
-   * The reference's program that does the same, with underscores: `consensus_service`. What all its listeners have in common is
-   * counted under this name.
+   * The name of the equivalent reference binary, with underscores, such as `consensus_service`. Metrics shared by all
+   * listeners use this name.
    */
   readonly program?: string;
-  /** Memory, event loop and garbage collection of the process, as prom-client names them. */
+  /** Enables prom-client's default metrics for memory, the event loop and garbage collection. */
   readonly processMetrics?: boolean;
-  /** Labels on every metric, such as the node's name. */
+  /** The labels added to every metric, such as the node's name. */
   readonly labels?: Readonly<Record<string, string>>;
 }
 
 /**
- * The metrics of one service. Each has its own registry, so that several nodes fit into one process. Asking again for a
- * metric of the same name gives the same one; all its `collect` functions are called.
+ * The metrics of one service. Each service has its own registry, so that several nodes can run in one process.
+ * Requesting a metric with an existing name returns the existing metric, and all of its `collect` functions are called.
  */
 export class MetricsRegistry {
   readonly #registry = new Registry();
@@ -96,7 +96,7 @@ export class MetricsRegistry {
     return made;
   }
 
-  /** Everything in Prometheus' text format. */
+  /** Returns all metrics in the Prometheus text format. */
   text(): Promise<string> {
     return this.#registry.metrics();
   }

@@ -1,6 +1,6 @@
 import type { Counter, Gauge, Histogram, MetricsRegistry } from "./metrics.ts";
 
-/** What a group of metrics has, by kind: each name is a value of the label `op`. */
+/** The operation names of a metric group, by metric type. Each name is a value of the `op` label. */
 export interface OpNames {
   readonly gauge: string;
   readonly counter: string;
@@ -8,22 +8,30 @@ export interface OpNames {
 }
 
 /**
- * A group of metrics told apart by a label `op`, as dashboards of the reference know them (08 section 2.5): the gauge
- * `GROUP_gauge`, the counter `GROUP` and the histogram `GROUP_duration`, in seconds.
+ * A group of metrics distinguished by an `op` label, as the reference's dashboards expect: the gauge `GROUP_gauge`, the
+ * counter `GROUP`, and the histogram `GROUP_duration` in seconds.
  */
 export class OpMetrics<Names extends OpNames> {
   readonly #gauges: Gauge<"op">;
   readonly #counters: Counter<"op">;
   readonly #durations: Histogram<"op">;
 
-  /** @param subject for people: `Fog ledger`. */
+  /** @param subject the name to use in help texts, such as `Fog ledger`. */
   constructor(registry: MetricsRegistry, group: string, subject: string) {
     const labels = ["op"] as const;
-    this.#gauges = registry.gauge({ name: `${group}_gauge`, help: `State of ${subject}`, labels });
-    this.#counters = registry.counter({ name: group, help: `Events of ${subject}`, labels });
+    this.#gauges = registry.gauge({
+      name: `${group}_gauge`,
+      help: `Current values for ${subject}, by operation`,
+      labels,
+    });
+    this.#counters = registry.counter({
+      name: group,
+      help: `Event counts for ${subject}, by operation`,
+      labels,
+    });
     this.#durations = registry.histogram({
       name: `${group}_duration`,
-      help: `Time spent by ${subject}, seconds`,
+      help: `Operation duration for ${subject}, in seconds`,
       labels,
     });
   }
@@ -36,7 +44,7 @@ export class OpMetrics<Names extends OpNames> {
     this.#counters.inc({ op }, by);
   }
 
-  /** Notes the time that `work` takes, unless it fails. */
+  /** Runs `work` and records its duration, unless it fails. */
   async time<T>(op: Names["duration"], work: () => Promise<T>): Promise<T> {
     const started = performance.now();
     const result = await work();

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from "node:http2";
 
-/** Headers of HTTP/2 as the web's interfaces have them: without what stands for the first line of a request or an answer. */
+/** Converts Node.js HTTP/2 headers to web `Headers`, omitting pseudo-headers. */
 export function webHeaders(headers: IncomingHttpHeaders): Headers {
   const result = new Headers();
   for (const [name, value] of Object.entries(headers)) {
@@ -11,7 +11,7 @@ export function webHeaders(headers: IncomingHttpHeaders): Headers {
   return result;
 }
 
-/** The same the other way. */
+/** Converts web `Headers` to Node.js headers. */
 export function nodeHeaders(headers: Headers): OutgoingHttpHeaders {
   const result: OutgoingHttpHeaders = {};
   headers.forEach((value, name) => {

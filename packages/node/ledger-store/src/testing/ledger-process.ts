@@ -1,6 +1,7 @@
 /**
- * Has a ledger open in a process of its own: for writing (`write`), for reading (`look`), or for reading as somebody who
- * may not write there (`read`). For each line of its input it appends a block, or reads the last one; it answers with the number of blocks, or why not.
+ * A child process that holds a ledger open as a writer (`write`), a reader (`look`), or a reader without write
+ * permission (`read`). For each input line, it appends a block or reads the latest one, and prints the block count or
+ * an error code.
  */
 import { createInterface } from "node:readline";
 import { LedgerError } from "@mobilecoin-ts/ledger";

@@ -4,14 +4,17 @@ import { gunzipSync } from "node:zlib";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import { rebuilt, sampleChain } from "@mobilecoin-ts/ledger/testing";
 
-/** Makes a folder with `oldLedgerChain` as LMDB 0.9 wrote it: trees of several pages, and a value that takes pages of its own. */
+/**
+ * Writes `oldLedgerChain` to a directory as LMDB 0.9 stored it. The fixture includes multi-page trees and a value on
+ * overflow pages.
+ */
 export function writeOldLedger(folder: string): void {
   mkdirSync(folder, { recursive: true });
   const file = readFileSync(new URL("./old-ledger.mdb.gz", import.meta.url));
   writeFileSync(join(folder, "data.mdb"), gunzipSync(file));
 }
 
-/** The blocks of that ledger; the last one spends many key images. */
+/** Returns the blocks in that fixture. The last block spends many key images. */
 export function oldLedgerChain(): readonly BlockData[] {
   const chain = sampleChain({ blockCount: 3, outputsPerBlock: 24 });
   const last = chain.at(-1)!;

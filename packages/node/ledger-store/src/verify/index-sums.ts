@@ -4,14 +4,14 @@ import type { IndexName } from "../ledger-store.ts";
 export const INDEX_NAMES: readonly IndexName[] = ["keyImages", "txOutIndexByHash", "txOutIndexByPublicKey"];
 
 /**
- * What the entries of the indexes come to, in whatever order they are added: the sum of a hash of each, keyed by a secret. Different
- * entries come to the same only by a chance of one in 2^120, also where somebody chose them who did not know the secret.
+ * Order-independent checksums of the indexes. Each is the sum of a keyed hash of every entry. Different sets of entries
+ * collide with a probability of 2^-120, even if they were chosen by an attacker who does not know the secret.
  */
 export class IndexSums {
   readonly #secret: Uint8Array;
   readonly #sums: Readonly<Record<IndexName, Uint32Array>>;
 
-  /** @param secret 32 random bytes, the same for all sums that are compared */
+  /** @param secret 32 random bytes. Checksums can only be compared if they use the same secret. */
   constructor(secret: Uint8Array) {
     this.#secret = secret;
     this.#sums = {
@@ -21,17 +21,17 @@ export class IndexSums {
     };
   }
 
-  /** @param place what the index says of the key (32 bytes) */
+  /** Adds an entry. `place` is the value that the index stores for `key` (32 bytes). */
   add(name: IndexName, key: Uint8Array, place: bigint): void {
     addTo(this.#sums[name], blake2b256("index entry", this.#secret, key, u64be(place)));
   }
 
-  /** 32 bytes for each index. */
+  /** Returns the checksums, 32 bytes per index. */
   toBytes(): Uint8Array {
     return new Uint8Array(Buffer.concat(INDEX_NAMES.map((name) => toBytes(this.#sums[name]))));
   }
 
-  /** Adds what `toBytes` gave of others. */
+  /** Adds the checksums that another instance returned from `toBytes`. */
   addSums(bytes: Uint8Array): void {
     for (const [i, name] of INDEX_NAMES.entries())
       addTo(this.#sums[name], bytes.subarray(32 * i, 32 * (i + 1)));
@@ -42,7 +42,7 @@ export class IndexSums {
   }
 }
 
-/** Word by word, little-endian. */
+/** Adds `bytes` to `sum` as separate little-endian 32-bit words. */
 function addTo(sum: Uint32Array, bytes: Uint8Array): void {
   for (let i = 0; i < sum.length; i++) {
     const at = 4 * i;

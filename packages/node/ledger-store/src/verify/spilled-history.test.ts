@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const chain = sampleChain({ blockCount: 6, outputsPerBlock: 3 });
 const { keyImages, outputs } = chain[1]!.contents;
 
-/** The chain with other contents in some blocks, and whole in all else. */
+/** Returns the chain with the contents of some blocks replaced. It is otherwise valid. */
 function chainWith(changes: Readonly<Record<number, Partial<BlockData["contents"]>>>): BlockData[] {
   let parentId = chain[0]!.block.parentId;
   return chain.map((data, i) => {
@@ -23,8 +23,8 @@ function chainWith(changes: Readonly<Record<number, Partial<BlockData["contents"
 }
 
 describe.each([
-  ["on the disk", 1],
-  ["partly there", 2],
+  ["on disk", 1],
+  ["partly on disk", 2],
   ["in memory", 400],
 ])("a history %s", (_, waitingRecords) => {
   async function verify(blocks: readonly BlockData[]) {
@@ -32,43 +32,38 @@ describe.each([
     return await verifyChain(blocks, { history });
   }
 
-  test("passes a good chain, and leaves nothing behind", async () => {
+  test("accepts a valid chain and leaves no files behind", async () => {
     expect(await verify(chain)).toEqual(await verifyChain(chain));
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test("tells key images from output keys", async () => {
+  test("distinguishes key images from output keys", async () => {
     expect((await verify(chainWith({ 3: { keyImages: [outputs[0]!.publicKey] } }))).blocks).toBe(6);
   });
 
   test.each([
     ["a double spend", chainWith({ 4: { keyImages } }), "KeyImageAlreadySpent", 4n],
     [
-      "the first of several repetitions",
+      "the first of several duplicates",
       chainWith({ 2: { outputs }, 3: { keyImages }, 5: { outputs } }),
       "DuplicateOutputPublicKey",
       2n,
     ],
     [
-      "the key image of a block with both",
+      "the key image if a block repeats both a key image and an output key",
       chainWith({ 3: { keyImages, outputs } }),
       "KeyImageAlreadySpent",
       3n,
     ],
-    [
-      "a repetition before a gap",
-      chainWith({ 2: { keyImages } }).toSpliced(4, 1),
-      "KeyImageAlreadySpent",
-      2n,
-    ],
-    ["a gap before a repetition", chainWith({ 5: { keyImages } }).toSpliced(2, 1), "BlockIndex", 3n],
-  ])("names %s as one that remembers does", async (_what, blocks, code, index) => {
+    ["a duplicate before a gap", chainWith({ 2: { keyImages } }).toSpliced(4, 1), "KeyImageAlreadySpent", 2n],
+    ["a gap before a duplicate", chainWith({ 5: { keyImages } }).toSpliced(2, 1), "BlockIndex", 3n],
+  ])("reports %s, like the default in-memory history", async (_what, blocks, code, index) => {
     const remembered = await verifyChain(blocks).catch((error: Error) => error.message);
     await expect(verify(blocks)).rejects.toMatchObject({ code, data: { index }, message: remembered });
   });
 });
 
-test("a folder that cannot be written is named, where there is something to write", async () => {
+test("reports an unwritable directory only when there is data to write", async () => {
   const missing = join(folder, "missing");
   using short = new SpilledHistory({ folder: missing });
   expect((await verifyChain(chain, { history: short })).blocks).toBe(6);

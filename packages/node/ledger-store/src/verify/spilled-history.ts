@@ -5,29 +5,41 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Block, type ChainHistory, LedgerError, type Repetition } from "@mobilecoin-ts/ledger";
 
-/** A record: which of the codes, the key image or public key, and the index of its block (u64, little-endian). */
+/**
+ * A record consists of an index into these codes, the key image or public key, and the block index (u64,
+ * little-endian).
+ */
 const CODES = ["KeyImageAlreadySpent", "DuplicateOutputPublicKey"] as const;
 const KEY_END = 1 + 32;
 const RECORD_LENGTH = KEY_END + 8;
 
-/** Of a billion records one part has a million, which take some 150 MB to compare. */
+/** The number of partitions. With a billion records, each has a million, which takes about 150 MB to check. */
 const PARTS = 1024;
 
 export interface SpilledHistoryOptions {
-  /** Where its own folder is made, once there is something to write; that for temporary files unless given. */
+  /**
+   * The directory in which a temporary subdirectory is created on the first write. Defaults to the system's temporary
+   * directory.
+   */
   readonly folder?: string;
-  /** Records of a part that wait to be written together; by default 17 MB of all parts, and nothing is written of short chains. */
+  /**
+   * The number of records buffered per partition. The default buffers 17 MB in total, so short chains never touch the
+   * disk.
+   */
   readonly waitingRecords?: number;
   readonly signal?: AbortSignal;
 }
 
 /**
- * The history of a chain of any length, for `verifyChain`, in little memory: key images and output keys are written to temporary
- * files, 41 bytes each, equal ones to the same. In the end each file is looked through for what stands in it twice.
+ * A chain history for `verifyChain` that handles chains of any length in little memory. Key images and output keys are
+ * written to temporary files as 41-byte records, partitioned so that equal keys go to the same file. At the end, each
+ * file is scanned for duplicates.
  */
 export class SpilledHistory implements ChainHistory, Disposable {
   readonly #options: SpilledHistoryOptions;
-  /** Of the hash that picks the part: who made the chain must not know how to fill one alone. */
+  /**
+   * Random factors for the partitioning hash, so that a crafted chain cannot put all of its records in one partition.
+   */
   readonly #factors = new Int32Array(Uint8Array.from(randomBytes(4 * 32)).buffer);
   readonly #parts = new Map<number, { readonly waiting: Buffer; length: number; hasFile: boolean }>();
   #folder: string | undefined;
@@ -60,7 +72,7 @@ export class SpilledHistory implements ChainHistory, Disposable {
     return first;
   }
 
-  /** Deletes its files. */
+  /** Deletes the temporary files. */
   [Symbol.dispose](): void {
     if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
   }
@@ -95,8 +107,8 @@ export class SpilledHistory implements ChainHistory, Disposable {
       appendFileSync(this.#fileOf(number), records);
     } catch (cause) {
       const folder = this.#options.folder ?? tmpdir();
-      const reason = `verifying needs 82 bytes an output in ${folder}, which cannot be written; make room, or name another folder in TMPDIR`;
-      // What is left of a part that was written in half would be read as other records.
+      const reason = `cannot write to ${folder}, where verification needs 82 bytes per output; free up space, or set TMPDIR to a different directory`;
+      // After a partial write, the rest of the partition would be misread as different records.
       this.#parts.clear();
       throw new LedgerError("store", "IO", reason, { cause, data: { folder } });
     }
@@ -108,7 +120,7 @@ export class SpilledHistory implements ChainHistory, Disposable {
   }
 }
 
-/** @param records in the order in which they were added */
+/** Returns the first duplicate in `records`, which must be in insertion order. */
 function firstRepetitionIn(records: Buffer): Repetition | undefined {
   const seen = new Set<string>();
   for (let at = 0; at < records.length; at += RECORD_LENGTH) {
@@ -119,7 +131,7 @@ function firstRepetitionIn(records: Buffer): Repetition | undefined {
   return undefined;
 }
 
-/** Of one block, key images are looked at first. */
+/** Orders duplicates by block. Within a block, key images are checked first. */
 function comesBefore(a: Repetition, b: Repetition): boolean {
   return a.index === b.index ? a.code === "KeyImageAlreadySpent" : a.index < b.index;
 }

@@ -13,12 +13,12 @@ import type { LedgerStore } from "../ledger-store.ts";
 import type { IndexSums } from "./index-sums.ts";
 
 /**
- * Verifies stored blocks from any one on, taking it that those before it are good: the chain, and that what is stored beside it
- * (key images, outputs by key, hash and index, counts, every node of the Merkle tree) says the same. However many blocks there are,
- * it needs the memory for one.
+ * Verifies stored blocks from any starting index, assuming that the earlier blocks are valid. Checks the chain itself,
+ * and that the derived data is consistent with it: key images, outputs by key, hash and index, counts, and every Merkle
+ * tree node. Only one block is held in memory at a time.
  *
- * The indexes of key images, hashes and public keys are asked for each. With `sums` they are not, as these look-ups go all over the
- * file: then it is for the caller to compare what the blocks and what the indexes come to.
+ * By default, every key image, hash and public key is looked up in its index. These lookups are random reads, so they
+ * are skipped if `sums` is given. The caller must then compare the checksums of the blocks with those of the indexes.
  */
 export class StoredChain {
   readonly #store: LedgerStore;
@@ -48,7 +48,7 @@ export class StoredChain {
     });
   }
 
-  /** The block to be verified next. */
+  /** The index of the next block to verify. */
   get next(): bigint {
     return this.#next;
   }
@@ -57,7 +57,10 @@ export class StoredChain {
     return this.#verifier.summary;
   }
 
-  /** Verifies the next block. @throws LedgerError area `chain`, or `Corrupt` (area `store`); `data.index` names the block */
+  /**
+   * Verifies the next block. @throws LedgerError area `chain`, or `Corrupt` (area `store`). `data.index` identifies the
+   * block.
+   */
   verifyNext(): void {
     const data = this.#store.blockData(this.#next);
     const hashes = data.contents.outputs.map(txOutHash);
@@ -68,11 +71,14 @@ export class StoredChain {
     this.#next += 1n;
   }
 
-  /** Verifies what the next block will change: the nodes at the edge of the tree, and the number of outputs. Throws `Corrupt`. */
+  /**
+   * Verifies the state that the next block will change: the nodes on the edge of the tree and the output count. Throws
+   * `Corrupt`.
+   */
   verifyEnd(): void {
     if (this.#next === 0n) return;
     if (this.#store.txOutCount() !== this.#tree.leafCount) {
-      throw corrupt(this.#next - 1n, "the number of outputs stored is not that of its blocks");
+      throw corrupt(this.#next - 1n, "the stored output count does not match the blocks");
     }
     this.#requireStored(this.#tree.growingNodes());
   }
@@ -80,7 +86,7 @@ export class StoredChain {
   #verifyPlaces({ block, contents }: BlockData): void {
     const first = this.#store.firstTxOutIndexOfBlock(block.index);
     if (first + BigInt(contents.outputs.length) !== block.cumulativeTxOutCount) {
-      throw corrupt(block.index, "its outputs do not stand where its count says");
+      throw corrupt(block.index, "the positions of its outputs do not match its cumulative output count");
     }
     for (const i of contents.outputs.keys()) {
       if (this.#store.blockIndexOfTxOut(first + BigInt(i)) !== block.index) throw notFound(block.index);
@@ -101,17 +107,17 @@ export class StoredChain {
     }
   }
 
-  /** Every stored node is compared, not the root alone: a damaged one below it would spoil proofs. */
+  /** Compares every stored node, not just the root, because a corrupt inner node would produce invalid proofs. */
   #requireStored(nodes: readonly MerkleNode[]): void {
     for (const { level, position, hash } of nodes) {
       if (compareBytes(this.#store.merkleNode(level, position), hash) === 0) continue;
       const firstBlock = this.#store.blockIndexOfTxOut(position << BigInt(level));
-      throw corrupt(firstBlock, "a stored node of the Merkle tree is not the hash of what is below it");
+      throw corrupt(firstBlock, "a stored Merkle tree node does not match its computed hash");
     }
   }
 }
 
-/** Adds what the indexes have to say of a block. */
+/** Adds the index entries that a block should have produced. */
 function addEntries(
   sums: IndexSums,
   { block, contents }: BlockData,
@@ -125,7 +131,10 @@ function addEntries(
   }
 }
 
-/** An index says of a key that stands in the chain twice only where one of them is. */
+/**
+ * Returns a history backed by the indexes. If a key occurs twice in the chain, its index records only one of the
+ * occurrences.
+ */
 function historyIn(store: LedgerStore): ChainHistory {
   return {
     isSpentBefore(keyImage, block) {
@@ -144,11 +153,11 @@ function historyIn(store: LedgerStore): ChainHistory {
 const NO_HISTORY: ChainHistory = { isSpentBefore: () => false, isOutputBefore: () => false };
 
 function notFound(index: bigint): LedgerError<"store"> {
-  return corrupt(index, "an output is not found by its key, its hash or its index");
+  return corrupt(index, "an output cannot be found by its key, hash or index");
 }
 
 function corrupt(index: bigint, reason: string): LedgerError<"store"> {
-  return new LedgerError("store", "Corrupt", `the ledger is damaged at block ${index}: ${reason}`, {
+  return new LedgerError("store", "Corrupt", `the ledger is corrupt at block ${index}: ${reason}`, {
     data: { index },
   });
 }

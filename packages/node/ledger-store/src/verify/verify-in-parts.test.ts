@@ -15,7 +15,7 @@ const chain = sampleChain({ blockCount: 12, outputsPerBlock: 3 });
 const length = { blockCount: 12n, txOutCount: 36n };
 const root = mkdtempSync(join(tmpdir(), "verify-ledger-"));
 const folder = join(root, "ledger");
-/** Shared by all tests, as starting them takes longest. */
+/** Shared by all tests, because starting the threads is the slowest step. */
 let threads: VerifyThreads;
 
 beforeAll(async () => {
@@ -36,7 +36,7 @@ async function write(place: string, blocks: readonly BlockData[]): Promise<void>
 const verifyParts = (signal?: AbortSignal) =>
   verifyInParts(folder, length, threads, { blocksPerTask: 5, signal });
 
-/** What both ways of verifying say of the ledger while it is changed. */
+/** Returns the results of both verification methods while the ledger is modified. */
 async function findings(change: (tables: LedgerTables) => void): Promise<readonly unknown[]> {
   const copy = join(root, "copy");
   cpSync(folder, copy, { recursive: true });
@@ -57,8 +57,8 @@ async function findings(change: (tables: LedgerTables) => void): Promise<readonl
   }
 }
 
-describe("verification in parts", () => {
-  test("counts what one thread counts", async () => {
+describe("parallel verification", () => {
+  test("returns the same counts as single-threaded verification", async () => {
     const shares: number[] = [];
     const summary = await verifyInParts(folder, length, threads, {
       blocksPerTask: 5,
@@ -71,19 +71,26 @@ describe("verification in parts", () => {
 
   test.each<[TableName, Uint8Array, string]>([
     ["keyImages", chain[7]!.contents.keyImages[0]!, "block 7: a key image is not stored as spent"],
-    ["txOutIndexByPublicKey", chain[8]!.contents.outputs[1]!.publicKey, "block 8: an output is not found"],
-    ["blockNumberByTxOutIndex", integerKey(29n), "block 9: an output is not found"],
-    ["merkleHashByRange", new Uint8Array([...integerKey(8n), ...integerKey(11n)]), "block 2: a stored node"],
-  ])("names the block of a damaged entry of %s, as one thread does", async (table, key, text) => {
-    const [inParts, whole] = await findings((tables) => {
-      expect(tables.get(table, key)).toBeDefined();
-      tables.put(table, key, new Uint8Array(table === "merkleHashByRange" ? 32 : 8));
-    });
-    expect(inParts).toEqual(whole);
-    expect(inParts).toEqual(["Corrupt", expect.stringContaining(text)]);
-  });
+    ["txOutIndexByPublicKey", chain[8]!.contents.outputs[1]!.publicKey, "block 8: an output cannot be found"],
+    ["blockNumberByTxOutIndex", integerKey(29n), "block 9: an output cannot be found"],
+    [
+      "merkleHashByRange",
+      new Uint8Array([...integerKey(8n), ...integerKey(11n)]),
+      "block 2: a stored Merkle tree node",
+    ],
+  ])(
+    "reports the block of a corrupt %s entry, like single-threaded verification",
+    async (table, key, text) => {
+      const [inParts, whole] = await findings((tables) => {
+        expect(tables.get(table, key)).toBeDefined();
+        tables.put(table, key, new Uint8Array(table === "merkleHashByRange" ? 32 : 8));
+      });
+      expect(inParts).toEqual(whole);
+      expect(inParts).toEqual(["Corrupt", expect.stringContaining(text)]);
+    },
+  );
 
-  test("names the first bad block where there are several, of different kinds", async () => {
+  test("reports the first invalid block if there are several kinds of corruption", async () => {
     const [inParts, whole] = await findings((tables) => {
       tables.put("keyImages", chain[3]!.contents.keyImages[0]!, new Uint8Array(8));
       tables.put("blocks", integerKey(11n), tables.get("blocks", integerKey(10n))!.slice());
@@ -92,7 +99,7 @@ describe("verification in parts", () => {
     expect(inParts).toEqual(["Corrupt", expect.stringContaining("block 3: a key image")]);
   });
 
-  test("finds an output that is spent again, though the index knows of one time only", async () => {
+  test("detects a double spend even though the index records only one of the spends", async () => {
     const contents = { ...chain[6]!.contents, keyImages: chain[1]!.contents.keyImages };
     const { block } = rebuilt(chain[6]!, {}, contents);
     const [inParts, whole] = await findings((tables) => {
@@ -103,14 +110,14 @@ describe("verification in parts", () => {
     expect(inParts).toEqual(["KeyImageAlreadySpent", expect.stringContaining("block 6")]);
   });
 
-  test("finds an entry that no block made", async () => {
+  test("detects an index entry that no block produced", async () => {
     const [inParts] = await findings((tables) =>
       tables.put("keyImages", new Uint8Array(32), new Uint8Array(8)),
     );
-    expect(inParts).toEqual(["Corrupt", expect.stringContaining("that no block has")]);
+    expect(inParts).toEqual(["Corrupt", expect.stringContaining("that is not in any block")]);
   });
 
-  test("stops when told, and can begin again", async () => {
+  test("stops when aborted and can be restarted", async () => {
     await expect(verifyParts(AbortSignal.abort(new Error("enough")))).rejects.toThrow("enough");
     await expect(verifyParts()).resolves.toMatchObject({ blocks: 12 });
   });

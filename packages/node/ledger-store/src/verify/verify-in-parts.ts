@@ -11,9 +11,9 @@ import {
 import type { VerifyThreads } from "./verify-threads.ts";
 
 const BLOCKS_PER_TASK = 512;
-/** Of an index; they take about as long. */
+/** The number of index entries per task, chosen to take about as long as a task of blocks. */
 const ENTRIES_PER_TASK = 50_000;
-/** An index is divided by the first two bytes of its keys. */
+/** An index is partitioned by the first two bytes of its keys. */
 const KEY_BEGINNINGS = 65_536;
 
 export interface LedgerLength {
@@ -23,18 +23,18 @@ export interface LedgerLength {
 
 export interface VerifyPartsOptions {
   readonly signal?: AbortSignal | undefined;
-  /** @param share how much of the work is done, from 0 to 1 */
+  /** @param share the fraction of the work completed, from 0 to 1. */
   readonly onProgress?: ((share: number, summary: ChainSummary) => void) | undefined;
   readonly blocksPerTask?: number;
 }
 
 /**
- * Verifies the beginning of a ledger, to which others may be appending.
+ * Verifies the first `length.blockCount` blocks of a ledger, which another process may be appending to.
  *
- * Blocks and indexes are each read in their own order, and compared by what their entries come to. Only where that differs, or a
- * block is bad, the indexes are asked for each key image and output, as that finds the first block that something is wrong with.
+ * Blocks and indexes are each read sequentially and compared by checksum. Key images and outputs are only looked up
+ * individually if the checksums differ or a block is invalid, in order to find the first affected block.
  *
- * @throws LedgerError as `verifyLedger`; the signal's reason
+ * @throws the same errors as `verifyLedger`, or the signal's reason.
  */
 export async function verifyInParts(
   folder: string,
@@ -78,7 +78,7 @@ interface Fault<Task> {
   readonly error: unknown;
 }
 
-/** @returns what is wrong, as the first task that fails tells it */
+/** Runs all tasks. Returns the first failed task and its error, or undefined if all succeed. */
 async function runAll<Task extends VerifyTask>(
   folder: string,
   tasks: readonly Task[],
@@ -89,7 +89,7 @@ async function runAll<Task extends VerifyTask>(
   let [failed, ...rest] = await threads.run(tasks, onResult, signal);
   while (failed !== undefined) {
     try {
-      // It fails here too, and says why. Where a thread only had too little memory, this does its work.
+      // Rerun the task here to get its error. If the thread merely ran out of memory, this completes the task instead.
       onResult(await runTask(folder, failed));
     } catch (error) {
       return { task: failed, error };
@@ -100,7 +100,7 @@ async function runAll<Task extends VerifyTask>(
 }
 
 function strayEntry(): LedgerError<"store"> {
-  const text = "the ledger is damaged: it tells of a key image as spent, or of an output, that no block has";
+  const text = "the ledger is corrupt: an index contains a key image or an output that is not in any block";
   return new LedgerError("store", "Corrupt", text);
 }
 
@@ -127,7 +127,7 @@ function indexTasks({ blockCount, txOutCount }: LedgerLength, secret: Uint8Array
   );
 }
 
-/** Of different blocks, in whatever order; there may be none. */
+/** Combines the summaries of two disjoint block ranges, in either order. Either may be empty or undefined. */
 export function sumOf(a: ChainSummary | undefined, b: ChainSummary | undefined): ChainSummary | undefined {
   if (a?.lastBlockIndex === undefined || b?.lastBlockIndex === undefined)
     return a?.lastBlockIndex === undefined ? (b ?? a) : a;

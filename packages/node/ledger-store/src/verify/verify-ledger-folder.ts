@@ -6,18 +6,19 @@ import { type LedgerLength, sumOf, type VerifyPartsOptions, verifyInParts } from
 import { verifyLedger, verifyToEnd } from "./verify-ledger.ts";
 import { VerifyThreads } from "./verify-threads.ts";
 
-/** With fewer outputs, a thread takes longer to start than to verify them. */
+/** Below this number of outputs, starting a thread takes longer than the verification. */
 const MIN_OUTPUTS_FOR_THREADS = 50_000n;
 
 export interface VerifyFolderOptions extends Pick<VerifyPartsOptions, "signal" | "onProgress"> {
-  /** As many as there are processors unless given. */
+  /** The number of threads. Defaults to the number of cores. */
   readonly threads?: number | undefined;
 }
 
 /**
- * Does what `verifyLedger` does in several threads, and in the same little memory however long the ledger is.
+ * Runs the checks of `verifyLedger` on multiple threads. Memory use is low and does not depend on the size of the
+ * ledger.
  *
- * @throws LedgerError as `verifyLedger`, and as `LedgerStore.open`; the signal's reason
+ * @throws the same errors as `verifyLedger` and `LedgerStore.open`, or the signal's reason.
  */
 export async function verifyLedgerFolder(
   folder: string,

@@ -2,7 +2,7 @@ import type { BlockData, ChainSummary, VerifyChainOptions } from "@mobilecoin-ts
 import type { LedgerStore } from "../ledger-store.ts";
 import { StoredChain } from "./stored-chain.ts";
 
-/** Blocks of a ledger in order. */
+/** Yields the blocks of a ledger in order. */
 export function* blocksOf(
   store: LedgerStore,
   from = 0n,
@@ -11,16 +11,17 @@ export function* blocksOf(
   for (let index = from; index < to; index++) yield store.blockData(index);
 }
 
-/** How many blocks are verified before others get a turn. */
+/** The number of blocks to verify before yielding to the event loop. */
 const BLOCKS_PER_TURN = 16n;
 
 /**
- * Verifies a whole ledger: the chain, block by block, and that what is stored beside it (key images, outputs by key, hash and index,
- * counts, every node of the Merkle tree) says the same. Blocks that another process appends meanwhile are verified too.
+ * Verifies a whole ledger. Checks the chain block by block, and that the derived data is consistent with it: key
+ * images, outputs by key, hash and index, counts, and every Merkle tree node. Blocks that another process appends
+ * during verification are included.
  *
- * This is the work of one thread; `verifyLedgerFolder` has several do it.
+ * This function is single-threaded. Use `verifyLedgerFolder` to verify on multiple threads.
  *
- * @throws LedgerError area `chain` naming the first bad block, or `Corrupt` (area `store`).
+ * @throws LedgerError area `chain` for the first invalid block, or `Corrupt` (area `store`).
  */
 export async function verifyLedger(
   store: LedgerStore,
@@ -31,7 +32,7 @@ export async function verifyLedger(
   return chain.summary;
 }
 
-/** Verifies the blocks that a chain still lacks, and its end. */
+/** Verifies the remaining blocks of `chain`, and then its final state. */
 export async function verifyToEnd(
   store: LedgerStore,
   chain: StoredChain,
@@ -44,9 +45,9 @@ export async function verifyToEnd(
       onProgress?.(chain.summary);
       if (chain.next % BLOCKS_PER_TURN === 0n) await new Promise(setImmediate);
     }
-    // What was appended meanwhile is seen from the next turn on.
+    // Newly appended blocks only become visible in the next event loop iteration.
     await new Promise(setImmediate);
   } while (chain.next < store.blockCount());
-  // No turn of another between the comparison of counts and this: both see the same state of the ledger.
+  // There is no `await` between the count comparison and this call, so both see the same snapshot.
   chain.verifyEnd();
 }

@@ -3,41 +3,41 @@ import { type IndexName, LedgerStore } from "../ledger-store.ts";
 import { IndexSums } from "./index-sums.ts";
 import { StoredChain } from "./stored-chain.ts";
 
-/** A part of the work of verifying a ledger, for any thread. */
+/** A unit of verification work that any thread can run. */
 export type VerifyTask = BlocksTask | IndexTask;
 
-/** Blocks from one on and before another. */
+/** A task that verifies the blocks in the range [`from`, `to`). */
 export interface BlocksTask {
   readonly kind: "blocks";
   readonly from: bigint;
   readonly to: bigint;
-  /** For `IndexSums`; without, the indexes are asked for each key image and output. */
+  /** The secret for `IndexSums`. If undefined, each key image and output is looked up in the indexes instead. */
   readonly secret: Uint8Array | undefined;
 }
 
-/** The entries of an index whose keys begin with two bytes from `start` on and before `end`. */
+/** A task that sums the index entries whose first two key bytes are in the range [`start`, `end`). */
 export interface IndexTask {
   readonly kind: "index";
   readonly name: IndexName;
   readonly start: number;
   readonly end: number;
-  /** Entries for places from here on are of later blocks. */
+  /** Entries with this value or higher belong to later blocks and are skipped. */
   readonly placeCount: bigint;
   readonly secret: Uint8Array;
 }
 
 export interface VerifyResult {
-  /** Of blocks. */
+  /** The summary of the verified blocks. Only block tasks set it. */
   readonly summary?: ChainSummary;
-  /** As `IndexSums.toBytes` gives them. */
+  /** The checksums, in the format of `IndexSums.toBytes`. */
   readonly sums?: Uint8Array;
 }
 
 /**
- * Opens the ledger for no longer than the task takes: the pages of the file that were read count as this process's memory until
- * nobody here has it open.
+ * Runs a task, keeping the ledger open only for its duration. Mapped pages count toward the memory of the process until
+ * every thread has closed the ledger.
  *
- * @throws LedgerError as `StoredChain`, and as `LedgerStore.open`
+ * @throws the same errors as `StoredChain` and `LedgerStore.open`.
  */
 export async function runTask(folder: string, task: VerifyTask): Promise<VerifyResult> {
   await using store = LedgerStore.open(folder, { readOnly: true });
@@ -60,7 +60,7 @@ const LOOK_UP: Readonly<Record<IndexName, (store: LedgerStore, key: Uint8Array) 
 function sumIndex(store: LedgerStore, { name, start, end, placeCount, secret }: IndexTask): VerifyResult {
   const sums = new IndexSums(secret);
   for (const { key, place } of store.indexEntries(name, start, end)) {
-    // What is only come upon by reading on, and not found by its key, is of no use.
+    // An entry that a scan returns but a lookup by key does not find is unusable, so it does not count.
     if (place < placeCount && LOOK_UP[name](store, key) === place) sums.add(name, key, place);
   }
   return { sums: sums.toBytes() };

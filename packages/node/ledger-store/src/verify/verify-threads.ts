@@ -2,13 +2,13 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { VerifyResult, VerifyTask } from "./verify-tasks.ts";
 
-/** How much the process may grow before all threads close the ledger, which lets go of what was read of its file. */
+/** The memory growth after which all threads close the ledger, which releases its mapped pages. */
 const MAX_MAPPED_BYTES = 256 * 1024 * 1024;
 
-/** Of one thread: it needs memory for one block, and without limits would leave garbage lying about for long. */
+/** Heap limits per thread. A thread only needs memory for one block, but without limits it would accumulate garbage. */
 const resourceLimits = { maxYoungGenerationSizeMb: 16, maxOldGenerationSizeMb: 512 };
 
-/** Threads that verify parts of a ledger. */
+/** A pool of threads that run ledger verification tasks. */
 export class VerifyThreads implements AsyncDisposable {
   readonly #threads: readonly Worker[];
 
@@ -21,10 +21,10 @@ export class VerifyThreads implements AsyncDisposable {
   }
 
   /**
-   * Has tasks done, one after the other, until all are or one fails.
+   * Dispatches tasks in order until all have completed or one fails.
    *
-   * @returns those that were not done: the first of them failed
-   * @throws the signal's reason, when no thread has the ledger open any more
+   * @returns the tasks that did not complete. The first of them is the one that failed.
+   * @throws the signal's reason, once every thread has closed the ledger.
    */
   async run<Task extends VerifyTask>(
     tasks: readonly Task[],
@@ -62,7 +62,7 @@ export class VerifyThreads implements AsyncDisposable {
   }
 }
 
-/** Undefined where the task failed, or the thread has ended. */
+/** Runs a task on a thread. Returns undefined if the task failed or the thread has exited. */
 async function ask(thread: Worker, task: VerifyTask): Promise<VerifyResult | undefined> {
   const isOver = thread.threadId < 0;
   if (isOver) return undefined;

@@ -8,7 +8,7 @@ const tracker = (quorumSet: QuorumSet) =>
   new NetworkStateTracker({ localNode: nodeNamed("local:1"), quorumSet });
 
 describe("network state", () => {
-  test("believes nothing until enough peers say so", () => {
+  test("reports no progress until enough peers agree", () => {
     const network = tracker(quorumOf(2, "a:1", "b:1", "c:1"));
     expect(network.highestBlockIndex()).toBeUndefined();
     network.observe(nodeNamed("a:1"), 9n, true);
@@ -20,7 +20,7 @@ describe("network state", () => {
     expect(network.highestBlockIndex()).toBe(7n);
   });
 
-  test("takes any message but Externalize for the slot before, and never goes back", () => {
+  test("attributes messages other than Externalize to the previous slot, and never moves backward", () => {
     const network = tracker(quorumOf(1, "a:1"));
     network.observe(nodeNamed("a:1"), 0n, false);
     expect(network.highestBlockIndex()).toBeUndefined();
@@ -31,7 +31,7 @@ describe("network state", () => {
     expect(network.highestBlockIndex()).toBe(5n);
   });
 
-  test("hears neither strangers nor those who borrow a member's name", () => {
+  test("ignores non-members and nodes that impersonate a member", () => {
     const network = tracker(quorumOf(1, "a:1"));
     network.observe(nodeNamed("x:1"), 50n, true);
     network.observe({ ...nodeNamed("a:1"), publicKey: new Uint8Array(32).fill(1) }, 50n, true);
@@ -47,7 +47,7 @@ describe("network state", () => {
     expect(network.isBlockingAndQuorum(["a:1"])).toBe(false);
   });
 
-  test("a blocking set alone does not suffice, and inner sets count as one member", () => {
+  test("requires more than a blocking set, and counts an inner set as one member", () => {
     const nested: QuorumSet = {
       threshold: 2,
       members: [
@@ -62,7 +62,7 @@ describe("network state", () => {
     expect(network.isBlockingAndQuorum(["b:1", "c:1", "d:1"])).toBe(false);
   });
 
-  test("agrees with counting for flat sets", () => {
+  test("matches a simple count for flat sets", () => {
     const names = ["a:1", "b:1", "c:1", "d:1", "e:1"];
     fc.assert(
       fc.property(

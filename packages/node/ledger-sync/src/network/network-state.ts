@@ -14,7 +14,7 @@ import type { NodeId } from "@mobilecoin-ts/wire";
 
 export interface NetworkStateOptions {
   readonly localNode: NodeId;
-  /** Whom the local node relies on; an empty one is never behind. */
+  /** The nodes that the local node trusts. With an empty quorum set, the node is never behind. */
   readonly quorumSet: QuorumSet;
 }
 
@@ -22,35 +22,36 @@ const anything = when<never>(() => true);
 const NO_QUORUM_SET: QuorumSet = { threshold: 0, members: [] };
 
 /**
- * How far the network is, as far as a node must believe it (03 section 2.11, 04 section 2.10): the highest slot that each
- * peer is known to have externalised, and whether enough peers agree.
+ * Tracks the progress of the network (03 section 2.11, 04 section 2.10): the highest slot that each peer is known to
+ * have externalized, and whether enough peers agree.
  *
- * Only members of the quorum set are remembered, since no other can make a difference: a stranger costs no memory.
+ * Only members of the quorum set are tracked. Other nodes cannot affect the result, so they use no memory.
  */
 export class NetworkStateTracker {
   readonly #local: NodeId;
   readonly #quorumSet: QuorumSet;
-  /** Public keys (hex) of the members by responder id; "" where the configuration knows none. */
+  /** The members' public keys in hex, by responder id. The key is "" if the configuration has none. */
   readonly #members = new Map<string, Set<string>>();
   readonly #highest = new Map<string, bigint>();
-  /** The last answer of `isBehind`, until a peer gets further: a node asks with every message. */
+  /** The cached result of `isBehind`, which a node calls for every message. It is cleared when a peer advances. */
   #behind: { readonly localBlockIndex: bigint; readonly isBehind: boolean } | undefined;
 
   constructor({ localNode, quorumSet }: NetworkStateOptions) {
     this.#local = byResponderId(localNode.responderId);
     this.#quorumSet = projected(quorumSet);
     for (const node of nodesOf(quorumSet).values()) this.#remember(node);
-    // `nodesOf` tells nodes apart by key; two without one are still two names.
+    // `nodesOf` deduplicates by key, but members without a key must still be tracked separately by name.
     for (const { responderId } of nodesOf(this.#quorumSet).values()) {
       if (!this.#members.has(responderId)) this.#members.set(responderId, new Set([""]));
     }
   }
 
   /**
-   * Takes note of a message whose signature holds.
+   * Records a message whose signature has been verified.
    *
-   * @param sender with an empty key where only its name is known, as when nodes are polled.
-   * @param isExternalize whether it says that the slot is decided; any other message says that of the slot before.
+   * @param sender the sending node. Its key is empty if only its name is known, as with polled nodes.
+   * @param isExternalize whether the message declares the slot decided. Any other message implies that the previous
+   * slot is decided.
    */
   observe(sender: NodeId, slotIndex: bigint, isExternalize: boolean): void {
     const keys = this.#members.get(sender.responderId);
@@ -65,7 +66,7 @@ export class NetworkStateTracker {
     this.#behind = undefined;
   }
 
-  /** Whether these peers both block the local node and make a quorum with it. */
+  /** Returns whether these peers are a blocking set for the local node and also form a quorum with it. */
   isBlockingAndQuorum(responderIds: Iterable<string>): boolean {
     const messages = new Map<string, Message<never>>();
     for (const responderId of responderIds) {
@@ -83,7 +84,7 @@ export class NetworkStateTracker {
     );
   }
 
-  /** Whether enough peers are past a local ledger whose newest block has this index. */
+  /** Returns whether enough peers are ahead of a local ledger whose newest block has this index. */
   isBehind(localBlockIndex: bigint): boolean {
     if (this.#behind?.localBlockIndex !== localBlockIndex) {
       const ahead = this.#peersWhere((index) => index > localBlockIndex);
@@ -92,13 +93,13 @@ export class NetworkStateTracker {
     return this.#behind.isBehind;
   }
 
-  /** The highest block that enough peers have; undefined where there is none. */
+  /** Returns the index of the highest block that enough peers have, or undefined if there is none. */
   highestBlockIndex(): BlockIndex | undefined {
     const indices = [...new Set(this.#highest.values())].sort((a, b) => (a < b ? 1 : -1));
     return indices.find((lowest) => this.isBlockingAndQuorum(this.#peersWhere((index) => index >= lowest)));
   }
 
-  /** Highest known block of each peer that is a member, by responder id. */
+  /** The highest known block index of each quorum set member, by responder id. */
   get highestBlockIndexByPeer(): ReadonlyMap<string, bigint> {
     return this.#highest;
   }
@@ -113,7 +114,7 @@ export class NetworkStateTracker {
   }
 }
 
-/** A node of which only the name counts: the name takes the place of the key. */
+/** Returns a node id that is compared by name only, by using the name as its key. */
 function byResponderId(responderId: string): NodeId {
   return { responderId, publicKey: utf8(responderId) };
 }

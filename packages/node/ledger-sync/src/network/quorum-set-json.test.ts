@@ -7,12 +7,12 @@ const observed = (network: ReturnType<typeof networkOfPeers>, ...names: readonly
   return network.isBehind(4n);
 };
 
-test("all peers have to agree, where nobody says otherwise", () => {
+test("requires all peers to agree by default", () => {
   expect(observed(networkOfPeers(["a:1", "b:1"]), "a:1")).toBe(false);
   expect(observed(networkOfPeers(["a:1", "b:1"]), "a:1", "b:1")).toBe(true);
 });
 
-test("a quorum set with inner sets counts as written", () => {
+test("applies a quorum set with inner sets as specified", () => {
   const inner = { type: "InnerSet", args: { threshold: 1, members: [node("b:1"), node("c:1")] } };
   const set = parseQuorumSet(JSON.stringify({ threshold: 2, members: [node("a:1"), inner] }));
   const names = ["a:1", "b:1", "c:1"];
@@ -21,20 +21,20 @@ test("a quorum set with inner sets counts as written", () => {
 });
 
 test.each([
-  ["{", "not JSON"],
-  ["[]", "no object"],
+  ["{", "not valid JSON"],
+  ["[]", "must be an object"],
   ['{"threshold":-1,"members":[]}', "threshold"],
-  ['{"threshold":2,"members":[{"type":"Node","args":"a:1"}]}', "above the number"],
+  ['{"threshold":2,"members":[{"type":"Node","args":"a:1"}]}', "exceeds the number"],
   ['{"threshold":1,"members":[{"type":"Node","args":"a"}]}', "members[0].args"],
   ['{"threshold":1,"members":[{"type":"Other","args":"a:1"}]}', "members[0]"],
   ['{"threshold":1,"members":[{"type":"InnerSet","args":{"threshold":1}}]}', "members[0].args.members"],
-])("refuses %s", (json, place) => {
+])("rejects %s", (json, place) => {
   expect(() => parseQuorumSet(json)).toThrow(
     expect.objectContaining({ code: "InvalidQuorumSet", message: expect.stringContaining(place) }),
   );
 });
 
-test("refuses what no honest network could satisfy, or anybody", () => {
+test("rejects quorum sets that are impossible or trivial to satisfy", () => {
   const refusal = expect.objectContaining({ code: "InvalidQuorumSet" });
   expect(() => networkOfPeers(["a:1", "a:1"])).toThrow(refusal);
   expect(() => networkOfPeers([])).toThrow(refusal);

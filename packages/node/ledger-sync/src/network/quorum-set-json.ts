@@ -7,7 +7,7 @@ import { NetworkStateTracker } from "./network-state.ts";
 const NO_KEY = new Uint8Array(0);
 const MAX_DEPTH = 100;
 
-/** The name under which clients, who are no nodes, count votes (03 section 2.11). */
+/** The placeholder identity that clients, which are not nodes, use to count votes (03 section 2.11). */
 const CLIENT = { responderId: "fake:7777", publicKey: NO_KEY };
 
 function refuse(text: string, cause?: unknown): LedgerSyncError<"sync"> {
@@ -15,37 +15,39 @@ function refuse(text: string, cause?: unknown): LedgerSyncError<"sync"> {
 }
 
 /**
- * Reads a quorum set as clients are given it (03 section 2.16.1):
- * `{"threshold":1,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]}`. The nodes have no keys.
+ * Parses a quorum set in the JSON format that clients use (03 section 2.16.1):
+ * `{"threshold":1,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]}`. The nodes have no
+ * keys.
  *
- * @throws LedgerSyncError area `sync`: `InvalidQuorumSet`, naming the place.
+ * @throws LedgerSyncError area `sync`: `InvalidQuorumSet`, with the path of the invalid value.
  */
 export function parseQuorumSet(json: string): QuorumSet {
   let value: unknown;
   try {
     value = JSON.parse(json);
   } catch (cause) {
-    throw refuse("the quorum set is not JSON", cause);
+    throw refuse("the quorum set is not valid JSON", cause);
   }
   const set = quorumSetAt(value, "quorum set", 1);
-  if (!isValidQuorumSet(set)) throw refuse("the quorum set has a threshold above the number of its members");
+  if (!isValidQuorumSet(set)) throw refuse("a quorum set threshold exceeds the number of members");
   return set;
 }
 
 /**
- * What to believe of nodes that are merely polled: by default all of them have to agree.
+ * Creates a network state tracker for polled nodes. By default, all of them must agree.
  *
- * @param names responder ids of the nodes.
- * @throws LedgerSyncError area `sync`: `InvalidQuorumSet` where a node is named twice, a member is none of the nodes, or
- * nobody is relied on.
+ * @param names the responder ids of the nodes.
+ * @throws LedgerSyncError area `sync`: `InvalidQuorumSet` if a node is listed twice, a member is not one of the nodes,
+ * or the threshold is 0.
  */
 export function networkOfPeers(names: readonly string[], quorumSet?: QuorumSet): NetworkStateTracker {
-  if (new Set(names).size !== names.length) throw refuse("two peers have one responder id");
+  if (new Set(names).size !== names.length) throw refuse("two peers have the same responder id");
   const relied = quorumSet ?? { threshold: names.length, members: names.map((name) => memberNamed(name)) };
-  if (relied.threshold === 0) throw refuse("the quorum set relies on nobody: a threshold of 0 always holds");
-  // `nodesOf` of the consensus package tells nodes apart by key, and these have none.
+  if (relied.threshold === 0)
+    throw refuse("the quorum set threshold must be at least 1, because 0 is always satisfied");
+  // The consensus package's `nodesOf` deduplicates by key, and these nodes have no keys.
   const stranger = namesIn(relied).find((name) => !names.includes(name));
-  if (stranger !== undefined) throw refuse(`the quorum set names ${stranger}, which is none of the peers`);
+  if (stranger !== undefined) throw refuse(`quorum set member ${stranger} is not one of the peers`);
   return new NetworkStateTracker({ localNode: CLIENT, quorumSet: relied });
 }
 
@@ -64,9 +66,9 @@ function quorumSetAt(value: unknown, place: string, depth: number): QuorumSet {
   if (depth > MAX_DEPTH) throw refuse(`${place} is nested too deeply`);
   const { threshold, members } = fieldsAt(value, place);
   if (typeof threshold !== "number" || !Number.isInteger(threshold) || threshold < 0) {
-    throw refuse(`${place}.threshold is no whole number`);
+    throw refuse(`${place}.threshold must be a non-negative integer`);
   }
-  if (!Array.isArray(members)) throw refuse(`${place}.members is no list`);
+  if (!Array.isArray(members)) throw refuse(`${place}.members must be an array`);
   return {
     threshold,
     members: members.map((member, i) => memberAt(member, `${place}.members[${i}]`, depth)),
@@ -77,7 +79,7 @@ function memberAt(value: unknown, place: string, depth: number): QuorumSetMember
   const { type, args } = fieldsAt(value, place);
   if (type === "InnerSet") return { kind: "innerSet", set: quorumSetAt(args, `${place}.args`, depth + 1) };
   if (type !== "Node" || typeof args !== "string") {
-    throw refuse(`${place} is neither {"type":"Node","args":"host:port"} nor an "InnerSet"`);
+    throw refuse(`${place} must be {"type":"Node","args":"host:port"} or an "InnerSet"`);
   }
   try {
     return memberNamed(parseResponderId(args));
@@ -88,7 +90,7 @@ function memberAt(value: unknown, place: string, depth: number): QuorumSetMember
 
 function fieldsAt(value: unknown, place: string): Readonly<Record<string, unknown>> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw refuse(`${place} is no object`);
+    throw refuse(`${place} must be an object`);
   }
   return Object.fromEntries(Object.entries(value));
 }

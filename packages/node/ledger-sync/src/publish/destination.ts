@@ -8,27 +8,30 @@ import { type S3Credentials, s3LocationOf } from "../s3/s3-store.ts";
 import { fileDestination } from "./file-destination.ts";
 import { S3Destination } from "./s3-destination.ts";
 
-/** Where archive files are written to. Paths are relative, with forward slashes. */
+/** A location that archive files are written to. Paths are relative and use forward slashes. */
 export interface ArchiveDestination {
-  /** For logs: without credentials. */
+  /** The name to use in logs. It contains no credentials. */
   readonly name: string;
   exists(path: string, signal?: AbortSignal): Promise<boolean>;
-  /** The file's bytes, or undefined where there is none. */
+  /** Returns the contents of a file, or undefined if it does not exist. */
   read(path: string, signal?: AbortSignal): Promise<Uint8Array | undefined>;
-  /** Writes a file whole or not at all. */
+  /** Writes a file atomically. */
   write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void>;
 }
 
 export interface OpenDestinationOptions {
-  /** For S3; by default those that AWS's tools find: environment, profile, or the role of the container or machine. */
+  /**
+   * The S3 credentials. Defaults to the AWS credential chain: the environment, a profile, or the container or instance
+   * role.
+   */
   readonly credentials?: S3Credentials;
-  /** For S3: who may read what is written. By default only the bucket's own settings say so. */
+  /** The S3 ACL for uploaded files. By default, only the bucket's settings control access. */
   readonly accessList?: ObjectCannedACL;
-  /** For S3: how long a request that fails is tried again. Without it, a store that has answered is waited for. */
+  /** How long to retry a failing S3 request. By default, retries continue indefinitely once the store has responded. */
   readonly giveUpAfterMs?: number;
   readonly fetch?: typeof fetch;
   readonly clock?: Clock;
-  /** Uniform in [0, 1), for waits between retries. */
+  /** Returns a uniform random number in [0, 1), used for retry jitter. */
   readonly random?: () => number;
   readonly log?: Logger;
 }
@@ -42,24 +45,24 @@ function refuse(
 }
 
 /**
- * The destination that a URL names: `file:///folder`, or `s3://bucket/prefix?region=…&endpoint=…` (03 section 2.8.2).
+ * Opens the destination at a URL: `file:///directory` or `s3://bucket/prefix?region=…&endpoint=…` (03 section 2.8.2).
  *
- * @throws LedgerSyncError area `distribution`: `UrlParse`, `UnknownScheme`, `MissingPath`, `InvalidS3Region`.
+ * @throws LedgerSyncError area `distribution`: `UrlParse`, `UnknownScheme`, `MissingPath` or `InvalidS3Region`.
  */
 export function openDestination(text: string, options: OpenDestinationOptions = {}): ArchiveDestination {
-  if (/^s3:\/\/(\/|$)/i.test(text)) throw refuse("MissingPath", `${text} names no bucket`);
+  if (/^s3:\/\/(\/|$)/i.test(text)) throw refuse("MissingPath", `${text} does not specify a bucket`);
   const url = addressOf(text);
   if (url.protocol === "file:") {
-    if (url.pathname === "/") throw refuse("MissingPath", `${text} names no folder`);
+    if (url.pathname === "/") throw refuse("MissingPath", `${text} does not specify a directory`);
     return fileDestination(fileURLToPath(url));
   }
   if (url.protocol !== "s3:")
-    throw refuse("UnknownScheme", `${text} can be read and not written; give a folder or s3://bucket/prefix`);
+    throw refuse("UnknownScheme", `${text} is read-only; specify a directory or s3://bucket/prefix`);
   const { region, endpoint } = s3LocationOf(url);
   if (region !== undefined && !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(region))
-    throw refuse("InvalidS3Region", `"${region}" is no region of S3`);
+    throw refuse("InvalidS3Region", `"${region}" is not a valid S3 region`);
   if (endpoint !== undefined && !/^https?:\/\/./.test(endpoint)) {
-    throw refuse("UrlParse", `the endpoint "${endpoint}" is no http or https URL`);
+    throw refuse("UrlParse", `the endpoint "${endpoint}" is not an http or https URL`);
   }
   const { clock = systemClock, random = Math.random, log = silentLogger, ...rest } = options;
   return new S3Destination(url, { ...rest, clock, random, log });
@@ -71,6 +74,6 @@ function addressOf(text: string): URL {
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
     const code = cause.code === "UnknownScheme" ? "UnknownScheme" : "UrlParse";
-    throw refuse(code, `${text} cannot be written to; give file:///folder or s3://bucket/prefix`, cause);
+    throw refuse(code, `cannot write to ${text}; specify file:///directory or s3://bucket/prefix`, cause);
   }
 }

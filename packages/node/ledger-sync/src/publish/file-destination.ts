@@ -3,7 +3,10 @@ import { dirname, join } from "node:path";
 import { LedgerSyncError } from "../error.ts";
 import type { ArchiveDestination } from "./destination.ts";
 
-/** A folder. A file appears whole, and after a loss of power those written before it are there too. */
+/**
+ * Returns a destination that writes to a directory. Writes are atomic, and if a file survives a power failure, so do
+ * all earlier files.
+ */
 export function fileDestination(folder: string): ArchiveDestination {
   return {
     name: folder,
@@ -27,14 +30,14 @@ export function fileDestination(folder: string): ArchiveDestination {
   };
 }
 
-/** Writes a file under another name, syncs it and renames it. @throws LedgerSyncError `DestinationWrite` */
+/** Writes a file atomically by syncing a temporary file and renaming it. @throws LedgerSyncError `DestinationWrite` */
 export async function writeFileWhole(path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.part`;
   try {
     await mkdir(dirname(path), { recursive: true });
     await writeFile(temporary, bytes, { flush: true });
     await rename(temporary, path);
-    // Windows does not open folders; there a rename is journalled by itself.
+    // Windows cannot open directories, but it journals renames automatically.
     if (process.platform === "win32") return;
     await using handle = await open(dirname(path), "r");
     await handle.sync();
@@ -44,6 +47,6 @@ export async function writeFileWhole(path: string, bytes: Uint8Array): Promise<v
 }
 
 function failed(path: string, what: string, cause: unknown): LedgerSyncError<"distribution"> {
-  const text = `${path} cannot be ${what}; check the folder's rights and space`;
+  const text = `${path} cannot be ${what}; check the directory's permissions and free space`;
   return new LedgerSyncError("distribution", "DestinationWrite", text, { cause, data: { file: path } });
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { firstMissing } from "./first-missing.ts";
 
-test("the end of an archive is found with few questions", async () => {
+test("finds the end of an archive with few requests", async () => {
   const cases = fc
     .tuple(fc.nat(10_000_000), fc.nat(10_000_000))
     .map((pair) => pair.toSorted((a, b) => a - b));

@@ -1,6 +1,7 @@
 /**
- * The first of `count` blocks that an archive lacks. It is looked for from the newest back, at growing distances, and then by halves:
- * one request where nothing is missing, and some forty for millions of blocks.
+ * Returns the index of the first of `count` blocks that an archive lacks. Searches backward from the newest block in
+ * exponentially growing steps, then bisects. This takes one request if nothing is missing, and about forty for millions
+ * of blocks.
  */
 export async function firstMissing(
   count: bigint,

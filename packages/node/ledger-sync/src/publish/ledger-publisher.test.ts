@@ -36,8 +36,8 @@ const archive = () => join(folder, "archive");
 const folderDestination = () => openDestination(pathToFileURL(archive()).href);
 const mergeBuckets = [0n, 1n, 3n];
 
-describe("publishing to a folder", () => {
-  test("writes single and merged files, and goes on where it ended", async () => {
+describe("publishing to a directory", () => {
+  test("writes single and merged files, and resumes where it stopped", async () => {
     const destination = folderDestination();
     expect(await new LedgerPublisher({ store, destination, mergeBuckets }).publishNew()).toBe(7);
     expect(existsSync(join(archive(), mergedArchivePath(3n, 3n)))).toBe(true);
@@ -48,7 +48,7 @@ describe("publishing to a folder", () => {
     expect(await Array.fromAsync(openArchives([archive()]).blocks())).toEqual(chain);
   });
 
-  test("lets other work go on between the blocks of a merged file", async () => {
+  test("yields to the event loop between the blocks of a merged file", async () => {
     const read = store.blockData.bind(store);
     const turns: number[] = [];
     let turn = 0;
@@ -81,7 +81,7 @@ describe("publishing to a folder", () => {
     expect(published).toEqual([0n, 1n, 2n, 3n, 4n, 5n, 6n, 7n, 8n]);
   });
 
-  test("begins at the origin, at what comes, or where the state file says", async () => {
+  test("starts at the origin block, the next new block, or the position in the state file", async () => {
     const destination = folderDestination();
     const stateFile = join(folder, "state.json");
     const publish = (startFrom: "zero" | "next" | "last") =>
@@ -102,7 +102,7 @@ describe("publishing to a folder", () => {
     ).rejects.toMatchObject({ code: "StateFile" });
   });
 
-  test("leaves an archive of another chain alone", async () => {
+  test("does not modify an archive of a different chain", async () => {
     const destination = folderDestination();
     await new LedgerPublisher({ store, destination }).publishNew();
     const other = sampleChain(7, { seed: 9 })[6]!;
@@ -113,7 +113,7 @@ describe("publishing to a folder", () => {
     await expect(publish()).rejects.toMatchObject({ code: "DestinationMismatch" });
   });
 
-  test("interrupted anywhere, is completed by the next run", async () => {
+  test("completes on the next run after an interruption at any point", async () => {
     for (let writes = 0; writes < 10; writes++) {
       const inner = openDestination(pathToFileURL(join(folder, `archive-${writes}`)).href);
       let left = writes;
@@ -148,7 +148,7 @@ describe("publishing to an S3-compatible store", () => {
     return { url: `http://127.0.0.1:${port}`, close: () => server.close() };
   }
 
-  test("writes what readers without credentials then read", async () => {
+  test("writes files that can be read without credentials", async () => {
     const s3 = await startStore();
     try {
       const url = `s3://blocks/node1/v1?region=eu-central-1&endpoint=${s3.url}`;
@@ -168,7 +168,7 @@ describe("publishing to an S3-compatible store", () => {
     }
   });
 
-  test("waits for a store that is away", async () => {
+  test("retries while the store is unreachable", async () => {
     const s3 = await startStore();
     let away = 3;
     const flaky: typeof fetch = async (input, init) => {
@@ -193,12 +193,12 @@ test.each([
   ["s3:///x", "MissingPath"],
   ["s3://bucket/x?region=Ä", "InvalidS3Region"],
   ["s3://bucket/x?endpoint=host", "UrlParse"],
-])("the destination %s is refused", (url, code) => {
+])("rejects the destination %s", (url, code) => {
   const credentials = { accessKeyId: "a", secretAccessKey: "b" };
   expect(() => openDestination(url, { credentials })).toThrow(expect.objectContaining({ code }));
 });
 
-test("archives are read from files, http and s3 URLs only", () => {
+test("reads archives only from file, http and s3 URLs", () => {
   expect(() => archiveSource("gopher://x/")).toThrow(expect.objectContaining({ code: "UnknownScheme" }));
   expect(() => archiveSource("nothing")).toThrow(expect.objectContaining({ code: "UrlParse" }));
 });

@@ -19,19 +19,19 @@ import { writeFileWhole } from "./file-destination.ts";
 import { firstMissing } from "./first-missing.ts";
 
 /**
- * Where publishing begins: at the first block the destination lacks, looked for there; at the origin; with the blocks to
- * come; or where the state file says.
+ * The block at which publishing starts: the first block missing from the destination (`destination`), the origin block
+ * (`zero`), the next new block (`next`), or the position in the state file (`last`).
  */
 export type StartFrom = "destination" | "zero" | "next" | "last";
 
 export interface LedgerPublisherOptions {
   readonly store: LedgerStore;
   readonly destination: ArchiveDestination;
-  /** By default `destination`. */
+  /** Defaults to `destination`. */
   readonly startFrom?: StartFrom;
-  /** Path of a file that keeps how far publishing got; needed for `last`. */
+  /** The path of a file that records publishing progress. Required for `last`. */
   readonly stateFile?: string;
-  /** Sizes of merged files in blocks; sizes of 0 and 1 are passed over. */
+  /** The sizes of the merged files, in blocks. Sizes 0 and 1 are ignored. */
   readonly mergeBuckets?: readonly bigint[];
   readonly pollIntervalMs?: number;
   readonly clock?: Clock;
@@ -53,7 +53,7 @@ function refuse(code: "DestinationMismatch" | "StateFile", text: string, cause?:
   return new LedgerSyncError("distribution", code, text, { cause });
 }
 
-/** Writes every block of a ledger to an archive, as it comes (03 section 2.8.2). */
+/** Writes each block of a ledger to an archive as it is appended (03 section 2.8.2). */
 export class LedgerPublisher {
   readonly #options: LedgerPublisherOptions;
   readonly #buckets: readonly bigint[];
@@ -69,7 +69,7 @@ export class LedgerPublisher {
     this.#metrics = metrics && new OpMetrics(metrics, "ledger_distribution", "ledger distribution");
   }
 
-  /** The next block to publish; undefined before the first call of `publishNew`. */
+  /** The index of the next block to publish, or undefined before the first call to `publishNew`. */
   get nextBlockIndex(): BlockIndex | undefined {
     return this.#next;
   }
@@ -91,7 +91,9 @@ export class LedgerPublisher {
     }
   }
 
-  /** Publishes the blocks that the ledger has now; returns their number. Throws as `run`. */
+  /**
+   * Publishes the blocks currently in the ledger and returns how many were written. Throws the same errors as `run`.
+   */
   async publishNew(signal?: AbortSignal): Promise<number> {
     const { store, onPublished } = this.#options;
     let next = this.#next ?? (await this.#start(signal));
@@ -115,7 +117,7 @@ export class LedgerPublisher {
 
   async #publish(index: bigint, signal: AbortSignal | undefined): Promise<void> {
     const { store, destination } = this.#options;
-    // The block's own file comes last: by this file an interrupted run knows what is done.
+    // Write the single-block file last, because a resumed run treats it as the sign that the block is complete.
     for (const size of this.#buckets) {
       if ((index + 1n) % size !== 0n) continue;
       const first = index + 1n - size;
@@ -157,11 +159,14 @@ export class LedgerPublisher {
   async #startByState(signal: AbortSignal | undefined): Promise<bigint> {
     const { stateFile, store } = this.#options;
     if (stateFile === undefined) {
-      throw refuse("StateFile", "to start from the last block, name the state file that knows it");
+      throw refuse("StateFile", "starting from the last published block requires a state file");
     }
     const next = readState(stateFile);
     if (next > store.blockCount()) {
-      throw refuse("StateFile", `${stateFile} is of a longer ledger: ${next} blocks were published`);
+      throw refuse(
+        "StateFile",
+        `${stateFile} belongs to a longer ledger: it records ${next} published blocks`,
+      );
     }
     if (next > 0n) await this.#requireSameChain(next - 1n, signal);
     return next;
@@ -171,15 +176,23 @@ export class LedgerPublisher {
     const { store, destination } = this.#options;
     const path = archiveBlockPath(index);
     const bytes = await destination.read(path, signal);
-    if (bytes === undefined) throw refuse("DestinationMismatch", `${destination.name} lacks ${path}`);
+    if (bytes === undefined)
+      throw refuse("DestinationMismatch", `${path} is missing from ${destination.name}`);
     let published: BlockData;
     try {
       published = decodeArchiveBlock(bytes);
     } catch (cause) {
-      throw refuse("DestinationMismatch", `${path} in ${destination.name} is no archive file`, cause);
+      throw refuse(
+        "DestinationMismatch",
+        `${path} in ${destination.name} is not a valid archive file`,
+        cause,
+      );
     }
     if (compareBytes(published.block.id, store.block(index).id) !== 0) {
-      throw refuse("DestinationMismatch", `${path} in ${destination.name} holds a block of another chain`);
+      throw refuse(
+        "DestinationMismatch",
+        `${path} in ${destination.name} contains a block from a different chain`,
+      );
     }
   }
 
@@ -195,10 +208,10 @@ function readState(path: string): bigint {
     text = readTextFile(path);
   } catch (cause) {
     if (cause instanceof DocumentError && cause.code === "NotFound") return 0n;
-    throw refuse("StateFile", `${path} cannot be read`, cause);
+    throw refuse("StateFile", `cannot read ${path}`, cause);
   }
   const found = /^\s*\{\s*"next_block"\s*:\s*([0-9]{1,20})\s*\}\s*$/.exec(text);
   if (found === null)
-    throw refuse("StateFile", `${path} does not say {"next_block": number}; remove or repair it`);
+    throw refuse("StateFile", `${path} must contain {"next_block": number}; delete or fix the file`);
   return BigInt(found[1]!);
 }

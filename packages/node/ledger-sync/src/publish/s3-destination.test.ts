@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { FakeClock } from "../testing/fake-clock.ts";
 import { type OpenDestinationOptions, openDestination } from "./destination.ts";
 
-/** What a bucket does with a request before the store's usual answer; true where it has answered. */
+/** Intercepts a request before the mock store handles it. Returns true if it sent a response. */
 type Fault = (request: IncomingMessage, key: string, response: ServerResponse) => boolean;
 
 const refusing =
@@ -57,7 +57,7 @@ const open = (options: OpenDestinationOptions = {}) =>
 const bytes = Uint8Array.of(1, 2, 3);
 const [first, second] = [archiveBlockPath(0n), archiveBlockPath(1n)];
 
-test("files carry an access list only where one is asked for", async () => {
+test("sets an ACL only if one is requested", async () => {
   await open().write(first, bytes);
   expect(asked[0]!.headers).not.toHaveProperty("x-amz-acl");
   expect([...files.keys()]).toEqual([`/blocks/node%20%231/${first}`]);
@@ -68,22 +68,22 @@ test("files carry an access list only where one is asked for", async () => {
 test.each<[string, Fault, string, RegExp]>([
   ["a wrong key", refusing(403, "InvalidAccessKeyId"), "DestinationRefused", /AWS_ACCESS_KEY_ID/],
   [
-    "another region",
+    "the wrong region",
     refusing(301, "PermanentRedirect", { "x-amz-bucket-region": "eu-west-1" }),
     "InvalidS3Region",
     /\?region=eu-west-1/,
   ],
-  ["a missing bucket", refusing(404, "NoSuchBucket"), "DestinationRefused", /no bucket blocks/],
-  ["access lists", refusing(400, "AccessControlListNotSupported"), "DestinationRefused", /--acl/],
-  ["a key without rights", refusing(403, "AccessDenied"), "DestinationRefused", /s3:PutObject/],
-])("%s: ends at once with what to change", async (_, answer, code, text) => {
+  ["a missing bucket", refusing(404, "NoSuchBucket"), "DestinationRefused", /bucket blocks does not exist/],
+  ["unsupported ACLs", refusing(400, "AccessControlListNotSupported"), "DestinationRefused", /--acl/],
+  ["a key without permissions", refusing(403, "AccessDenied"), "DestinationRefused", /s3:PutObject/],
+])("%s: fails immediately and explains the fix", async (_, answer, code, text) => {
   fault = answer;
   const written = open().write(first, bytes);
   await expect(written).rejects.toMatchObject({ code, message: expect.stringMatching(text) });
   expect(asked).toHaveLength(1);
 });
 
-test("a store that is busy is tried again, and given up where that was asked for", async () => {
+test("retries a busy store, and gives up if a time limit is set", async () => {
   let busy = 4;
   fault = (...request) => busy-- > 0 && refusing(503, "SlowDown", { "retry-after": "7" })(...request);
   const clock = new FakeClock();
@@ -96,11 +96,11 @@ test("a store that is busy is tried again, and given up where that was asked for
   });
 });
 
-/** A bucket whose files the key may not list: a missing one is denied. */
+/** Simulates a bucket that the key may not list, so that missing files return an access error. */
 const unlisted: Fault = (request, key, response) =>
   request.method === "GET" && !files.has(key) && refusing(403, "AccessDenied")(request, key, response);
 
-test("a denied file is missing where the key can read or write others", async () => {
+test("treats a denied file as missing if the key can read or write other files", async () => {
   fault = unlisted;
   const destination = open();
   expect(await destination.exists(second)).toBe(false);
@@ -111,7 +111,7 @@ test("a denied file is missing where the key can read or write others", async ()
   expect(await open().exists(second)).toBe(false);
 });
 
-test("a denied file is not written over where the key can read none", async () => {
+test("does not overwrite a denied file if the key cannot read any file", async () => {
   fault = (request, key, response) => {
     if (request.method === "GET") return refusing(403, "AccessDenied")(request, key, response);
     return (
@@ -127,7 +127,7 @@ test("a denied file is not written over where the key can read none", async () =
   await expect(destination.read(first)).rejects.toMatchObject({ code: "DestinationRefused" });
 });
 
-test("long files are uploaded in parts, of which a failed one is sent again", async () => {
+test("uploads large files in parts and retries a failed part", async () => {
   const parts = new Map<string, number>();
   let failures = 1;
   fault = (request, _key, response) => {
@@ -149,7 +149,7 @@ test("long files are uploaded in parts, of which a failed one is sent again", as
     ["2", 8 * mib],
     ["3", mib],
   ]);
-  // A lasting fault leaves no parts behind.
+  // A permanent failure leaves no parts behind.
   fault = (request, _key, response) => {
     if (request.method === "PUT") return refusing(403, "AccessDenied")(request, "", response);
     response.end("<InitiateMultipartUploadResult><UploadId>u2</UploadId></InitiateMultipartUploadResult>");
@@ -164,7 +164,7 @@ test("long files are uploaded in parts, of which a failed one is sent again", as
   ]);
 });
 
-test("region and credentials are those that AWS's tools would use", async () => {
+test("resolves the region and credentials like the AWS tools", async () => {
   const url = `s3://blocks/x?endpoint=${endpoint}`;
   vi.stubEnv("AWS_ACCESS_KEY_ID", "AMBIENT");
   vi.stubEnv("AWS_SECRET_ACCESS_KEY", "SECRET");

@@ -7,29 +7,29 @@ import { endingWith, s3LocationOf } from "../s3/s3-store.ts";
 import type { ArchiveDestination } from "./destination.ts";
 
 export interface S3DestinationOptions extends PatientStoreOptions {
-  /** Who may read what is written; by default the bucket says so alone, as new buckets take no access lists. */
+  /** The ACL for uploaded files. None is set by default, because new buckets do not accept ACLs. */
   readonly accessList?: ObjectCannedACL | undefined;
 }
 
-/** Longer files are uploaded in parts of at least this many bytes, so that a broken connection costs one part. */
+/** The minimum part size for multipart uploads, in bytes. A dropped connection then costs only one part. */
 const PART_BYTES = 8 * 1024 * 1024;
 const MAX_PARTS = 10_000;
-/** How long an upload that was stopped may take to clear away its parts. */
+/** The timeout for deleting the parts of an aborted upload. */
 const CLEAR_LIMIT_MS = 5_000;
 
-/** A folder of an S3-compatible store, addressed path-style (03 section 2.8.2). */
+/** A destination under a prefix in an S3-compatible store, using path-style addressing (03 section 2.8.2). */
 export class S3Destination implements ArchiveDestination {
   readonly name: string;
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #accessList: ObjectCannedACL | undefined;
   readonly #store: PatientStore;
-  /** Whether the key has read a file here. */
+  /** Whether the access key has successfully read a file here. */
   #mayRead = false;
-  /** Whether a file was taken for missing that the key may only be not allowed to read. */
+  /** Whether a file was treated as missing although the key may simply lack permission to read it. */
   #isInDoubt = false;
 
-  /** @param url as `archiveAddress` makes it. */
+  /** @param url a URL returned by `archiveAddress`. */
   constructor(url: URL, { accessList, ...options }: S3DestinationOptions) {
     const location = s3LocationOf(url);
     this.name = shownAddress(url);
@@ -40,10 +40,10 @@ export class S3Destination implements ArchiveDestination {
   }
 
   async exists(path: string, signal?: AbortSignal): Promise<boolean> {
-    // The answer to a HEAD request has no error code, which tells a missing file from a missing bucket.
+    // Use GET, because a HEAD response has no error code to distinguish a missing file from a missing bucket.
     const found = await this.#get(path, "bytes=0-0", signal);
     if (found !== "denied") return found !== undefined;
-    // Where a key may not list files, a missing one is said to be denied (S3, GetObject).
+    // If the key may not list the bucket, S3's GetObject reports a missing file as access denied.
     if (!this.#mayRead && (await this.#get(archiveBlockPath(0n), "bytes=0-0", signal)) === "denied") {
       this.#isInDoubt = true;
     }
@@ -60,7 +60,7 @@ export class S3Destination implements ArchiveDestination {
   async write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
     if (bytes.length > 2 * PART_BYTES) await this.#writeInParts(path, bytes, signal);
     else await this.#writeWhole(path, bytes, signal);
-    // The key can write here: what it was denied before, is missing.
+    // The key can write here, so the files it was denied earlier really are missing.
     this.#isInDoubt = false;
   }
 
@@ -132,7 +132,7 @@ export class S3Destination implements ArchiveDestination {
       const whole = new s3.CompleteMultipartUploadCommand({ ...upload, MultipartUpload: { Parts: parts } });
       await this.#store.request((client) => client.send(whole, until), signal);
     } catch (error) {
-      // Parts that belong to no file are paid for until somebody removes them.
+      // Orphaned parts are billed until they are deleted.
       const remove = new s3.AbortMultipartUploadCommand(upload);
       const limit = AbortSignal.timeout(CLEAR_LIMIT_MS);
       await this.#store.once((client) => client.send(remove, endingWith(limit))).catch(() => {});
@@ -149,7 +149,7 @@ export class S3Destination implements ArchiveDestination {
   }
 
   #notReadable(path: string): LedgerSyncError<"distribution"> {
-    const text = `${this.name}${path} is there, or may be, and the key may not read it; allow it s3:GetObject, or say where to begin with --start-from zero`;
+    const text = `${this.name}${path} may already exist, but the access key cannot read it; grant s3:GetObject, or set the starting point with --start-from zero`;
     return new LedgerSyncError("distribution", "DestinationRefused", text);
   }
 }

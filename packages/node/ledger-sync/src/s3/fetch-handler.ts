@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 
-/** What the S3 client asks for; the part of its `HttpRequest` that it uses. */
+/** A request from the S3 client: the subset of `HttpRequest` that is used here. */
 interface StoreRequest {
   readonly method: string;
   readonly protocol: string;
@@ -12,7 +12,7 @@ interface StoreRequest {
   readonly body?: Uint8Array<ArrayBuffer> | string;
 }
 
-/** Lets an S3 client speak through a `fetch` of the caller's. */
+/** Returns an S3 client request handler that uses the caller's `fetch`. */
 export function fetchHandler(fetchUrl: typeof fetch): Record<string, unknown> {
   return {
     handle: async (request: StoreRequest, options: { readonly abortSignal?: AbortSignal } = {}) => {
@@ -40,7 +40,7 @@ export function fetchHandler(fetchUrl: typeof fetch): Record<string, unknown> {
   };
 }
 
-/** Encoded as the signature of the request expects it. */
+/** Encodes a query string the way the request signature expects. */
 function queryOf(query: NonNullable<StoreRequest["query"]>): string {
   const pairs = Object.entries(query).flatMap(([name, value]) =>
     [value ?? ""].flat().map((one) => `${encode(name)}=${encode(one)}`),

@@ -6,7 +6,7 @@ import { lastingFault, type S3Fault, s3FaultOf } from "./s3-fault.ts";
 import { type S3Location, type S3StoreOptions, s3Client } from "./s3-store.ts";
 
 export interface PatientStoreOptions extends S3StoreOptions {
-  /** How long a request that fails is tried again; without end by default, once the store has answered. */
+  /** How long to retry a failing request. By default, retries continue indefinitely once the store has responded. */
   readonly giveUpAfterMs?: number | undefined;
   readonly clock: Clock;
   readonly random: () => number;
@@ -15,10 +15,10 @@ export interface PatientStoreOptions extends S3StoreOptions {
 
 const FIRST_RETRY_DELAY_MS = 10;
 const MAX_RETRY_DELAY_MS = 60_000;
-/** How long a store that has never answered is tried: its address may be wrong. */
+/** How long to retry a store that has never responded, since its address may be wrong. */
 const FIRST_CONTACT_MS = 30_000;
 
-/** A store whose requests are tried again, waiting longer each time, as long as that can help. */
+/** An S3 client wrapper that retries transient failures with exponential backoff. */
 export class PatientStore {
   readonly #location: S3Location;
   readonly #options: PatientStoreOptions;
@@ -30,18 +30,18 @@ export class PatientStore {
     this.#options = options;
   }
 
-  /** Makes a request and does not try again. Throws as the client does. */
+  /** Sends a request without retrying. Errors from the client propagate unchanged. */
   async once<T>(work: (client: S3Client) => Promise<T>): Promise<T> {
     this.#client ??= s3Client(this.#location, this.#options);
     return work(await this.#client);
   }
 
   /**
-   * Makes a request until it succeeds or its fault is one that lasts.
+   * Retries a request until it succeeds or fails permanently.
    *
-   * @param accept turns an answer that is no success into a result, or returns undefined.
-   * @throws LedgerSyncError area `distribution`: `DestinationRefused`, `InvalidS3Region`, `MissingCredentials`,
-   * `DestinationWrite` where it was tried for long enough; the signal's reason.
+   * @param accept converts an error response into a result, or returns undefined to treat it as a failure.
+   * @throws LedgerSyncError area `distribution`: `DestinationRefused`, `InvalidS3Region`, `MissingCredentials`, or
+   * `DestinationWrite` once the retry period is over. Throws the signal's reason if aborted.
    */
   async request<T>(
     work: (client: S3Client) => Promise<T>,
@@ -65,22 +65,22 @@ export class PatientStore {
         }
         const lasting = lastingFault(fault, this.#location);
         if (lasting !== undefined) {
-          // The client says so where the store gives no more than a code.
+          // The client uses this message if the store returned only a code, so the cause adds nothing.
           const more = reasonOf(cause) === "UnknownError" ? {} : { cause };
           throw new LedgerSyncError("distribution", lasting.code, lasting.text, more);
         }
-        // A store that fails is there: its address is right.
+        // An error response still proves that the address is right.
         this.#hasAnswered ||= fault.status !== undefined;
         const reason =
-          fault.status === undefined ? reasonOf(cause) : `it answers ${fault.status}, ${fault.code}`;
+          fault.status === undefined ? reasonOf(cause) : `it returned ${fault.status}, ${fault.code}`;
         const growing = growingPause(failures + 1, FIRST_RETRY_DELAY_MS, MAX_RETRY_DELAY_MS);
         const waitMs = Math.max(growing * (0.5 + random() / 2), fault.retryAfterMs ?? 0);
         const patienceMs = giveUpAfterMs ?? (this.#hasAnswered ? Number.POSITIVE_INFINITY : FIRST_CONTACT_MS);
         if (clock.now() + waitMs - startedAt > patienceMs) {
-          const text = `the store of the bucket ${this.#location.bucket} is not to be had: ${reason}; check its address, or try again later`;
+          const text = `the S3 store for bucket ${this.#location.bucket} is unavailable: ${reason}; check its address, or retry later`;
           throw new LedgerSyncError("distribution", "DestinationWrite", text, { cause });
         }
-        log.warn({ bucket: this.#location.bucket, failures, reason }, "the store is tried again");
+        log.warn({ bucket: this.#location.bucket, failures, reason }, "retrying the S3 request");
         await clock.sleep(waitMs, signal);
       }
     }

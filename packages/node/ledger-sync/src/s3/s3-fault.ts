@@ -1,17 +1,17 @@
 import type { S3Location } from "./s3-store.ts";
 
-/** What a store answered in place of doing what it was asked, or that it did not answer. */
+/** A failed S3 request: either an error response or no response at all. */
 export interface S3Fault {
-  /** HTTP status; undefined where no answer came. */
+  /** The HTTP status, or undefined if there was no response. */
   readonly status: number | undefined;
-  /** The store's error code, such as `NoSuchBucket`; `Unknown` where it gave none. */
+  /** The store's error code, such as `NoSuchBucket`, or `Unknown` if it returned none. */
   readonly code: string;
-  /** The region that the bucket is in, where the store says so. */
+  /** The bucket's region, if the store reported it. */
   readonly region: string | undefined;
   readonly retryAfterMs: number | undefined;
 }
 
-/** Reads an error of the S3 client. */
+/** Extracts the failure details from an S3 client error. */
 export function s3FaultOf(error: unknown): S3Fault {
   const { name, $metadata, $response, Region } = Object(error);
   const status: unknown = $metadata?.httpStatusCode;
@@ -33,7 +33,10 @@ const WRONG_REGION = [
 const WRONG_KEY = ["InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidToken", "ExpiredToken"];
 const NO_CREDENTIALS = ["CredentialsProviderError", "TokenProviderError"];
 const PASSING_STATUS = [408, 409, 425, 429];
-/** Damage on the way, a connection too slow, and a clock that the client corrects by the answer. */
+/**
+ * Transient errors: corruption in transit, a slow connection, and clock skew, which the client corrects from the
+ * response.
+ */
 const PASSING_CODES = [
   "BadDigest",
   "IncompleteBody",
@@ -43,8 +46,8 @@ const PASSING_CODES = [
 ];
 
 /**
- * Whether the key is good, and yet may not do this. Where it may not list files either, the same is said of a file that is
- * missing.
+ * Returns whether the access key is valid but lacks permission. If the key may not list the bucket, a missing file
+ * produces the same error.
  */
 export function isDenial({ status, code }: S3Fault): boolean {
   return status === 403 && !WRONG_KEY.includes(code) && !PASSING_CODES.includes(code);
@@ -52,11 +55,11 @@ export function isDenial({ status, code }: S3Fault): boolean {
 
 export interface LastingFault {
   readonly code: "DestinationRefused" | "InvalidS3Region" | "MissingCredentials";
-  /** What is wrong and what to change. */
+  /** A description of the problem and its fix. */
   readonly text: string;
 }
 
-/** Why trying again is of no use, and what to change; undefined for faults that may pass. */
+/** Describes a permanent failure and its fix. Returns undefined for a transient failure, which is worth retrying. */
 export function lastingFault(
   { status, code, region }: S3Fault,
   { bucket }: Pick<S3Location, "bucket">,
@@ -64,37 +67,37 @@ export function lastingFault(
   if (PASSING_CODES.includes(code)) return undefined;
   if (NO_CREDENTIALS.includes(code)) {
     const text =
-      "there are no credentials for S3; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE to a profile that has some";
+      "no S3 credentials found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_PROFILE to a profile with credentials";
     return { code: "MissingCredentials", text };
   }
   if (WRONG_REGION.includes(code) || (status === 301 && region !== undefined)) {
     const text =
       region === undefined
-        ? `the bucket ${bucket} is in another region; name it with ?region=… or AWS_REGION`
-        : `the bucket ${bucket} is in region ${region}; add ?region=${region}, or set AWS_REGION`;
+        ? `bucket ${bucket} is in a different region; specify it with ?region=… or AWS_REGION`
+        : `bucket ${bucket} is in region ${region}; add ?region=${region}, or set AWS_REGION`;
     return { code: "InvalidS3Region", text };
   }
   if (status === undefined || status >= 500 || PASSING_STATUS.includes(status)) return undefined;
   const refused = (text: string): LastingFault => ({ code: "DestinationRefused", text });
   if (WRONG_KEY.includes(code)) {
     return refused(
-      `the store does not accept the key (${code}); check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, for a key that expires, AWS_SESSION_TOKEN`,
+      `the store rejected the access key (${code}); check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, for temporary credentials, AWS_SESSION_TOKEN`,
     );
   }
   if (code === "NoSuchBucket") {
-    return refused(`there is no bucket ${bucket}; check its name, or make it first`);
+    return refused(`bucket ${bucket} does not exist; check its name, or create it first`);
   }
   if (code === "AccessControlListNotSupported") {
     return refused(
-      `the bucket ${bucket} takes no access lists; leave --acl out, and let a bucket policy say who may read`,
+      `bucket ${bucket} does not support ACLs; omit --acl and grant read access with a bucket policy`,
     );
   }
   if (status === 401 || status === 403) {
     return refused(
-      `the key may not do this in the bucket ${bucket} (${code}); allow it s3:PutObject and s3:GetObject there, with --acl also s3:PutObjectAcl`,
+      `access to bucket ${bucket} was denied (${code}); grant the key s3:PutObject and s3:GetObject, plus s3:PutObjectAcl if you use --acl`,
     );
   }
   return refused(
-    `the store refuses the request (${status}, ${code}); check the address of the bucket and its endpoint`,
+    `the store rejected the request (${status}, ${code}); check the bucket address and the endpoint`,
   );
 }

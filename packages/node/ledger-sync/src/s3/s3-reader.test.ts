@@ -6,7 +6,7 @@ const credentials = { accessKeyId: "KEY", secretAccessKey: "SECRET" };
 let asked: IncomingMessage[];
 let endpoint: string;
 
-/** The first part of the path, the bucket, says who may read; only one file is there. */
+/** The first path segment is the bucket, and its name determines who may read. Only one file exists. */
 const server = createServer((request, response) => {
   asked.push(request);
   const [, bucket, ...key] = (request.url ?? "").split("?")[0]!.split("/");
@@ -37,27 +37,27 @@ const read = async (open: ReturnType<typeof s3FileOpener>, bucket: string, file 
   return parts && Buffer.concat(await Array.fromAsync(parts)).toString();
 };
 
-test("public files are read without credentials", async () => {
+test("reads public files without credentials", async () => {
   const open = s3FileOpener({ credentials });
   expect(await read(open, "public")).toBe("bytes");
   expect(await read(open, "public", "b.pb")).toBeUndefined();
   expect(asked.map(({ headers }) => headers.authorization)).toEqual([undefined, undefined]);
 });
 
-test("others are read with credentials, from then on at once", async () => {
+test("reads private files with credentials, and skips the anonymous attempt afterward", async () => {
   const open = s3FileOpener({ credentials });
   expect(await read(open, "private")).toBe("bytes");
   expect(await read(open, "private", "b.pb")).toBeUndefined();
   expect(asked.map(({ headers }) => headers.authorization !== undefined)).toEqual([false, true, true]);
 });
 
-test("without credentials, a refusal stays one", async () => {
+test("reports the access error if there are no credentials", async () => {
   for (const name of ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_PROFILE"]) vi.stubEnv(name, "");
   for (const name of ["AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE"]) vi.stubEnv(name, "/dev/null");
   await expect(read(s3FileOpener({}), "private")).rejects.toThrow(/not allowed \(403, AccessDenied\)/);
 });
 
-test("another region and a missing bucket are told", async () => {
+test("reports a wrong region and a missing bucket", async () => {
   const open = s3FileOpener({ credentials });
   await expect(read(open, "elsewhere")).rejects.toThrow(/\?region=eu-west-1/);
   await expect(read(open, "none")).rejects.toThrow(/no such bucket/);

@@ -17,13 +17,13 @@ import {
 } from "./s3-store.ts";
 
 /**
- * Opens files of S3-compatible stores: without credentials, as a public archive is read, or with those that AWS's tools
- * find here, where it is not public.
+ * Returns a function that opens files in S3-compatible stores. It tries anonymous access first, and falls back to the
+ * AWS credential chain if the archive is not public.
  */
 export function s3FileOpener(options: S3StoreOptions): OpenArchiveFile {
-  /** By bucket; undefined where there are no credentials. */
+  /** The client for each bucket, or undefined if no credentials are available. */
   const clients = new Map<string, Promise<S3Client | undefined>>();
-  /** Buckets that are not public. */
+  /** The buckets that are known to require credentials. */
   const closed = new Set<string>();
 
   return async (url, signal) => {
@@ -62,7 +62,7 @@ async function clientWithCredentials(
   );
 }
 
-/** Path-style: at the endpoint, or at Amazon's of the region. */
+/** Returns the path-style URL of a file, at the configured endpoint or at Amazon's regional endpoint. */
 async function publicAddress({ bucket, key, region, endpoint }: S3Location): Promise<URL> {
   const { AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL } = process.env;
   const host =

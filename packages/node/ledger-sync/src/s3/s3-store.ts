@@ -9,22 +9,22 @@ export interface S3Credentials {
 }
 
 export interface S3StoreOptions {
-  /** By default what AWS's tools would use: environment, profile, or the role of the container or machine. */
+  /** Defaults to the AWS credential chain: the environment, a profile, or the container or instance role. */
   readonly credentials?: S3Credentials | undefined;
   readonly fetch?: typeof fetch | undefined;
 }
 
-/** A folder or a file of an S3-compatible store: `s3://bucket/key?region=…&endpoint=…` (03 section 2.8.2). */
+/** A prefix or file in an S3-compatible store: `s3://bucket/key?region=…&endpoint=…` (03 section 2.8.2). */
 export interface S3Location {
   readonly bucket: string;
   readonly key: string;
-  /** Undefined: as AWS's tools find it. */
+  /** The region. If undefined, it is taken from the AWS configuration. */
   readonly region: string | undefined;
-  /** Undefined: Amazon's, or another that AWS's settings name. */
+  /** The endpoint. If undefined, it is taken from the AWS configuration, which defaults to Amazon S3. */
   readonly endpoint: string | undefined;
 }
 
-/** @param url as `archiveAddress` makes it. */
+/** Returns the S3 location of a URL returned by `archiveAddress`. */
 export function s3LocationOf(url: URL): S3Location {
   return {
     bucket: url.host,
@@ -34,22 +34,22 @@ export function s3LocationOf(url: URL): S3Location {
   };
 }
 
-/** How long a store may be silent, and how long a connection to it may take. */
+/** The idle timeout and the connection timeout for S3 requests. */
 const IDLE_LIMIT_MS = 30_000;
 const CONNECT_LIMIT_MS = 10_000;
 const DEFAULT_REGION = "us-east-1";
 
-/** The region that AWS's tools would use here; Amazon's first where none is set. */
+/** Returns the region from the AWS environment variables or profile. Defaults to `us-east-1`. */
 export async function ambientRegion(): Promise<string> {
   const { AWS_REGION, AWS_DEFAULT_REGION } = process.env;
   if (AWS_REGION || AWS_DEFAULT_REGION) return AWS_REGION || AWS_DEFAULT_REGION || DEFAULT_REGION;
   const { S3Client } = await import("@aws-sdk/client-s3");
   const unset = new S3Client({});
-  // Without a region in the profile, this is refused.
+  // This rejects if the profile has no region.
   return unset.config.region().catch(() => DEFAULT_REGION);
 }
 
-/** A client that does not try again by itself: whoever asks waits as long as the work is worth it. */
+/** Creates an S3 client with retries disabled, so that the caller can apply its own retry policy. */
 export async function s3Client(
   { region, endpoint }: Pick<S3Location, "region" | "endpoint">,
   { credentials, fetch }: S3StoreOptions,
@@ -66,7 +66,7 @@ export async function s3Client(
     ...(credentials === undefined ? {} : { credentials }),
   };
   if (endpoint === undefined) return new S3Client(config);
-  // Stores of others do not know all checksums of Amazon's, and refuse what they do not know.
+  // Third-party stores do not support all of Amazon's checksums and reject unknown ones.
   const { AWS_REQUEST_CHECKSUM_CALCULATION: asked, AWS_RESPONSE_CHECKSUM_VALIDATION: answered } = process.env;
   return new S3Client({
     ...config,
@@ -76,7 +76,7 @@ export async function s3Client(
   });
 }
 
-/** How a request is sent so that it ends with a signal. */
+/** Returns the request options that abort an S3 request when `signal` is aborted. */
 export function endingWith(signal: AbortSignal | undefined): { readonly abortSignal?: AbortSignal } {
   return signal === undefined ? {} : { abortSignal: signal };
 }

@@ -3,23 +3,26 @@ import { type LastBlockInfo, lastBlockInfoOf } from "@mobilecoin-ts/connection";
 import { type Block, blockFromApi } from "@mobilecoin-ts/ledger";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 
-/** Most headers that a node gives in one answer (03 section 2.11). */
+/** The maximum number of headers in one response from a node (03 section 2.11). */
 export const MAX_BLOCKS_PER_ANSWER = 2_000;
 
-/** A node that is asked for headers of blocks. Its answers are not believed, only counted. */
+/** A node that serves block headers. Its responses are not trusted and only count as votes. */
 export interface BlockSource {
-  /** Canonical responder id, `host:port`; the quorum set names it so. */
+  /** The canonical responder id (`host:port`), as it appears in the quorum set. */
   readonly name: string;
-  /** Headers from an index on, in order; at most `limit`, fewer or none at the tip. */
+  /** Returns up to `limit` consecutive headers starting at `from`. Returns fewer, or none, at the tip of the chain. */
   fetchBlocks(from: bigint, limit: number, signal: AbortSignal): Promise<readonly Block[]>;
 }
 
-/** A node that also says how far it is. */
+/** A node that also reports its latest block. */
 export interface PolledBlockSource extends BlockSource {
   lastBlockInfo(signal: AbortSignal): Promise<LastBlockInfo>;
 }
 
-/** A node over gRPC (`consensus_common.BlockchainAPI`). The transport stays the caller's to close. */
+/**
+ * Returns a block source that queries a node over gRPC (`consensus_common.BlockchainAPI`). The caller must close the
+ * transport.
+ */
 export function grpcBlockSource(name: string, transport: Transport): PolledBlockSource {
   const client = createClient(BlockchainAPI, transport);
   return {

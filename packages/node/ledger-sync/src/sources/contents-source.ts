@@ -9,15 +9,15 @@ import { nextBlockOnDisk, openArchiveFileOnDisk } from "@mobilecoin-ts/ledger-st
 import { s3FileOpener } from "../s3/s3-reader.ts";
 import type { S3Credentials } from "../s3/s3-store.ts";
 
-/** Where the contents of blocks are read from. Not trusted: whoever asks compares with the header it expects. */
+/** An untrusted source of block contents. The caller must check each result against the expected header. */
 export interface ContentsSource {
-  /** For logs. */
+  /** The name to use in logs. */
   readonly name: string;
   /**
-   * The block at an index, or undefined where the source has none.
+   * Returns the block at an index, or undefined if the source does not have it.
    *
-   * @param expected the header the block must have, where it is known.
-   * @param onProgress to be called whenever bytes have come: time limits then begin anew.
+   * @param expected the header that the block must have, if known.
+   * @param onProgress must be called whenever bytes arrive, to reset idle timeouts.
    */
   fetchBlock(
     index: bigint,
@@ -25,26 +25,26 @@ export interface ContentsSource {
     signal: AbortSignal,
     onProgress?: () => void,
   ): Promise<BlockData | undefined>;
-  /** Rejects where a missing block is no end but a gap, or there is nothing at all. */
+  /** Confirms that a missing block is the end of the source. Rejects if it is a gap, or if the source is empty. */
   requireEnd?(index: bigint, signal: AbortSignal): Promise<void>;
 }
 
 export interface ArchiveSourceOptions {
-  /** By default the platform's. */
+  /** Defaults to the global `fetch`. */
   readonly fetch?: typeof fetch;
-  /** Sizes of merged files to try; none turns them off. */
+  /** The sizes of the merged files to try. An empty list disables merged files. */
   readonly mergeBuckets?: readonly bigint[];
-  /** How often an archive that fails is asked for a block, with growing pauses; 1 for whoever tries again himself. */
+  /** The number of attempts per block, with backoff in between. Use 1 if the caller handles retries. */
   readonly attempts?: number;
-  /** For S3 archives that are not public; by default those that AWS's tools find. */
+  /** The credentials for private S3 archives. Defaults to the AWS credential chain. */
   readonly credentials?: S3Credentials;
 }
 
 /**
- * A fetcher over archives at `file:`, `http:`, `https:` and `s3:` URLs. Those of S3 are read without credentials, over HTTPS
- * or the endpoint that the URL names (03 section 2.8.4), and with them where they are not public.
+ * Creates a fetcher for archives at `file:`, `http:`, `https:` and `s3:` URLs. S3 archives are read anonymously, over
+ * HTTPS or from the endpoint in the URL (03 section 2.8.4). Credentials are only used if the archive is not public.
  *
- * @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse`, `UnknownScheme`.
+ * @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse` or `UnknownScheme`.
  */
 export function archiveFetcher(urls: readonly string[], options: ArchiveSourceOptions = {}): ArchiveFetcher {
   const { fetch: fetchUrl, credentials, ...rest } = options;
@@ -57,7 +57,7 @@ export function archiveFetcher(urls: readonly string[], options: ArchiveSourceOp
   return new ArchiveFetcher({ ...rest, urls, openFile, nextBlock: nextBlockOnDisk });
 }
 
-/** One archive as a source of contents; see `archiveFetcher`. */
+/** Returns a contents source for a single archive. See `archiveFetcher`. */
 export function archiveSource(url: string, options: ArchiveSourceOptions = {}): ContentsSource {
   const fetcher = archiveFetcher([url], options);
   return {

@@ -2,14 +2,14 @@ import { createClient, type Transport } from "@connectrpc/connect";
 import { type AttestationEvidence, AttestedClient, parseIasReportBody } from "@mobilecoin-ts/attestation";
 import { AttestedApi } from "@mobilecoin-ts/wire/gen/attest_pb";
 
-/** Asks a node for the evidence of its enclave. What comes is not verified. */
+/** Requests the attestation evidence of a node's enclave. The result is not verified. */
 export type EvidenceSource = (signal: AbortSignal) => Promise<AttestationEvidence>;
 
 /**
- * A node that shows its evidence as it does to wallets: in the answer to the first message of an attested channel, which
- * is then let go (03 section 2.13.3). The transport stays the caller's to close.
+ * Returns an evidence source that obtains the evidence as a wallet does: it starts an attested handshake, takes the
+ * evidence from the first response, and abandons the channel (03 section 2.13.3). The caller must close the transport.
  *
- * @param responderId of the node's client side, `host:port`.
+ * @param responderId the node's client responder id (`host:port`).
  */
 export function grpcEvidenceSource(responderId: string, transport: Transport): EvidenceSource {
   return async (signal) => {
@@ -18,8 +18,8 @@ export function grpcEvidenceSource(responderId: string, transport: Transport): E
       responderId,
       verify: (evidence) => {
         shown = evidence;
-        // Whether it is to be believed is decided later: no session is wanted.
-        throw new Error("no session is wanted");
+        // The evidence is verified later, so abort the handshake instead of opening a session.
+        throw new Error("handshake aborted: only the evidence is needed");
       },
     });
     const { data } = await createClient(AttestedApi, transport).auth(
@@ -35,7 +35,10 @@ export function grpcEvidenceSource(responderId: string, transport: Transport): E
   };
 }
 
-/** The block-signing key that evidence is about, as it says itself; 32 bytes where it is a consensus enclave's. */
+/**
+ * Returns the block-signing key that the evidence claims, without verifying it. The key is 32 bytes for a consensus
+ * enclave.
+ */
 export function claimedSigner(evidence: AttestationEvidence): Uint8Array {
   return evidence.case === "dcapEvidence"
     ? (evidence.value.reportData?.customIdentity ?? new Uint8Array(0))

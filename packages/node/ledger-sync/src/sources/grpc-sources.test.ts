@@ -25,7 +25,7 @@ afterEach(async () => {
   await server.close({ graceMs: 0 });
 });
 
-test("headers and the newest block come over a connection as they were sent", async () => {
+test("fetches headers and the latest block info unchanged over a connection", async () => {
   const source = grpcBlockSource("node.test:443", transport);
   expect(await source.fetchBlocks(2n, 3, signal)).toEqual(chain.slice(2, 5).map(({ block }) => block));
   expect(await source.fetchBlocks(6n, 100, signal)).toEqual([]);
@@ -39,21 +39,21 @@ test("headers and the newest block come over a connection as they were sent", as
   });
 });
 
-test("a node says who it is", async () => {
+test("fetches a node's identity", async () => {
   expect(await fetchNodeIdentity(transport)).toEqual(identity);
 });
 
 test.each([
   ["no key", { ...identity, publicKey: new Uint8Array(0) }],
-  ["a name that is none", { ...identity, responderId: "node" }],
-])("an answer with %s is refused", async (_, served) => {
+  ["an invalid responder id", { ...identity, responderId: "node" }],
+])("rejects a response with %s", async (_, served) => {
   transport.close();
   await server.close({ graceMs: 0 });
   await serve(served);
   await expect(fetchNodeIdentity(transport)).rejects.toMatchObject({ code: "Connection" });
 });
 
-test("a call ends with its signal, and with the connection", async () => {
+test("a call fails when its signal is aborted or the connection closes", async () => {
   const source = grpcBlockSource("node.test:443", transport);
   await expect(source.fetchBlocks(0n, 1, AbortSignal.abort())).rejects.toThrow();
   await server.close({ graceMs: 0 });

@@ -5,19 +5,20 @@ import { parseResponderId } from "@mobilecoin-ts/wire";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { LedgerSyncError } from "../error.ts";
 
-/** What a node calls itself, and the key that it signs metadata of blocks with. */
+/** A node's responder id and the key that it signs block metadata with. */
 export interface NodeIdentity {
-  /** `host:port` by which its peers know it. */
+  /** The `host:port` by which its peers identify it. */
   readonly responderId: string;
-  /** Ed25519 message-signing key, 32 bytes. */
+  /** The Ed25519 message-signing key (32 bytes). */
   readonly publicKey: Uint8Array;
 }
 
 /**
- * Asks a node over gRPC who it is (`GetNodeConfig`). Nothing but the connection vouches for the answer: ask over TLS, or
- * compare the keys with those that the operator publishes.
+ * Fetches a node's identity over gRPC (`GetNodeConfig`). Only the connection authenticates the response, so use TLS or
+ * compare the key with the one that the operator publishes.
  *
- * @throws LedgerSyncError `Connection` (area `watcher`) for an answer that names no node; what the transport throws.
+ * @throws LedgerSyncError `Connection` (area `watcher`) if the response has no valid identity. Transport errors
+ * propagate.
  */
 export async function fetchNodeIdentity(transport: Transport, signal?: AbortSignal): Promise<NodeIdentity> {
   const client = createClient(ConsensusClientAPI, transport);
@@ -30,7 +31,7 @@ export async function fetchNodeIdentity(transport: Transport, signal?: AbortSign
     throw new LedgerSyncError(
       "watcher",
       "Connection",
-      `the node does not say who it is: ${reasonOf(cause)}`,
+      `the node returned an invalid identity: ${reasonOf(cause)}`,
       {
         cause,
       },

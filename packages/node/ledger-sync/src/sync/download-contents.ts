@@ -4,30 +4,30 @@ import { abortable, type Clock, reasonOf, type TimeLimit, withTimeLimit } from "
 import type { Logger } from "@mobilecoin-ts/service";
 import type { ContentsSource } from "../sources/contents-source.ts";
 
-/** Blocks fetched at a time (03 section 2.12 step 6). */
+/** The maximum number of blocks fetched concurrently (03 section 2.12 step 6). */
 export const MAX_CONTENTS_WORKERS = 50;
-/** Blocks held in memory while an earlier one is awaited. */
+/** The maximum number of blocks held in memory while waiting for an earlier one. */
 export const MAX_BLOCKS_AHEAD = 100;
-/** How long nothing may come, and how long an attempt may take over a link on which a little always comes. */
+/** The idle timeout of an attempt, and its total timeout, which applies even if data keeps trickling in. */
 const CONTENTS_TIME_LIMIT: TimeLimit = { idleMs: 30_000, totalMs: 600_000 };
-/** How long a source may send nothing, and how long it may take for one block while another can be asked. */
+/** The idle timeout of a source, and its total timeout per block if there is another source to try. */
 const SOURCE_IDLE_MS = 15_000;
 const SOURCE_TIME_LIMIT_MS = 30_000;
-/** Blocks fetched at a time at first: over a slow link many at a time would all be late. */
+/** The initial concurrency. It is low because, on a slow link, many concurrent downloads would all time out. */
 const FIRST_CONTENTS_WORKERS = 4;
 const MAX_RETRY_DELAY_S = 60;
 
 export interface DownloadOptions {
   readonly headers: readonly Block[];
   readonly sources: SourceRotation;
-  /** Why a block cannot be used though its contents are right, or undefined. */
+  /** Returns the reason why a block with correct contents still cannot be used, or undefined if it can. */
   readonly objection: (data: BlockData) => string | undefined;
   readonly clock: Clock;
   readonly log: Logger;
   readonly signal: AbortSignal | undefined;
 }
 
-/** Sources in turn; those that failed last come after those that did not. */
+/** Rotates through sources round-robin, placing those that failed recently last. */
 export class SourceRotation {
   readonly #sources: readonly ContentsSource[];
   readonly #failures = new Map<ContentsSource, { readonly count: number; readonly reason: string }>();
@@ -37,7 +37,7 @@ export class SourceRotation {
     this.#sources = sources;
   }
 
-  /** All sources, in the order to try them. */
+  /** Returns all sources in the order in which to try them. */
   next(): readonly ContentsSource[] {
     const start = this.#turn++ % Math.max(this.#sources.length, 1);
     const turned = [...this.#sources.slice(start), ...this.#sources.slice(0, start)];
@@ -52,7 +52,7 @@ export class SourceRotation {
     this.#failures.set(source, { count: this.#failuresOf(source) + 1, reason });
   }
 
-  /** What is wrong with each source that fails, in a line. */
+  /** Returns a one-line summary of the last error of each failing source. */
   reasons(): string {
     return [...this.#failures].map(([{ name }, { reason }]) => `${name}: ${reason}`).join("; ");
   }
@@ -63,10 +63,11 @@ export class SourceRotation {
 }
 
 /**
- * Fetches the contents of agreed headers and hands them over in order, as far as they come within the time limit
- * (03 section 2.12 steps 6 and 7; that it begins anew with every byte is ours). A block that no source has is asked for again, after a wait that grows.
+ * Fetches the contents of the agreed headers and delivers them in order until the timeout expires (03 section 2.12
+ * steps 6 and 7). Unlike in the reference, the timeout is reset whenever data arrives. A block that no source has is
+ * retried with backoff.
  *
- * @param take gets each block in order; false ends the download.
+ * @param take receives each block in order, and returns false to stop the download.
  */
 export async function downloadContents(
   options: DownloadOptions,
@@ -77,7 +78,7 @@ export async function downloadContents(
     clock,
     CONTENTS_TIME_LIMIT,
     signal,
-    "the archives took too long",
+    "timed out waiting for the archives",
     async (limited, onProgress) => {
       const ended = new AbortController();
       const fetching = AbortSignal.any([limited, ended.signal]);
@@ -106,7 +107,7 @@ export async function downloadContents(
   signal?.throwIfAborted();
 }
 
-/** At most so many at a time; one more with every success, up to a limit. */
+/** A semaphore whose capacity grows by one with each success, up to a limit. */
 class Slots {
   #free: number;
   #count: number;
@@ -181,7 +182,7 @@ async function fetchFromAny(
         clock,
         limit,
         signal,
-        "it takes too long",
+        "the request timed out",
         (limited, onSourceProgress) => {
           const noteProgress = (): void => {
             onSourceProgress();
@@ -190,20 +191,20 @@ async function fetchFromAny(
           return abortable(source.fetchBlock(expected.index, expected, limited, noteProgress), limited);
         },
       );
-      const fault = data === undefined ? "it does not have the block" : faultInBlock(expected, data);
+      const fault = data === undefined ? "block not found" : faultInBlock(expected, data);
       const reason = fault ?? (data && objection(data));
       if (data !== undefined && reason === undefined) {
         sources.succeeded(source);
         return data;
       }
-      sources.failed(source, reason ?? "it does not have the block");
-      log.debug({ source: source.name, block: expected.index.toString(), reason }, "another source is tried");
+      sources.failed(source, reason ?? "block not found");
+      log.debug({ source: source.name, block: expected.index.toString(), reason }, "trying the next source");
     } catch (error) {
       if (signal.aborted) return undefined;
       sources.failed(source, reasonOf(error));
       log.warn(
         { source: source.name, block: expected.index.toString(), reason: reasonOf(error) },
-        "a source gives no valid block",
+        "failed to fetch a valid block from a source",
       );
     }
   }

@@ -5,9 +5,11 @@ import type { NetworkStateTracker } from "../network/network-state.ts";
 import type { BlockSource } from "../sources/block-source.ts";
 import { agreedHeaders, faultInHeaders } from "./header-agreement.ts";
 
-/** How long peers may take (03 section 2.12 step 1). */
+/** The timeout for responses from peers (03 section 2.12 step 1). */
 const HEADERS_TIME_LIMIT_MS = 30_000;
-/** How long slower peers are waited for when those that answered suffice: a dead peer must not cost half a minute. */
+/**
+ * How long to wait for slower peers once enough have responded, so that a dead peer does not cost the full 30 seconds.
+ */
 const HEADERS_GRACE_MS = 1_000;
 
 const RETRIES = { delays: fibonacciDelays(10), maxAttempts: 6 };
@@ -24,46 +26,60 @@ export interface FetchHeadersOptions {
 }
 
 /**
- * Asks all peers at once for the headers after the newest local block. Answers that are no chain are dropped whole, late
- * ones are not waited for; peers without anything new do not appear.
+ * Requests the headers after the newest local block from all peers concurrently, and returns them by peer. The result
+ * omits responses that are late, are empty or do not form a valid chain.
  */
 export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<string, readonly Block[]>> {
   const { peers, network, latest, limit, clock, random, log, signal } = options;
   const answers = new Map<string, readonly Block[]>();
   const from = latest === undefined ? 0n : latest.index + 1n;
-  await withTimeLimit(clock, HEADERS_TIME_LIMIT_MS, signal, "the peers took too long", async (limited) => {
-    const enough = new AbortController();
-    const asking = AbortSignal.any([limited, enough.signal]);
-    const ask = async (peer: BlockSource): Promise<void> => {
-      try {
-        const headers = await retry(() => abortable(peer.fetchBlocks(from, limit, asking), asking), RETRIES, {
-          signal: asking,
-          random,
-          now: () => clock.now(),
-          sleep: (ms, s) => clock.sleep(ms, s),
-        });
-        if (headers.length === 0 || asking.aborted) return;
-        const fault =
-          headers.length > limit ? `it has ${headers.length} blocks` : faultInHeaders(latest, headers);
-        if (fault !== undefined) {
-          log.warn({ peer: peer.name, code: "InvalidBlockId", fault }, "a peer's blocks are refused");
-          return;
+  await withTimeLimit(
+    clock,
+    HEADERS_TIME_LIMIT_MS,
+    signal,
+    "timed out waiting for peers",
+    async (limited) => {
+      const enough = new AbortController();
+      const asking = AbortSignal.any([limited, enough.signal]);
+      const ask = async (peer: BlockSource): Promise<void> => {
+        try {
+          const headers = await retry(
+            () => abortable(peer.fetchBlocks(from, limit, asking), asking),
+            RETRIES,
+            {
+              signal: asking,
+              random,
+              now: () => clock.now(),
+              sleep: (ms, s) => clock.sleep(ms, s),
+            },
+          );
+          if (headers.length === 0 || asking.aborted) return;
+          const fault =
+            headers.length > limit ? `too many blocks: ${headers.length}` : faultInHeaders(latest, headers);
+          if (fault !== undefined) {
+            log.warn(
+              { peer: peer.name, code: "InvalidBlockId", fault },
+              "rejected invalid headers from a peer",
+            );
+            return;
+          }
+          answers.set(peer.name, headers);
+        } catch (error) {
+          if (!asking.aborted)
+            log.warn({ peer: peer.name, reason: reasonOf(error) }, "failed to fetch headers from a peer");
         }
-        answers.set(peer.name, headers);
-      } catch (error) {
-        if (!asking.aborted) log.warn({ peer: peer.name, reason: reasonOf(error) }, "a peer gives no blocks");
-      }
-      if (agreedHeaders(network, answers) !== undefined) {
-        clock.sleep(HEADERS_GRACE_MS, asking).then(
-          () => enough.abort(new DOMException("enough peers have answered", "AbortError")),
-          () => {},
-        );
-      }
-    };
-    await Promise.all(peers.map(ask));
-    // Ends the waits that are still armed.
-    enough.abort();
-  });
+        if (agreedHeaders(network, answers) !== undefined) {
+          clock.sleep(HEADERS_GRACE_MS, asking).then(
+            () => enough.abort(new DOMException("enough peers have responded", "AbortError")),
+            () => {},
+          );
+        }
+      };
+      await Promise.all(peers.map(ask));
+      // Cancel any remaining timers.
+      enough.abort();
+    },
+  );
   signal?.throwIfAborted();
   return answers;
 }

@@ -5,9 +5,9 @@ import type { PolledBlockSource } from "../sources/block-source.ts";
 import { DEFAULT_SYNC_LIMIT, LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
 
 export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "metadataFor"> {
-  /** Nodes that are asked how far they are and for headers. Their names must be those of the quorum set. */
+  /** The nodes to poll for their latest block and for headers. Their names must match those in the quorum set. */
   readonly peers: readonly PolledBlockSource[];
-  /** Wait between polls while the ledger is in step. */
+  /** The delay between polls while the ledger is synced. */
   readonly pollIntervalMs?: number;
   readonly limit?: number;
   readonly signal: AbortSignal;
@@ -18,8 +18,9 @@ const MIN_FAILURE_WAIT_MS = 1_000;
 const MAX_FAILURE_WAIT_MS = 60_000;
 
 /**
- * Keeps a ledger in step with a network without being part of it: asks the nodes how far they are, and catches up when a
- * quorum is ahead. Everything is verified; failures are logged and tried again. Resolves when the signal is aborted.
+ * Keeps a ledger synced with a network without participating in consensus. Polls the nodes for their latest block, and
+ * catches up when a quorum is ahead. All blocks are verified, and failures are logged and retried. Resolves when the
+ * signal is aborted.
  */
 export async function followLedger(options: FollowLedgerOptions): Promise<void> {
   const { network, peers, signal, log = silentLogger, clock = systemClock } = options;
@@ -39,7 +40,7 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
       if (signal.aborted) return;
       failures += 1;
       waitMs = Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS);
-      log.warn({ reason: reasonOf(error), failures }, "the ledger is not in step");
+      log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
       await pollNetwork({ network, peers, clock, log, signal });
     }
     if (waitMs > 0) await clock.sleep(waitMs, signal).catch(() => {});
@@ -47,10 +48,11 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
 }
 
 /**
- * Brings a ledger to where a network is now, and ends.
+ * Syncs a ledger to the network's current block, once.
  *
  * @returns the number of blocks appended.
- * @throws LedgerSyncError area `sync`: `NoSafeBlocks` also where too few nodes answer, or as `LedgerSync.attempt`.
+ * @throws LedgerSyncError area `sync`: `NoSafeBlocks` if too few nodes respond, `InvalidBlockId` if a block cannot be
+ * appended, or any error of `LedgerSync.attempt`.
  */
 export async function catchUp(options: FollowLedgerOptions): Promise<number> {
   const { store, network, peers, signal, log = silentLogger, clock = systemClock } = options;
@@ -61,21 +63,21 @@ export async function catchUp(options: FollowLedgerOptions): Promise<number> {
     throw new LedgerSyncError(
       "sync",
       "NoSafeBlocks",
-      "too few nodes say how far they are; those that do are no quorum",
+      "too few nodes reported their latest block to form a quorum",
     );
   }
   const sync = new LedgerSync(options);
   while (sync.isBehind()) {
     const { appended, targetBlockIndex } = await sync.attempt(options.limit, signal);
     if (appended === 0) {
-      const text = `block ${store.blockCount()} on the way to block ${targetBlockIndex} cannot follow the newest block`;
+      const text = `cannot sync to block ${targetBlockIndex}: block ${store.blockCount()} cannot follow the newest local block`;
       throw new LedgerSyncError("sync", "InvalidBlockId", text);
     }
   }
   return Number(store.blockCount() - before);
 }
 
-/** Asks every node for its newest block and notes the answers; a node that fails keeps its old one. */
+/** Polls every node for its latest block and records the results. A node that fails keeps its previous value. */
 async function pollNetwork(options: {
   readonly network: LedgerSyncOptions["network"];
   readonly peers: readonly PolledBlockSource[];
@@ -91,12 +93,12 @@ async function pollNetwork(options: {
           clock,
           POLL_TIME_LIMIT_MS,
           signal,
-          "it takes too long",
+          "the request timed out",
           (limited) => abortable(peer.lastBlockInfo(limited), limited),
         );
         network.observe({ responderId: peer.name, publicKey: new Uint8Array(0) }, index, true);
       } catch (error) {
-        if (!signal.aborted) log.warn({ peer: peer.name, reason: reasonOf(error) }, "a node does not answer");
+        if (!signal.aborted) log.warn({ peer: peer.name, reason: reasonOf(error) }, "failed to poll a node");
       }
     }),
   );

@@ -3,18 +3,19 @@ import { type Block, isBlockIdValid, NO_PARENT_ID } from "@mobilecoin-ts/ledger"
 import type { NetworkStateTracker } from "../network/network-state.ts";
 
 /**
- * What is wrong with a peer's answer, or undefined. It must be a chain from the newest local block on: each block the
- * child of the one before, of the next index and with a valid id (03 section 2.12 step 2; the index is a check of ours).
+ * Returns the reason why a peer's headers are invalid, or undefined if they are valid. They must extend the newest
+ * local block: each needs the right parent id, the next index and a valid id (03 section 2.12 step 2; the index check
+ * is an addition).
  *
- * @param latest undefined where there is none: the chain then begins with an origin block.
+ * @param latest the newest local block. If undefined, the chain must start with an origin block.
  */
 export function faultInHeaders(latest: Block | undefined, headers: readonly Block[]): string | undefined {
   let index = latest === undefined ? 0n : latest.index + 1n;
   let parentId = latest?.id ?? NO_PARENT_ID;
   for (const block of headers) {
-    if (block.index !== index) return `block ${block.index} stands where block ${index} belongs`;
+    if (block.index !== index) return `expected block ${index}, got block ${block.index}`;
     if (compareBytes(block.parentId, parentId) !== 0) {
-      return `block ${block.index} is no child of the block before`;
+      return `block ${block.index} is not a child of the previous block`;
     }
     if (!isBlockIdValid(block)) return `the id of block ${block.index} is not the hash of its header`;
     index = block.index + 1n;
@@ -29,10 +30,10 @@ interface Group {
 }
 
 /**
- * The longest chain that enough peers have (03 section 2.12 steps 3 to 5): headers after the newest local block, up to
- * the highest block whose holders satisfy the quorum check. Undefined where they satisfy it for none.
+ * Returns the longest chain that enough peers have (03 section 2.12 steps 3 to 5): the headers after the newest local
+ * block, up to the highest block whose holders pass the quorum check. Returns undefined if no block passes.
  *
- * @param answers faultless answers by peer.
+ * @param answers the validated headers from each peer.
  */
 export function agreedHeaders(
   network: NetworkStateTracker,
@@ -49,7 +50,7 @@ export function agreedHeaders(
       group.peers.add(peer);
     }
   }
-  // From block to block the holders seldom change; the search for a quorum is made once for each set of them.
+  // The set of holders rarely changes between blocks, so cache the quorum check for each set.
   const known = new Map<string, boolean>();
   const isEnough = (peers: ReadonlySet<string>): boolean => {
     const key = JSON.stringify([...peers].sort());

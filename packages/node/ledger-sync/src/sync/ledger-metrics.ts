@@ -4,14 +4,14 @@ import type { MetricsRegistry } from "@mobilecoin-ts/service";
 const LABELS = ["op", "db_path"] as const;
 
 /**
- * Has metrics tell of a ledger as dashboards of the reference know it: `ledger_db_gauge`, `ledger_db_counter` and
- * `ledger_db_duration`, by operation and folder. Blocks of other processes count for the gauges alone.
+ * Registers the ledger metrics that the reference's dashboards expect: `ledger_db_gauge`, `ledger_db_counter` and
+ * `ledger_db_duration`, labeled by operation and directory. Blocks appended by other processes only affect the gauges.
  */
 export function observeLedger(registry: MetricsRegistry, ledger: LedgerStore): void {
   const labelled = (op: string) => ({ op, db_path: ledger.folder });
   registry.gauge({
     name: "ledger_db_gauge",
-    help: "Blocks, outputs and bytes of a ledger",
+    help: "Ledger size in blocks, outputs and bytes",
     labels: LABELS,
     collect(gauge) {
       gauge.set(labelled("num_blocks"), Number(ledger.blockCount()));
@@ -21,12 +21,12 @@ export function observeLedger(registry: MetricsRegistry, ledger: LedgerStore): v
   });
   const written = registry.counter({
     name: "ledger_db_counter",
-    help: "Blocks and outputs appended since the start",
+    help: "Number of blocks and outputs appended since startup",
     labels: LABELS,
   });
   const durations = registry.histogram({
     name: "ledger_db_duration",
-    help: "Time to append a block, seconds",
+    help: "Time to append a block, in seconds",
     labels: LABELS,
   });
   written.inc(labelled("blocks_written_count"), 0);

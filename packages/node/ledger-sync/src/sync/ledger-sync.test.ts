@@ -58,7 +58,7 @@ function syncWith(options: Partial<LedgerSyncOptions> = {}): LedgerSync {
 }
 
 describe("catching up", () => {
-  test("appends what a quorum agrees on, without signatures", async () => {
+  test("appends the blocks that a quorum agrees on, without signatures", async () => {
     expect(await syncWith().attempt(100)).toEqual({ appended: 11, targetBlockIndex: 11n });
     expect(store.latestBlock()).toEqual(chain[11]!.block);
     expect(store.blockContents(5n)).toEqual(chain[5]!.contents);
@@ -66,7 +66,7 @@ describe("catching up", () => {
     expect(store.blockMetadata(5n)).toEqual(chain[5]!.metadata);
   });
 
-  test("keeps to the limit", async () => {
+  test("respects the block limit", async () => {
     expect((await syncWith().attempt(4)).appended).toBe(4);
     expect(store.blockCount()).toBe(5n);
   });
@@ -79,14 +79,14 @@ describe("catching up", () => {
     expect(store.blockMetadata(4n)).toEqual(metadataFor(chain[4]!.block));
   });
 
-  test("needs the origin block", async () => {
+  test("requires the origin block", async () => {
     await using empty = LedgerStore.open(join(folder, "empty"), { create: true });
     const sync = syncWith({ store: empty });
     expect(sync.isBehind()).toBe(true);
     await expect(sync.attempt(1)).rejects.toMatchObject({ area: "sync", code: "EmptyLedger" });
   });
 
-  test("begins with the origin block that a quorum names, where that is wanted", async () => {
+  test("starts from the origin block that a quorum agrees on, if enabled", async () => {
     const foreign = sampleChain(12, { seed: 9 });
     const options = {
       acceptOrigin: true,
@@ -104,7 +104,7 @@ describe("catching up", () => {
     expect(undecided.blockCount()).toBe(0n);
   });
 
-  test("catches up once, or says that too few nodes answer", async () => {
+  test("catches up once, or reports that too few nodes responded", async () => {
     const options = {
       store,
       network: network(),
@@ -122,7 +122,7 @@ describe("catching up", () => {
     expect(await catchUp(options)).toBe(0);
   });
 
-  test("stops for its signal", async () => {
+  test("stops when its signal is aborted", async () => {
     const controller = new AbortController();
     const attempt = syncWith({ peers: [{ name: "a:1", fetchBlocks: never }] }).attempt(1, controller.signal);
     controller.abort(new Error("stopped"));
@@ -147,7 +147,7 @@ describe("peers", () => {
     fetchBlocks: async () => blocks.map(({ block }) => block),
   });
 
-  test("that fork are outvoted, however long their chain", async () => {
+  test("that fork are outvoted, regardless of chain length", async () => {
     const peers = [fakePeer("a:1", chain), fakePeer("b:1", fork), fakePeer("c:1", chain)];
     await syncWith({ peers, archives: [fakeArchive("fork", fork), fakeArchive("honest", chain)] }).attempt(
       100,
@@ -155,12 +155,12 @@ describe("peers", () => {
     expect(store.latestBlock()).toEqual(chain[11]!.block);
   });
 
-  test("that disagree are followed as far as they agree", async () => {
+  test("that disagree are followed up to their last common block", async () => {
     const peers = [fakePeer("a:1", chain), fakePeer("b:1", fork)];
     expect((await syncWith({ peers }).attempt(100)).appended).toBe(3);
   });
 
-  test("too few of them are not believed", async () => {
+  test("that do not form a quorum are not trusted", async () => {
     const attempt = syncWith({ peers: [fakePeer("a:1", chain), fakePeer("b:1", chain.slice(0, 1))] }).attempt(
       9,
     );
@@ -172,19 +172,19 @@ describe("peers", () => {
   const bent = chain.slice(1).map((data) => ({ ...data }));
   bent[4] = { ...bent[4]!, block: { ...bent[4]!.block, cumulativeTxOutCount: 99n } };
   const faults: [string, readonly BlockData[]][] = [
-    ["that start elsewhere", chain.slice(2)],
+    ["that start at the wrong index", chain.slice(2)],
     ["that skip a block", [...chain.slice(1, 4), ...chain.slice(5)]],
     ["with a wrong id", bent],
-    ["of another chain", sampleChain(12, { seed: 9 }).slice(1)],
-    ["beyond what was asked for", sampleChain(30).slice(1)],
+    ["from a different chain", sampleChain(12, { seed: 9 }).slice(1)],
+    ["beyond the requested range", sampleChain(30).slice(1)],
   ];
-  test.each(faults)("with blocks %s are dropped whole", async (_name, blocks) => {
+  test.each(faults)("with blocks %s are ignored entirely", async (_name, blocks) => {
     const liars = ["a:1", "b:1", "c:1"].map((name) => answering(name, blocks));
     await expect(syncWith({ peers: liars }).attempt(20)).rejects.toMatchObject({ code: "NoSafeBlocks" });
     expect(store.blockCount()).toBe(1n);
   });
 
-  test("that are dead or fail cost a second, not half a minute", async () => {
+  test("that are dead or failing delay the sync by one second instead of 30", async () => {
     const dead: BlockSource = { name: "b:1", fetchBlocks: never };
     const peers = [fakePeer("a:1", chain), dead, fakePeer("c:1", chain)];
     let headersDoneAt: number | undefined;
@@ -196,7 +196,7 @@ describe("peers", () => {
     expect(headersDoneAt).toBe(1_000);
   });
 
-  test("are asked again when they fail", async () => {
+  test("are retried after a failure", async () => {
     let calls = 0;
     const flaky = (name: string): BlockSource => ({
       name,
@@ -209,7 +209,7 @@ describe("peers", () => {
     expect((await syncWith({ peers: [flaky("a:1"), flaky("b:1")] }).attempt(100)).appended).toBe(11);
   });
 
-  test("that never answer end the attempt after 30 seconds", async () => {
+  test("that never respond end the attempt after 30 seconds", async () => {
     const peers = ["a:1", "b:1"].map((name): BlockSource => ({ name, fetchBlocks: never }));
     await expect(syncWith({ peers }).attempt(100)).rejects.toMatchObject({ code: "NoSafeBlocks" });
     expect(clock.now()).toBeGreaterThanOrEqual(30_000);
@@ -235,7 +235,7 @@ describe("archives", () => {
   ];
 
   test.each(liars.map((source) => [source.name, source] as const))(
-    "%s: harmless beside an honest one",
+    "%s: does no harm alongside an honest archive",
     async (_name, source) => {
       const result = await syncWith({ archives: [source, fakeArchive("honest", chain)] }).attempt(100);
       expect(result.appended).toBe(11);
@@ -244,14 +244,14 @@ describe("archives", () => {
   );
 
   test.each(liars.map((source) => [source.name, source] as const))(
-    "%s: nothing comes of it alone",
+    "%s: is never accepted as the only archive",
     async (_name, source) => {
       const only = fakeArchive(source.name, chain, async (data, expected) =>
         expected!.index === 2n && source.name === "other block"
           ? undefined
           : source.fetchBlock(data!.block.index, expected, new AbortController().signal),
       );
-      // Its block 1 is right where the lie is "the contents of block 1".
+      // The archive that always returns the contents of block 1 happens to be right for block 1.
       const target = source.name === "wrong contents" ? 1 : 0;
       const attempt = syncWith({ archives: [only] }).attempt(100);
       if (target === 1) expect((await attempt).appended).toBe(1);
@@ -261,13 +261,13 @@ describe("archives", () => {
     },
   );
 
-  test("that end early give what they have", async () => {
+  test("that end early supply the blocks they have", async () => {
     expect(
       (await syncWith({ archives: [fakeArchive("short", chain.slice(0, 6))] }).attempt(100)).appended,
     ).toBe(5);
   });
 
-  test("lacking metadata that appending needs are passed over", async () => {
+  test("that lack required metadata are skipped", async () => {
     const recent = sampleChain(4, { version: blockVersion(3) });
     await using other = LedgerStore.open(join(folder, "recent"), { create: true });
     other.appendBlock(recent[0]!);
@@ -278,13 +278,13 @@ describe("archives", () => {
     expect((await sync.attempt(100)).appended).toBe(3);
   });
 
-  test("on a slow link give their first blocks while the others are on their way", async () => {
+  test("on a slow link deliver their first blocks while the rest are downloading", async () => {
     const archive = join(folder, "archive");
     await fileDestination(archive).write(mergedArchivePath(12n, 0n), encodeArchiveBlocks(chain));
     const begun = Promise.withResolvers<void>();
     await using server = await serveArchive(archive, async function* (bytes) {
       yield bytes.subarray(0, bytes.length / 2);
-      // Had the file to be there whole, no block would be appended, and the rest never be sent.
+      // If the whole file were required first, no block would be appended and the rest would never be sent.
       await begun.promise;
       yield bytes.subarray(bytes.length / 2);
     });
@@ -296,7 +296,7 @@ describe("archives", () => {
     expect(server.requests.filter((path) => !path.includes("merged"))).toEqual([]);
   });
 
-  test("are asked for a bounded number of blocks at a time", async () => {
+  test("receive a bounded number of concurrent requests", async () => {
     const long = sampleChain(260);
     let running = 0;
     let most = 0;
@@ -322,7 +322,7 @@ describe("archives", () => {
 });
 
 describe("unsafe blocks", () => {
-  test("that spend a key image again end the attempt, which succeeds", async () => {
+  test("that reuse a key image end the attempt without an error", async () => {
     const spent = chain[2]!.contents.keyImages[0]!;
     const bad = childOf(chain[3]!, { ...chain[4]!.contents, keyImages: [spent] });
     const doubled = [...chain.slice(0, 4), bad];
@@ -332,7 +332,7 @@ describe("unsafe blocks", () => {
     expect((await syncWith({ peers, archives }).attempt(100)).appended).toBe(0);
   });
 
-  test("that the ledger refuses are told, those before stay", async () => {
+  test("that the ledger rejects are reported, and earlier blocks are kept", async () => {
     const bad = childOf(chain[3]!, { ...chain[2]!.contents, keyImages: chain[5]!.contents.keyImages });
     const broken = [...chain.slice(0, 4), bad];
     const peers = ["a:1", "b:1"].map((name) => fakePeer(name, broken));
@@ -342,7 +342,7 @@ describe("unsafe blocks", () => {
   });
 });
 
-test("a follower keeps in step with a growing network and survives its failures", async () => {
+test("a follower stays synced with a growing network and recovers from failures", async () => {
   const known = { count: 3 };
   const growing = (name: string) => ({
     name,

@@ -12,30 +12,30 @@ import { downloadContents, SourceRotation } from "./download-contents.ts";
 import { fetchHeaders } from "./fetch-headers.ts";
 import { agreedHeaders, faultInHeaders } from "./header-agreement.ts";
 
-/** First block version whose blocks are stored with metadata only. */
+/** The first block version that requires metadata. */
 const METADATA_SINCE_VERSION = 3;
 
-/** Blocks per attempt, as clients ask for them. A node's answer has at most 2000 (03 section 2.11). */
+/** The default number of blocks per attempt for clients. A node returns at most 2000 per response (03 section 2.11). */
 export const DEFAULT_SYNC_LIMIT = 10_000;
 
 export interface LedgerSyncOptions {
   readonly store: LedgerStore;
   /**
-   * Lets an empty ledger begin with the origin block that a quorum of peers names. By default the ledger must hold it
-   * already: a consensus node has it from its operator.
+   * Allows an empty ledger to start from the origin block that a quorum of peers agrees on. By default, the ledger must
+   * already contain the origin block, which a consensus node gets from its operator.
    */
   readonly acceptOrigin?: boolean;
   readonly network: NetworkStateTracker;
   readonly peers: readonly BlockSource[];
-  /** URLs of archives, or other sources of contents; none of them is trusted. */
+  /** The archive URLs or other sources of block contents. None of them is trusted. */
   readonly archives: readonly (string | ContentsSource)[];
   readonly clock?: Clock;
-  /** Uniform in [0, 1), for waits between retries. */
+  /** Returns a uniform random number in [0, 1), used for retry jitter. */
   readonly random?: () => number;
   readonly log?: Logger;
   /**
-   * Metadata to store with a block. A consensus node makes its own; without this the fetched metadata is stored, whose
-   * signature and block are checked.
+   * Returns the metadata to store with a block. Consensus nodes use this to create their own. By default, the fetched
+   * metadata is stored after its signature and block id have been checked.
    */
   readonly metadataFor?: (block: Block) => BlockMetadata | Promise<BlockMetadata>;
   /** Called after each appended block. */
@@ -44,13 +44,14 @@ export interface LedgerSyncOptions {
 
 export interface SyncResult {
   readonly appended: number;
-  /** Index of the highest block that enough peers have. */
+  /** The index of the highest block that enough peers have. */
   readonly targetBlockIndex: BlockIndex;
 }
 
 /**
- * Catches up with a network (03 section 2.12): a quorum of peers agrees on headers, any archive gives the contents,
- * which must be those the headers commit to. A source that lies, stalls or is dead costs time, never a wrong block.
+ * Syncs a ledger with a network (03 section 2.12). A quorum of peers must agree on the headers. The contents can come
+ * from any archive, and must match the hashes in the headers. A dishonest, stalled or dead source can delay the sync,
+ * but cannot insert a wrong block.
  */
 export class LedgerSync {
   readonly #options: LedgerSyncOptions;
@@ -58,12 +59,12 @@ export class LedgerSync {
   readonly #clock: Clock;
   readonly #log: Logger;
 
-  /** @throws LedgerError area `archive`: `UrlParse`, `UnknownScheme` for a URL of an archive. */
+  /** @throws LedgerError area `archive`: `UrlParse` or `UnknownScheme` if an archive URL is invalid. */
   constructor(options: LedgerSyncOptions) {
     this.#options = options;
     this.#sources = new SourceRotation(
       options.archives.map((archive) =>
-        // What fails is asked again here, after the others.
+        // This class retries a failed source itself, after trying the others.
         typeof archive === "string" ? archiveSource(archive, { attempts: 1 }) : archive,
       ),
     );
@@ -71,24 +72,25 @@ export class LedgerSync {
     this.#log = options.log ?? silentLogger;
   }
 
-  /** Whether enough peers are past the local ledger; an empty ledger is behind. */
+  /** Returns whether enough peers are ahead of the local ledger. An empty ledger is always behind. */
   isBehind(): boolean {
     const count = this.#options.store.blockCount();
     return count === 0n || this.#options.network.isBehind(count - 1n);
   }
 
   /**
-   * Appends up to `limit` blocks, each in one transaction of the database as soon as it and all before it are there.
-   * Blocks that cannot follow (a key image spent twice) end the attempt, which still counts as a success.
+   * Appends up to `limit` blocks, each in its own database transaction as soon as it and all earlier blocks have
+   * arrived. A block that cannot be appended safely, such as one that reuses a key image, ends the attempt without an
+   * error.
    *
-   * @throws LedgerSyncError area `sync`: `EmptyLedger`, `NoSafeBlocks` (peers that suffice do not agree on any new
-   * block), `NoTransactionData` (no source has the contents of the first), `DBError`; the signal's reason. Blocks
-   * appended before stay.
+   * @throws LedgerSyncError area `sync`: `EmptyLedger`, `NoSafeBlocks` if too few peers agree on any new block,
+   * `NoTransactionData` if no source has the contents of the first block, or `DBError`. Throws the signal's reason if
+   * aborted. Blocks that were already appended are kept.
    */
   async attempt(limit: number = DEFAULT_SYNC_LIMIT, signal?: AbortSignal): Promise<SyncResult> {
     const { store, network, peers, acceptOrigin = false, random = Math.random } = this.#options;
     if (store.blockCount() === 0n && !acceptOrigin) {
-      throw new LedgerSyncError("sync", "EmptyLedger", "the ledger lacks the origin block; import it first");
+      throw new LedgerSyncError("sync", "EmptyLedger", "the ledger has no origin block; import it first");
     }
     const answers = await fetchHeaders({
       peers,
@@ -102,7 +104,7 @@ export class LedgerSync {
     });
     const headers = agreedHeaders(network, answers);
     if (headers === undefined) {
-      const text = `of ${peers.length} peers, ${answers.size} have new blocks; too few agree on any`;
+      const text = `too few peers agree on any new block: ${answers.size} of ${peers.length} returned new blocks`;
       throw new LedgerSyncError("sync", "NoSafeBlocks", text, { data: { answers: answers.size } });
     }
     const target = headers.at(-1);
@@ -127,12 +129,12 @@ export class LedgerSync {
         received += 1;
         const unsafe = this.#unsafe(data);
         if (unsafe !== undefined) {
-          this.#log.error({ block: data.block.index.toString(), reason: unsafe }, "a block is not safe");
+          this.#log.error({ block: data.block.index.toString(), reason: unsafe }, "rejected an unsafe block");
           return false;
         }
         await this.#appendOne(data);
         appended += 1;
-        // Blocks may come faster than timers and calls get their turn.
+        // Blocks can arrive fast enough to starve timers and requests, so yield to the event loop.
         await new Promise(setImmediate);
         return true;
       },
@@ -158,21 +160,23 @@ export class LedgerSync {
     }
     return compareBytes(metadata.contents.blockId, block.id) === 0
       ? undefined
-      : "the metadata is about another block";
+      : "the metadata belongs to a different block";
   }
 
-  /** Step 8: why a block cannot follow the newest one, or undefined. Its id and contents are checked already. */
+  /**
+   * Returns the reason why a block cannot follow the newest one, or undefined if it can (step 8). Its id and contents
+   * are already checked.
+   */
   #unsafe({ block, contents }: BlockData): string | undefined {
     const { store } = this.#options;
-    // Somebody else may have appended meanwhile: the node that waits for this may have formed the block itself.
+    // The ledger may have grown in the meantime, because the syncing node may have formed the block itself.
     if (faultInHeaders(latestOf(store), [block]) !== undefined) {
       return "it does not follow the newest block";
     }
     const seen = new Set<string>();
     for (const keyImage of contents.keyImages) {
       const key = bytesToHex(keyImage);
-      if (seen.has(key) || store.keyImageBlockIndex(keyImage) !== undefined)
-        return "it spends a key image again";
+      if (seen.has(key) || store.keyImageBlockIndex(keyImage) !== undefined) return "it reuses a key image";
       seen.add(key);
     }
     return undefined;
@@ -184,7 +188,7 @@ export class LedgerSync {
     try {
       store.appendBlock({ block, contents, signature: undefined, metadata: stored });
     } catch (cause) {
-      throw new LedgerSyncError("sync", "DBError", `the ledger refuses a block: ${reasonOf(cause)}`, {
+      throw new LedgerSyncError("sync", "DBError", `failed to append a block: ${reasonOf(cause)}`, {
         cause,
         data: { blockIndex: block.index },
       });

@@ -2,20 +2,20 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { join } from "node:path";
 
-/** What a server does with a request instead of answering honestly; parts are sent as they come. */
+/** Returns a faulty response to send instead of the real file. Chunks of an iterable are sent as they are produced. */
 export type Misbehaviour = (
   bytes: Uint8Array,
   path: string,
 ) => Uint8Array | AsyncIterable<Uint8Array> | "hang" | "drop" | number;
 
 export interface ArchiveServer extends AsyncDisposable {
-  /** With a slash at its end. */
+  /** The base URL, with a trailing slash. */
   readonly url: string;
-  /** Paths asked for so far. */
+  /** The paths requested so far. */
   readonly requests: readonly string[];
 }
 
-/** Serves a folder over HTTP, honestly or not. */
+/** Serves a directory over HTTP, optionally injecting faults. */
 export async function serveArchive(folder: string, misbehave?: Misbehaviour): Promise<ArchiveServer> {
   const requests: string[] = [];
   const server = createServer(async (request, response) => {

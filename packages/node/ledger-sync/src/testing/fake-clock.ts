@@ -1,13 +1,13 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
 
-/** Turns of the event loop without any work, after which all that is left waits for the clock. */
+/** The number of idle event loop iterations after which all remaining work is assumed to be waiting for the clock. */
 const IDLE_TURNS = 5;
 
 let waitingForIdle: Promise<void> | undefined;
 
-/** Resolves when this thread has nothing left to do: no real time is in it, so that a busy machine changes nothing. */
+/** Resolves when this thread is idle. It does not depend on real time, so machine load has no effect. */
 function idle(): Promise<void> {
-  // One wait for all clocks: two would take each other's turns for work.
+  // All clocks share one wait, because two waits would mistake each other for pending work.
   waitingForIdle ??= idleTurns().finally(() => {
     waitingForIdle = undefined;
   });
@@ -27,7 +27,7 @@ interface Waiting {
   readonly resolve: () => void;
 }
 
-/** A clock that jumps to the next awaited moment whenever nothing else is left to do. */
+/** A clock that jumps to the next timer whenever the thread is idle. */
 export class FakeClock implements Clock {
   #now = 0;
   #waiting: Waiting[] = [];

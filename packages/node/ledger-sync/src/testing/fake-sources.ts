@@ -5,7 +5,7 @@ import type { ContentsSource } from "../sources/contents-source.ts";
 
 export const never = <T>(): Promise<T> => new Promise(() => {});
 
-/** A node that answers with these headers. */
+/** Returns a fake node that serves the headers of `chain`. */
 export function fakePeer(name: string, chain: readonly BlockData[]): PolledBlockSource {
   return {
     name,
@@ -19,7 +19,7 @@ export function fakePeer(name: string, chain: readonly BlockData[]): PolledBlock
   };
 }
 
-/** An archive that holds this chain, or answers otherwise. */
+/** Returns a fake archive that serves `chain`. Pass `answer` to alter its responses. */
 export function fakeArchive(
   name: string,
   chain: readonly BlockData[],

@@ -5,7 +5,7 @@ import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 
-/** What readers ask of a consensus node, on a port of this machine. */
+/** Starts a local server with the consensus node methods that ledger readers call. */
 export function serveNode(
   chain: readonly BlockData[],
   identity: { readonly responderId: string; readonly publicKey: Uint8Array },

@@ -1,4 +1,4 @@
-/** The part of the test store's interface that is used; the package brings no types. */
+/** The subset of the s3rver API that the tests use. The package ships no types. */
 declare module "s3rver" {
   interface S3rverOptions {
     readonly address?: string;
@@ -7,7 +7,7 @@ declare module "s3rver" {
     readonly directory?: string;
     readonly configureBuckets?: readonly { readonly name: string; readonly configs: readonly string[] }[];
   }
-  // biome-ignore lint/style/noDefaultExport: it is the package's own
+  // biome-ignore lint/style/noDefaultExport: the package has a default export
   export default class S3rver {
     constructor(options: S3rverOptions);
     run(): Promise<{ readonly port: number }>;

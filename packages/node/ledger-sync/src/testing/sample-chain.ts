@@ -3,7 +3,7 @@ import { Hc128Rng } from "@mobilecoin-ts/crypto";
 import { type BlockContents, type BlockData, makeChildBlock, sampleBlocks } from "@mobilecoin-ts/ledger";
 import { type BlockVersion, blockVersion } from "@mobilecoin-ts/transaction";
 
-/** A short chain, origin block first; different seeds give different ones. */
+/** Returns a short chain that starts with an origin block. Different seeds produce different chains. */
 export function sampleChain(
   blockCount: number,
   options: { readonly seed?: number; readonly version?: BlockVersion } = {},
@@ -22,7 +22,7 @@ export function sampleChain(
   ];
 }
 
-/** A valid block after `parent`, without signature and metadata. */
+/** Returns a valid child block of `parent`, without a signature or metadata. */
 export function childOf(parent: BlockData, contents: BlockContents): BlockData {
   const block = makeChildBlock(parent.block, parent.block.version, contents);
   return { block, contents, signature: undefined, metadata: undefined };

@@ -15,7 +15,9 @@ import type { Database } from "lmdb";
 
 type Table = Database<Uint8Array, Uint8Array>;
 
-/** What one source has of a block: what others have as well is stored once. */
+/**
+ * One source's record of a block. The header and contents are referenced by hash, so identical copies are stored once.
+ */
 interface BlockDataEntry {
   readonly blockHash: Uint8Array;
   readonly contentsHash: Uint8Array;
@@ -30,7 +32,9 @@ const entryCodec: Codec<BlockDataEntry> = message<BlockDataEntry>("BlockDataEntr
   metadata: f.message(4, blockMetadataCodec, { optional: true }),
 });
 
-/** Whole blocks as each source has them (03 section 2.13.1); writes belong into a transaction of the caller's. */
+/**
+ * Stores the full blocks fetched from each source (03 section 2.13.1). The caller must wrap writes in a transaction.
+ */
 export class BlockDataStore {
   readonly #entries: Table;
   readonly #blocks: Table;

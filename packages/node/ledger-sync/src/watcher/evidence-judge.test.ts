@@ -53,13 +53,13 @@ async function evidenceOf(
   return { case: "dcapEvidence", value: { ...(await enclave.quote(body)), reportData } };
 }
 
-test("evidence of a trusted enclave gives the key that it vouches for, also from the store", async () => {
+test("returns the attested key for evidence from a trusted enclave, including stored evidence", async () => {
   const evidence = await evidenceOf();
   expect(judge()(evidence, SIGNED_AT)).toEqual(SIGNER);
   expect(judge()(decodeEvidence(encodeEvidence(evidence)), undefined)).toEqual(SIGNER);
 });
 
-test("collateral has to be current on the day of the signature, not today", async () => {
+test("checks collateral validity at the signing date instead of the current date", async () => {
   const evidence = await evidenceOf();
   const judged = judge();
   expect(judged(evidence, SIGNED_AT)).toEqual(SIGNER);
@@ -72,19 +72,19 @@ test("collateral has to be current on the day of the signature, not today", asyn
 });
 
 test.each<[string, Partial<EvidenceJudgeOptions>, Parameters<typeof evidenceOf>[0], string]>([
-  ["another enclave", { identities: [{ ...trusted, mrEnclave: new Uint8Array(32) }] }, {}, "MRENCLAVE"],
-  ["another root", { root: INTEL_SGX_ROOT }, {}, "Intel"],
+  ["an untrusted enclave", { identities: [{ ...trusted, mrEnclave: new Uint8Array(32) }] }, {}, "MRENCLAVE"],
+  ["a different root", { root: INTEL_SGX_ROOT }, {}, "Intel"],
   ["a debug enclave", {}, { debug: true }, "debug"],
-  ["an old platform", {}, { profile: "outOfDate" }, "OutOfDate"],
+  ["an outdated platform", {}, { profile: "outOfDate" }, "OutOfDate"],
   ["no key", {}, { signer: new Uint8Array(0) }, "block-signing key"],
-])("refuses %s", async (_, options, evidence, text) => {
+])("rejects %s", async (_, options, evidence, text) => {
   const made = await evidenceOf(evidence);
   const judged = judge(options);
-  // The second time from what is known.
+  // The second call uses the cached result.
   for (let i = 0; i < 2; i++) expect(() => judged(made, SIGNED_AT)).toThrow(text);
 });
 
-test("a development root admits no report of Intel's service", () => {
+test("rejects IAS reports under a development root", () => {
   const report: AttestationEvidence = {
     case: "verificationReport",
     value: { signature: new Uint8Array(0), chain: [], httpBody: "{}" },
@@ -93,7 +93,7 @@ test("a development root admits no report of Intel's service", () => {
   expect(() => judge({ root: INTEL_SGX_ROOT })(report, SIGNED_AT)).toThrow();
 });
 
-test("trust that is none is refused at once", () => {
+test("rejects an invalid trust configuration immediately", () => {
   expect(() => judge({ identities: [] })).toThrow(expect.objectContaining({ code: "InvalidConfig" }));
   expect(() => judge({ chainId: "main" })).toThrow(expect.objectContaining({ code: "InvalidTrust" }));
   expect(() => judge({ chainId: "local" })).not.toThrow();

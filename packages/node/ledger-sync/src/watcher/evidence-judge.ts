@@ -12,40 +12,44 @@ import { LruMap } from "@mobilecoin-ts/runtime";
 import { LedgerSyncError } from "../error.ts";
 
 /**
- * Judges evidence against what is trusted, and gives the block-signing key that it vouches for (32 bytes); throws what is
- * wrong with it.
+ * Verifies evidence against the trust configuration and returns the attested block-signing key (32 bytes). Throws if
+ * verification fails.
  *
- * @param signedAt Unix seconds at which the block was signed, as its archive says; undefined where nobody says.
+ * @param signedAt the block's signing time according to its archive, in Unix seconds, or undefined if unknown.
  */
 export type EvidenceJudge = (evidence: AttestationEvidence, signedAt: bigint | undefined) => Uint8Array;
 
 export interface EvidenceJudgeOptions {
-  /** Programs that are believed, the first match counting. */
+  /** The trusted enclave identities. The first match applies. */
   readonly identities: readonly TrustedIdentity[];
-  /** The one root that is believed. */
+  /** The only trusted attestation root. */
   readonly root: AttestationRoot;
-  /** Root of reports of the attestation service, in DER, where not Intel's. A development root admits no such report. */
+  /**
+   * A DER root certificate for IAS reports, replacing Intel's. Without it, a development root rejects all IAS reports.
+   */
   readonly iasRootDer?: Uint8Array;
-  /** Accepts enclaves that their host may look into. */
+  /** Accepts debug enclaves, whose memory the host can inspect. */
   readonly allowDebug?: boolean;
   /** See `DcapVerificationOptions`. */
   readonly strict?: boolean;
-  /** `main` and `test` refuse a development root. */
+  /** The chain id. `main` and `test` do not allow a development root. */
   readonly chainId?: string;
 }
 
 const SECONDS_PER_DAY = 86_400n;
-/** A node shows the same evidence for hours: that of so many nodes is judged once a day. */
+/**
+ * The size of the result cache. A node presents the same evidence for hours, so it is verified once per signing day.
+ */
 const MAX_KNOWN = 256;
 const SIGNER_LENGTH = 32;
 
 /**
- * Judges by the trust chain of 03 section 2.14: the measurement and the root are trusted, and the enclave's identity
- * field names a key. Certificates and lists must have been current on the day the block was signed: those of old blocks
- * have long run out since.
+ * Creates a verifier for the chain of trust in 03 section 2.14: the measurement and the root must be trusted, and the
+ * enclave's identity field must contain a key. Certificates and revocation lists must have been valid on the day the
+ * block was signed, because those for old blocks expired long ago.
  *
- * @throws AttestationError `InvalidTrust` for a development root where `chainId` allows none; LedgerSyncError
- * `InvalidConfig` without any identity.
+ * @throws AttestationError `InvalidTrust` if `chainId` does not allow a development root, or LedgerSyncError
+ * `InvalidConfig` if there are no identities.
  */
 export function evidenceJudge(options: EvidenceJudgeOptions): EvidenceJudge {
   const { identities, root, chainId } = options;
@@ -53,7 +57,7 @@ export function evidenceJudge(options: EvidenceJudgeOptions): EvidenceJudge {
     throw new LedgerSyncError(
       "watcher",
       "InvalidConfig",
-      "no enclave is trusted: no evidence could ever hold",
+      "no trusted enclave identities are configured, so all evidence would be rejected",
     );
   }
   if (chainId !== undefined) requireRootForChain(root, chainId);
@@ -99,7 +103,7 @@ function judge(
     return signerOf(reportData.customIdentity);
   }
   if (root.kind === "development" && iasRootDer === undefined) {
-    throw refused("found a report of Intel's attestation service, wanted a quote under the development root");
+    throw refused("expected a quote under the development root, got an Intel Attestation Service report");
   }
   const { reportData } = verifyIasReport(evidence.value, {
     identities,
@@ -109,16 +113,16 @@ function judge(
   return signerOf(reportData.customIdentity);
 }
 
-/** Archives may write any number of seconds. */
+/** Converts a signing time to a `Date`. The value comes from an archive and may be out of range. */
 function timeOf(signedAt: bigint): Date {
   const time = new Date(Number(signedAt) * 1_000);
-  if (Number.isNaN(time.getTime())) throw refused(`found ${signedAt} for the time of the signature`);
+  if (Number.isNaN(time.getTime())) throw refused(`invalid signing time: ${signedAt}`);
   return time;
 }
 
 function signerOf(customIdentity: Uint8Array): Uint8Array {
   if (customIdentity.length === SIGNER_LENGTH) return customIdentity;
-  throw refused(`found an identity of ${customIdentity.length} bytes, wanted a block-signing key of 32`);
+  throw refused(`expected a 32-byte block-signing key, got an identity of ${customIdentity.length} bytes`);
 }
 
 function refused(text: string): LedgerSyncError<"watcher"> {

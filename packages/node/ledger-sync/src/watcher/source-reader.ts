@@ -2,30 +2,30 @@ import type { BlockData } from "@mobilecoin-ts/ledger";
 import { abortable, type Clock, reasonOf, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { ContentsSource } from "../sources/contents-source.ts";
 
-/** How long a source may send nothing. */
+/** The idle timeout of a source. */
 const FETCH_TIME_LIMIT_MS = 30_000;
 
-/** Reads blocks of sources one by one, and knows which of the sources cannot be read to their end. */
+/** Reads blocks from sources one at a time, and tracks which sources are failing. */
 export class SourceReader {
   readonly #clock: Clock;
   readonly #failures = new Map<string, string>();
-  /** The next block of a source that has none, and since when. */
+  /** For each source that has run out of blocks, the missing index and the time when it was first found missing. */
   readonly #ends = new Map<string, { readonly index: bigint; readonly since: number }>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** What was wrong with sources when they were last asked, by their names. */
+  /** The last error of each failing source, by source name. */
   get failures(): ReadonlyMap<string, string> {
     return this.#failures;
   }
 
   /**
-   * The block at an index, or undefined at the end of the source.
+   * Returns the block at an index, or undefined at the end of the source.
    *
-   * @param endCheckedAfterMs how long a block may be missing before the source is asked whether that is its end.
-   * @throws what the source throws, also where the missing block is a gap or the source has nothing at all.
+   * @param endCheckedAfterMs how long a block may be missing before checking that it really is the end of the source.
+   * @throws the source's error, including when the missing block is a gap or the source is empty.
    */
   async read(
     source: ContentsSource,
@@ -38,11 +38,12 @@ export class SourceReader {
         this.#clock,
         FETCH_TIME_LIMIT_MS,
         signal,
-        "it takes too long",
+        "the request timed out",
         (limited, onProgress) => abortable(source.fetchBlock(index, undefined, limited, onProgress), limited),
       );
       if (data === undefined) await this.#checkEnd(source, index, endCheckedAfterMs, signal);
-      else if (data.block.index !== index) throw new Error(`it gives block ${data.block.index}`);
+      else if (data.block.index !== index)
+        throw new Error(`the source returned the wrong block (${data.block.index})`);
       this.#failures.delete(source.name);
       return data;
     } catch (error) {

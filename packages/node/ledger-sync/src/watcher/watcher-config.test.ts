@@ -28,7 +28,7 @@ function read(text: string) {
   return readWatcherConfig(file);
 }
 
-test("reads what to watch and whom to trust", async () => {
+test("reads the sources and the trust configuration", async () => {
   const client = 'consensus_client_url = "mc://node.example/"\n';
   const secret = `consensus_client_auth_token_secret = "${"22".repeat(32)}"\n`;
   const text = `metadata_signers = "signers.toml"\n${SOURCE}${client}${secret}${TRUST}chain_id = "local"\n`;
@@ -40,7 +40,7 @@ test("reads what to watch and whom to trust", async () => {
   expect(await read(SOURCE)).toMatchObject({ judgeEvidence: undefined, metadataSigners: undefined });
 });
 
-test("archives are named by URLs and by paths from the configuration's folder", async () => {
+test("accepts archive URLs and paths relative to the configuration file", async () => {
   const urls = ["s3://blocks/a?region=eu-west-1", "./my archive #1", "/srv/100%/archive/"];
   const { sources } = await read(urls.map((url) => `[[sources]]\ntx_source_url = "${url}"\n`).join(""));
   expect(sources.map(({ txSourceUrl }) => txSourceUrl)).toEqual([
@@ -50,7 +50,7 @@ test("archives are named by URLs and by paths from the configuration's folder", 
   ]);
 });
 
-test("names that mean nothing in the list of signers are told", async () => {
+test("warns about unknown fields in the signer list", async () => {
   writeFileSync(
     join(folder, "misspelt.toml"),
     `[[node]]\npub_key = "${KEY}"\nfirst_block_index = 0\nlast_block = 5\n`,
@@ -64,38 +64,38 @@ test("names that mean nothing in the list of signers are told", async () => {
   ]);
 });
 
-test("the configuration may come with a byte-order mark or in UTF-16", async () => {
+test("accepts a configuration with a byte order mark or in UTF-16", async () => {
   const file = join(folder, "utf16.toml");
   writeFileSync(file, Buffer.from(`\ufeff${SOURCE.replaceAll("\n", "\r\n")}`, "utf16le"));
   expect((await readWatcherConfig(file)).sources).toHaveLength(1);
 });
 
 test.each([
-  ["no TOML", "[[", "watcher.toml, line 1, column 3: "],
+  ["invalid TOML", "[[", "watcher.toml, line 1, column 3: "],
   ["no sources", TRUST, "no sources"],
-  ["one source twice", SOURCE + SOURCE, "listed twice"],
-  ["a source without URL", "[[sources]]\n", "line 1: sources[0].tx_source_url is missing"],
-  ["a URL that is none", '[[sources]]\ntx_source_url = "a"\n', "is no URL"],
+  ["a duplicate source", SOURCE + SOURCE, "listed twice"],
+  ["a source without a URL", "[[sources]]\n", "line 1: sources[0].tx_source_url is missing"],
+  ["an invalid URL", '[[sources]]\ntx_source_url = "a"\n', "is not a URL"],
   [
-    "a client URL of another scheme",
+    "a client URL with the wrong scheme",
     `${SOURCE}consensus_client_url = "https://a/"\n`,
     "consensus_client_url",
   ],
   ["a short secret", `${SOURCE}consensus_client_auth_token_secret = "22"\n`, "32 bytes in hex"],
   [
-    "a misspelt name",
+    "a misspelled field",
     `${SOURCE}[atestation]\n`,
     "line 3: atestation is no known name; is attestation meant?",
   ],
-  ["a misspelt name of a source", `${SOURCE}url = "x"\n`, "line 3: sources[0].url is no known name"],
+  ["a misspelled source field", `${SOURCE}url = "x"\n`, "line 3: sources[0].url is no known name"],
   ["no identities", `${SOURCE}[attestation]\n`, "trusted_identities"],
   ["a missing file", `${SOURCE}[attestation]\ntrusted_identities = "nowhere"\n`, "cannot be read"],
   ["identities of other enclaves", `${SOURCE}${TRUST}enclave = "fog-view"\n`, "fog-view"],
   ["a development root on main", `${SOURCE}${TRUST}chain_id = "main"\n`, "development root"],
-  ["a flag that is none", `${SOURCE}${TRUST}allow_debug = 1\n`, "allow_debug"],
-  ["a root that is none", `${SOURCE}${TRUST.replace("root.der", "signers.toml")}`, "attestation root"],
+  ["a non-boolean flag", `${SOURCE}${TRUST}allow_debug = 1\n`, "allow_debug"],
+  ["an invalid root", `${SOURCE}${TRUST.replace("root.der", "signers.toml")}`, "attestation root"],
   ["bad signers", `metadata_signers = "identities.json"\n${SOURCE}`, "node"],
-])("refuses %s", async (_, text, message) => {
+])("rejects %s", async (_, text, message) => {
   await expect(read(text)).rejects.toMatchObject({
     area: "watcher",
     code: "InvalidConfig",

@@ -24,26 +24,26 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { LedgerSyncError } from "../error.ts";
 import { type EvidenceJudge, evidenceJudge } from "./evidence-judge.ts";
 
-/** One node that is watched. */
+/** A watched node. */
 export interface WatchedSource {
   /** The archive that the node publishes to. */
   readonly txSourceUrl: string;
-  /** Where the node can be asked for evidence. */
+  /** The URL from which the node's attestation evidence is fetched. */
   readonly consensusClientUrl: ServiceUri | undefined;
-  /** Secret (32 bytes) that access tokens for the node are made with. */
+  /** The secret (32 bytes) used to create access tokens for the node. */
   readonly authTokenSecret: Uint8Array | undefined;
 }
 
-/** What a watcher watches and what it trusts. */
+/** A watcher's sources and trust configuration. */
 export interface WatcherConfig {
   readonly sources: readonly WatchedSource[];
-  /** Undefined where the configuration names no trusted enclaves. */
+  /** The evidence verifier, or undefined if no trusted enclaves are configured. */
   readonly judgeEvidence: EvidenceJudge | undefined;
-  /** Undefined where the configuration does not say who may sign metadata. */
+  /** The allowed metadata signers, or undefined if none are configured. */
   readonly metadataSigners: MetadataSigners | undefined;
 }
 
-/** `[attestation]`: files as they are named. */
+/** The `[attestation]` table, with file paths not yet resolved. */
 interface Trust {
   readonly identities: string;
   readonly enclave: string;
@@ -74,7 +74,7 @@ const clientUriShape: Shape<ServiceUri> = mapped(
     try {
       return new ServiceUri("consensusClient", uri);
     } catch (cause) {
-      throw refuseValue("is no mc:// or insecure-mc:// URI", cause);
+      throw refuseValue("is not an mc:// or insecure-mc:// URI", cause);
     }
   },
   (uri) => uri.href,
@@ -89,7 +89,7 @@ const trustShape: Shape<Trust> = struct<Trust>({
   strict: ["strict", optional(bool)],
 });
 
-/** @param folder where the paths of archives begin */
+/** @param folder the base directory for relative archive paths. */
 function configShape(folder: string): Shape<ConfigFile> {
   const source = struct<WatchedSource>({
     txSourceUrl: [
@@ -110,13 +110,16 @@ function configShape(folder: string): Shape<ConfigFile> {
   });
 }
 
-/** The database knows archives by these URLs: they stay as they are written, but for the slash. */
+/**
+ * Returns an archive's URL. The database identifies archives by URL, so a URL is left unchanged apart from a trailing
+ * slash.
+ */
 function archiveUrlOf(place: string, folder: string): string {
   if (/^\.{0,2}\//.test(place)) return pathToFileURL(`${resolve(folder, place)}/`).href;
   try {
     archiveAddress(place);
   } catch (cause) {
-    throw refuseValue("is no URL, and no path such as ./archive or /srv/archive", cause);
+    throw refuseValue("is not a URL or a path such as ./archive or /srv/archive", cause);
   }
   return place.endsWith("/") || place.includes("?") ? place : `${place}/`;
 }
@@ -126,28 +129,28 @@ function invalid(reason: string, cause?: unknown): LedgerSyncError<"watcher"> {
 }
 
 /**
- * Reads a watcher's configuration (TOML): the reference's `sources` list (03 section 2.13), and what is trusted. Files are
- * found from the configuration's folder.
+ * Reads a watcher's TOML configuration: the reference's `sources` list (03 section 2.13) and the trust settings. Paths are
+ * relative to the directory of the configuration file.
  *
  * ```toml
- * metadata_signers = "metadata-signers.toml"       # 03 section 2.6.1; anyone may sign where it is left out
+ * metadata_signers = "metadata-signers.toml"       # 03 section 2.6.1; if omitted, any signer is accepted
  *
  * [[sources]]
- * tx_source_url = "https://archive1.example/"      # or the path of a folder
+ * tx_source_url = "https://archive1.example/"      # or a directory path
  * consensus_client_url = "mc://node1.example:443/" # optional
  *
- * [attestation]                                    # evidence is stored and not judged where it is left out
+ * [attestation]                                    # if omitted, evidence is stored but not verified
  * trusted_identities = "trusted-identities.json"   # 05 section 2.13
- * root = "development-root.pem"                    # Intel's where it is left out
+ * root = "development-root.pem"                    # defaults to Intel's root
  * ```
  *
- * `attestation` also takes `enclave` (a name in the file of identities, `consensus` by default), `chain_id` (`main` and
- * `test` refuse a development root), `allow_debug` and `strict`.
+ * `attestation` also accepts `enclave` (a name in the identities file, `consensus` by default), `chain_id` (`main` and
+ * `test` do not allow a development root), `allow_debug` and `strict`.
  *
- * A name that means nothing is refused here, as something would be left unchecked; in the list of signers, which programs
- * of the reference read too, `onWarning` is told of it.
+ * Unknown fields are rejected, because a typo could disable a check. Unknown fields in the signer list are only reported to
+ * `onWarning`, because the reference implementation reads that file too.
  *
- * @throws LedgerSyncError area `watcher`: `InvalidConfig`, naming file and place.
+ * @throws LedgerSyncError area `watcher`: `InvalidConfig`, with the file and the location of the problem.
  */
 export async function readWatcherConfig(
   file: string,
@@ -159,7 +162,7 @@ export async function readWatcherConfig(
   );
   if (sources.length === 0) {
     throw invalid(
-      `${file}: there are no sources; add [[sources]] with a tx_source_url for each node to watch`,
+      `${file}: no sources are configured; add [[sources]] with a tx_source_url for each node to watch`,
     );
   }
   const urls = sources.map(({ txSourceUrl }) => txSourceUrl);
@@ -173,7 +176,7 @@ export async function readWatcherConfig(
   };
 }
 
-/** Runs what reads a file: its refusals, which name the place, become this package's. */
+/** Runs `read` and converts a `DocumentError`, which already includes the location, into an `InvalidConfig` error. */
 function reading<T>(read: () => T): T {
   try {
     return read();
@@ -198,7 +201,7 @@ async function judgeOf(
       ...(strict === undefined ? {} : { strict }),
     });
   } catch (cause) {
-    throw invalid(`what [attestation] trusts cannot be used: ${reasonOf(cause)}`, cause);
+    throw invalid(`invalid [attestation] settings: ${reasonOf(cause)}`, cause);
   }
 }
 

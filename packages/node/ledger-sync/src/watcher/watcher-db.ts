@@ -10,29 +10,29 @@ import { BlockDataStore } from "./block-data-store.ts";
 
 type Table = Database<Uint8Array, Uint8Array>;
 
-/** A source's signature of a block, and the file it came in. */
+/** A block signature from one source, and the archive file that contained it. */
 export interface SourcedSignature {
   readonly sourceUrl: string;
   readonly archiveFilename: string;
   readonly signature: BlockSignature;
 }
 
-/** A key that signed blocks, as one source has them. */
+/** A block-signing key, as seen in one source. */
 export interface SignerRecord {
-  /** 32 bytes. */
+  /** The public key (32 bytes). */
   readonly signer: Uint8Array;
   readonly sourceUrl: string;
   readonly firstBlock: bigint;
   readonly lastBlock: bigint;
-  /** When the first of them was signed, Unix seconds. */
+  /** The time at which the first block was signed, in Unix seconds. */
   readonly firstSignedAt: bigint;
-  /** Number of blocks. */
+  /** The number of blocks signed with this key. */
   readonly blocks: number;
-  /** All that was ever shown for the key. */
+  /** All evidence that the source has presented for this key. */
   readonly evidence: readonly AttestationEvidence[];
 }
 
-/** What broke a rule; see `Watcher`. */
+/** The rule that was violated. See `Watcher`. */
 export type ViolationKind =
   | "BlockMismatch"
   | "EvidenceInvalid"
@@ -47,7 +47,7 @@ export interface Violation {
   readonly blockIndex: BlockIndex;
   readonly sourceUrl: string;
   readonly kind: ViolationKind;
-  /** One line for a person. */
+  /** A one-line, human-readable description. */
   readonly detail: string;
 }
 
@@ -80,7 +80,7 @@ function violationOf(blockIndex: BlockIndex, stored: Uint8Array): Violation {
   return { blockIndex, sourceUrl, kind, detail };
 }
 
-/** What a watcher knows, in an LMDB folder (03 section 2.13.1); the table of violations is this package's own. */
+/** The watcher's LMDB database (03 section 2.13.1). The violations table is an addition to the reference's schema. */
 export class WatcherDb implements AsyncDisposable {
   readonly #root: Environment;
   readonly #config: Table;
@@ -94,16 +94,18 @@ export class WatcherDb implements AsyncDisposable {
   readonly #blockData: BlockDataStore;
 
   /**
-   * @param urls the configured sources; they replace those of before. Without them the database must exist.
-   * @throws LedgerSyncError `VersionIncompatible`, `NotFound`; LedgerError (area `store`) where the folder's database is
-   * damaged, another program's, or cannot be locked
+   * Opens the database in a directory.
+   *
+   * @param urls the configured sources, which replace the stored list. If omitted, the database must already exist.
+   * @throws LedgerSyncError `VersionIncompatible` or `NotFound`; LedgerError (area `store`) if the database is corrupt,
+   * belongs to another application or cannot be locked.
    */
   constructor(folder: string, urls?: readonly string[]) {
     if (!hasEnvironment(folder) && urls === undefined) {
       throw new LedgerSyncError(
         "watcher",
         "NotFound",
-        `there is no watcher's database in ${folder}; fill it first: mobilecoin watcher sync`,
+        `no watcher database found in ${folder}; create it first with: mobilecoin watcher sync`,
       );
     }
     this.#root = openEnvironment(folder, { readOnly: false, maxTables: 16, mark: METADATA });
@@ -124,7 +126,7 @@ export class WatcherDb implements AsyncDisposable {
       throw new LedgerSyncError(
         "watcher",
         "VersionIncompatible",
-        `the watcher's database in ${folder} has another format`,
+        `the watcher database in ${folder} has an incompatible format`,
       );
     }
     this.#root.transactionSync(() => {
@@ -140,23 +142,23 @@ export class WatcherDb implements AsyncDisposable {
     return [...this.#config.getValues(URLS_KEY)].map((url) => new TextDecoder().decode(url));
   }
 
-  /** The newest block read from a source. */
+  /** Returns the index of the newest block read from a source, if any. */
   lastSynced(url: string): bigint | undefined {
     const value = this.#lastSynced.get(utf8(url));
     return value === undefined ? undefined : new DataView(plain(value).buffer).getBigUint64(0);
   }
 
-  /** Stores all that came of one block of one source, in one transaction. */
+  /** Stores all results for one block from one source, in one transaction. */
   record(entry: {
     readonly sourceUrl: string;
     readonly blockIndex: BlockIndex;
     readonly blockId: Uint8Array;
     readonly signature: SourcedSignature | undefined;
     readonly evidence: { readonly signer: Uint8Array; readonly bytes: Uint8Array } | undefined;
-    /** Whether evidence for the signer is to be asked for, unless it was before. */
+    /** Whether to queue an evidence request for the signer, unless one was already made. */
     readonly askForEvidence: boolean;
     readonly violations: readonly Violation[];
-    /** The whole block, where it is to be kept. */
+    /** The full block, if it should be stored. */
     readonly data: BlockData | undefined;
   }): void {
     const { sourceUrl, blockIndex, blockId, signature, evidence, askForEvidence, violations, data } = entry;
@@ -186,14 +188,14 @@ export class WatcherDb implements AsyncDisposable {
     return [...this.#evidenceBySigner.getValues(key, { limit: 1 })].length > 0;
   }
 
-  /** Signers (32 bytes each) of a source for which evidence is to be asked for. */
+  /** Returns the signers (32 bytes each) of a source that are queued for an evidence request. */
   queuedSigners(sourceUrl: string): Uint8Array[] {
     return [...this.#pollQueue.getValues(utf8(sourceUrl))].map(plain);
   }
 
   /**
-   * Stores what a node showed when it was asked, and empties its queue: of the other signers it is noted that their
-   * evidence cannot be had any more (03 section 2.13.3).
+   * Stores the evidence that a node returned and clears its queue. The other queued signers are recorded as having no
+   * obtainable evidence (03 section 2.13.3).
    */
   recordShown(sourceUrl: string, signer: Uint8Array, bytes: Uint8Array): void {
     this.#root.transactionSync(() => {
@@ -205,30 +207,30 @@ export class WatcherDb implements AsyncDisposable {
     });
   }
 
-  /** Notes a violation of a block that was not stored; the same one again is not noted twice. */
+  /** Records a violation for a block that was not stored. Duplicates are ignored. */
   addViolation(violation: Violation): void {
     this.#root.transactionSync(() => this.#addViolation(violation));
   }
 
   #addViolation({ blockIndex, sourceUrl, kind, detail }: Violation): void {
-    // Values of tables with many per key must stay below LMDB's limit for them.
+    // Truncate the strings to stay below LMDB's value size limit for tables with duplicate keys.
     const text = JSON.stringify({ sourceUrl: sourceUrl.slice(0, 500), kind, detail: detail.slice(0, 500) });
     this.#violations.putSync(u64be(blockIndex), utf8(text));
   }
 
-  /** All violations, by block. */
+  /** Yields all violations in block order. */
   *violations(): Generator<Violation> {
     for (const { key, value } of this.#violations.getRange()) {
       yield violationOf(new DataView(plain(key).buffer).getBigUint64(0), value);
     }
   }
 
-  /** Those of one block. */
+  /** Returns the violations of one block. */
   violationsOf(blockIndex: BlockIndex): Violation[] {
     return [...this.#violations.getValues(u64be(blockIndex))].map((value) => violationOf(blockIndex, value));
   }
 
-  /** Every signer of blocks by source, with the evidence for it: those of the first blocks first. */
+  /** Returns every block signer of each source with its evidence, ordered by the first block it signed. */
   signers(): SignerRecord[] {
     const found = new Map<string, { -readonly [K in keyof SignerRecord]: SignerRecord[K] }>();
     for (const { key, value } of this.#signatures.getRange()) {
@@ -254,34 +256,34 @@ export class WatcherDb implements AsyncDisposable {
     return [...found.values()];
   }
 
-  /** All that a source ever showed for a key (32 bytes) that signs blocks. */
+  /** Returns all evidence that a source has presented for a block-signing key (32 bytes). */
   evidence(signer: Uint8Array, sourceUrl: string): AttestationEvidence[] {
     return [...this.#evidenceBySigner.getValues(concat(signer, utf8(sourceUrl)))].flatMap((hash) => {
       const stored = this.#evidenceByHash.get(hash);
-      // None is stored where it was asked for in vain.
+      // An empty value marks a signer whose evidence was requested but not available.
       return stored === undefined || stored.length === 0 ? [] : decodeEvidence(plain(stored));
     });
   }
 
-  /** Signatures of a block by all sources. */
+  /** Returns the signatures of a block from all sources. */
   signatures(blockIndex: bigint): SourcedSignature[] {
     return [...this.#signatures.getValues(u64be(blockIndex))].map((value) =>
       signatureCodec.decode(plain(value)),
     );
   }
 
-  /** Id of a block as a source has it, 32 bytes. */
+  /** Returns the id (32 bytes) of a block according to one source, or undefined if the block has not been read. */
   blockId(blockIndex: bigint, url: string): Uint8Array | undefined {
     const value = this.#blockIds.get(concat(u64be(blockIndex), utf8(url)));
     return value === undefined ? undefined : plain(value);
   }
 
-  /** A whole block as a source has it; undefined where it was not read or not kept. */
+  /** Returns a full block from one source, or undefined if it was not read or not stored. */
   blockData(blockIndex: bigint, url: string): BlockData | undefined {
     return this.#blockData.get(url, blockIndex);
   }
 
-  /** When a block was made, Unix seconds: the earliest that any source says (03 section 2.13.4). */
+  /** Returns a block's timestamp in Unix seconds: the earliest signing time among all sources (03 section 2.13.4). */
   blockTimestamp(blockIndex: bigint, urls: readonly string[]): Timestamp {
     if (blockIndex === 0n || blockIndex === NO_TIMESTAMP) {
       return { result: "BlockIndexOutOfBounds", timestamp: NO_TIMESTAMP };

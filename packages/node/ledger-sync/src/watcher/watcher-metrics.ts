@@ -3,21 +3,21 @@ import type { WatcherDb } from "./watcher-db.ts";
 
 export interface ObservedWatcher {
   readonly db: Pick<WatcherDb, "urls" | "lastSynced">;
-  /** Why sources cannot be read, by their URLs. */
+  /** The last error of each failing source, by URL. */
   readonly failures: ReadonlyMap<string, string>;
-  /** Of the ledger beside the watcher, where there is one. */
+  /** Returns the block count of the accompanying ledger, if there is one. */
   readonly ledgerBlockCount: (() => bigint) | undefined;
 }
 
 /**
- * Has metrics tell of a watcher, under the reference's names where it has them, and gives what is to be called for each rule that
- * is broken.
+ * Registers the watcher's metrics, using the reference's names where they exist. Returns a function to call for each
+ * violation.
  */
 export function observeWatcher(registry: MetricsRegistry, watcher: ObservedWatcher): () => void {
   const { db, ledgerBlockCount } = watcher;
   registry.gauge({
     name: "watcher_peer_gauge",
-    help: "Last block read of each archive, and whether it can be read",
+    help: "Last block read from each archive, and whether the archive is readable",
     labels: ["op", "remote_responder_id"],
     collect(gauge) {
       for (const url of db.urls) {
@@ -30,14 +30,14 @@ export function observeWatcher(registry: MetricsRegistry, watcher: ObservedWatch
   if (ledgerBlockCount !== undefined) {
     registry.gauge({
       name: "watcher_gauge",
-      help: "Blocks of the ledger beside the watcher",
+      help: "Number of blocks in the watcher's accompanying ledger",
       labels: ["op"],
       collect: (gauge) => gauge.set({ op: "ledger_block_height" }, Number(ledgerBlockCount())),
     });
   }
   const events = registry.counter({
     name: "watcher",
-    help: "Rules that archives were found to break",
+    help: "Number of rule violations found in archives",
     labels: ["op"],
   });
   events.inc({ op: "violations" }, 0);

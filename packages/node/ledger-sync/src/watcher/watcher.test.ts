@@ -30,7 +30,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Sample blocks have evidence that says nothing: here it vouches for whoever signed. */
+/** Sample blocks have placeholder evidence, so this verifier treats it as attesting to their signer. */
 const judgeAll = (signers: readonly (Uint8Array | undefined)[]) => {
   let next = 1;
   return () => signers[next++]!;
@@ -38,7 +38,7 @@ const judgeAll = (signers: readonly (Uint8Array | undefined)[]) => {
 const signersOf = (blocks: typeof chain) => blocks.map(({ signature }) => signature?.signer);
 const watch = (options: Omit<WatcherOptions, "db">) => new Watcher({ db, ...options }).syncOnce();
 
-test("an honest archive leaves signatures, timestamps and no violations", async () => {
+test("records signatures and timestamps, and no violations, for an honest archive", async () => {
   const sources = [fakeArchive("a/", chain)];
   expect(await watch({ sources, judgeEvidence: judgeAll(signersOf(chain)) })).toBe(5);
   expect([...db.violations()]).toEqual([]);
@@ -51,7 +51,7 @@ test("an honest archive leaves signatures, timestamps and no violations", async 
   expect(db.blockTimestamp(9n, ["a/"]).result).toBe("WatcherBehind");
 });
 
-test("metrics tell how far archives are read, and of broken rules", async () => {
+test("exports metrics for sync progress and violations", async () => {
   const metrics = new MetricsRegistry();
   const other = sampleChain(6, { seed: 9 });
   const sources = [fakeArchive("a/", chain), fakeArchive("b/", other)];
@@ -63,7 +63,7 @@ test("metrics tell how far archives are read, and of broken rules", async () => 
   expect(text).toMatch(/^watcher\{op="violations"\} [1-9]/m);
 });
 
-test("whole blocks are kept as each source has them, where that is wanted", async () => {
+test("stores each source's full blocks if enabled", async () => {
   const bare = chain.map((data) => ({ ...data, metadata: undefined }));
   await watch({ sources: [fakeArchive("a/", chain)] });
   expect(db.blockData(2n, "a/")).toBeUndefined();
@@ -73,7 +73,7 @@ test("whole blocks are kept as each source has them, where that is wanted", asyn
   expect(db.blockData(9n, "c/")).toBeUndefined();
 });
 
-test("each broken rule is recorded, and the reading goes on", async () => {
+test("records each violation and continues reading", async () => {
   const other = sampleChain(6, { seed: 9 });
   const lying = chain.map((data, i) => (i === 3 ? other[3]! : data));
   lying[4] = { ...lying[4]!, metadata: chain[1]!.metadata };
@@ -96,7 +96,7 @@ test("each broken rule is recorded, and the reading goes on", async () => {
   }
 });
 
-test("evidence that does not hold is recorded with its reason", async () => {
+test("records invalid evidence with the reason", async () => {
   const judgeEvidence = () => {
     throw new Error("quote: found a debug enclave");
   };
@@ -106,7 +106,7 @@ test("evidence that does not hold is recorded with its reason", async () => {
   ]);
 });
 
-test("a bad signature stalls its source, once recorded; others go on, and it resumes when mended", async () => {
+test("records an invalid signature once, and stalls only that source until it is fixed", async () => {
   const archive = join(folder, "archive");
   for (const data of chain)
     await fileDestination(archive).write(archiveBlockPath(data.block.index), encodeArchiveBlock(data));
@@ -131,7 +131,7 @@ test("a bad signature stalls its source, once recorded; others go on, and it res
   expect(db.lastSynced(source.name)).toBe(5n);
 });
 
-test("archives over HTTP that truncate, drop or refuse yield nothing", async () => {
+test("stores nothing from HTTP archives that truncate, drop or reject requests", async () => {
   const archive = join(folder, "archive");
   for (const data of chain)
     await fileDestination(archive).write(archiveBlockPath(data.block.index), encodeArchiveBlock(data));
@@ -148,7 +148,7 @@ test("archives over HTTP that truncate, drop or refuse yield nothing", async () 
   expect(new Set(watcher.failures.keys())).toEqual(new Set([truncating.url, dropping.url, refusing.url]));
 });
 
-test("a gap and an empty archive are failures, and no end", async () => {
+test("reports a gap or an empty archive as a failure instead of the end of the archive", async () => {
   const archive = join(folder, "archive");
   for (const { block } of chain) {
     if (block.index === 3n) continue;
@@ -161,10 +161,10 @@ test("a gap and an empty archive are failures, and no end", async () => {
   const watcher = new Watcher({ db, sources: urls.map((url) => archiveSource(url, { attempts: 1 })) });
   expect(await watcher.syncOnce()).toBe(2);
   expect(watcher.failures.get(urls[0]!)).toMatch(/block 3 is missing: .* goes on with block 4/);
-  expect(watcher.failures.get(urls[1]!)).toMatch(/there is no folder/);
+  expect(watcher.failures.get(urls[1]!)).toMatch(/directory .* does not exist/);
 });
 
-test("a source that hangs does not hold up the others", async () => {
+test("a hanging source does not block the others", async () => {
   const stop = new AbortController();
   const sources = [fakeArchive("a/", chain, never), fakeArchive("b/", chain)];
   const running = new Watcher({ db, sources }).run(stop.signal, 1);
@@ -174,7 +174,7 @@ test("a source that hangs does not hold up the others", async () => {
   expect(db.lastSynced("a/")).toBeUndefined();
 });
 
-describe("signers that no metadata vouches for", () => {
+describe("signers without evidence in the metadata", () => {
   const bare = chain.map((data) => ({ ...data, metadata: undefined }));
   const signerAt = (index: number) => bare[index]!.signature!.signer;
   const shownFor = (signer: Uint8Array): AttestationEvidence => ({
@@ -190,7 +190,7 @@ describe("signers that no metadata vouches for", () => {
     evidenceSources: new Map([["a/", ask]]),
   });
 
-  test("are asked for at the node, which can vouch for one", async () => {
+  test("trigger an evidence request to the node, which can attest to one of them", async () => {
     const shown = shownFor(signerAt(3));
     const judgeEvidence = () => signerAt(3);
     await watch({ ...askingFor(async () => shown), judgeEvidence });
@@ -200,7 +200,7 @@ describe("signers that no metadata vouches for", () => {
     expect(found).toEqual(["1 EvidenceMissing", "2 EvidenceMissing"]);
   });
 
-  test("stay queued while the node fails or shows nothing of use", async () => {
+  test("stay queued while the node fails or returns unusable evidence", async () => {
     const asked: string[] = [];
     const failing = async () => {
       asked.push("failing");
@@ -215,7 +215,7 @@ describe("signers that no metadata vouches for", () => {
     expect([...db.violations()]).toEqual([]);
   });
 
-  test("are recorded where the evidence does not hold", async () => {
+  test("are recorded as violations if the evidence is invalid", async () => {
     const judgeEvidence = () => {
       throw new Error("quote: found a debug enclave");
     };
@@ -225,12 +225,14 @@ describe("signers that no metadata vouches for", () => {
   });
 });
 
-test("a ledger is not taken for a watcher's database, nor the other way round", async () => {
+test("does not open a ledger as a watcher database, or the reverse", async () => {
   const ledger = join(folder, "ledger");
   await LedgerStore.open(ledger, { create: true }).close();
   for (const urls of [undefined, ["a/"]]) {
-    expect(() => new WatcherDb(ledger, urls)).toThrow(/another program's database/);
+    expect(() => new WatcherDb(ledger, urls)).toThrow(/another application's database/);
   }
   await db.close();
-  expect(() => LedgerStore.open(join(folder, "db"), { create: true })).toThrow(/another program's database/);
+  expect(() => LedgerStore.open(join(folder, "db"), { create: true })).toThrow(
+    /another application's database/,
+  );
 });

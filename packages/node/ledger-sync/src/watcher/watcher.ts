@@ -13,32 +13,32 @@ import { observeWatcher } from "./watcher-metrics.ts";
 
 export interface WatcherOptions {
   readonly db: WatcherDb;
-  /** Named by their URLs, which are the keys of the database. */
+  /** The archives to watch. Each is named by its URL, which is its key in the database. */
   readonly sources: readonly ContentsSource[];
-  /** Without one, evidence is stored and not judged. */
+  /** The evidence verifier. If omitted, evidence is stored but not verified. */
   readonly judgeEvidence?: EvidenceJudge;
-  /** Nodes that can be asked for evidence where a block's metadata brings none, by the URL of their archive. */
+  /** The nodes to request evidence from if a block's metadata has none, by archive URL. */
   readonly evidenceSources?: ReadonlyMap<string, EvidenceSource>;
-  /** Who may sign metadata; without it anyone may. */
+  /** The keys allowed to sign metadata. By default, any key is accepted. */
   readonly metadataSigners?: MetadataSigners;
-  /** Keeps whole blocks, as each source has them; otherwise only ids, signatures and evidence. */
+  /** Stores the full blocks from each source. By default, only ids, signatures and evidence are stored. */
   readonly storeBlockData?: boolean;
-  /** Last block to read. */
+  /** The index of the last block to read. */
   readonly maxBlockHeight?: bigint;
   readonly clock?: Clock;
-  /** Unix seconds, for evidence that is shown now. */
+  /** Returns the current time in Unix seconds, used to verify evidence fetched from a node. */
   readonly unixTime?: () => bigint;
   readonly log?: Logger;
   readonly metrics?: MetricsRegistry;
-  /** Of the ledger beside it, for metrics alone. */
+  /** Returns the block count of the accompanying ledger. Used only for metrics. */
   readonly ledgerBlockCount?: () => bigint;
   readonly onViolation?: (violation: Violation) => void;
 }
 
-/** Rounds in one call, as in the reference. */
+/** The maximum number of blocks read from a source in one call, as in the reference. */
 const MAX_ROUNDS = 1_000;
 const EVIDENCE_TIME_LIMIT_MS = 30_000;
-/** While blocks are awaited, the next is missing most of the time. */
+/** The delay before checking for a gap. At the tip of the chain, the next block is normally missing. */
 const END_CHECKED_AFTER_MS = 60_000;
 const SIGNER_LENGTH = 32;
 
@@ -47,9 +47,10 @@ function secondsNow(): bigint {
 }
 
 /**
- * Reads every block of several archives and checks what each node says of it (03 section 2.13): block signatures, that
- * they are made by keys that attested enclaves vouch for, metadata, and that all archives tell one chain. What breaks a
- * rule is recorded, and the reading goes on; a block that is not even valid is not passed over, its source is asked again.
+ * Reads every block from several archives and audits what each node published (03 section 2.13). It checks block
+ * signatures, that the signing keys belong to attested enclaves, the metadata, and that all archives contain the same
+ * chain. Violations are recorded and reading continues, except that an invalid block is never skipped: it is requested
+ * again.
  */
 export class Watcher {
   readonly #options: WatcherOptions;
@@ -68,22 +69,23 @@ export class Watcher {
     this.#countViolation = metrics && observeWatcher(metrics, { db, failures, ledgerBlockCount });
   }
 
-  /** Why sources could not be read to their end when last asked, by their names; those that could are not in it. */
+  /** The last error of each source that could not be read to its end, by name. Healthy sources are omitted. */
   get failures(): ReadonlyMap<string, string> {
     return this.#reader.failures;
   }
 
   /**
-   * Reads on in each source until it has no next block, or the last to read is reached; at most 1000 blocks of each.
-   * What keeps a source from being read stands in `failures`.
-   * @returns the number of blocks read, of all sources together.
+   * Reads up to 1000 blocks from each source, stopping at its end or at `maxBlockHeight`. Errors are reported in
+   * `failures`.
+   *
+   * @returns the total number of blocks read from all sources.
    */
   async syncOnce(signal?: AbortSignal): Promise<number> {
     const counts = await Promise.all(this.#options.sources.map((source) => this.#readOn(source, 0, signal)));
     return counts.reduce((sum, count) => sum + count, 0);
   }
 
-  /** Watches until the signal is aborted; a source that hangs does not hold up the others. */
+  /** Watches until the signal is aborted. A hanging source does not block the others. */
   async run(signal: AbortSignal, pollIntervalMs = 1_000): Promise<void> {
     await Promise.all(
       this.#options.sources.map(async (source) => {
@@ -92,7 +94,7 @@ export class Watcher {
             await this.#readOn(source, END_CHECKED_AFTER_MS, signal);
           } catch (error) {
             if (signal.aborted) return;
-            this.#log.error({ source: source.name, reason: reasonOf(error) }, "watching failed");
+            this.#log.error({ source: source.name, reason: reasonOf(error) }, "failed to watch a source");
           }
           await this.#clock.sleep(pollIntervalMs, signal).catch(() => {});
         }
@@ -100,7 +102,10 @@ export class Watcher {
     );
   }
 
-  /** @param endCheckedAfterMs how long a source may have no next block before it is asked whether that is its end. */
+  /**
+   * @param endCheckedAfterMs how long the next block may be missing before checking that it really is the end of the
+   * source.
+   */
   async #readOn(
     source: ContentsSource,
     endCheckedAfterMs: number,
@@ -112,7 +117,10 @@ export class Watcher {
     return read;
   }
 
-  /** Evidence of signers that no metadata vouches for (03 section 2.13.3). A node that fails is asked again later. */
+  /**
+   * Requests evidence for signers that have none in the metadata (03 section 2.13.3). A failed request is retried
+   * later.
+   */
   async #askForEvidence(sourceUrl: string, signal: AbortSignal | undefined): Promise<void> {
     const { db, evidenceSources } = this.#options;
     const ask = evidenceSources?.get(sourceUrl);
@@ -123,16 +131,17 @@ export class Watcher {
         this.#clock,
         EVIDENCE_TIME_LIMIT_MS,
         signal,
-        "it takes too long",
+        "the request timed out",
         (limited) => abortable(ask(limited), limited),
       );
       const signer = claimedSigner(shown);
-      if (signer.length !== SIGNER_LENGTH) throw new Error("its evidence is about no block-signing key");
+      if (signer.length !== SIGNER_LENGTH)
+        throw new Error("the evidence does not contain a block-signing key");
       db.recordShown(sourceUrl, signer, encodeEvidence(shown));
       this.#judgeShown(sourceUrl, shown, signer, queued);
     } catch (error) {
       signal?.throwIfAborted();
-      this.#log.warn({ source: sourceUrl, reason: reasonOf(error) }, "a node shows no evidence");
+      this.#log.warn({ source: sourceUrl, reason: reasonOf(error) }, "failed to fetch evidence from a node");
     }
   }
 
@@ -155,7 +164,7 @@ export class Watcher {
       const blockIndex = firstBlocks.get(bytesToHex(asked)) ?? 0n;
       let broken: Pick<Violation, "kind" | "detail"> | undefined;
       if (compareBytes(asked, signer) !== 0) {
-        const detail = `nothing vouches for its signer ${bytesToHex(asked)}, whom the node no longer is`;
+        const detail = `no evidence for signer ${bytesToHex(asked)}, and the node no longer uses that key`;
         broken = { kind: "EvidenceMissing", detail };
       } else {
         try {
@@ -171,7 +180,7 @@ export class Watcher {
     }
   }
 
-  /** Whether a block was read. */
+  /** Reads the next block of a source. Returns whether a block was read. */
   async #step(
     source: ContentsSource,
     endCheckedAfterMs: number,
@@ -179,7 +188,7 @@ export class Watcher {
   ): Promise<boolean> {
     signal?.throwIfAborted();
     const { db, maxBlockHeight } = this.#options;
-    // The stand-alone watcher begins with block 1: nobody signs the origin block.
+    // The standalone watcher starts at block 1, because the origin block is not signed.
     const index = (db.lastSynced(source.name) ?? 0n) + 1n;
     if (maxBlockHeight !== undefined && index > maxBlockHeight) return false;
     try {
@@ -188,7 +197,10 @@ export class Watcher {
       return data !== undefined;
     } catch (error) {
       signal?.throwIfAborted();
-      this.#log.warn({ source: source.name, block: index.toString(), reason: reasonOf(error) }, "no block");
+      this.#log.warn(
+        { source: source.name, block: index.toString(), reason: reasonOf(error) },
+        "failed to read a block",
+      );
       if (error instanceof LedgerError && error.code === "InvalidBlockReceived") {
         this.#noteInvalid(source.name, index, error);
       }
@@ -236,17 +248,23 @@ export class Watcher {
     const { db, sources } = this.#options;
     const parent = db.blockId(block.index - 1n, sourceUrl);
     if (parent !== undefined && compareBytes(parent, block.parentId) !== 0) {
-      note("ParentMismatch", "it is no child of the block before it in the same archive");
+      note("ParentMismatch", "the parent id does not match the previous block in the same archive");
     }
     for (const { name } of sources) {
       const other = db.blockId(block.index, name);
       if (other !== undefined && compareBytes(other, block.id) !== 0) {
-        note("BlockMismatch", `${name} has block ${bytesToHex(other)}, this archive ${bytesToHex(block.id)}`);
+        note(
+          "BlockMismatch",
+          `${name} has block ${bytesToHex(other)}, but this archive has ${bytesToHex(block.id)}`,
+        );
       }
     }
   }
 
-  /** The trust chain of 03 section 2.14: signature, key, evidence, measurement. The signature itself is checked already. */
+  /**
+   * Checks the chain of trust in 03 section 2.14: signature, key, evidence and measurement. The signature itself has
+   * already been verified.
+   */
   #checkTrust(
     sourceUrl: string,
     { block, signature, metadata }: BlockData,
@@ -255,7 +273,7 @@ export class Watcher {
     const { judgeEvidence, metadataSigners } = this.#options;
     if (metadata !== undefined) {
       if (compareBytes(metadata.contents.blockId, block.id) !== 0) {
-        note("MetadataMismatch", "its metadata is about another block");
+        note("MetadataMismatch", "the metadata belongs to a different block");
       }
       try {
         metadataSigners?.validate(metadata, block.index);
@@ -266,7 +284,7 @@ export class Watcher {
     const evidence = metadata?.contents.attestationEvidence;
     if (evidence === undefined) {
       if (signature !== undefined && judgeEvidence !== undefined && !this.#canAsk(sourceUrl)) {
-        note("EvidenceMissing", "it is signed, and nothing vouches for the signer");
+        note("EvidenceMissing", "the block is signed, but there is no evidence for the signer");
       }
       return undefined;
     }
@@ -276,7 +294,7 @@ export class Watcher {
         if (signature !== undefined && compareBytes(vouched, signature.signer) !== 0) {
           note(
             "SignerNotInEvidence",
-            `signed by ${bytesToHex(signature.signer)}, evidence for ${bytesToHex(vouched)}`,
+            `signed by ${bytesToHex(signature.signer)}, but the evidence is for ${bytesToHex(vouched)}`,
           );
         }
       } catch (error) {
@@ -291,7 +309,7 @@ export class Watcher {
       const { blockIndex, sourceUrl, kind, detail } = violation;
       this.#log.error(
         { block: blockIndex.toString(), source: sourceUrl, kind, detail },
-        "a rule is violated",
+        "rule violation detected",
       );
       this.#countViolation?.();
       this.#options.onViolation?.(violation);

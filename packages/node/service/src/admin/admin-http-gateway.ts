@@ -16,20 +16,22 @@ export interface AdminHttpGatewayOptions {
   /** A connection to the service's admin listener. */
   readonly transport: Transport;
   readonly host: string;
-  /** 0 takes a free port. */
+  /** The port to listen on. 0 selects a free port. */
   readonly port: number;
   readonly logger?: Logger;
 }
 
 export type AdminHttpGateway = HttpPages;
 
-/** A form with one field needs no more. */
+/** The size limit of the form body, which has only one field. */
 const MAX_FORM_BYTES = 16 * 1024;
 const CALL_TIMEOUT_MS = 10_000;
 
 /**
- * An operator's web page over a service's admin API: `GET /`, `GET /info`, `POST /set-rust-log`, `GET /metrics`
- * (04 section 2.9.4). @throws ServiceError `Listen`
+ * Starts an HTTP gateway to a service's admin API, with a web page for operators: `GET /`, `GET /info`, `POST
+ * /set-rust-log` and `GET /metrics` (04 section 2.9.4).
+ *
+ * @throws ServiceError `Listen`
  */
 export async function startAdminHttpGateway(options: AdminHttpGatewayOptions): Promise<AdminHttpGateway> {
   const { host, port, logger = silentLogger } = options;
@@ -64,7 +66,7 @@ const json = (value: object): HttpAnswer => ({
   body: JSON.stringify(value),
 });
 
-/** A call that failed, in the words that the reference's gateway has for it. */
+/** A failed admin call, worded like the errors of the reference's gateway. */
 class CallFailure extends Error {
   readonly reason: ConnectError;
 
@@ -85,11 +87,11 @@ function failure(error: unknown, logger: Logger): HttpAnswer {
   const text = error instanceof Error ? error.message : String(error);
   const code = error instanceof CallFailure ? error.reason.code : undefined;
   if (code === Code.InvalidArgument) return textAnswer(400, `${text}\n`);
-  logger.warn({ err: error }, "the admin API did not answer");
+  logger.warn({ err: error }, "admin API request failed");
   return textAnswer(502, `${text}\n`);
 }
 
-/** A service that sends no JSON gets its text shown instead. */
+/** Parses JSON, or returns the raw text if the service sent invalid JSON. */
 function parsed(jsonText: string): unknown {
   try {
     return JSON.parse(jsonText);

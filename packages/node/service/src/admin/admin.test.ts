@@ -57,7 +57,7 @@ const codeOf = (call: Promise<unknown>) =>
     (error: unknown) => ConnectError.from(error).code,
   );
 
-test("health is asked anew each time, of known services only, and echoes", async () => {
+test("health reevaluates the status on each check, rejects unknown services and echoes pings", async () => {
   await using opened = await open();
   const health = createClient(Health, opened.transport);
   for (const service of ["", "grpc.health.v1.Health", "admin.AdminAPI"])
@@ -80,14 +80,14 @@ test("health can be watched until the server closes", async () => {
   expect(await next(watched)).toBe(HealthCheckResponse_ServingStatus.NOT_SERVING);
   opened.state.health = "SERVING";
   expect(await next(watched)).toBe(HealthCheckResponse_ServingStatus.SERVING);
-  // The test's own time limit is shorter.
+  // The test timeout is shorter than this.
   const closed = opened.server.close({ graceMs: 3_600_000 });
   expect(await next(watched)).toBe(HealthCheckResponse_ServingStatus.NOT_SERVING);
   expect([await next(watched), await next(unknown)]).toEqual([undefined, undefined]);
   await closed;
 });
 
-test("admin tells name, build, configuration and metrics", async () => {
+test("admin returns the name, build info, configuration and metrics", async () => {
   await using opened = await open();
   const admin = createClient(AdminAPI, opened.transport);
   const info = await admin.getInfo({});
@@ -113,7 +113,7 @@ test("admin replaces the log filter of a logger and its children", async () => {
   expect(opened.lines.map((line) => JSON.parse(line).level)).toEqual([20, 50]);
 });
 
-test("the gateway has four routes, escapes, and refuses forms from elsewhere", async () => {
+test("the gateway serves four routes, escapes HTML and rejects cross-origin forms", async () => {
   await using opened = await open();
   await using gateway = await startAdminHttpGateway({
     transport: opened.transport,

@@ -6,19 +6,22 @@ import type { MetricsRegistry } from "../metrics.ts";
 import { type BuildInfo, buildInfo, buildInfoJson } from "./build-info.ts";
 
 export interface AdminOptions {
-  /** What the service is called: `Consensus Service`. */
+  /** The display name of the service, such as `Consensus Service`. */
   readonly name: string;
-  /** Which one it is: a node's peer responder id. */
+  /** The id of this instance, such as a node's peer responder id. */
   readonly id: string;
   readonly buildInfo?: BuildInfo;
-  /** Configuration and state of the moment, as plain JSON values; nothing secret. */
+  /** Returns the current configuration and state as plain JSON values. It must not include secrets. */
   readonly config: () => object | Promise<object>;
   readonly metrics: MetricsRegistry;
-  /** Made by `createLogger`, so that its filter can be replaced. */
+  /** A logger from `createLogger`, so that its filter can be replaced. */
   readonly logger: Logger;
 }
 
-/** `admin.AdminAPI` (04 section 2.9.4). It asks for no credentials: listen where operators alone can call. */
+/**
+ * Registers `admin.AdminAPI` (04 section 2.9.4). The API is unauthenticated, so serve it only on an address restricted
+ * to operators.
+ */
 export function adminRoutes(router: ConnectRouter, options: AdminOptions): void {
   const { name, id, metrics, logger } = options;
   const info = options.buildInfo ?? buildInfo();

@@ -2,10 +2,10 @@ import { arch, platform } from "node:process";
 import type { ConnectRouter } from "@connectrpc/connect";
 import { BuildInfoApi } from "@mobilecoin-ts/wire/gen/build_info_pb";
 
-/** The version of this program; all packages have the same. */
+/** The software version, which all packages share. */
 export const VERSION = "0.1.0";
 
-/** What a server was built from; fields and their names are the reference's (04 section 2.9.4). */
+/** A server's build information, with the same fields as in the reference (04 section 2.9.4). */
 export interface BuildInfo {
   readonly gitCommit: string;
   readonly profile: string;
@@ -19,7 +19,10 @@ export interface BuildInfo {
   readonly sgxMode: string;
 }
 
-/** What can be said without being told: for this processor, in simulation. A published package knows its commit. */
+/**
+ * Returns build information, filling in defaults for the current architecture and SGX simulation mode. A published
+ * package knows its commit.
+ */
 export function buildInfo(known: Partial<BuildInfo> = {}): BuildInfo {
   return {
     gitCommit: process.env.GIT_COMMIT ?? "unknown",
@@ -37,7 +40,7 @@ export function buildInfo(known: Partial<BuildInfo> = {}): BuildInfo {
 
 const SYSTEMS: Readonly<Partial<Record<NodeJS.Platform, string>>> = { darwin: "macos", win32: "windows" };
 
-/** The same under the names that the reference's tools print. */
+/** Serializes build information as JSON, with the field names that the reference's tools print. */
 export function buildInfoJson(info: BuildInfo): string {
   return JSON.stringify({
     GIT_COMMIT: info.gitCommit,
@@ -54,7 +57,7 @@ export function buildInfoJson(info: BuildInfo): string {
   });
 }
 
-/** `build_info.BuildInfoApi`. */
+/** Registers `build_info.BuildInfoApi`. */
 export function buildInfoRoutes(router: ConnectRouter, info: BuildInfo = buildInfo()): void {
   router.service(BuildInfoApi, { getBuildInfo: () => ({ ...info }) });
 }

@@ -7,18 +7,21 @@ import {
 import { closingKey } from "../server/closing-key.ts";
 
 export interface HealthOptions {
-  /** Asked at every check, and all the time for those who watch; SERVING when absent. */
+  /** Returns the current status. It is called for every check and polled for watchers. Defaults to SERVING. */
   readonly status?: () => "SERVING" | "NOT_SERVING";
 }
 
-/** How often the status is looked at for those who watch, milliseconds. */
+/** The interval at which the status is polled for watchers, in milliseconds. */
 const WATCH_INTERVAL_MS = 250;
-/** Who may watch a listener at once: it costs a caller nothing and goes on for ever. */
+/**
+ * The maximum number of concurrent watchers per listener. A watch costs the client nothing and can stay open
+ * indefinitely.
+ */
 const MAX_WATCHERS = 1_000;
 
 /**
- * `grpc.health.v1.Health`, with Ping (04 section 2.9.4). The status is that of the whole listener, also for each service
- * that the router has; others are unknown.
+ * Registers `grpc.health.v1.Health`, including Ping (04 section 2.9.4). Every service on the router reports the status
+ * of the whole listener, and any other service is unknown.
  */
 export function healthRoutes(router: ConnectRouter, options: HealthOptions = {}): void {
   const statusOf = (service: string): ServingStatus =>
@@ -31,11 +34,11 @@ export function healthRoutes(router: ConnectRouter, options: HealthOptions = {})
     check: ({ service }) => {
       const status = statusOf(service);
       if (status !== ServingStatus.SERVICE_UNKNOWN) return { status };
-      throw new ConnectError(`there is no service ${service.slice(0, 100)} here`, Code.NotFound);
+      throw new ConnectError(`unknown service ${service.slice(0, 100)}`, Code.NotFound);
     },
     async *watch({ service }, context) {
       if (watchers >= MAX_WATCHERS)
-        throw new ConnectError("too many are watching; call Check", Code.ResourceExhausted);
+        throw new ConnectError("too many Watch calls; use Check instead", Code.ResourceExhausted);
       watchers++;
       try {
         for await (const status of changes(() => statusOf(service), context)) yield { status };
@@ -47,7 +50,10 @@ export function healthRoutes(router: ConnectRouter, options: HealthOptions = {})
   });
 }
 
-/** The status now and whenever it has changed, until the caller has enough or the server closes, which serves no longer. */
+/**
+ * Yields the current status and each change until the client cancels or the server closes. Closing is reported as
+ * NOT_SERVING.
+ */
 async function* changes(
   statusNow: () => ServingStatus,
   { signal, values }: HandlerContext,

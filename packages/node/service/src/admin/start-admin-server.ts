@@ -7,8 +7,8 @@ import { buildInfoRoutes } from "./build-info.ts";
 import { healthRoutes } from "./health.ts";
 
 /**
- * What operators ask a server: a port of its own, since the admin API asks for no credentials. Prometheus finds the metrics at
- * `GET /metrics` there.
+ * Starts the admin server. It uses a dedicated port because the admin API is unauthenticated. The same port serves
+ * Prometheus metrics at `GET /metrics`.
  */
 export function startAdminServer(
   listen: ServiceUri,

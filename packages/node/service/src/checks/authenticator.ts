@@ -2,13 +2,13 @@ import { createHmac } from "node:crypto";
 import { equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { ServiceError } from "../error.ts";
 
-/** User and password of a Basic `authorization` header. */
+/** The username and password from a Basic `authorization` header. */
 export interface BasicCredentials {
   readonly username: string;
   readonly password: string;
 }
 
-/** Why a request is not let in (04 section 2.9.1). */
+/** The reason why authentication failed (04 section 2.9.1). */
 export type AuthenticationFailure =
   | "Unauthenticated"
   | "InvalidAuthorizationToken"
@@ -18,22 +18,24 @@ export type AuthenticationResult =
   | { readonly ok: true; readonly username: string | undefined }
   | { readonly ok: false; readonly failure: AuthenticationFailure };
 
-/** Decides on the credentials of a request; undefined when it brought none. */
+/** Checks the credentials of a request, which are undefined if it has none. */
 export interface Authenticator {
   authenticate(credentials: BasicCredentials | undefined): AuthenticationResult;
 }
 
-/** Lets everybody in. Malformed headers are refused all the same, before it is asked. */
+/** Accepts every request. Malformed headers are still rejected before the authenticator is called. */
 export const anonymousAuthenticator: Authenticator = {
   authenticate: (credentials) => ({ ok: true, username: credentials?.username }),
 };
 
 export interface TokenAuthenticatorOptions {
-  /** 32 bytes, shared with the clients. */
+  /** The secret shared with clients (32 bytes). */
   readonly secret: Uint8Array;
-  /** How far a token's time may be from now, either way; one day by default. */
+  /**
+   * The maximum difference between a token's timestamp and the current time, in either direction. Defaults to one day.
+   */
   readonly maxLifetimeSeconds?: number;
-  /** Milliseconds since 1970; the platform's clock by default. */
+  /** Returns the Unix time in milliseconds. Defaults to `Date.now`. */
   readonly now?: () => number;
 }
 
@@ -42,13 +44,16 @@ const MAC_LENGTH = 10;
 const DAY_SECONDS = 86_400;
 const U64_MAX = 2n ** 64n - 1n;
 
-/** Lets in whoever knows the shared secret (04 section 2.9.1). @throws ServiceError `TokenSecret` */
+/**
+ * Returns an authenticator that accepts tokens created with the shared secret (04 section 2.9.1). @throws ServiceError
+ * `TokenSecret`
+ */
 export function tokenAuthenticator(options: TokenAuthenticatorOptions): Authenticator {
   const { secret, maxLifetimeSeconds = DAY_SECONDS, now = Date.now } = options;
   if (secret.length !== SECRET_LENGTH) {
     throw new ServiceError(
       "TokenSecret",
-      `the token secret has ${secret.length} bytes; give ${SECRET_LENGTH}`,
+      `the token secret must be ${SECRET_LENGTH} bytes, got ${secret.length}`,
     );
   }
   return {
@@ -59,7 +64,7 @@ export function tokenAuthenticator(options: TokenAuthenticatorOptions): Authenti
       if (username === undefined || time === undefined || mac === undefined || more.length > 0)
         return invalid;
       if (username !== credentials.username) return invalid;
-      // As the reference reads numbers: a plus sign and leading zeros are allowed, and the MAC covers them as written.
+      // Like the reference, allow a plus sign and leading zeros. The MAC covers them as written.
       if (!/^\+?[0-9]+$/.test(time)) return invalid;
       const seconds = BigInt(time.replace("+", ""));
       if (seconds > U64_MAX) return invalid;
@@ -73,7 +78,7 @@ export function tokenAuthenticator(options: TokenAuthenticatorOptions): Authenti
   };
 }
 
-/** Over the text as it was written, not over the number it stands for. */
+/** Computes the token MAC over the timestamp string as written, not over its numeric value. */
 function tokenMac(secret: Uint8Array, username: string, time: string): Uint8Array {
   return createHmac("sha256", secret).update(`${username}:${time}`).digest().subarray(0, MAC_LENGTH);
 }

@@ -8,9 +8,11 @@ export type AuthorizationHeaderFailure =
   | "Invalid credentials";
 
 /**
- * Reads an `authorization` header (04 section 2.9.1): words parted by single spaces, the first `Basic`, the second
- * standard base64 of `user:password`; further words do not count.
- * @param value one character per byte, as headers arrive
+ * Parses an `authorization` header (04 section 2.9.1), and returns the credentials or the reason for failure. The
+ * header is split on single spaces: the first part must be `Basic`, the second is `user:password` in standard base64,
+ * and the rest are ignored.
+ *
+ * @param value the raw header value, with one character per byte.
  */
 export function parseBasicAuthorization(value: string): BasicCredentials | AuthorizationHeaderFailure {
   const header = utf8Text(Uint8Array.from(value, (character) => character.charCodeAt(0)));
@@ -33,7 +35,7 @@ function utf8Text(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Padded and canonical only: what the platform reads more leniently does not come out the same. */
+/** Decodes canonical, padded base64 only. Node's decoder is lenient, so the result is re-encoded and compared. */
 function base64Bytes(text: string): Uint8Array | undefined {
   const bytes = Buffer.from(text, "base64");
   return bytes.toString("base64") === text ? bytes : undefined;

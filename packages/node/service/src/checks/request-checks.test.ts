@@ -37,17 +37,17 @@ describe("chain-id", () => {
     outcome(() => requestChecks({ chainId: "testné" }).checkChainId(call(...headers)));
   const mismatch = ["FailedPrecondition", "chain-id mismatch: 'testné'"];
 
-  test("may be absent or right, byte for byte", () => {
+  test("may be omitted or match byte for byte", () => {
     expect(check()).toBeUndefined();
     expect(check("chain-id", latin1("testné"))).toBeUndefined();
     expect(check("Chain-Id", latin1("testné"), "chain-id", latin1("testné"))).toBeUndefined();
   });
 
-  test.each([["test"], ["testné"], [""], [latin1("Testné")]])("is refused as %j", (given) => {
+  test.each([["test"], ["testné"], [""], [latin1("Testné")]])("is rejected if it is %j", (given) => {
     expect(check("chain-id", given)).toEqual(mismatch);
   });
 
-  test("is refused when any occurrence is wrong", () => {
+  test("is rejected if any occurrence is wrong", () => {
     expect(check("chain-id", latin1("testné"), "chain-id", "other")).toEqual(mismatch);
   });
 });
@@ -65,12 +65,12 @@ describe("authorization", () => {
   const invalid = refused("Invalid user authorization token");
   const expired = refused("Expired user authorization token");
 
-  test("takes the recorded token, and words after the second", () => {
+  test("accepts the recorded token and ignores anything after it", () => {
     expect(withPassword(TOKEN)).toBe("user123");
     expect(authenticate("Authorization", `${basicAuthorization("user123", TOKEN)} more`)).toBe("user123");
   });
 
-  test("is needed", () => {
+  test("is required", () => {
     expect(authenticate()).toEqual(refused("Unauthenticated"));
   });
 
@@ -89,13 +89,13 @@ describe("authorization", () => {
     [`Basic ${Buffer.from([0xff, 0x3a]).toString("base64")}`, "Invalid credentials"],
   ];
 
-  test.each(malformed)("is refused as %j with %s, anonymous servers included", (header, text) => {
+  test.each(malformed)("rejects %j with %s, even on anonymous servers", (header, text) => {
     const whole = refused(`Authorization header error: ${text}`);
     expect(authenticate("authorization", header)).toEqual(whole);
     expect(outcome(() => requestChecks({}).authenticate(call("authorization", header)))).toEqual(whole);
   });
 
-  test("is not needed on an anonymous server", () => {
+  test("is not required on an anonymous server", () => {
     const anonymous = (...headers: string[]) =>
       outcome(() => requestChecks({}).authenticate(call(...headers)));
     expect(anonymous()).toBeUndefined();
@@ -105,39 +105,39 @@ describe("authorization", () => {
   test.each([
     ["two parts", "user123:1700000000"],
     ["four parts", `${TOKEN}:`],
-    ["another user", TOKEN.replace("user123", "user124")],
-    ["a time that is no number", "user123:17e8:1d9551bc453312b41ee3"],
+    ["a different user", TOKEN.replace("user123", "user124")],
+    ["a non-numeric time", "user123:17e8:1d9551bc453312b41ee3"],
     ["a time beyond u64", "user123:18446744073709551616:1d9551bc453312b41ee3"],
     ["a wrong MAC", TOKEN.replace("1d95", "1d96")],
-    ["a MAC cut short", TOKEN.slice(0, -2)],
-    ["a MAC too long", `${TOKEN}00`],
-    ["a MAC that is no hex", `${TOKEN.slice(0, -2)}zz`],
+    ["a truncated MAC", TOKEN.slice(0, -2)],
+    ["an overlong MAC", `${TOKEN}00`],
+    ["a non-hex MAC", `${TOKEN.slice(0, -2)}zz`],
   ])("is invalid with %s", (_name, password) => {
     expect(withPassword(password)).toEqual(invalid);
   });
 
-  test("ends with its lifetime, either way", () => {
+  test("expires outside its lifetime, in the past or the future", () => {
     expect(withPassword(TOKEN, "user123", (TIME + 100) * 1000 - 1)).toBe("user123");
     expect(withPassword(TOKEN, "user123", (TIME + 100) * 1000)).toEqual(expired);
     expect(withPassword(TOKEN, "user123", (TIME - 100) * 1000)).toEqual(expired);
     expect(withPassword(TOKEN, "user123", (TIME - 100) * 1000 + 1)).toBe("user123");
   });
 
-  test("is judged in order: shape, user, time, MAC", () => {
+  test("is checked in order: format, user, time, MAC", () => {
     const late = (TIME + 1000) * 1000;
     expect(withPassword(`${TOKEN}:`, "user123", late)).toEqual(invalid);
     expect(withPassword(TOKEN, "other", late)).toEqual(invalid);
     expect(withPassword(TOKEN.replace("1d95", "1d96"), "user123", late)).toEqual(expired);
   });
 
-  test("needs a secret of 32 bytes", () => {
+  test("requires a 32-byte secret", () => {
     expect(() => tokenAuthenticator({ secret: new Uint8Array(31) })).toThrow(
       expect.objectContaining({ code: "TokenSecret" }),
     );
   });
 });
 
-test("credentials are made anew at half their lifetime and when refused", () => {
+test("renews credentials at half their lifetime and after a rejection", () => {
   let now = 0;
   const credentials = tokenCredentials({
     username: "a",
@@ -155,7 +155,7 @@ test("credentials are made anew at half their lifetime and when refused", () => 
   expect(credentials.authorization()).toBe(at(52n));
 });
 
-test("over a socket: chain and token are sent, repeated headers seen, texts arrive whole", async () => {
+test("over a socket, sends the chain id and token, sees repeated headers and preserves error messages", async () => {
   const checks = requestChecks({ chainId: "testné", authenticator: tokenAuthenticator({ secret: SECRET }) });
   await using server = await startServer({
     listen: new ServiceUri("consensusClient", "insecure-mc://127.0.0.1:0/"),

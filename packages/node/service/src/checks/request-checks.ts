@@ -3,20 +3,20 @@ import { rawHeadersKey } from "../server/raw-headers.ts";
 import { type AuthenticationFailure, type Authenticator, anonymousAuthenticator } from "./authenticator.ts";
 import { parseBasicAuthorization } from "./basic-authorization.ts";
 
-/** What the checks need of a call. */
+/** The parts of a call that the checks read. */
 export type CheckedCall = Pick<HandlerContext, "requestHeader" | "values">;
 
 export interface RequestChecks {
-  /** @throws ConnectError FAILED_PRECONDITION when the call names another chain. */
+  /** @throws ConnectError FAILED_PRECONDITION if the call specifies a different chain id. */
   checkChainId(call: CheckedCall): void;
-  /** The caller's name; undefined for an anonymous one. @throws ConnectError UNAUTHENTICATED */
+  /** Returns the caller's username, or undefined for an anonymous caller. @throws ConnectError UNAUTHENTICATED */
   authenticate(call: CheckedCall): string | undefined;
 }
 
 export interface RequestCheckOptions {
-  /** Undefined accepts every chain. */
+  /** The expected chain id. If undefined, any chain id is accepted. */
   readonly chainId?: string;
-  /** Anonymous by default. */
+  /** Defaults to `anonymousAuthenticator`. */
   readonly authenticator?: Authenticator;
 }
 
@@ -26,7 +26,7 @@ const FAILURE_TEXT: Readonly<Record<AuthenticationFailure, string>> = {
   ExpiredAuthorizationToken: "Expired user authorization token",
 };
 
-/** The checks a handler makes first, in the order its API states (04 section 2.9.1). */
+/** Returns the checks that a handler runs first, in the order that its API specifies (04 section 2.9.1). */
 export function requestChecks(options: RequestCheckOptions): RequestChecks {
   const { chainId, authenticator = anonymousAuthenticator } = options;
   const expected =
@@ -51,11 +51,14 @@ export function requestChecks(options: RequestCheckOptions): RequestChecks {
   };
 }
 
-/** Every value of a header, one character per byte. Header objects join repeated ones, so the raw list is read. */
+/**
+ * Returns every value of a header, with one character per byte. Reads the raw list, because `Headers` joins repeated
+ * headers.
+ */
 function occurrences(call: CheckedCall, name: string): string[] {
   const raw = call.values.get(rawHeadersKey);
   if (raw.length === 0) {
-    // A call that came over no socket.
+    // An in-process call has no raw headers.
     const value = call.requestHeader.get(name);
     return value === null ? [] : [value];
   }

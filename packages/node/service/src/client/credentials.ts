@@ -1,26 +1,28 @@
 import { authToken, basicAuthorization } from "@mobilecoin-ts/wire";
 
-/** What a client authenticates itself with. */
+/** The credentials that a client authenticates with. */
 export interface ClientCredentials {
-  /** The `authorization` header of a call made now. */
+  /** Returns the `authorization` header for a call made now. */
   authorization(): string;
-  /** Forgets what is cached: a server has refused it. */
+  /** Clears the cached header. Call this after a server has rejected it. */
   clear(): void;
 }
 
 export interface TokenCredentialsOptions {
   readonly username: string;
-  /** 32 bytes, shared with the service. */
+  /** The secret shared with the service (32 bytes). */
   readonly secret: Uint8Array;
-  /** How long the service takes a token; a new one is made after half of it. One day by default. */
+  /** The token lifetime on the service. Tokens are renewed after half of it. Defaults to one day. */
   readonly lifetimeSeconds?: number;
-  /** Milliseconds since 1970; the platform's clock by default. */
+  /** Returns the Unix time in milliseconds. Defaults to `Date.now`. */
   readonly now?: () => number;
 }
 
 const DAY_SECONDS = 86_400;
 
-/** Tokens made from a shared secret as they are needed. @throws WireError `SecretLength`, `UserName` */
+/**
+ * Returns credentials that create tokens from a shared secret on demand. @throws WireError `SecretLength`, `UserName`
+ */
 export function tokenCredentials(options: TokenCredentialsOptions): ClientCredentials {
   const { username, secret, lifetimeSeconds = DAY_SECONDS, now = Date.now } = options;
   let cached: { readonly header: string; readonly madeAt: number } | undefined;
@@ -29,7 +31,7 @@ export function tokenCredentials(options: TokenCredentialsOptions): ClientCreden
     const token = authToken(secret, username, BigInt(Math.floor(madeAt / 1000)));
     return { header: basicAuthorization(username, token), madeAt };
   };
-  // Made once here, so that an unusable secret shows at the start and not with the first call.
+  // Create a token now, so that an invalid secret fails at startup instead of on the first call.
   cached = make();
   return {
     authorization() {

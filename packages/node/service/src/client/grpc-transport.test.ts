@@ -17,7 +17,7 @@ const codeOf = (call: Promise<unknown>) =>
     (error: unknown) => ConnectError.from(error).code,
   );
 
-test("cookies of headers, trailers and failures come back until they are cleared", async () => {
+test("sends back cookies from headers, trailers and errors until they are cleared", async () => {
   const seen: (string | null)[] = [];
   await using server = await startServer({
     listen,
@@ -48,7 +48,7 @@ test("cookies of headers, trailers and failures come back until they are cleared
   expect(seen).toEqual([null, "a=1; b=2; c=3", "b=2; c=3", null]);
 });
 
-test("connects again after the server was away, and not before the delay is over", async () => {
+test("reconnects after an outage, but only after the backoff delay", async () => {
   const first = await startServer({
     listen,
     routes: (router) => void router.service(Health, { ping: () => ({}) }),
@@ -58,7 +58,7 @@ test("connects again after the server was away, and not before the delay is over
   const client = createClient(Health, transport);
   await client.ping({});
   await first.close({ graceMs: 0 });
-  // A call that goes out while the connection is going down fails in its own way; then none can be made.
+  // A call made while the connection is closing fails with a different error. After that, connecting fails.
   const reason = () => client.ping({}).then(String, String);
   await expect.poll(reason, { interval: 1 }).toContain("cannot connect");
   await using _second = await startServer({
@@ -72,7 +72,7 @@ test("connects again after the server was away, and not before the delay is over
   expect(await codeOf(client.ping({}))).toBe(Code.Unavailable);
 });
 
-test("gives up a peer that takes the connection and never answers", async () => {
+test("times out on a peer that accepts the connection but never responds", async () => {
   const sockets: Socket[] = [];
   const mute = createServer((socket) => sockets.push(socket.on("error", () => {})));
   await new Promise<void>((resolve) => mute.listen(0, "127.0.0.1", resolve));
@@ -87,7 +87,7 @@ test("gives up a peer that takes the connection and never answers", async () => 
   await new Promise((resolve) => mute.close(resolve));
 });
 
-test("refuses an unusable file of authorities, and answers over the limit", async () => {
+test("rejects an invalid CA bundle and responses over the size limit", async () => {
   const uri = new ServiceUri("consensusClient", "mc://a/?ca-bundle=/nowhere.pem");
   expect(() => grpcTransport(uri)).toThrow(expect.objectContaining({ code: "CaBundle" }));
   await using server = await startServer({
@@ -98,7 +98,7 @@ test("refuses an unusable file of authorities, and answers over the limit", asyn
   expect(await codeOf(createClient(Health, transport).ping({}))).toBe(Code.ResourceExhausted);
 });
 
-test("a call given up before it began does not connect", async () => {
+test("does not connect for a call that is already aborted", async () => {
   await using server = await startServer({
     listen,
     routes: (router) => void router.service(Health, { ping: () => ({}) }),
@@ -118,9 +118,9 @@ test("a call given up before it began does not connect", async () => {
   }
 });
 
-test("may be closed at any moment of a connection attempt", async () => {
+test("can be closed at any point during a connection attempt", async () => {
   const program = fileURLToPath(new URL("../testing/close-while-connecting.ts", import.meta.url));
-  // What goes wrong ends a process or never lets it end.
+  // A failure here would crash or hang the process.
   const { stdout } = await promisify(execFile)(process.execPath, [program], { timeout: 250_000 });
   expect(stdout).toBe("closed 16 times\n");
 });

@@ -13,46 +13,59 @@ import { type HeaderTarget, UnaryCalls } from "./unary-calls.ts";
 
 export interface GrpcTransportOptions {
   /**
-   * After how long a silent connection with calls in flight is pinged, and how long nothing may come then; 10 s and 20 s by
-   * default (04 section 2.8). Pings are no more than servers take by default.
+   * The idle time after which a connection with calls in flight is pinged, and the timeout for any data to arrive
+   * afterward. Defaults to 10 s and 20 s (04 section 2.8). Pings never exceed the rate that servers allow by default.
    */
   readonly keepAlive?: { readonly intervalMs: number; readonly timeoutMs: number };
-  /** A jar to share between transports; by default each has its own. */
+  /** A cookie jar to share between transports. By default, each transport has its own. */
   readonly cookies?: CookieJar;
-  /** Path of a PEM file of certificate authorities; by default the URI's `ca-bundle`, else the platform's. */
+  /**
+   * The path of a PEM file of certificate authorities. Defaults to the URI's `ca-bundle`, or else to the platform's
+   * trust store.
+   */
   readonly caBundle?: string;
-  /** By default the URI's user and password, if it has them. */
+  /** Defaults to the username and password in the URI, if present. */
   readonly credentials?: ClientCredentials;
   /** Sent as `chain-id` with every call. */
   readonly chainId?: string;
-  /** Deadline of a call that sets none; without it such a call waits as long as the connection lives. */
+  /**
+   * The default call timeout. If omitted, a call without its own timeout waits for as long as the connection is alive.
+   */
   readonly timeoutMs?: number;
-  /** Longest answer taken; 2^31−1 bytes by default. */
+  /** The maximum response size. Defaults to 2^31−1 bytes. */
   readonly maxResponseBytes?: number;
-  /** How long a failed connection attempt keeps calls failing at once; 1 s, then up to 2 s. */
+  /**
+   * The backoff after a failed connection attempt, during which calls fail immediately. Defaults to 1 s, growing to 2
+   * s.
+   */
   readonly reconnectDelay?: { readonly firstMs: number; readonly mostMs: number };
   readonly connectTimeoutMs?: number;
   readonly interceptors?: readonly Interceptor[];
-  /** Opens what the connection goes over, in place of a socket to the URI's address. */
+  /** Opens a custom stream to use instead of a socket to the URI's address. */
   readonly connect?: () => Duplex;
-  /** Milliseconds; the platform's clock by default. */
+  /** Returns the current time in milliseconds. Defaults to `performance.now`. */
   readonly now?: () => number;
 }
 
 export interface GrpcTransport extends Transport, Disposable {
   readonly cookies: CookieJar;
-  /** A way for messages to the handler that a server has under this path in its `messageStreams`. It ends with the connection. */
+  /**
+   * Returns a stream to the handler registered under this path in the server's `messageStreams`. It ends with the
+   * connection.
+   */
   messageStream(path: string, options?: MessageStreamOptions): MessageStream;
-  /** Forgets cookies: to be called when an attested session is dropped. */
+  /** Clears all cookies. Call this when an attested session is dropped. */
   clearCookies(): void;
-  /** Ends the connection and every call on it; later calls fail with UNAVAILABLE. */
+  /** Closes the connection and all calls on it. Later calls fail with UNAVAILABLE. */
   close(): void;
 }
 
 const MAX_RESPONSE_BYTES = 2 ** 31 - 1;
 
 /**
- * A gRPC connection to a service: one HTTP/2 connection, opened by the first call, kept alive, opened again when lost.
+ * Creates a gRPC transport to a service. It uses one HTTP/2 connection, which is opened by the first call, kept alive,
+ * and reopened if lost.
+ *
  * @throws ServiceError `CaBundle`
  */
 export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {}): GrpcTransport {
@@ -119,7 +132,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
   };
 }
 
-/** Decides whether a call may use the connection, and opens it again no faster than the delays allow. */
+/** Decides whether a call may use the connection, and reconnects with backoff. */
 class Connection {
   readonly #sessions: KeptAliveSessions;
   readonly #name: string;
@@ -138,13 +151,13 @@ class Connection {
     this.#now = options.now ?? (() => performance.now());
   }
 
-  /** Whether a call can be made at once. */
+  /** Whether a call can be made without connecting first. */
   get isOpen(): boolean {
     const state = this.#sessions.state();
     return !this.#sessions.ended && (state === "open" || state === "idle");
   }
 
-  /** The failure of a call, as UNAVAILABLE where the connection was lost under it. */
+  /** Returns a call's error, converted to UNAVAILABLE if the connection was lost during the call. */
   async blamedFor(error: unknown, signal: AbortSignal | undefined): Promise<unknown> {
     // A stream fails a moment before its connection does.
     await sleep(1);
@@ -154,7 +167,7 @@ class Connection {
   }
 
   async ready(signal: AbortSignal): Promise<void> {
-    // Before anything else: an attempt that nobody waits for would fail unheard.
+    // Check this first, because a connection attempt that is never awaited would fail unobserved.
     if (signal.aborted) throw ConnectError.from(signal.reason, Code.Canceled);
     this.#refuseWhenClosed();
     const state = this.#sessions.state();
@@ -177,7 +190,7 @@ class Connection {
 
   async #connect(): Promise<void> {
     const timer = setTimeout(() => {
-      this.#sessions.abort(new ConnectError("no answer to the connection attempt", Code.Unavailable));
+      this.#sessions.abort(new ConnectError("the connection attempt timed out", Code.Unavailable));
     }, this.#connectTimeoutMs);
     const state = await this.#sessions.connect();
     clearTimeout(timer);
@@ -205,7 +218,10 @@ class Connection {
   }
 }
 
-/** A call that broke with its connection is UNAVAILABLE, whatever the stream's own reason was; answers stay. */
+/**
+ * Converts a stream failure caused by a lost connection to UNAVAILABLE. Errors that the server sent are returned
+ * unchanged.
+ */
 function asUnavailable(reason: unknown): ConnectError {
   const error = ConnectError.from(reason);
   const isAnswer = [...error.metadata.keys()].length > 0;
@@ -235,7 +251,7 @@ async function untilAborted(work: Promise<void>, signal: AbortSignal): Promise<v
   }
 }
 
-/** What goes with every call of a connection. */
+/** The metadata sent with every call on a connection. */
 class CallMetadata {
   readonly #cookies: CookieJar;
   readonly #credentials: ClientCredentials | undefined;
@@ -244,7 +260,7 @@ class CallMetadata {
   constructor(cookies: CookieJar, credentials: ClientCredentials | undefined, chainId: string | undefined) {
     this.#cookies = cookies;
     this.#credentials = credentials;
-    // A header is bytes, one character each: text outside ASCII goes as its UTF-8.
+    // Header values hold one byte per character, so non-ASCII text is sent as UTF-8.
     this.#chainId =
       chainId === undefined ? undefined : String.fromCharCode(...new TextEncoder().encode(chainId));
   }
@@ -258,7 +274,7 @@ class CallMetadata {
     }
   }
 
-  /** Takes note of a refusal: it may set cookies, and tell that the credentials are not good. */
+  /** Processes an error response, which may set cookies or indicate that the credentials were rejected. */
   learnFrom({ metadata, code }: ConnectError): void {
     this.#cookies.store(metadata);
     if (code === Code.Unauthenticated) this.#credentials?.clear();
@@ -303,14 +319,10 @@ function readCaBundle(file: string): string {
     const text = readTextFile(file);
     if (text.includes("-----BEGIN CERTIFICATE-----")) return text;
   } catch (cause) {
-    throw new ServiceError(
-      "CaBundle",
-      `the certificate authorities in ${file} cannot be read; check the path`,
-      cause,
-    );
+    throw new ServiceError("CaBundle", `cannot read the CA bundle ${file}; check the path`, cause);
   }
   throw new ServiceError(
     "CaBundle",
-    `${file} holds no certificate; give a PEM file of certificate authorities`,
+    `${file} contains no certificates; specify a PEM file of certificate authorities`,
   );
 }

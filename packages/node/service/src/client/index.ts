@@ -1,4 +1,4 @@
-// What programs need that only call services. It loads without what servers measure and log with.
+// The entry point for clients. It avoids loading the metrics and logging libraries that servers use.
 
 export { retry } from "../run/retry.ts";
 export { onStopSignal, type SignalSource } from "../run/stop-signals.ts";

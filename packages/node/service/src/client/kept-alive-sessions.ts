@@ -10,7 +10,7 @@ import { Http2SessionManager } from "@connectrpc/connect-node";
 import { holdNativeSession } from "../hold-native-session.ts";
 import { KeepAlive, PingAllowance } from "../keep-alive.ts";
 
-/** Bytes of answers that may be on their way to one connection, and to one stream. */
+/** The HTTP/2 flow control window for responses, in bytes, both per connection and per stream. */
 export const CLIENT_WINDOW: number = 4 * 1024 * 1024;
 
 interface Kept {
@@ -21,8 +21,8 @@ interface Kept {
 type RequestOptions = Parameters<Http2SessionManager["request"]>[3];
 
 /**
- * Pings connections itself: the library's own timer can outlive a connection that broke under a call, and its ping on
- * the dead session is then an exception nobody can catch.
+ * A session manager that sends its own keep-alive pings. The library's timer can outlive a connection that broke during
+ * a call, and pinging the dead session then throws an uncatchable exception.
  */
 export class KeptAliveSessions extends Http2SessionManager {
   #intervalMs: number;
@@ -35,7 +35,7 @@ export class KeptAliveSessions extends Http2SessionManager {
     keepAlive: { readonly intervalMs: number; readonly timeoutMs: number },
     options: ClientSessionOptions,
   ) {
-    // Its idle timer can outlive a connection likewise, and would then put aside the one that took its place.
+    // The library's idle timer can also outlive a connection, and would then discard its replacement.
     super(baseUrl, { idleConnectionTimeoutMs: Number.POSITIVE_INFINITY }, options);
     this.#intervalMs = keepAlive.intervalMs;
     this.#timeoutMs = keepAlive.timeoutMs;
@@ -56,7 +56,7 @@ export class KeptAliveSessions extends Http2SessionManager {
     stream.once("response", () => pings.dataCame());
     stream.once("trailers", () => pings.dataCame());
     stream.once("close", () => pings.callEnded());
-    // Whether a connection that was idle for long still lives is worth knowing before the call's deadline.
+    // After a long idle period, detect a dead connection before the call's deadline.
     keepAlive.check();
     return stream;
   }
@@ -72,11 +72,12 @@ export class KeptAliveSessions extends Http2SessionManager {
     return this.#ended;
   }
 
-  /** Ends the connection, or the attempt to make one, for good. */
+  /** Permanently closes the connection, or cancels the attempt to connect. */
   end(): void {
     this.#ended = true;
-    // An attempt may just have come to its end and the manager not know it yet. Aborted in between, it leaves an error
-    // that nobody hears, or callers that it waits for without ever yielding; a turn of the event loop later it knows.
+    // The attempt may have just finished without the manager knowing yet. Aborting it at that point causes an unhandled
+    // error, or a loop that waits for callers without yielding. One event loop iteration later, the manager is up to
+    // date.
     if (this.state() === "connecting") setImmediate(() => this.abort());
     else this.abort();
   }
@@ -85,20 +86,20 @@ export class KeptAliveSessions extends Http2SessionManager {
     const known = this.#known.get(session);
     if (known !== undefined) return known;
     holdNativeSession(session);
-    // The connection's own window, of 64 KiB at first, would let long answers come in small pieces.
+    // The initial 64 KiB connection window would split large responses into many round trips.
     session.setLocalWindowSize(CLIENT_WINDOW);
     const pings = new PingAllowance();
     const keepAlive = new KeepAlive(session, {
       intervalMs: this.#intervalMs,
       timeoutMs: this.#timeoutMs,
       mayPing: () => pings.take(),
-      onSilent: () => session.destroy(new ConnectError("the peer no longer answers", Code.Unavailable)),
+      onSilent: () => session.destroy(new ConnectError("the peer stopped responding", Code.Unavailable)),
     });
     session.once("goaway", (code, _lastStream, data) => {
       if (code === constants.NGHTTP2_ENHANCE_YOUR_CALM && String(data) === "too_many_pings")
         this.#intervalMs *= 2;
     });
-    // The manager stops listening once it has given a session up; what fails after that must not go unheard.
+    // The manager removes its listeners when it discards a session, so later errors would be unhandled.
     session.on("error", () => {});
     const kept = { keepAlive, pings };
     this.#known.set(session, kept);

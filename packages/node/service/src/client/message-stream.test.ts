@@ -17,7 +17,7 @@ const { serve, transportTo, cleanups } = testServers();
 
 const until = (check: () => void) => vi.waitFor(check, { interval: 2, timeout: 20_000 });
 
-/** A stream over a connection that is open, and the first bytes of the messages that it said were lost. */
+/** Returns a stream on an open connection, and the first byte of each message that it reported as lost. */
 async function streamTo(uri: ServiceUri, options: MessageStreamOptions = {}) {
   const transport = transportTo(uri);
   await createClient(Health, transport)
@@ -35,7 +35,7 @@ async function streamTo(uri: ServiceUri, options: MessageStreamOptions = {}) {
   };
 }
 
-/** Takes note of first bytes, tells of odd ones, and refuses one. */
+/** Records the first byte of each message, returns a notice for odd values, and rejects one value. */
 async function listening(limits: { readonly requestTimeoutMs?: number } = {}) {
   const taken: number[] = [];
   const senders: (string | null)[] = [];
@@ -50,7 +50,7 @@ async function listening(limits: { readonly requestTimeoutMs?: number } = {}) {
   return { server: await serve({ ...limits, messageStreams: new Map([[PATH, handler]]) }), taken, senders };
 }
 
-/** A server that does with streams of messages as it likes, and knows no other calls. */
+/** Starts a server with custom handling of message streams and no other methods. */
 async function misbehaving(onStream: (stream: ServerHttp2Stream) => void): Promise<ServiceUri> {
   const server = createServer().listen(0, "127.0.0.1");
   server.on("stream", (stream: ServerHttp2Stream, headers) => {
@@ -66,7 +66,7 @@ async function misbehaving(onStream: (stream: ServerHttp2Stream) => void): Promi
   );
 }
 
-test("messages arrive in order with the header of their stream, and notices come back", async () => {
+test("delivers messages in order with their stream's headers, and returns notices", async () => {
   const { server, taken, senders } = await listening();
   const notices: number[] = [];
   const onNotice = (notice: Uint8Array) => notices.push(...notice);
@@ -78,7 +78,7 @@ test("messages arrive in order with the header of their stream, and notices come
   expect([taken, senders]).toEqual([[1, 2, 3, 5], ["ann"]]);
 });
 
-test("no connection is made for it", async () => {
+test("does not open a connection by itself", async () => {
   const { server } = await listening();
   const stream = transportTo(server.uri).messageStream(PATH);
   expect(stream.send(Uint8Array.of(1), () => undefined)).toBe(false);
@@ -86,7 +86,7 @@ test("no connection is made for it", async () => {
   expect(server.connectionCount).toBe(0);
 });
 
-test("what has no receipt is lost with a refusal, and the next stream is opened after a pause", async () => {
+test("reports unacknowledged messages as lost after an error, and reopens after a delay", async () => {
   const { server, taken, senders } = await listening();
   const { send, sendOnceOpen, lost } = await streamTo(server.uri, {
     times: { receiptAfterMs: 60_000, afterFailureMs: 50 },
@@ -102,7 +102,7 @@ test("what has no receipt is lost with a refusal, and the next stream is opened 
   expect(senders).toHaveLength(2);
 });
 
-test("streams that have had their time are followed by others, and lose nothing", async () => {
+test("replaces expired streams without losing messages", async () => {
   const { server, taken, senders } = await listening();
   const { sendOnceOpen, lost } = await streamTo(server.uri, {
     times: { receiptAfterMs: 60_000, lifeMs: 100 },
@@ -116,8 +116,8 @@ test("streams that have had their time are followed by others, and lose nothing"
   expect(lost).toEqual([]);
 });
 
-test("a server that stops does not wait for its streams", async () => {
-  // Nothing else is to end the stream.
+test("a closing server does not wait for its streams", async () => {
+  // Nothing else should end the stream.
   const { server } = await listening({ requestTimeoutMs: 600_000 });
   const { sendOnceOpen, lost } = await streamTo(server.uri, {
     times: { receiptAfterMs: 600_000, lifeMs: 600_000 },
@@ -129,7 +129,7 @@ test("a server that stops does not wait for its streams", async () => {
   await until(() => expect(lost).toEqual([2]));
 });
 
-test("of a server that falls silent, what came after its last receipt is lost", async () => {
+test("reports messages after the last receipt as lost if the server stops responding", async () => {
   let receipts = 0;
   const uri = await misbehaving((stream) => {
     stream.respond({ ":status": 200, "content-type": "application/grpc" });
@@ -145,9 +145,9 @@ test("of a server that falls silent, what came after its last receipt is lost", 
 });
 
 test.each<[string, (stream: ServerHttp2Stream) => void]>([
-  ["holds requests back until they end", (stream) => void stream.resume()],
-  ["answers with a page", (stream) => void stream.end("<html>")],
-])("nothing is sent through what %s", async (_, onStream) => {
+  ["buffers requests until they end", (stream) => void stream.resume()],
+  ["responds with an HTML page", (stream) => void stream.end("<html>")],
+])("sends nothing through a proxy that %s", async (_, onStream) => {
   let closed = 0;
   const uri = await misbehaving((stream) => onStream(stream.once("close", () => closed++)));
   const { send } = await streamTo(uri, { times: { answerMs: 20, afterFailureMs: 0 } });
@@ -159,7 +159,7 @@ test.each<[string, (stream: ServerHttp2Stream) => void]>([
   expect(wasSent).toBe(false);
 });
 
-test("a server that knows no such call is not asked again soon", async () => {
+test("backs off for a long time if the server does not implement the method", async () => {
   let asked = 0;
   const uri = await misbehaving((stream) => {
     asked += 1;

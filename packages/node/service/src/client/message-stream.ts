@@ -3,30 +3,30 @@ import { Code } from "@connectrpc/connect";
 import { grpcStatusOk } from "@connectrpc/connect/protocol-grpc";
 import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 
-/** Longer messages are worth a call of their own, whose deadline fits them. */
+/** Larger messages are sent as separate calls, which can have a suitable deadline. */
 const MAX_MESSAGE_BYTES = 64 * 1024;
 
 const MAX_NOTICE_BYTES = 1024;
 
-/** A message of no bytes, as the receipt is. */
+/** An empty message requests a receipt. The receipt is an empty message too. */
 const RECEIPT_REQUEST = grpcFrame(new Uint8Array(0));
 
 export interface MessageStreamOptions {
-  /** Sent whenever a stream is opened. */
+  /** The headers sent whenever a stream is opened. */
   readonly header?: HeadersInit;
-  /** Takes what the server has to tell of a message. */
+  /** Receives the notices that the server sends about messages. */
   readonly onNotice?: (notice: Uint8Array) => void;
   readonly times?: Partial<StreamTimes>;
 }
 
 interface StreamTimes {
-  /** How long after a message a receipt is asked for. */
+  /** The delay between sending a message and requesting a receipt. */
   readonly receiptAfterMs: number;
-  /** How long a receipt may take, and the status of a stream that is ended. */
+  /** The timeout for a receipt, and for the final status after ending the stream. */
   readonly answerMs: number;
-  /** How long a stream is used; servers give one the time of a request, a minute. */
+  /** How long a stream is used. Servers apply their one-minute request timeout to it. */
   readonly lifeMs: number;
-  /** How long none is opened after one has failed, and after a server has said that it knows none. */
+  /** The delay before reopening after a failure, and after the server has returned UNIMPLEMENTED. */
   readonly afterFailureMs: number;
   readonly afterUnknownMs: number;
 }
@@ -40,8 +40,9 @@ const TIMES: StreamTimes = {
 };
 
 /**
- * A cheaper way for messages that need no answer: one after another on a stream that stays open, for a fifth of a call each. It
- * is there only while the server is known to take them; whoever uses it has calls for all other times, and for what gets lost.
+ * Sends messages that need no response over a long-lived stream, at a fifth of the cost of a call each. The stream is
+ * only used while the server is known to accept messages. Callers must fall back to ordinary calls at other times and
+ * for lost messages.
  */
 export class MessageStream {
   readonly #request: () => Promise<ClientHttp2Stream> | undefined;
@@ -50,7 +51,7 @@ export class MessageStream {
   #current: OpenStream | "opening" | undefined;
   #openAgainAt = 0;
 
-  /** @param request begins the call; undefined where there is no connection, which is not made for it */
+  /** @param request starts the call, or returns undefined if there is no connection. It never opens a connection. */
   constructor(
     request: () => Promise<ClientHttp2Stream> | undefined,
     { times, onNotice }: MessageStreamOptions,
@@ -61,11 +62,11 @@ export class MessageStream {
   }
 
   /**
-   * Sends a message, if that can be done at once. If not, a stream is opened for later ones where it may be.
+   * Sends a message if that is possible immediately. Otherwise, tries to open a stream for later messages.
    *
-   * @param message not empty
-   * @param onLost called, some seconds later at most, where the server may not have taken it
-   * @returns whether it was sent
+   * @param message the message, which must not be empty.
+   * @param onLost called within a few seconds if the server may not have received the message.
+   * @returns whether the message was sent.
    */
   send(message: Uint8Array, onLost: () => void): boolean {
     if (this.#current === undefined) this.#open();
@@ -93,22 +94,25 @@ export class MessageStream {
   }
 }
 
-/** One call, from its request to its status. */
+/** A single streaming call, from its request to its final status. */
 class OpenStream {
   readonly #stream: ClientHttp2Stream;
   readonly #times: StreamTimes;
-  /** The first receipt shows that messages get through as they are sent, which not every proxy lets them. */
+  /**
+   * Whether the first receipt has arrived. It proves that messages are delivered immediately, which some proxies
+   * prevent.
+   */
   #isProven = false;
-  /** Whether it was ended from here, after which a good status stands for a receipt. */
+  /** Whether this side has ended the stream. After that, an OK status counts as a receipt. */
   #isEnding = false;
-  /** Of the messages for which there is no receipt, oldest first. */
+  /** The callbacks of unacknowledged messages, oldest first. */
   #onLost: (() => void)[] = [];
-  /** For how many of them the receipt is that was asked for; undefined where none is. */
+  /** The number of messages that the pending receipt covers, or undefined if no receipt is pending. */
   #askedFor: number | undefined;
-  /** Until a receipt is asked for, or until an answer is too late. */
+  /** The timer for requesting the next receipt, or for the response timeout. */
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param onEnd told the status of gRPC, where one came */
+  /** @param onEnd receives the gRPC status, or undefined if none arrived. */
   constructor(
     stream: ClientHttp2Stream,
     times: StreamTimes,
@@ -131,12 +135,12 @@ class OpenStream {
         this.#cancel();
       }
     });
-    // The server has said all; whatever went wrong shows in the status that is missing.
+    // The server has finished. Any failure shows up as a missing status.
     stream.on("end", () => stream.close()).on("error", () => undefined);
     stream.once("close", () => {
       clearTimeout(life);
       clearTimeout(this.#timer);
-      // A server that is content before it was sent all has not taken all.
+      // An OK status before this side has ended the stream does not prove that all messages arrived.
       if (status === grpcStatusOk && !this.#isEnding) status = undefined;
       onEnd(status);
       if (status !== grpcStatusOk) for (const onLost of this.#onLost) onLost();
@@ -168,7 +172,7 @@ class OpenStream {
   }
 
   #onReceipt(): void {
-    if (this.#askedFor === undefined) throw new Error("a receipt that was not asked for");
+    if (this.#askedFor === undefined) throw new Error("received an unrequested receipt");
     this.#isProven = true;
     this.#onLost = this.#onLost.slice(this.#askedFor);
     this.#askedFor = undefined;
@@ -187,7 +191,7 @@ class OpenStream {
 
   #cancel(): void {
     this.#stream.close(constants.NGHTTP2_CANCEL);
-    // Closing waits for what is written to be sent, which on a dead connection it never is.
+    // `close` waits for pending writes, which never complete on a dead connection.
     this.#stream.destroy();
   }
 

@@ -12,7 +12,8 @@ import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { failureOf, testServers } from "../testing/test-servers.ts";
 
-// Calls to gRPC's own server, the short way and, for comparison, the library's, which a call with interceptors takes.
+// Calls the official gRPC server through the fast path and, for comparison, through the library path, which calls with
+// interceptors use.
 
 const same = (bytes: Buffer): Buffer => bytes;
 const method = (name: string) => ({
@@ -29,7 +30,7 @@ type Call = ServerUnaryCall<Buffer, Buffer>;
 
 const cancelled: (() => void)[] = [];
 
-/** Answers with what it got, and its metadata; does what a header says otherwise. */
+/** Echoes the request and its metadata, unless a header requests different behavior. */
 function ping(call: Call, answer: sendUnaryData<Buffer>): void {
   const [wish] = call.metadata.get("wish");
   const trailer = new Metadata();
@@ -47,8 +48,8 @@ function ping(call: Call, answer: sendUnaryData<Buffer>): void {
 const through: Interceptor = (next) => (request) => next(request);
 
 describe.each([
-  ["the short way", []],
-  ["the library's way", [through]],
+  ["the fast path", []],
+  ["the library path", [through]],
 ])("%s", (_, interceptors) => {
   const { clientOf, transportTo } = testServers();
   const server = new Server();
@@ -64,7 +65,7 @@ describe.each([
   });
   afterAll(() => server.forceShutdown());
 
-  /** A client whose connection is open: the first call is the library's in any case. */
+  /** Returns a client with an open connection, because the first call always uses the library path. */
   async function connected(maxResponseBytes = 100) {
     const client = clientOf(uri, { interceptors, maxResponseBytes });
     await client.ping({});
@@ -87,13 +88,13 @@ describe.each([
     expect(told).toEqual(["a", "1"]);
   });
 
-  test("tells why a call was refused", async () => {
+  test("reports why a call was rejected", async () => {
     const error = await failureOf((await connected()).ping({}, { headers: { wish: "refuse" } }));
     expect(error).toMatchObject({ code: Code.NotFound, rawMessage: "nothing: ü %" });
     expect(error.metadata.get("left")).toBe("1");
   });
 
-  test("ends calls that take too long, and those that are no longer wanted", async () => {
+  test("ends calls that time out or are canceled", async () => {
     const client = await connected();
     const seen = Promise.withResolvers<void>();
     cancelled.push(seen.resolve);
@@ -106,7 +107,7 @@ describe.each([
     expect(await unwanted).toMatchObject({ code: Code.Canceled });
   });
 
-  test("takes answers of the limit and none that are longer", async () => {
+  test("accepts responses up to the size limit and rejects larger ones", async () => {
     const client = await connected();
     expect((await client.ping({ data: new Uint8Array(98) })).data).toHaveLength(98);
     expect(await failureOf(client.ping({ data: new Uint8Array(99) }))).toMatchObject({
@@ -114,7 +115,7 @@ describe.each([
     });
   });
 
-  test("a method that the server does not have is UNIMPLEMENTED, a closed connection UNAVAILABLE", async () => {
+  test("returns UNIMPLEMENTED for an unknown method and UNAVAILABLE for a closed connection", async () => {
     const transport = transportTo(uri, { interceptors });
     const client = createClient(Health, transport);
     await client.ping({});

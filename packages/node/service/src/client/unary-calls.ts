@@ -28,7 +28,7 @@ import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 import { webHeaders } from "../web-headers.ts";
 import type { KeptAliveSessions } from "./kept-alive-sessions.ts";
 
-/** What the header object of a call, or a map, can be asked and told. */
+/** The methods shared by `Headers` and `Map` that are needed to add headers. */
 export interface HeaderTarget {
   has(name: string): boolean;
   set(name: string, value: string): unknown;
@@ -36,26 +36,26 @@ export interface HeaderTarget {
 
 export interface UnaryCallsOptions {
   readonly sessions: KeptAliveSessions;
-  /** That an answer may have. */
+  /** The maximum response size, in bytes. */
   readonly readMaxBytes: number;
-  /** Adds to the headers of a call what the connection sends with each. */
+  /** Adds the connection's metadata to the headers of a call. */
   readonly addHeaders: (headers: HeaderTarget) => void;
-  /** Told of headers or trailers that set cookies. */
+  /** Receives headers or trailers that set cookies. */
   readonly onCookies: (headers: Headers) => void;
 }
 
-/** What came in answer to a call. */
+/** The response to a call. */
 interface Answer {
   readonly headers: IncomingHttpHeaders & IncomingHttpStatusHeader;
   readonly trailers: IncomingHttpHeaders;
-  /** Undefined where there is none. */
+  /** The response message, or undefined if there is none. */
   readonly message: Uint8Array | undefined;
 }
 
-/** Headers of every call, as the library has them. */
+/** The headers that the library sends with every call. */
 const COMMON_HEADERS: readonly (readonly [string, string])[] = [...requestHeader(true, undefined, undefined)];
 
-/** What an HTTP/2 stream says by how it was reset, in terms of gRPC ("HTTP2 Transport Mapping", Errors); else INTERNAL. */
+/** Maps HTTP/2 reset codes to gRPC codes ("HTTP2 Transport Mapping", Errors). All others map to INTERNAL. */
 const RESET_CODES: Readonly<Record<number, Code>> = {
   [constants.NGHTTP2_REFUSED_STREAM]: Code.Unavailable,
   [constants.NGHTTP2_CANCEL]: Code.Canceled,
@@ -65,8 +65,8 @@ const RESET_CODES: Readonly<Record<number, Code>> = {
 };
 
 /**
- * Makes unary calls over a connection that is open, with one frame each way and nothing around it. The library's way, made
- * for streams over any protocol, costs several times more than most calls of nodes to one another.
+ * A fast path for unary calls on an open connection, with a single frame in each direction. The library's pipeline is
+ * designed for streams in any protocol, and its overhead is several times the cost of a typical call between nodes.
  */
 export class UnaryCalls {
   readonly #options: UnaryCallsOptions;
@@ -75,7 +75,7 @@ export class UnaryCalls {
     this.#options = options;
   }
 
-  /** As `Transport.unary`. */
+  /** Makes a unary call, like `Transport.unary`. */
   async call<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     signal: AbortSignal | undefined,
@@ -98,7 +98,7 @@ export class UnaryCalls {
     return responseOf(method, answer);
   }
 
-  /** Begins a call with the headers of the connection, and leaves its stream to the caller. */
+  /** Starts a call with the connection's headers and returns its stream. */
   request(path: string, header?: HeadersInit, timeoutMs?: number): Promise<ClientHttp2Stream> {
     const { sessions, addHeaders } = this.#options;
     const headers = new Map(COMMON_HEADERS);
@@ -110,7 +110,7 @@ export class UnaryCalls {
   }
 }
 
-/** Sends a request over a stream of its own. @throws ConnectError */
+/** Sends a request on a dedicated stream and returns the response. @throws ConnectError */
 function exchange(
   stream: ClientHttp2Stream,
   request: Uint8Array,
@@ -175,7 +175,7 @@ function exchange(
   });
 }
 
-/** Whether the body is to be read as an answer of gRPC, not compressed. */
+/** Returns whether the headers indicate an uncompressed gRPC response. */
 function isGrpcAnswer(headers: Answer["headers"]): boolean {
   return (
     headers[":status"] === 200 &&
@@ -184,7 +184,7 @@ function isGrpcAnswer(headers: Answer["headers"]): boolean {
   );
 }
 
-/** @throws ConnectError the status that the server gave, or what is wrong with the answer */
+/** Decodes a response. @throws ConnectError with the server's status, or if the response is malformed. */
 function responseOf<I extends DescMessage, O extends DescMessage>(
   method: DescMethodUnary<I, O>,
   { headers, trailers, message }: Answer,
@@ -205,7 +205,7 @@ function responseOf<I extends DescMessage, O extends DescMessage>(
   };
 }
 
-/** What an answer without a message, or without a good status, says. */
+/** Returns the error for a response that has no message or no OK status. */
 function refusalOf(header: Headers, trailer: Headers): ConnectError {
   try {
     validateTrailer(trailer, header);

@@ -104,7 +104,7 @@ export function nodeListener(
     },
     {
       hostname: "localhost",
-      // A library must not replace the global Request and Response of the program that uses it.
+      // A library must not replace the global Request and Response of the application that uses it.
       overrideGlobalObjects: false,
       errorHandler: (error) =>
         error instanceof RequestError

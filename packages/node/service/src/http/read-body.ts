@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { HttpError } from "./http-error.ts";
 
-/** The most that all large bodies in this process may occupy while they are being received. */
+/** The total memory that large bodies may occupy in this process while they are being received. */
 const MAX_BUFFERED_BYTES = 256 * 1024 * 1024;
 /** Bodies up to this size are accepted even when that budget is used up. The connection limit bounds their total. */
 const SMALL_BODY_BYTES = 64 * 1024;

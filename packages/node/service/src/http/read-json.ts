@@ -6,14 +6,16 @@ import { readText, requireJsonType } from "./read-body.ts";
 
 export interface JsonLimits {
   readonly maxBytes: number;
-  /** The most objects, arrays and strings in total, and the most items in one array. Default: 100,000. */
+  /**
+   * The maximum total number of objects, arrays and strings, and the maximum length of one array. Defaults to 100,000.
+   */
   readonly maxElements?: number;
 }
 
 /**
  * Reads a JSON request body for `validate`. Authenticate the caller first.
  *
- * @throws HttpError as `requireJsonType`, `readText` and `parseJsonDocument`
+ * @throws HttpError if `requireJsonType`, `readText` or `parseJsonDocument` rejects the request.
  */
 export async function readJson(request: IncomingMessage, limits: JsonLimits): Promise<unknown> {
   requireJsonType(request);

@@ -31,7 +31,7 @@ export interface HttpServerOptions extends RequestPolicyOptions {
 
 export interface HttpServer extends AsyncDisposable {
   readonly port: number;
-  /** Without a trailing slash. */
+  /** The base URL, without a trailing slash. */
   readonly url: string;
   /** Stops accepting requests, and closes the connections of those that are still running after `graceMs` (default: 10 s). */
   close(options?: { readonly graceMs?: number }): Promise<void>;

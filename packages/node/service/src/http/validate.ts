@@ -23,7 +23,9 @@ export function validate<Schema extends z.ZodType>(
   throw new HttpError("InvalidField", `${path.length === 0 ? name : describePath(path)} ${message}`);
 }
 
-/** Words an issue as a predicate that follows the field's name. Custom messages in schemas must have the same form. */
+/**
+ * Phrases an issue as a predicate that follows the field's name. Custom messages in schemas must have the same form.
+ */
 function describeIssue(issue: z.core.$ZodRawIssue): string {
   if (issue.input === undefined) return "is missing";
   switch (issue.code) {

@@ -1,13 +1,13 @@
 import { ServiceError } from "../error.ts";
 
 export interface BoundedQueueOptions {
-  /** Items held at most. */
+  /** The maximum number of queued items. */
   readonly limit: number;
-  /** Told the length after every change: a gauge's `set`. */
+  /** Receives the queue length after every change, for example to update a gauge. */
   readonly onLength?: (length: number) => void;
 }
 
-/** Items from many producers for one or more consumers, in order and never more than the limit. */
+/** A bounded FIFO queue for multiple producers and consumers. */
 export class BoundedQueue<T> implements AsyncIterable<T>, Disposable {
   readonly limit: number;
   readonly #onLength: (length: number) => void;
@@ -28,7 +28,7 @@ export class BoundedQueue<T> implements AsyncIterable<T>, Disposable {
     return this.#closed;
   }
 
-  /** Adds an item; false when the queue is full or closed, and the item is not taken. */
+  /** Adds an item and returns true. Returns false without adding it if the queue is full or closed. */
   offer(item: T): boolean {
     if (this.#closed) return false;
     const taker = this.#takers.shift();
@@ -46,14 +46,11 @@ export class BoundedQueue<T> implements AsyncIterable<T>, Disposable {
   push(item: T): void {
     if (this.#closed) throw new ServiceError("Closed", "the queue was closed");
     if (!this.offer(item)) {
-      throw new ServiceError(
-        "QueueFull",
-        `the queue holds its limit of ${this.limit} items; try again later`,
-      );
+      throw new ServiceError("QueueFull", `the queue is full (${this.limit} items); retry later`);
     }
   }
 
-  /** The next item if there is one. */
+  /** Removes and returns the next item, or returns undefined if the queue is empty. */
   poll(): T | undefined {
     if (this.#items.length === 0) return undefined;
     const item = this.#items.shift();
@@ -61,20 +58,20 @@ export class BoundedQueue<T> implements AsyncIterable<T>, Disposable {
     return item;
   }
 
-  /** All items that are there. */
+  /** Removes and returns all queued items. */
   drain(): T[] {
     const items = this.#items.splice(0);
     if (items.length > 0) this.#onLength(0);
     return items;
   }
 
-  /** Waits for the next item; undefined once the queue is closed and empty. @throws the signal's reason */
+  /** Waits for the next item. Returns undefined once the queue is closed and empty. @throws the signal's reason */
   async take(signal?: AbortSignal): Promise<T | undefined> {
     const result = await this.#next(signal);
     return result.done === true ? undefined : result.value;
   }
 
-  /** Takes no more items; those held can still be taken. */
+  /** Stops accepting items. Items that are already queued can still be taken. */
   close(): void {
     this.#closed = true;
     for (const taker of this.#takers.splice(0)) taker({ done: true, value: undefined });

@@ -1,24 +1,25 @@
 import { type Logger, silentLogger } from "../logger.ts";
 import { onStopSignal, type SignalSource } from "./stop-signals.ts";
 
-/** Anything that is stopped at the end. */
+/** A resource that is closed at shutdown. */
 export interface Closeable {
   close(): Promise<void> | void;
 }
 
 export interface GracefulRunOptions {
   readonly logger?: Logger;
-  /** Ends the run like a signal does. */
+  /** Triggers shutdown, like SIGINT or SIGTERM. */
   readonly stop?: AbortSignal;
   readonly signals?: SignalSource;
-  /** What a second signal does: ends the process at once by default. */
+  /** Called on a second signal. By default, it exits the process immediately. */
   readonly force?: () => void;
 }
 
 /**
- * Starts services and keeps them until SIGINT or SIGTERM, then closes them, the last started first. A second signal
- * forces the end. When the start fails, what had started is closed and the failure is thrown.
- * @param start starts everything; `keep` takes each part as soon as it runs
+ * Starts services and runs them until SIGINT or SIGTERM, then closes them in reverse order. A second signal forces an
+ * exit. If startup fails, everything already started is closed and the error is rethrown.
+ *
+ * @param start starts the services, and passes each one to `keep` as soon as it is running.
  */
 export async function gracefulRun(
   start: (keep: <T extends Closeable>(part: T) => T, stop: AbortSignal) => Promise<void>,
@@ -29,7 +30,7 @@ export async function gracefulRun(
   const stopping = new AbortController();
   const listening = onStopSignal(() => {
     if (stopping.signal.aborted) return force();
-    logger.info("stopping; a second signal ends at once");
+    logger.info("shutting down; send the signal again to exit immediately");
     stopping.abort();
   }, signals);
   const onStop = () => stopping.abort();
@@ -55,13 +56,13 @@ export async function gracefulRun(
   }
 }
 
-/** Closes every part even when others fail to; their failures are logged. */
+/** Closes every component in reverse order. Failures are logged and do not prevent the others from closing. */
 async function closeInReverse(parts: readonly Closeable[], logger: Logger): Promise<void> {
   for (const part of parts.toReversed()) {
     try {
       await part.close();
     } catch (error) {
-      logger.error({ err: error }, "a part could not be closed in order");
+      logger.error({ err: error }, "failed to close a component cleanly");
     }
   }
 }

@@ -3,15 +3,15 @@ import { type Logger, silentLogger } from "../logger.ts";
 
 export interface PeriodicTaskOptions {
   readonly name: string;
-  /** Time between the end of one run and the start of the next. */
+  /** The delay between the end of one run and the start of the next. */
   readonly intervalMs: number;
-  /** Whether the first run waits for the interval too; no by default. */
+  /** Whether to wait for one interval before the first run. Defaults to false. */
   readonly startDelayed?: boolean;
   readonly logger?: Logger;
   readonly sleep?: Sleep;
 }
 
-/** Runs work again and again, never twice at a time; a failed run is logged and the next one comes all the same. */
+/** Runs a function repeatedly, without overlapping runs. A failed run is logged and does not stop later runs. */
 export class PeriodicTask implements AsyncDisposable {
   readonly #stop = new AbortController();
   readonly #done: Promise<void>;
@@ -20,7 +20,7 @@ export class PeriodicTask implements AsyncDisposable {
     this.#done = this.#run(work, options);
   }
 
-  /** Tells the run in progress through its signal, and waits for its end. */
+  /** Aborts the signal of the current run and waits for the run to finish. */
   close(): Promise<void> {
     this.#stop.abort();
     return this.#done;

@@ -2,8 +2,10 @@ import * as runtime from "@mobilecoin-ts/runtime";
 import { ServiceError } from "../error.ts";
 
 /**
- * Runs work until it succeeds, fails for good, or the policy ends; then the last failure is thrown as it was.
- * @throws ServiceError `RetriesExhausted` when the work was too old to start at all; the signal's reason when aborted
+ * Retries `work` until it succeeds, fails permanently, or exhausts the policy. The last error is rethrown unchanged.
+ *
+ * @throws ServiceError `RetriesExhausted` if the work expired before its first attempt, or the signal's reason if
+ * aborted.
  */
 export function retry<T>(
   work: (attempt: number) => Promise<T>,

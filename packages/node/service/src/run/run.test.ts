@@ -5,7 +5,7 @@ import { gracefulRun } from "./graceful-run.ts";
 import { PeriodicTask } from "./periodic-task.ts";
 import { onStopSignal } from "./stop-signals.ts";
 
-test("a queue keeps order and its limit, and tells its length", async () => {
+test("a queue preserves order, enforces its limit and reports its length", async () => {
   const lengths: number[] = [];
   const queue = new BoundedQueue<number>({ limit: 2, onLength: (length) => lengths.push(length) });
   expect([queue.offer(1), queue.offer(2), queue.offer(3)]).toEqual([true, true, false]);
@@ -21,7 +21,7 @@ test("a queue keeps order and its limit, and tells its length", async () => {
   expect(await Array.fromAsync(queue)).toEqual([5]);
 });
 
-test("a taker that gives up takes nothing", async () => {
+test("an aborted take does not consume an item", async () => {
   const queue = new BoundedQueue<number>({ limit: 1 });
   const stop = new AbortController();
   const waiting = queue.take(stop.signal);
@@ -31,7 +31,7 @@ test("a taker that gives up takes nothing", async () => {
   expect(queue.drain()).toEqual([1]);
 });
 
-test("a periodic task runs on after a failure, one run at a time, until it is closed", async () => {
+test("a periodic task continues after a failure, one run at a time, until it is closed", async () => {
   let [runs, running] = [0, 0];
   const task = new PeriodicTask(
     async () => {
@@ -50,7 +50,7 @@ test("a periodic task runs on after a failure, one run at a time, until it is cl
   expect([runs, running]).toEqual([seen, 0]);
 });
 
-test("a signal closes parts in reverse, a second one forces, and a failed start closes what had started", async () => {
+test("closes components in reverse order on a signal or a failed start, and forces an exit on a second signal", async () => {
   const signals = new EventEmitter();
   const closed: string[] = [];
   let forced = 0;
@@ -82,7 +82,7 @@ test("a signal closes parts in reverse, a second one forces, and a failed start 
   expect(closed).toEqual(["b", "a", "c"]);
 });
 
-test("one press of Ctrl-C that comes several times stops once", async () => {
+test("treats repeated signals from one Ctrl-C as a single stop request", async () => {
   const signals = new EventEmitter();
   const heard: boolean[] = [];
   const listening = onStopSignal((again) => heard.push(again), signals);
@@ -96,7 +96,7 @@ test("one press of Ctrl-C that comes several times stops once", async () => {
   const short = onStopSignal(() => heard.push(false), signals);
   signals.emit("SIGINT");
   short[Symbol.dispose]();
-  // Without a listener the rest of the press would end the process.
+  // Without a listener, the remaining signals from the same key press would kill the process.
   expect(signals.eventNames()).toEqual(["SIGINT"]);
   signals.emit("SIGINT");
   expect(heard).toHaveLength(3);

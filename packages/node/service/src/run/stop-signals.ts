@@ -1,17 +1,19 @@
 type StopSignal = "SIGINT" | "SIGTERM";
 
-/** The process, as far as it matters here. */
+/** The subset of `process` that is used to listen for signals. */
 export interface SignalSource {
   on(signal: StopSignal, listener: () => void): unknown;
   off(signal: StopSignal, listener: () => void): unknown;
 }
 
-/** npm passes on the Ctrl-C that the terminal has sent to every process already: one press, several signals. */
+/**
+ * npm forwards the Ctrl-C that the terminal has already sent to every process, so one key press causes several signals.
+ */
 const ONE_PRESS_MS = 1_000;
 
 /**
- * Calls `stop` when SIGINT or SIGTERM asks the process to stop, until disposed; `again` tells that it is not the first
- * time. The same signal within a second of another is one press with it and does nothing, also after the disposal.
+ * Calls `stop` on SIGINT or SIGTERM until disposed. `again` is true for every request after the first. A repeat of the
+ * same signal within one second counts as the same key press and is ignored, even after disposal.
  */
 export function onStopSignal(
   stop: (again: boolean, signal: StopSignal) => void,

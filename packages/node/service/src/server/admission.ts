@@ -7,7 +7,7 @@ import { isGatewayCall, refuseGatewayCall, withoutGatewayPrefix } from "./http-g
 
 /** The parts of a request that are known before its body is read. */
 export interface CallHead {
-  /** `/package.Service/Method`, without the query and the gateway's prefix. */
+  /** The method path (`/package.Service/Method`), without the query or the gateway prefix. */
   readonly path: string;
   readonly method: string | undefined;
   readonly headers: IncomingHttpHeaders;

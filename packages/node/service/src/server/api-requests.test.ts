@@ -12,7 +12,7 @@ beforeAll(async () => {
     listen: { host: "127.0.0.1", port: 0 },
     routes: (router) =>
       router.service(ConsensusClientAPI, {
-        // Says which token it was asked for.
+        // Echoes the requested token id.
         proposeMintTx: ({ prefix }) => ({ blockCount: prefix?.tokenId ?? 0n }),
       }),
   });
@@ -36,24 +36,24 @@ const binary = (tokenId: bigint) => toBinary(MintTxSchema, proposal(tokenId));
 const answered = (tokenId: number) => Uint8Array.of(2 << 3, tokenId);
 const refused = (reason: string) => ({ code: "internal", message: expect.stringContaining(reason) });
 
-test("requests are read in binary and in JSON", async () => {
+test("decodes binary and JSON requests", async () => {
   expect(await propose("proto", binary(7n))).toEqual(answered(7));
   expect(await propose("proto", new Uint8Array(0))).toEqual(new Uint8Array(0));
   const json = await propose("json", toJsonString(MintTxSchema, proposal(7n)));
   expect(JSON.parse(new TextDecoder().decode(json as Uint8Array))).toEqual({ blockCount: "7" });
 });
 
-test("of a message that comes twice in a request the last counts", async () => {
+test("uses the last occurrence of a duplicated message field", async () => {
   expect(await propose("proto", concat(binary(7n), hexToBytes("0a021005")))).toEqual(new Uint8Array(0));
 });
 
 test.each([
   [
-    "a known field under a wrong wire type",
+    "a known field with the wrong wire type",
     `0a0d09${"00".repeat(12)}`,
     "prefix.tokenId: stands under wire type 1",
   ],
-  ["a length that leads out of its message", "0a022a05", "beyond the end"],
-])("%s is refused", async (_, request, reason) => {
+  ["a length that runs past the end of its message", "0a022a05", "beyond the end"],
+])("rejects %s", async (_, request, reason) => {
   expect(await propose("proto", hexToBytes(request))).toEqual(refused(reason));
 });

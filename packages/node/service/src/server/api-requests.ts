@@ -4,10 +4,10 @@ import { Code, ConnectError, type ConnectRouter, type Interceptor } from "@conne
 import { decodeApiMessage, WireError } from "@mobilecoin-ts/wire";
 
 /*
- * Requests as the network's servers read them. Connect reads them with the runtime's `fromBinary`, which takes some of
- * what those refuse, and has no place for another reader. So it is told of requests whose fields have no number: all of a
- * binary one is unknown to it then, is kept byte for byte, and is read here. One in JSON, which goes by names, is read as
- * ever.
+ * Decodes requests as strictly as the network's servers do. Connect uses the protobuf runtime's `fromBinary`, which accepts
+ * some input that those servers reject, and it has no hook for a custom decoder. As a workaround, Connect is given request
+ * schemas whose fields have no numbers. It then preserves a binary request as unknown fields, which are decoded here. JSON
+ * requests use field names and are not affected.
  */
 
 const described = new WeakMap<DescMessage, DescMessage>();
@@ -23,7 +23,7 @@ function withUnreadInput<Method extends DescMethod>(method: Method): Method {
   return { ...method, input: withoutNumbers(method.input) };
 }
 
-/** A router whose handlers leave binary requests to `readRequests`. */
+/** Wraps a router so that its handlers leave binary requests for `readRequests` to decode. */
 export function leavingRequestsUnread(router: ConnectRouter): ConnectRouter {
   const leaving: ConnectRouter = {
     handlers: router.handlers,
@@ -43,14 +43,14 @@ export function leavingRequestsUnread(router: ConnectRouter): ConnectRouter {
 function read<Schema extends DescMessage>(schema: Schema, message: Message): MessageShape<Schema> {
   const { $unknown: fields } = message;
   const known = described.get(schema);
-  // Neither has a request in JSON any, nor one that is empty.
+  // JSON requests and empty requests have no unknown fields.
   if (known === undefined || fields === undefined) return message as MessageShape<Schema>;
   const writer = new BinaryWriter();
   for (const { no, wireType, data } of fields) writer.tag(no, wireType).raw(data);
   return readMessage(known, writer.finish()) as MessageShape<Schema>;
 }
 
-/** Reads a binary message. @throws ConnectError INTERNAL */
+/** Decodes a binary message. @throws ConnectError INTERNAL */
 export function readMessage<Schema extends DescMessage>(
   schema: Schema,
   bytes: Uint8Array,

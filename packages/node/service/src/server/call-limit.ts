@@ -1,14 +1,14 @@
 import { Code, ConnectError, type ContextKey, createContextKey, type Interceptor } from "@connectrpc/connect";
 
-/** What tells the connection of a call from others. */
+/** The context key for an object that identifies a call's connection. */
 export const connectionKey: ContextKey<object | undefined> = createContextKey<object | undefined>(undefined, {
-  description: "connection that the request came over",
+  description: "the connection on which the request arrived",
 });
 
 /**
- * Refuses calls while too many are in work. A caller may open a stream, reset it and open the next: the stream is free
- * then and the work goes on, so that limits of streams do not hold it. Requests that have not arrived do not count: nothing
- * is done for them yet, and they would be a cheap way to keep others out.
+ * Returns an interceptor that rejects calls while too many are in progress. Stream limits are not enough, because a
+ * client can reset a stream and open another while the handler keeps running. Requests that have not fully arrived are
+ * not counted: they cause no work yet, and counting them would be a cheap way to lock out other clients.
  */
 export function callLimit(limits: { readonly connection: number; readonly listener: number }): Interceptor {
   const ofConnections = new WeakMap<object, number>();
@@ -20,7 +20,7 @@ export function callLimit(limits: { readonly connection: number; readonly listen
       ofConnections.set(connection, (ofConnections.get(connection) ?? 0) + change);
     };
     if (all >= limits.listener || (ofConnections.get(connection) ?? 0) >= limits.connection)
-      throw new ConnectError("too many calls are in work; try again later", Code.Unavailable);
+      throw new ConnectError("too many calls are in progress; retry later", Code.Unavailable);
     add(1);
     try {
       return await next(request);

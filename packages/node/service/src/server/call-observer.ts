@@ -4,16 +4,16 @@ import type { MetricsRegistry } from "../metrics.ts";
 
 const SECONDS = [0.001, 0.005, 0.02, 0.1, 0.5, 2, 10];
 
-/** Counts and times every call, and logs the failures nobody meant. */
+/** Returns an interceptor that counts and times every call, and logs unexpected failures. */
 export function callObserver(logger: Logger, metrics: MetricsRegistry | undefined): Interceptor {
   const calls = metrics?.counter({
     name: "rpc_calls_total",
-    help: "Calls answered, by method and status",
+    help: "Number of completed calls, by method and status",
     labels: ["method", "code"],
   });
   const seconds = metrics?.histogram({
     name: "rpc_call_duration_seconds",
-    help: "Time to answer a call",
+    help: "Call duration, in seconds",
     labels: ["method"],
     buckets: SECONDS,
   });
@@ -25,9 +25,10 @@ export function callObserver(logger: Logger, metrics: MetricsRegistry | undefine
       return await next(request);
     } catch (error) {
       code = Code[ConnectError.from(error).code];
-      // A ConnectError is an answer somebody chose; anything else is a fault of ours, and its text stays here.
-      // A caller that hangs up in the middle of its request is no fault either.
-      if (request.signal.aborted || isHangUp(error)) logger.debug({ method, err: error }, "a caller hung up");
+      // A ConnectError is an intentional response. Any other error is a bug, and its message is logged but not sent. A
+      // client that disconnects during its request is not a server failure.
+      if (request.signal.aborted || isHangUp(error))
+        logger.debug({ method, err: error }, "a client disconnected");
       else if (!(error instanceof ConnectError))
         logger.error({ method, err: error }, "a call failed unexpectedly");
       throw error;

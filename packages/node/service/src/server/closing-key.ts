@@ -1,6 +1,8 @@
 import { type ContextKey, createContextKey } from "@connectrpc/connect";
 
-/** Aborted when the server begins to close: what would go on for as long as the caller likes ends then. */
+/**
+ * The context key for a signal that is aborted when the server starts closing. Open-ended calls must end at that point.
+ */
 export const closingKey: ContextKey<AbortSignal> = createContextKey(new AbortController().signal, {
-  description: "whether the server takes no more calls",
+  description: "aborted when the server stops accepting calls",
 });

@@ -31,7 +31,7 @@ describe("closing", () => {
     return state;
   }
 
-  test("lets a call in flight finish", async () => {
+  test("lets an in-flight call finish", async () => {
     const gate = held();
     const server = await serve({ routes: gate.routes });
     const call = clientOf(server.uri).ping({ data: DATA });
@@ -45,7 +45,7 @@ describe("closing", () => {
     await closing;
   });
 
-  test("cuts a call off when the grace period is over", async () => {
+  test("aborts a call when the grace period ends", async () => {
     const gate = held();
     const server = await serve({ routes: gate.routes });
     const call = failureOf(clientOf(server.uri).ping({ data: DATA }));
@@ -55,13 +55,13 @@ describe("closing", () => {
     expect(server.connectionCount).toBe(0);
   });
 
-  test("does not wait for idle connections of either kind, nor for half-open ones", async () => {
+  test("does not wait for idle HTTP/1.1 or HTTP/2 connections, or for half-open ones", async () => {
     const server = await serve();
     await clientOf(server.uri).ping({ data: DATA });
     await fetch(`http://127.0.0.1:${server.port}/`).then((answer) => answer.arrayBuffer());
     dial(server);
     await until(() => server.connectionCount === 3);
-    // The test's own time limit is shorter.
+    // The test timeout is shorter than this.
     await server.close({ graceMs: 3_600_000 });
   });
 

@@ -4,8 +4,8 @@ import { cors as connectCors } from "@connectrpc/connect";
 import { normalizeOrigin } from "../http/request-policy.ts";
 
 /**
- * Which web pages may call a server: all, or those of the named origins (`https://wallet.example`). The latter may send
- * cookies too, by which a load balancer keeps a session at one server.
+ * The web origins that may call a server: all of them, or a list such as `https://wallet.example`. Listed origins may
+ * also send cookies, which load balancers use for sticky sessions.
  */
 export interface CorsPolicy {
   readonly origins: "*" | readonly string[];
@@ -23,7 +23,7 @@ export function normalizeCors({ origins }: CorsPolicy): CorsPolicy {
   return { origins: origins === "*" ? origins : origins.map(normalizeOrigin) };
 }
 
-/** Lets a page of an allowed origin read the answer. */
+/** Sets the CORS headers if the request's origin is allowed, and returns whether it is. */
 export function writeCorsHeaders(policy: CorsPolicy, request: Request, response: Response): boolean {
   const origin = request.headers.origin;
   if (typeof origin !== "string") return false;
@@ -37,7 +37,7 @@ export function writeCorsHeaders(policy: CorsPolicy, request: Request, response:
   return true;
 }
 
-/** Answers the question a browser asks before a call; false when the request is another. */
+/** Responds to a CORS preflight request. Returns false for any other request. */
 export function answerPreflight(policy: CorsPolicy, request: Request, response: Response): boolean {
   if (request.method !== "OPTIONS" || request.headers["access-control-request-method"] === undefined)
     return false;

@@ -7,7 +7,8 @@ import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { afterEach, describe, expect, test } from "vitest";
 import { type RunningServer, type ServerOptions, startServer } from "./start-server.ts";
 
-// How servers meet callers that are not of this project: gRPC's own client, and bytes as the specification has them.
+// Tests interoperability with third-party clients: the official gRPC client, and raw frames that follow the
+// specification.
 
 const PING = "/grpc.health.v1.Health/Ping";
 
@@ -26,7 +27,7 @@ async function serve(options: Partial<ServerOptions> = {}): Promise<RunningServe
   return server;
 }
 
-/** Calls a method with gRPC's own client; messages are bytes. */
+/** Calls a method with the official gRPC client, using raw bytes as messages. */
 function caller(server: RunningServer, encoding = compressionAlgorithms.identity) {
   const client = new Client(`127.0.0.1:${server.port}`, credentials.createInsecure(), {
     "grpc.default_compression_algorithm": encoding,
@@ -41,7 +42,7 @@ function caller(server: RunningServer, encoding = compressionAlgorithms.identity
     });
 }
 
-/** A `PingRequest` or `PingResponse` of so many zeros. */
+/** Encodes a `PingRequest` or `PingResponse` with the given number of zero bytes. */
 function pingOf(length: number): Uint8Array {
   const head = [0x0a];
   for (let rest = length; ; rest >>>= 7) {
@@ -58,7 +59,10 @@ function connection(server: RunningServer): ClientHttp2Session {
   return session;
 }
 
-/** Sends one message that says it is compressed. Headers and trailers of the answer, and in how many frames they came. */
+/**
+ * Sends one message flagged as compressed. Returns the response headers and trailers, and the number of frames they
+ * arrived in.
+ */
 function send(session: ClientHttp2Session, path: string, encoding: string | undefined, message: Uint8Array) {
   const stream = session.request({
     ":method": "POST",
@@ -84,7 +88,7 @@ function send(session: ClientHttp2Session, path: string, encoding: string | unde
 
 describe("an unknown method", () => {
   test.each(["/grpc.health.v1.Health/Nothing", "/no.such.Service/Ping", "/", "/Ping?a=%20"])(
-    "%s is UNIMPLEMENTED to gRPC's client",
+    "%s returns UNIMPLEMENTED to the official gRPC client",
     async (path) => {
       const call = caller(await serve());
       const answers = [await call(path, pingOf(3)), await call(path, new Uint8Array(300_000))];
@@ -93,7 +97,7 @@ describe("an unknown method", () => {
     },
   );
 
-  test("is answered in the headers alone", async () => {
+  test("gets a trailers-only response", async () => {
     const answer = await send(connection(await serve()), "/a.B/C", undefined, pingOf(3));
     expect(answer).toMatchObject({
       ":status": 200,
@@ -104,7 +108,7 @@ describe("an unknown method", () => {
     });
   });
 
-  test("is UNIMPLEMENTED to gRPC-web and Connect, in pages too, and HTTP's 404 to all others", async () => {
+  test("returns UNIMPLEMENTED to gRPC-web and Connect, including browsers, and HTTP 404 to other clients", async () => {
     const server = await serve({ cors: { origins: "*" }, routes: () => {} });
     const baseUrl = `http://127.0.0.1:${server.port}`;
     const transports = (["1.1", "2"] as const).flatMap((httpVersion) => [
@@ -129,19 +133,19 @@ describe("an unknown method", () => {
   });
 });
 
-test("headers over the limit are RESOURCE_EXHAUSTED to gRPC", async () => {
+test("returns RESOURCE_EXHAUSTED to gRPC clients for oversized headers", async () => {
   const server = await serve({ maxHeaderBytes: 2000 });
   const answer = await send(connection(server), `${PING}?${"x".repeat(2000)}`, undefined, pingOf(3));
   expect(answer).toMatchObject({ ":status": 200, "grpc-status": "8" });
 });
 
 describe("compressed requests", () => {
-  test.each(["identity", "deflate", "gzip"] as const)("%s is taken", async (encoding) => {
+  test.each(["identity", "deflate", "gzip"] as const)("%s is accepted", async (encoding) => {
     const call = caller(await serve(), compressionAlgorithms[encoding]);
     expect(await call(PING, pingOf(100_000))).toEqual(Buffer.from(pingOf(100_000)));
   });
 
-  test("answers tell what is taken, and are not compressed", async () => {
+  test("responses list the accepted encodings and are not compressed", async () => {
     const answer = await send(connection(await serve()), PING, "gzip", gzipSync(pingOf(3)));
     expect(answer).toMatchObject({
       "grpc-status": "0",
@@ -150,7 +154,7 @@ describe("compressed requests", () => {
     expect(answer).not.toHaveProperty("grpc-encoding");
   });
 
-  test("an unknown encoding is UNIMPLEMENTED, and a false one INTERNAL", async () => {
+  test("an unknown encoding returns UNIMPLEMENTED, and a mismatched one INTERNAL", async () => {
     const session = connection(await serve());
     const unknown = await send(session, PING, "snappy", pingOf(3));
     expect(unknown).toMatchObject({ "grpc-status": "12" });
@@ -161,7 +165,7 @@ describe("compressed requests", () => {
     expect(await send(session, PING, "identity", pingOf(3))).toMatchObject({ "grpc-status": "13" });
   });
 
-  test("what is too long only when decompressed is RESOURCE_EXHAUSTED", async () => {
+  test("a message that exceeds the limit after decompression returns RESOURCE_EXHAUSTED", async () => {
     const session = connection(await serve({ maxRequestBytes: 100_000 }));
     const answers = [
       await send(session, PING, "deflate", deflateSync(pingOf(99_996))),
@@ -171,7 +175,7 @@ describe("compressed requests", () => {
     expect(answers.map((answer) => answer["grpc-status"])).toEqual(["0", "8", "8"]);
   });
 
-  test("take as much of the listener's memory as they have grown to", async () => {
+  test("count toward the listener's memory limit at their decompressed size", async () => {
     const gate = Promise.withResolvers<void>();
     const server = await serve({
       maxRequestMemory: 1_000_000,

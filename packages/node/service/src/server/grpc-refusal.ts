@@ -6,12 +6,12 @@ import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
 type Request = IncomingMessage | Http2ServerRequest;
 type Response = ServerResponse | Http2ServerResponse;
 
-/** Whether a request is a call of gRPC or gRPC-web, whose callers look for a status of gRPC and not of HTTP. */
+/** Returns whether a request uses gRPC or gRPC-web, whose clients expect a gRPC status instead of an HTTP status. */
 export function isGrpcCall({ method, headers }: Request): boolean {
   return method === "POST" && /^application\/grpc(?:$|[-+;])/i.test(headers["content-type"] ?? "");
 }
 
-/** Answers a call with a status alone, in the headers ("Trailers-Only"), whatever of it has yet to come. */
+/** Sends a "Trailers-Only" response with an error status, without waiting for the rest of the request. */
 export function refuseGrpcCall(request: Request, response: Response, code: Code, reason: string): void {
   const headers = {
     "content-type": request.headers["content-type"] ?? "application/grpc",
@@ -23,6 +23,7 @@ export function refuseGrpcCall(request: Request, response: Response, code: Code,
     response.writeHead(200, headers).end();
     return;
   }
-  // gRPC over HTTP/2 wants such an answer to end with its headers, which the response object would let an empty frame do.
+  // gRPC over HTTP/2 requires the HEADERS frame to end the stream, but the response object would end it with an empty
+  // DATA frame.
   response.stream.respond({ ":status": 200, ...response.getHeaders(), ...headers }, { endStream: true });
 }

@@ -8,7 +8,7 @@ import { DATA, failureOf, testServers, until } from "../testing/test-servers.ts"
 const { cleanups, clientOf, dial, serve } = testServers();
 
 describe("hostile peers", () => {
-  test("random bytes, before and after the preface, harm nobody else", async () => {
+  test("random bytes before or after the preface do not affect other clients", async () => {
     const server = await serve();
     const client = clientOf(server.uri);
     const sockets: Socket[] = [];
@@ -26,7 +26,7 @@ describe("hostile peers", () => {
     await until(() => server.connectionCount === 1);
   });
 
-  test("an authority that is no host is refused", async () => {
+  test("an authority that is not a valid host is rejected", async () => {
     const server = await serve();
     const session = http2Connect(`http://127.0.0.1:${server.port}`);
     cleanups.push(() => session.destroy());
@@ -50,9 +50,9 @@ describe("hostile peers", () => {
     ["half a frame", Uint8Array.of(0, 0, 0)],
     ["a frame longer than the message", Uint8Array.of(0, 0, 0, 0, 9, 1)],
     ["a length of 4 GiB", Uint8Array.of(0, 255, 255, 255, 255)],
-    ["an unknown compression", Uint8Array.of(1, 0, 0, 0, 1, 7)],
-    ["bytes that are no protobuf", Uint8Array.of(0, 0, 0, 0, 2, 0xff, 0xff)],
-  ])("a gRPC body with %s is answered with a failure", async (_name, body) => {
+    ["an unknown compression format", Uint8Array.of(1, 0, 0, 0, 1, 7)],
+    ["invalid protobuf", Uint8Array.of(0, 0, 0, 0, 2, 0xff, 0xff)],
+  ])("a gRPC body with %s gets an error response", async (_name, body) => {
     const server = await serve();
     const session = http2Connect(`http://127.0.0.1:${server.port}`);
     cleanups.push(() => session.destroy());
@@ -77,7 +77,7 @@ describe("hostile peers", () => {
     expect(Number(status)).toBeGreaterThan(0);
   });
 
-  test("a fault in a handler does not tell the caller its reason", async () => {
+  test("an unexpected handler error is not revealed to the client", async () => {
     const server = await serve({
       routes: (router) => {
         router.service(Health, {

@@ -14,7 +14,7 @@ const PROTOBUF = { "content-type": "application/x-protobuf", accept: "applicatio
 const REPORTS = "/report.ReportAPI/GetReports";
 
 let server: RunningServer;
-/** What the next call of `Ping` fails with. */
+/** The code with which the next `Ping` call fails. */
 let failure: Code | undefined;
 beforeAll(async () => {
   const { checkChainId } = requestChecks({ chainId: "local" });
@@ -47,21 +47,21 @@ const post = (path: string, headers: Record<string, string>, body: string | Uint
   fetch(`http://127.0.0.1:${server.port}${path}`, { method: "POST", headers, body });
 const hexOf = async (answer: Response) => bytesToHex(new Uint8Array(await answer.arrayBuffer()));
 
-// The expected results of 07 section 2.12.
+// The expected results are from 07 section 2.12.
 describe.each(["", "/gw"])("a call at %s/…", (prefix) => {
-  test("is answered in JSON, defaults included", async () => {
+  test("gets a JSON response that includes default values", async () => {
     const answer = await post(prefix + REPORTS, JSON_TYPE, "{}");
     expect([answer.status, answer.headers.get("content-type")]).toEqual([200, "application/json"]);
     expect(await answer.text()).toBe('{"reports":[],"chain":[],"signature":"AAEAAQ=="}');
   });
 
-  test("is answered in protobuf", async () => {
+  test("gets a protobuf response", async () => {
     const answer = await post(prefix + REPORTS, PROTOBUF);
     expect([answer.status, answer.headers.get("content-type")]).toEqual([200, "application/x-protobuf"]);
     expect(await hexOf(answer)).toBe("1a0400010001");
   });
 
-  test("names its chain", async () => {
+  test("can specify a chain id", async () => {
     expect((await post(prefix + REPORTS, { ...PROTOBUF, "Chain-Id": "local" })).status).toBe(200);
     const refused = await post(prefix + REPORTS, { ...PROTOBUF, "Chain-Id": "other" });
     expect(refused.status).toBe(400);
@@ -76,7 +76,7 @@ describe.each(["", "/gw"])("a call at %s/…", (prefix) => {
   });
 });
 
-test("cookies and metadata go both ways", async () => {
+test("passes cookies and metadata in both directions", async () => {
   const headers = { ...JSON_TYPE, cookie: "LEDGER=7", "grpc-metadata-mark": "x" };
   const answer = await post("/grpc.health.v1.Health/Ping", headers, '{"data":"AQID"}');
   expect(await answer.json()).toEqual({ data: "AQID" });
@@ -84,21 +84,21 @@ test("cookies and metadata go both ways", async () => {
   expect(answer.headers.get("grpc-metadata-heard")).toBe("LEDGER=7 x");
 });
 
-test("the answer's encoding is the one that is accepted", async () => {
+test("encodes the response according to the Accept header", async () => {
   const toProtobuf = await post(REPORTS, { ...JSON_TYPE, accept: "application/x-protobuf" }, "{}");
   expect(await hexOf(toProtobuf)).toBe("1a0400010001");
   const toJson = await post(REPORTS, { ...PROTOBUF, accept: "text/html, application/json;q=0.9" });
   expect(await toJson.json()).toMatchObject({ signature: "AAEAAQ==" });
 });
 
-test("a call in JSON that names Connect's version is Connect's", async () => {
+test("treats a JSON call with Connect's version header as a Connect call", async () => {
   const connectCall = { ...JSON_TYPE, "connect-protocol-version": "1" };
   expect(await (await post(REPORTS, connectCall, "{}")).text()).toBe('{"signature":"AAEAAQ=="}');
   const refused = await post(REPORTS, { ...connectCall, "chain-id": "other" }, "{}");
   expect(await refused.json()).toMatchObject({ code: "failed_precondition" });
 });
 
-test("statuses of gRPC become those of HTTP", async () => {
+test("maps gRPC statuses to HTTP statuses", async () => {
   const found: Record<string, number> = {};
   for (const code of Object.values(Code)) {
     if (typeof code === "string") continue;
@@ -128,7 +128,7 @@ test("statuses of gRPC become those of HTTP", async () => {
   });
 });
 
-test("what is no call of one message is refused", async () => {
+test("rejects requests that are not unary calls", async () => {
   const notFound = { code: 5, message: "Not Found", details: [] };
   for (const path of ["/grpc.health.v1.Health/Watch", "/grpc.health.v1.Health/None", "/gw/none"]) {
     const answer = await post(path, JSON_TYPE, "{}");
@@ -136,11 +136,11 @@ test("what is no call of one message is refused", async () => {
   }
   expect((await post(REPORTS, JSON_TYPE, "{")).status).toBe(400);
   expect((await post("/grpc.health.v1.Health/Ping", PROTOBUF, Uint8Array.of(0x0a, 9))).status).toBe(400);
-  // A page of any origin may send these without asking first.
+  // A page from any origin can send these without a preflight request.
   expect((await post(REPORTS, { "content-type": "text/plain" }, "{}")).status).toBe(415);
 });
 
-test("pages of named origins may call, with the cookie that keeps them at one server", async () => {
+test("allows listed origins to call with a sticky session cookie", async () => {
   const origin = "https://wallet.example";
   const asked = await fetch(`http://127.0.0.1:${server.port}/gw${REPORTS}`, {
     method: "OPTIONS",
@@ -155,7 +155,7 @@ test("pages of named origins may call, with the cookie that keeps them at one se
   expect(other.headers.get("access-control-allow-origin")).toBeNull();
 });
 
-test("HTTP/2 is as good", async () => {
+test("also works over HTTP/2", async () => {
   const session = connect(`http://127.0.0.1:${server.port}`);
   const stream = session.request({ ":method": "POST", ":path": `/gw${REPORTS}`, ...PROTOBUF });
   stream.end();

@@ -13,9 +13,9 @@ import { utf8 } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 /*
- * Calls as phones make them (07 section 2.12): a POST request with one message, in protobuf or JSON, and the answer's alone.
- * The reference has a gateway before each server for that. Here such a call is handed to Connect, which is nearly the same,
- * and the answer is put into the gateway's words.
+ * The HTTP protocol that mobile clients use (07 section 2.12): a POST request with one protobuf or JSON message, and a response
+ * with one message. The reference runs a gateway in front of each server for this. Here, such calls are passed to Connect,
+ * whose protocol is nearly identical, and the response is translated to the gateway's format.
  */
 
 type Request = IncomingMessage | Http2ServerRequest;
@@ -26,7 +26,7 @@ type Format = "protobuf" | "json";
 const CONTENT_TYPES = { protobuf: "application/x-protobuf", json: "application/json" } as const;
 const CONNECT_TYPES = { protobuf: "application/proto", json: "application/json" } as const;
 
-/** Of a status, as HTTP has it. */
+/** The HTTP status for each gRPC status. */
 const HTTP_STATUSES: Readonly<Record<Code, number>> = {
   [Code.Canceled]: 499,
   [Code.Unknown]: 500,
@@ -46,7 +46,7 @@ const HTTP_STATUSES: Readonly<Record<Code, number>> = {
   [Code.Unauthenticated]: 401,
 };
 
-/** `google.rpc.Status`; no server here has details to tell. */
+/** The `google.rpc.Status` message, without the details field, which no server here uses. */
 const statusCodec: Codec<{ readonly code: number; readonly message: string }> = message("Status", {
   code: f.uint32(1),
   message: f.string(2),
@@ -54,12 +54,14 @@ const statusCodec: Codec<{ readonly code: number; readonly message: string }> = 
 
 const METADATA_PREFIX = /^grpc-metadata-/i;
 
-/** The path of a method, where the public ingress has all of them behind `/gw`. */
+/** Returns a method path without the `/gw` prefix that the public ingress uses. */
 export function withoutGatewayPrefix(path: string): string {
   return path.startsWith("/gw/") ? path.slice(3) : path;
 }
 
-/** Whether a request is a call of this kind. One in JSON may be Connect's too, which says so in a header. */
+/**
+ * Returns whether a request is a gateway call. Connect calls can also be JSON, but identify themselves with a header.
+ */
 export function isGatewayCall({ method, headers }: Request): boolean {
   const format = formatNamed(headers["content-type"]);
   return (
@@ -78,7 +80,7 @@ function formatNamed(types: string | null | undefined): Format | undefined {
   return undefined;
 }
 
-/** Headers as received, with metadata under its own names. */
+/** Returns the raw headers with the `Grpc-Metadata-` prefix removed from their names. */
 export function gatewayMetadata(rawHeaders: readonly string[]): readonly string[] {
   return rawHeaders.map((text, i) => (i % 2 === 0 ? text.replace(METADATA_PREFIX, "") : text));
 }
@@ -96,7 +98,7 @@ export function refuseGatewayCall(
   response.end(statusIn(format, code, reason));
 }
 
-/** Answers a call by the handler that has its method. */
+/** Handles a gateway call with the Connect handler for its method, and returns the translated response. */
 export async function answerGatewayCall(
   handler: UniversalHandler,
   request: UniversalServerRequest,
@@ -119,7 +121,8 @@ export async function answerGatewayCall(
   }
   const unknown = new ConnectError(`HTTP status ${status}`, Code.Unknown);
   const { code: told, rawMessage } = errorFromJsonBytes(answer, undefined, unknown);
-  // What cannot be read is an internal error to gRPC. A gateway reads messages before the server does, and blames the caller.
+  // gRPC reports an undecodable message as INTERNAL. The reference's gateway decodes messages itself and reports a
+  // client error.
   const code = told === Code.Internal && rawMessage.startsWith("parse binary:") ? Code.InvalidArgument : told;
   const refusal = createAsyncIterable([statusIn(wanted, code, rawMessage)]);
   return { ...answered, status: HTTP_STATUSES[code], body: refusal };
@@ -144,7 +147,7 @@ function gatewayHeaders(answered: Headers, format: Format): Headers {
   return headers;
 }
 
-/** JSON names every field, also where it has its default. */
+/** Converts a response to the requested format. JSON output includes fields that have their default value. */
 function inFormat(schema: DescMessage, answer: Uint8Array, sent: Format, wanted: Format): Uint8Array {
   if (sent === "protobuf" && wanted === "protobuf") return answer;
   const value =

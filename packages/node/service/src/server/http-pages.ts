@@ -4,7 +4,7 @@ import type { Logger } from "../logger.ts";
 
 export interface HttpAnswer {
   readonly status: number;
-  /** Content type. */
+  /** The content type. */
   readonly type: string;
   readonly body: string;
   readonly location?: string;
@@ -12,11 +12,11 @@ export interface HttpAnswer {
 
 export interface HttpPagesOptions {
   readonly host: string;
-  /** 0 takes a free port. */
+  /** The port to listen on. 0 selects a free port. */
   readonly port: number;
-  /** By method and path: `GET /status`. */
+  /** The handlers, keyed by method and path, such as `GET /status`. */
   readonly pages: Readonly<Record<string, (request: IncomingMessage) => Promise<HttpAnswer>>>;
-  /** What is answered where a page fails. */
+  /** Returns the response to send if a handler fails. */
   readonly onFailure: (error: unknown) => HttpAnswer;
   readonly logger?: Logger;
 }
@@ -42,7 +42,7 @@ export function metricsAnswer(body: string): HttpAnswer {
  */
 export async function startHttpPages(options: HttpPagesOptions): Promise<HttpPages> {
   const { host, port, pages, onFailure, logger } = options;
-  // Loaded here because most programs that import this package serve only gRPC.
+  // Loaded lazily, because most applications that import this package serve only gRPC.
   const { httpApp, nodeRoute, startHttpServer } = await import("../http/index.ts");
   const app = httpApp();
   for (const [route, page] of Object.entries(pages)) {

@@ -10,7 +10,7 @@ import type { ServerOptions } from "./start-server.ts";
 const PATH = "/test.Stream/Send";
 const { serve, cleanups } = testServers();
 
-/** A server whose handler fails at a message of one byte, and streams to it. */
+/** Starts a server whose handler throws on one-byte messages, and returns a way to open streams to it. */
 async function connected(options: Partial<ServerOptions> = {}) {
   const handler = () => (message: Uint8Array) => {
     if (message.length === 1) throw new Error("a secret");
@@ -32,7 +32,7 @@ async function connected(options: Partial<ServerOptions> = {}) {
 
 const closeOf = (emitter: NodeJS.EventEmitter) => new Promise((resolve) => emitter.once("close", resolve));
 
-test("messages are found however the bytes are cut", () => {
+test("parses messages regardless of chunk boundaries", () => {
   fc.assert(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 300, size: "max" })),
@@ -52,21 +52,21 @@ test("messages are found however the bytes are cut", () => {
 });
 
 test.each<[string, Uint8Array, Code | 0, string | undefined]>([
-  ["whole messages", grpcFrame(new Uint8Array(1000)), 0, undefined],
+  ["complete messages", grpcFrame(new Uint8Array(1000)), 0, undefined],
   [
-    "half a message",
+    "a truncated message",
     grpcFrame(new Uint8Array(10)).subarray(0, 9),
     Code.InvalidArgument,
     "protocol error: incomplete envelope",
   ],
   [
-    "a message too long",
+    "an oversized message",
     Uint8Array.of(0, 0xff, 0xff, 0xff, 0xff),
     Code.ResourceExhausted,
     "message size 4294967295 is larger than configured readMaxBytes 1000",
   ],
-  ["a fault of the handler", grpcFrame(new Uint8Array(1)), Code.Internal, "internal error"],
-])("a stream with %s ends with its status", async (_, body, code, text) => {
+  ["a handler error", grpcFrame(new Uint8Array(1)), Code.Internal, "internal error"],
+])("a stream with %s ends with the expected status", async (_, body, code, text) => {
   const stream = (await connected()).open().resume();
   stream.end(body);
   const [trailers] = await once(stream, "trailers");
@@ -76,13 +76,13 @@ test.each<[string, Uint8Array, Code | 0, string | undefined]>([
   ]);
 });
 
-test("a stream that is never ended has the time of a request", async () => {
+test("applies the request timeout to a stream that never ends", async () => {
   const stream = (await connected({ requestTimeoutMs: 20 })).open().resume();
   await closeOf(stream);
   expect(stream.destroyed).toBe(true);
 });
 
-test("halves of messages count as memory of requests, and messages that were taken do not", async () => {
+test("counts partial messages toward request memory, but not delivered ones", async () => {
   const { session, open } = await connected({ maxRequestMemory: 3000 });
   const frame = grpcFrame(new Uint8Array(1000));
   const stream = open();
@@ -101,7 +101,7 @@ test("halves of messages count as memory of requests, and messages that were tak
   await closeOf(session);
 });
 
-test("who asks for receipts and reads none is refused", async () => {
+test("rejects a client that requests receipts but never reads them", async () => {
   const stream = (await connected()).open();
   stream.write(new Uint8Array(5 * 100_000));
   await once(stream, "response");

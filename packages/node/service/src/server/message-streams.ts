@@ -9,13 +9,14 @@ import type { RequestMemory } from "./request-memory.ts";
 import { endAfterAnswer, limitArrival } from "./request-times.ts";
 
 /**
- * Makes of the header of a stream what takes its messages, which are never empty, and gives a notice for the sender where there is
- * something to tell: 1 to 1024 bytes. What either throws ends the stream: a `ConnectError` with its status.
+ * Receives the headers of a stream and returns a handler for its messages, which are never empty. The handler may
+ * return a notice of 1 to 1024 bytes for the sender. If either function throws, the stream ends, with the error's
+ * status if it is a `ConnectError`.
  */
 export type MessageStreamHandler = (header: Headers) => (message: Uint8Array) => Uint8Array | undefined;
 
 export interface MessageStreamsOptions {
-  /** By path, as `/package.Service/Method`. */
+  /** The handlers, keyed by path (`/package.Service/Method`). */
   readonly messageStreams: ReadonlyMap<string, MessageStreamHandler>;
   readonly logger: Logger;
   readonly memory: RequestMemory;
@@ -25,23 +26,23 @@ export interface MessageStreamsOptions {
 }
 
 /**
- * The receiving end of `MessageStream`s: calls of gRPC with a stream each way, on which messages come one after another and mostly get
- * no answer. An empty one is answered by another, which tells that all before it were taken. A stream has the time of a request,
- * and what it holds of a message counts as a request's memory; interceptors do not see it.
+ * The server side of `MessageStream`: bidirectional gRPC streams whose messages usually get no response. An empty
+ * message is answered with an empty message, which acknowledges all earlier ones. The request timeout applies to each
+ * stream, and partial messages count toward the request memory limit. Interceptors do not run.
  */
 export class MessageStreams {
   readonly #options: MessageStreamsOptions;
-  /** What ends each stream that is open. */
+  /** The functions that end the open streams. */
   readonly #endings = new Set<(error: ConnectError) => void>();
 
   constructor(options: MessageStreamsOptions) {
     this.#options = options;
     options.closing.addEventListener("abort", () => {
-      for (const end of this.#endings) end(new ConnectError("the server stops", Code.Unavailable));
+      for (const end of this.#endings) end(new ConnectError("the server is shutting down", Code.Unavailable));
     });
   }
 
-  /** Takes a stream, unless it is none of messages: false then. */
+  /** Handles a stream and returns true. Returns false if it is not a message stream. */
   answer(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): boolean {
     const { messageStreams, logger, memory, readMaxBytes, requestTimeoutMs, closing } = this.#options;
     const path = String(headers[":path"]);
@@ -56,7 +57,7 @@ export class MessageStreams {
       receive ??= handler(webHeaders(headers));
       const answer = message.length === 0 ? message : receive(message);
       if (answer !== undefined && !stream.write(grpcFrame(answer)))
-        throw new ConnectError("answers are not read", Code.ResourceExhausted);
+        throw new ConnectError("the client is not reading responses", Code.ResourceExhausted);
     };
     const onData = (chunk: Uint8Array): void => {
       arrived += chunk.length;
@@ -65,7 +66,7 @@ export class MessageStreams {
         reader.addToMany(chunk, onMessage);
         hold(reader.heldBytes - held);
       } catch (error) {
-        // What is no answer that somebody chose stays here.
+        // Unexpected errors are logged, and their details are not sent to the client.
         if (!(error instanceof ConnectError))
           logger.error({ method: path, err: error }, "a call failed unexpectedly");
         end(error instanceof ConnectError ? error : new ConnectError("internal error", Code.Internal));
@@ -73,7 +74,7 @@ export class MessageStreams {
     };
     const end = (error?: ConnectError): void => {
       if (!this.#endings.delete(end)) return;
-      // What still comes is dropped: a stream that is not read to its end never closes, and a server that stops waits for it.
+      // Discard further data. A stream that is not fully read never closes, and would delay server shutdown.
       stream.off("data", onData).resume();
       stream.once("wantTrailers", () =>
         stream.sendTrailers(nodeHeaders(setTrailerStatus(new Headers(), error))),
@@ -81,9 +82,9 @@ export class MessageStreams {
       stream.end();
     };
     this.#endings.add(end);
-    // A caller that resets its stream makes it fail; there is nobody left to tell.
+    // The stream fails if the client resets it, and there is no client left to notify.
     stream.on("error", (error) =>
-      logger.debug({ reason: error.message }, "request failed on its connection"),
+      logger.debug({ reason: error.message }, "request failed with a connection error"),
     );
     stream.once("close", () => this.#endings.delete(end));
     if (stream.closed) return true;

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from "node:http2";
 import { contentTypeProto } from "@connectrpc/connect/protocol-grpc";
 import { isCompressed } from "./request-encodings.ts";
 
-/** Whether a call is one of gRPC with messages in the binary form, not compressed, and from no web page. */
+/** Returns whether a call is uncompressed binary gRPC that does not come from a web page. */
 export function isPlainCall(headers: IncomingHttpHeaders): boolean {
   return (
     headers[":method"] === "POST" &&

@@ -1,6 +1,6 @@
 import { type ContextKey, createContextKey } from "@connectrpc/connect";
 
-/** Names and values by turns, as they stood in the request; each character is one byte. */
+/** The context key for the raw request headers: alternating names and values, with one character per byte. */
 export const rawHeadersKey: ContextKey<readonly string[]> = createContextKey<readonly string[]>([], {
-  description: "headers of the request as received",
+  description: "the raw request headers",
 });

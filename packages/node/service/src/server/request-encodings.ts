@@ -5,7 +5,7 @@ import { gunzip, inflate } from "node:zlib";
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { Compression } from "@connectrpc/connect/protocol";
 
-/** Messages that are decompressed at once; each may grow to the longest message that is taken. */
+/** The maximum number of concurrent decompressions. Each can produce a message of the maximum size. */
 const MAX_AT_ONCE = 4;
 
 /** Receives each decompressed message of the current request. */
@@ -14,24 +14,24 @@ const observer = new AsyncLocalStorage<(message: Uint8Array) => void>();
 type Decompress = (bytes: Uint8Array, options: { readonly maxOutputLength: number }) => Promise<Uint8Array>;
 
 /**
- * How requests may be compressed besides not at all: gRPC's "deflate" is the zlib format (RFC 1950). Answers are mostly
- * ciphertext and never are.
+ * The supported request compression formats. In gRPC, "deflate" means the zlib format (RFC 1950). Responses are mostly
+ * ciphertext, so they are never compressed.
  */
 export const requestCompressions: readonly Compression[] = [
   compression("deflate", promisify(inflate)),
   compression("gzip", promisify(gunzip)),
 ];
 
-/** What gRPC answers tell of it in `grpc-accept-encoding`. */
+/** The value of the `grpc-accept-encoding` response header. */
 export const ACCEPTED_ENCODINGS: string = ["identity", ...requestCompressions.map(({ name }) => name)].join();
 
-/** Puts it into the headers of an answer, and leaves out how answers might be compressed, which they are not. */
+/** Sets `grpc-accept-encoding` on a response and removes `grpc-encoding`, because responses are never compressed. */
 export function tellEncodings(headers: Headers): void {
   headers.set("grpc-accept-encoding", ACCEPTED_ENCODINGS);
   headers.delete("grpc-encoding");
 }
 
-/** Where gRPC, Connect's streams and its other calls say how a request is compressed. */
+/** The headers that specify request compression in gRPC, Connect streams and Connect unary calls. */
 const ENCODING_HEADERS = ["grpc-encoding", "connect-content-encoding", "content-encoding"] as const;
 
 export function isCompressed({ headers }: { readonly headers: IncomingHttpHeaders }): boolean {
@@ -46,7 +46,9 @@ export function observingDecompression<T>(onMessage: (message: Uint8Array) => vo
 let running = 0;
 const waiting: (() => void)[] = [];
 
-/** A small message may become a long one, and thousands may come together: they take turns. */
+/**
+ * Runs `work` under the concurrency limit, because a small message can expand greatly and thousands can arrive at once.
+ */
 async function inTurn<T>(work: () => Promise<T>): Promise<T> {
   if (running === MAX_AT_ONCE) await new Promise<void>((resolve) => waiting.push(resolve));
   else running++;
@@ -62,9 +64,9 @@ async function inTurn<T>(work: () => Promise<T>): Promise<T> {
 function compression(name: string, decompress: Decompress): Compression {
   return {
     name,
-    compress: () => Promise.reject(new ConnectError("answers are not compressed", Code.Internal)),
+    compress: () => Promise.reject(new ConnectError("responses are never compressed", Code.Internal)),
     async decompress(bytes, maxOutputLength) {
-      // Some compress nothing to nothing.
+      // Some clients compress an empty message to zero bytes.
       if (bytes.length === 0) return new Uint8Array(0);
       const message = await inTurn(() => decompress(bytes, { maxOutputLength })).catch((cause: unknown) => {
         throw refusal(name, maxOutputLength, cause);
@@ -77,6 +79,9 @@ function compression(name: string, decompress: Decompress): Compression {
 
 function refusal(name: string, limit: number, cause: unknown): ConnectError {
   return cause instanceof Error && "code" in cause && cause.code === "ERR_BUFFER_TOO_LARGE"
-    ? new ConnectError(`the message has more than ${limit} bytes when decompressed`, Code.ResourceExhausted)
-    : new ConnectError(`the message is not ${name}, as the request says`, Code.Internal);
+    ? new ConnectError(`the decompressed message is larger than ${limit} bytes`, Code.ResourceExhausted)
+    : new ConnectError(
+        `the request specifies ${name} compression, but the message is not valid ${name} data`,
+        Code.Internal,
+      );
 }

@@ -1,24 +1,24 @@
-/** A connection as far as it can be ended. */
+/** A connection that can be closed. */
 interface Connection {
   destroy(): void;
 }
 
 /**
- * Limits what a listener holds of requests that are not answered yet. No request is over its own limit, but a caller may
- * begin thousands and end none. Where they are too much together the connection that holds most is ended: who asks for
- * little is served all the same.
+ * Limits the total memory that a listener uses for pending requests. Per-request limits are not enough, because a
+ * client can start thousands of requests and never finish them. If the total exceeds the limit, the connection that
+ * holds the most is closed, so clients with small requests are still served.
  */
 export class RequestMemory {
   readonly #limit: number;
   readonly #onEnd: (bytes: number) => void;
   readonly #held = new Map<Connection, number>();
-  /** What else their requests do counts no more. */
+  /** The connections that were closed for exceeding the limit. Their requests are no longer counted. */
   readonly #ended = new WeakSet<Connection>();
   #total = 0;
 
   /**
-   * @param limit bytes
-   * @param onEnd told what a connection held that is ended for it
+   * @param limit the limit in bytes.
+   * @param onEnd receives the number of bytes that a connection held when it was closed.
    */
   constructor(limit: number, onEnd: (bytes: number) => void) {
     this.#limit = limit;
@@ -26,10 +26,10 @@ export class RequestMemory {
   }
 
   /**
-   * What a request holds until it is answered.
+   * Tracks the memory of one request until it completes.
    *
-   * @param answer what closes when the request is answered or given up
-   * @returns adds bytes that it holds more
+   * @param answer emits "close" when the request has been answered or aborted.
+   * @returns a function that adds bytes to the request's total.
    */
   share(answer: NodeJS.EventEmitter, connection: Connection): (bytes: number) => void {
     let held = 0;
@@ -39,7 +39,7 @@ export class RequestMemory {
       this.#add(connection, -held);
     });
     return (bytes) => {
-      // What had arrived may still be read when the caller has gone; nothing would take it off again.
+      // Buffered data can still be read after the client has disconnected, and those bytes would never be subtracted.
       if (isAnswered) return;
       held += bytes;
       this.#add(connection, bytes);
@@ -65,7 +65,7 @@ export class RequestMemory {
   }
 }
 
-/** The chunks of a request's body, counted as they are read. */
+/** Wraps a request body so that the size of each chunk is reported to `hold` as it is read. */
 export function countedBody(
   request: AsyncIterable<Uint8Array>,
   hold: (bytes: number) => void,

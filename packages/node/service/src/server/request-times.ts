@@ -3,7 +3,7 @@ import { constants, type Http2ServerRequest, type ServerHttp2Stream } from "node
 
 type Request = IncomingMessage | Http2ServerRequest;
 
-/** Milliseconds that a timer can wait. */
+/** The longest delay that a timer supports, in milliseconds. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 const UNIT_MS: Readonly<Record<string, number>> = {
@@ -15,7 +15,7 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   n: 1e-6,
 };
 
-/** A call may ask for more time than a timer can count (up to 99999999 hours), which is to say for any. */
+/** Removes a timeout header that exceeds the timer range (gRPC allows 99999999 hours), treating it as no timeout. */
 export function dropEndlessTimeout({ headers }: Pick<Request, "headers">): void {
   const grpc = /^(\d{1,8})([HMSmun])$/.exec(String(headers["grpc-timeout"] ?? ""));
   if (grpc !== null && Number(grpc[1]) * (UNIT_MS[grpc[2] ?? ""] ?? 0) > MAX_TIMER_MS)
@@ -23,40 +23,43 @@ export function dropEndlessTimeout({ headers }: Pick<Request, "headers">): void 
   if (Number(headers["connect-timeout-ms"] ?? 0) > MAX_TIMER_MS) delete headers["connect-timeout-ms"];
 }
 
-/** How long after its answer the stream of a request may stay that has not arrived in full; a reset at once would overtake it. */
+/**
+ * How long an incomplete request's stream stays open after the response. An immediate reset could overtake the
+ * response.
+ */
 const REST_MS = 500;
 
 /**
- * Ends an HTTP/2 stream some time after its answer: the rest of what was refused before it had arrived would hold its
- * place, and the window of the whole connection, until the request's time is up.
+ * Closes an HTTP/2 stream shortly after its response. Otherwise, the rest of a request that was rejected early would
+ * occupy a stream slot and the connection's flow control window until the request times out.
  */
 export function endAfterAnswer(stream: ServerHttp2Stream): void {
   stream.once("finish", () => {
     if (stream.readableEnded) return;
     const timer = setInterval(() => {
-      // The answer waits for a caller whose window is shut; a reset now would drop its status.
+      // The response is blocked by the client's flow control window, and a reset now would drop its status.
       if (stream.state.localClose === 0) return;
       clearInterval(timer);
       if (stream.destroyed) return;
       stream.close(constants.NGHTTP2_NO_ERROR);
-      // What has arrived and nobody reads would stay as long as the connection. Read to its end, not destroyed: that would
-      // drop an answer that the connection has not taken yet.
+      // Unread data would stay in memory for the life of the connection. Drain the stream instead of destroying it,
+      // which would drop a response that has not been written to the connection yet.
       stream.removeAllListeners("data").resume();
     }, REST_MS);
     stream.once("close", () => clearInterval(timer));
   });
 }
 
-/** Bytes a millisecond that a request has to arrive with where it takes longer than it may by itself. */
+/** The minimum rate, in bytes per millisecond, at which a request must arrive once its base timeout has expired. */
 const SLOWEST_LINK = 10;
 
-/** A request as far as its arrival can be watched, and ended. */
+/** A request whose arrival can be monitored and aborted. */
 interface Arriving {
   once(event: "close", listener: () => void): unknown;
   destroy(): unknown;
 }
 
-/** Ends a request that does not arrive: each may take some time, and the longer the more has come of it. */
+/** Aborts a request that arrives too slowly. The timeout is extended in proportion to the bytes received. */
 export function limitArrival(
   request: Arriving,
   requestTimeoutMs: number,

@@ -50,27 +50,28 @@ export interface RpcHandlerOptions extends ConnectRouterOptions {
   readonly logger: Logger;
   readonly cors: CorsPolicy | undefined;
   readonly admit?: Admission | undefined;
-  /** A request that is not a stream must have arrived within this time. */
+  /** The time within which a non-streaming request must arrive. */
   readonly requestTimeoutMs: number;
   readonly maxHeaderBytes: number;
-  /** Bytes of all requests together that are not answered yet. */
+  /** The maximum total size of all pending requests, in bytes. */
   readonly maxRequestMemory: number;
   readonly pages: ReadonlyMap<string, () => Promise<HttpAnswer>>;
   readonly messageStreams: ReadonlyMap<string, MessageStreamHandler>;
-  /** Aborted when the server begins to close. */
+  /** Aborted when the server starts closing. */
   readonly closing: AbortSignal;
 }
 
-/** Answers requests, and streams of HTTP/2 for which no request object was made yet. */
+/** Handles requests, and raw HTTP/2 streams that do not have a request object yet. */
 export interface RpcHandler {
   readonly onRequest: (request: Request, response: Response) => void;
-  /** False where the stream is to be answered as a request. */
+  /** Returns false if the stream must be passed to `onRequest` instead. */
   readonly onStream: UnaryCalls["answer"];
 }
 
 /**
- * Answers gRPC, gRPC-web, Connect and gateway requests. Unlike the library's own adapter it holds against requests that cannot
- * even be represented (an authority that is no host), and logs instead of writing to the console.
+ * Creates a handler for gRPC, gRPC-web, Connect and gateway requests. Unlike the library's adapter, it survives
+ * requests that cannot be represented (such as an authority that is not a valid host), and it logs instead of writing
+ * to the console.
  */
 export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
   const {
@@ -87,27 +88,28 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     ...routerOptions
   } = options;
   const router = createConnectRouter({
-    // What goes over these connections is mostly ciphertext: requests may come compressed, answers never are.
+    // Payloads are mostly ciphertext, so requests may be compressed but responses never are.
     acceptCompression: [...requestCompressions],
     compressMinBytes: 0xffffffff,
     ...routerOptions,
     interceptors: [readRequests, ...(routerOptions.interceptors ?? [])],
   });
   const memory = new RequestMemory(maxRequestMemory, (bytes) =>
-    logger.warn({ bytes }, "the requests of a connection took too much memory: it is ended"),
+    logger.warn({ bytes }, "closed a connection whose requests used too much memory"),
   );
   const unaryCalls = new UnaryCalls({ ...options, memory });
   const streams = new MessageStreams({ ...options, memory });
   routes(unaryCalls.noting(leavingRequestsUnread(router)));
   const handlers = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
 
-  /** Looks for the method that is called; answers by itself where there is none, or nothing to call it with. */
+  /** Dispatches a request to its method, or sends an error if the method is unknown or the request is rejected. */
   const dispatch = (request: Request, response: Response): void => {
-    // An HTTP/2 peer is held to the limit only once it has acknowledged it, so the first requests are measured here.
+    // The HTTP/2 header limit only applies once the peer has acknowledged it, so the first requests must be checked
+    // here.
     const headerBytes = request.rawHeaders.reduce((total, text) => total + text.length, 0);
     const isGrpc = isGrpcCall(request);
     if (headerBytes > maxHeaderBytes) {
-      const reason = `the headers have more than ${maxHeaderBytes} bytes`;
+      const reason = `the headers are larger than ${maxHeaderBytes} bytes`;
       if (isGrpc) refuseGrpcCall(request, response, Code.ResourceExhausted, reason);
       else refuse(response, 431);
       return;
@@ -127,7 +129,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       page().then(
         (answer) => sendAnswer(response, answer),
         (error: unknown) => {
-          logger.error({ page: path, err: error }, "a page failed");
+          logger.error({ page: path, err: error }, "an HTTP route failed");
           refuse(response, 500);
         },
       );
@@ -188,25 +190,22 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       .catch((reason: unknown) => {
         const error = ConnectError.from(reason);
         const level = error.code === Code.Aborted || error.code === Code.Canceled ? "debug" : "warn";
-        logger[level](
-          { method: handler.requestPath, reason: error.rawMessage },
-          "an answer could not be delivered",
-        );
+        logger[level]({ method: handler.requestPath, reason: error.rawMessage }, "failed to send a response");
         response.destroy();
       });
   };
 
   const onRequest: RpcHandler["onRequest"] = (request, response) => {
-    // A peer that resets its stream makes both ends of it fail; there is nobody left to tell.
+    // The request and the response both fail if the peer resets the stream, and there is no client left to notify.
     const debug = (error: Error) =>
-      logger.debug({ reason: error.message }, "request failed on its connection");
+      logger.debug({ reason: error.message }, "request failed with a connection error");
     request.on("error", debug);
     response.on("error", debug);
     if ("stream" in request) endAfterAnswer(request.stream);
     try {
       dispatch(request, response);
     } catch (reason) {
-      logger.debug({ reason: reason instanceof Error ? reason.message : "unknown" }, "unreadable request");
+      logger.debug({ reason: reason instanceof Error ? reason.message : "unknown" }, "malformed request");
       refuse(response, 400);
     }
   };

@@ -7,16 +7,16 @@ import { beginPing, closed, DATA, failureOf, testServers, until } from "../testi
 const { cleanups, clientOf, dial, serve } = testServers();
 
 describe("limits", () => {
-  test("a message over the limit is RESOURCE_EXHAUSTED, one of the limit is not", async () => {
+  test("accepts a message at the size limit, and returns RESOURCE_EXHAUSTED above it", async () => {
     const server = await serve({ maxRequestBytes: 1024 });
     const client = clientOf(server.uri);
-    // The field's tag and its length of two bytes take three.
+    // The field's tag and its two-byte length take three bytes.
     expect((await client.ping({ data: new Uint8Array(1021) })).data).toHaveLength(1021);
     expect((await failureOf(client.ping({ data: new Uint8Array(1022) }))).code).toBe(Code.ResourceExhausted);
     expect((await client.ping({ data: DATA })).data).toEqual(DATA);
   });
 
-  test("4 MiB are the limit when none is given", async () => {
+  test("the default size limit is 4 MiB", async () => {
     const server = await serve();
     const client = clientOf(server.uri);
     expect((await client.ping({ data: new Uint8Array(4 * 1024 * 1024 - 5) })).data).toHaveLength(4194299);
@@ -50,7 +50,7 @@ describe("limits", () => {
     expect(kept.map((socket) => socket.destroyed)).toEqual([false, false]);
   });
 
-  test("calls whose streams were reset count until they are done", async () => {
+  test("calls whose streams were reset count until their handlers finish", async () => {
     let begun = 0;
     const gate = Promise.withResolvers<void>();
     const server = await serve({
@@ -106,14 +106,14 @@ describe("limits", () => {
     await expect.poll(() => statusOf(first)).toBe(0);
   });
 
-  test("headers beyond the limit fail the call, not the server", async () => {
+  test("oversized headers fail the call without affecting the server", async () => {
     const server = await serve({ maxHeaderBytes: 4096 });
     const client = clientOf(server.uri);
     await failureOf(client.ping({ data: DATA }, { headers: { "x-long": "x".repeat(20_000) } }));
     expect((await clientOf(server.uri).ping({ data: DATA })).data).toEqual(DATA);
   });
 
-  test("a connection that says nothing, half a header or half a body is closed", async () => {
+  test("closes a connection that sends nothing, partial headers or a partial body", async () => {
     const server = await serve({ handshakeTimeoutMs: 50, requestTimeoutMs: 50 });
     const path = "/grpc.health.v1.Health/Ping";
     const starts = [
@@ -133,7 +133,7 @@ describe("limits", () => {
     await until(() => server.connectionCount === 0);
   });
 
-  test("a peer that no longer answers pings is given up", async () => {
+  test("closes the connection of a peer that stops acknowledging pings", async () => {
     const server = await serve({ keepAliveIntervalMs: 20, keepAliveTimeoutMs: 50 });
     const socket = dial(server);
     // Preface and settings, then silence: no ping is acknowledged.
@@ -142,7 +142,7 @@ describe("limits", () => {
     await closed(socket);
   });
 
-  test("a client may ping as often as it likes, without calls", async () => {
+  test("allows a client to ping at any rate, even without calls", async () => {
     const server = await serve();
     const session = http2Connect(`http://127.0.0.1:${server.port}`);
     cleanups.push(() => session.destroy());
@@ -156,7 +156,7 @@ describe("limits", () => {
   });
 });
 
-test("a call may ask for more time than a timer can count", async () => {
+test("accepts a timeout beyond the timer range", async () => {
   const warnings: Error[] = [];
   const note = (warning: Error) => warnings.push(warning);
   process.on("warning", note);
@@ -177,18 +177,18 @@ test("a call may ask for more time than a timer can count", async () => {
   });
   expect(status).toBe("0");
   await new Promise(setImmediate);
-  // Node.js warns of a timer that it cuts down to a millisecond.
+  // Node.js emits a warning when it clamps a timer to one millisecond.
   expect(warnings).toEqual([]);
 });
 
-test("messages may be longer than the window that a connection begins with, without waiting for it", async () => {
+test("accepts messages larger than the initial connection window without stalling", async () => {
   const server = await serve();
   const session = http2Connect(`http://127.0.0.1:${server.port}`);
   cleanups.push(() => session.destroy());
   await until(() => (session.state.remoteWindowSize ?? 0) >= 4 * 1024 * 1024);
 });
 
-test("a message that is refused for its length holds neither its stream nor the connection", async () => {
+test("a message rejected for its size does not block its stream or the connection", async () => {
   const server = await serve({ maxRequestBytes: 1000 });
   const session = http2Connect(`http://127.0.0.1:${server.port}`);
   cleanups.push(() => session.destroy());
@@ -208,15 +208,15 @@ test("a message that is refused for its length holds neither its stream nor the 
     });
     stream.on("close", () => resolve(seen));
     stream.resume();
-    // More than the windows of stream and connection, so that it cannot all be sent.
+    // Larger than the stream and connection windows, so it cannot be sent in full.
     stream.end(new Uint8Array(5 + 8 * 1024 * 1024).fill(1, 2, 4));
   });
   expect(status).toBe("8");
-  // Nor does what had arrived of it stay: a connection closes in good order once it has no streams.
+  // The data already received is released too: a connection only closes gracefully once it has no streams.
   await server.close({ graceMs: 3_600_000 });
 });
 
-test("an early answer keeps its status for a caller whose window is shut", async () => {
+test("an early response keeps its status if the client's flow control window is closed", async () => {
   const server = await serve({ maxRequestBytes: 1000 });
   const session = http2Connect(`http://127.0.0.1:${server.port}`, { settings: { initialWindowSize: 0 } });
   cleanups.push(() => session.destroy());
@@ -228,14 +228,14 @@ test("an early answer keeps its status for a caller whose window is shut", async
   });
   stream.write(Uint8Array.of(0, 0x7f, 0, 0, 0, 1, 2));
   await answered;
-  // Longer than the rest of a refused request is waited for.
+  // Longer than the server waits for the rest of a rejected request.
   await new Promise((resolve) => setTimeout(resolve, 1200));
   session.settings({ initialWindowSize: 65_535 });
   expect(await status).toBe("8");
   await until(() => stream.closed);
 });
 
-test("a request may take longer the longer it is", async () => {
+test("extends the request timeout for large requests", async () => {
   const server = await serve({ requestTimeoutMs: 50 });
   const session = http2Connect(`http://127.0.0.1:${server.port}`);
   cleanups.push(() => session.destroy());
@@ -244,7 +244,7 @@ test("a request may take longer the longer it is", async () => {
     stream.once("trailers", (trailers) => resolve(trailers["grpc-status"]));
     stream.once("close", () => resolve("closed without a status"));
   });
-  // 4 MB, which give it minutes; all but the last byte come at once.
+  // 4 MB extends the timeout by minutes. Everything except the last byte is sent immediately.
   const message = new Uint8Array(5 + 4_000_000);
   message.set([0, 0, 0x3d, 0x09, 0, 0x0a, 0xfb, 0x91, 0xf4, 0x01]);
   stream.write(message.subarray(0, -1));
@@ -253,7 +253,7 @@ test("a request may take longer the longer it is", async () => {
   expect(await status).toBe("0");
 });
 
-test("requests that never end cost their own connection, not the memory for others", async () => {
+test("closes a connection with unfinished requests instead of exhausting memory for other clients", async () => {
   const server = await serve({ maxRequestMemory: 1_000_000 });
   const [greedy, modest] = [0, 1].map(() => {
     const session = http2Connect(`http://127.0.0.1:${server.port}`);
@@ -262,7 +262,7 @@ test("requests that never end cost their own connection, not the memory for othe
     return session;
   }) as [ClientHttp2Session, ClientHttp2Session];
   const half = beginPing(modest);
-  // A message of 3 bytes, of which one comes later.
+  // A 3-byte message whose last byte arrives later.
   half.write(Uint8Array.of(0, 0, 0, 0, 3, 0x0a, 1));
   const ended = new Promise((resolve) => greedy.once("close", resolve));
   const start = new Uint8Array(100_000);

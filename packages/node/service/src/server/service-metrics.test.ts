@@ -29,7 +29,7 @@ test("calls are counted by method and status, under the reference's names", asyn
   expect(text).toContain(`fog_view_service_duration_count{${method}} 3`);
 });
 
-test("a group of metrics is told apart by op", async () => {
+test("distinguishes the metrics in a group by their op label", async () => {
   const registry = new MetricsRegistry();
   const metrics = new OpMetrics<{ gauge: "height"; counter: "blocks"; duration: "adding" }>(
     registry,

@@ -4,10 +4,10 @@ import { BuildInfoApi } from "@mobilecoin-ts/wire/gen/build_info_pb";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import type { Counter, Histogram, MetricsRegistry } from "../metrics.ts";
 
-/** What every program has. */
+/** The services that every server provides. */
 const COMMON: ReadonlySet<string> = new Set([AdminAPI, BuildInfoApi, Health].map(({ typeName }) => typeName));
 
-/** Status names as the reference writes them: `5-NOT_FOUND`. */
+/** Formats a status name like the reference, such as `5-NOT_FOUND`. */
 function statusName(code: Code): string {
   const name = Code[code].replace(/(?!^)[A-Z]/g, (letter) => `_${letter}`);
   return `${code}-${code === Code.Canceled ? "CANCELLED" : name.toUpperCase()}`;
@@ -23,12 +23,12 @@ class CallMetrics {
   constructor(registry: MetricsRegistry, group: string) {
     const labels = ["method"] as const;
     this.#requests = registry.counter({ name: `${group}_num_req`, help: "Number of requests", labels });
-    const help = "Time to answer a request, seconds";
+    const help = "Request duration, in seconds";
     this.#seconds = registry.histogram({ name: `${group}_duration`, help, labels });
     this.#errors = registry.counter({ name: `${group}_num_error`, help: "Number of errors", labels });
     this.#statuses = registry.counter({
       name: `${group}_num_status_code`,
-      help: "Number of gRPC status codes",
+      help: "Number of responses by gRPC status code",
       labels: ["method", "status_code"],
     });
   }
@@ -41,22 +41,24 @@ class CallMetrics {
     this.#seconds.observe({ method }, seconds);
   }
 
-  /** @param code undefined where it went well */
+  /** Records a response. `code` is undefined on success. */
   answered(method: string, code: Code | undefined): void {
-    // Without errors there are none, which is more than nothing to whoever counts them.
+    // Increment by zero on success, so that the series exists before the first error.
     this.#errors.inc({ method }, code === undefined ? 0 : 1);
     this.#statuses.inc({ method, status_code: code === undefined ? "0-OK" : statusName(code) });
   }
 }
 
 /**
- * Counts and times the calls of a listener under the names that dashboards of the reference know (08 section 2.5):
- * `GROUP_num_req{method}`, `GROUP_duration{method}` in seconds, `GROUP_num_error{method}` and
- * `GROUP_num_status_code{method,status_code}`. Errors and status codes are found by the name of the program too, as in
- * `consensus_service_grpc_num_error`, and health checks, build information and the admin API by that name alone. For the
- * `interceptors` of `startServer`.
+ * Returns an interceptor for `startServer` that counts and times calls under the names that the reference's dashboards
+ * expect: `GROUP_num_req{method}`, `GROUP_duration{method}` in seconds, `GROUP_num_error{method}` and
+ * `GROUP_num_status_code{method,status_code}`.
  *
- * @param group such as `fog_ledger_service`; the program's own unless given
+ * Errors and status codes are also recorded under the registry's `program` name, as in
+ * `consensus_service_grpc_num_error`. Health checks, build information and the admin API are recorded only under that
+ * name.
+ *
+ * @param group the metric prefix, such as `fog_ledger_service`. Defaults to `PROGRAM_grpc`.
  */
 export function serviceMetrics(registry: MetricsRegistry, group?: string): Interceptor {
   const own = group === undefined ? undefined : new CallMetrics(registry, group);

@@ -10,19 +10,19 @@ import { type RunningServer, startServer } from "./start-server.ts";
 
 const { clientOf, dial, serve } = testServers();
 
-describe("one plain port", () => {
-  test("answers gRPC over HTTP/2", async () => {
+describe("a single plaintext port", () => {
+  test("serves gRPC over HTTP/2", async () => {
     const server = await serve();
     expect((await clientOf(server.uri).ping({ data: DATA })).data).toEqual(DATA);
   });
 
-  test.each(["1.1", "2"] as const)("answers gRPC-web over HTTP/%s", async (httpVersion) => {
+  test.each(["1.1", "2"] as const)("serves gRPC-web over HTTP/%s", async (httpVersion) => {
     const server = await serve();
     const transport = createGrpcWebTransport({ baseUrl: `http://127.0.0.1:${server.port}`, httpVersion });
     expect((await createClient(Health, transport).ping({ data: DATA })).data).toEqual(DATA);
   });
 
-  test("answers a browser's fetch, and its question before", async () => {
+  test("serves a browser's fetch and its preflight request", async () => {
     const server = await serve({ cors: { origins: "*" } });
     const url = `http://127.0.0.1:${server.port}/grpc.health.v1.Health/Ping`;
     const headers = {
@@ -44,7 +44,7 @@ describe("one plain port", () => {
     expect(new TextDecoder().decode(bytes.subarray(body.length))).toContain("grpc-status: 0");
   });
 
-  test("lets only the named origins read answers, and none by default", async () => {
+  test("lets only the listed origins read responses, and none by default", async () => {
     const named = await serve({ cors: { origins: ["https://a.example"] } });
     const closedServer = await serve();
     const allowed = async (server: RunningServer, origin: string) => {
@@ -61,7 +61,7 @@ describe("one plain port", () => {
     expect(await allowed(closedServer, "https://a.example")).toBeNull();
   });
 
-  test("knows HTTP/1.1 by bytes that come one by one", async () => {
+  test("detects HTTP/1.1 when the bytes arrive one at a time", async () => {
     const server = await serve();
     const socket = dial(server);
     let answer = "";
@@ -105,7 +105,7 @@ describe("one plain port", () => {
     agent.destroy();
   });
 
-  test("tells unknown paths and methods", async () => {
+  test("rejects unknown paths and methods", async () => {
     const server = await serve();
     expect((await fetch(`http://127.0.0.1:${server.port}/`)).status).toBe(404);
     expect((await failureOf(clientOf(server.uri).check({}))).code).toBe(Code.Unimplemented);

@@ -18,76 +18,81 @@ import type { MessageStreamHandler } from "./message-streams.ts";
 import { createRpcHandler } from "./rpc-handler.ts";
 import { type TlsFiles, TlsFileWatcher } from "./tls-files.ts";
 
-/** What the gRPC library of the reference takes by default (04 section 2.8). */
+/** The default request size limit of the reference's gRPC library (04 section 2.8). */
 export const DEFAULT_MAX_REQUEST_BYTES = 4 * 1024 * 1024;
 export const DEFAULT_MAX_CONNECTIONS = 10_000;
 export const DEFAULT_MAX_STREAMS_PER_CONNECTION = 256;
 export const DEFAULT_MAX_CALLS = 8192;
-/** Bytes of requests that are not answered yet, of all connections to a listener. */
+/** The default limit on the total size of pending requests across all connections to a listener, in bytes. */
 const DEFAULT_MAX_REQUEST_MEMORY = 256 * 1024 * 1024;
-/** Bytes of all headers of one request. */
+/** The default limit on the total header size of one request, in bytes. */
 export const DEFAULT_MAX_HEADER_BYTES = 16 * 1024;
 
 /** An address without a scheme. */
 export interface ListenAddress {
   readonly host: string;
-  /** 0 takes a free port. */
+  /** The port to listen on. 0 selects a free port. */
   readonly port: number;
   readonly tls?: TlsFiles;
-  /** Which service the resulting URI names; `consensusClient` by default. */
+  /** The service kind of the resulting URI. Defaults to `consensusClient`. */
   readonly kind?: ServiceKind;
 }
 
 export interface ServerOptions {
-  /** A URI's `tls-chain` and `tls-key` name the certificate files when its scheme is the secure one. */
+  /**
+   * The address to listen on. If a URI has a TLS scheme, its `tls-chain` and `tls-key` parameters specify the
+   * certificate files.
+   */
   readonly listen: ServiceUri | ListenAddress;
   readonly routes: (router: ConnectRouter) => void;
   readonly logger?: Logger;
   readonly metrics?: MetricsRegistry;
-  /** Web pages allowed to call; none by default. */
+  /** The web origins that may call the server. Defaults to none. */
   readonly cors?: CorsPolicy;
   /** Checks the headers of every request except CORS preflights, in every protocol, before its body is read. */
   readonly admit?: Admission;
   readonly interceptors?: readonly Interceptor[];
-  /** What is answered to GET besides, by path. */
+  /** Additional GET routes, keyed by path. */
   readonly pages?: ReadonlyMap<string, () => Promise<HttpAnswer>>;
-  /** What takes the messages of `GrpcTransport.messageStream`, by path. */
+  /** The handlers for messages sent with `GrpcTransport.messageStream`, keyed by path. */
   readonly messageStreams?: ReadonlyMap<string, MessageStreamHandler>;
-  /** Longest request message; a longer one is RESOURCE_EXHAUSTED. 4 MiB by default. */
+  /** The maximum request message size. Larger messages fail with RESOURCE_EXHAUSTED. Defaults to 4 MiB. */
   readonly maxRequestBytes?: number;
-  /** What all requests that are not answered yet may take, bytes; beyond it the connection that holds most is ended. */
+  /** The maximum total size of pending requests, in bytes. Above it, the connection that holds the most is closed. */
   readonly maxRequestMemory?: number;
-  /** Connections beyond these are refused at once. */
+  /** The maximum number of connections. Further connections are dropped immediately. */
   readonly maxConnections?: number;
   readonly maxStreamsPerConnection?: number;
   /**
-   * Calls in work at once, those included whose callers have gone; further ones are UNAVAILABLE. Those of one connection
-   * may be twice its streams.
+   * The maximum number of calls in progress, including those whose clients have disconnected. Further calls fail with
+   * UNAVAILABLE. Each connection is also limited to twice `maxStreamsPerConnection` calls.
    */
   readonly maxCalls?: number;
   readonly maxHeaderBytes?: number;
-  /** Time to say something intelligible: TLS handshake, HTTP/2 settings, HTTP/1.1 request line and headers. */
+  /** The timeout for the TLS handshake, the HTTP/2 settings, and the HTTP/1.1 request line and headers. */
   readonly handshakeTimeoutMs?: number;
-  /** Time for a whole (non-streaming) request to arrive, besides a second for each 10 KB of it. */
+  /** The timeout for a non-streaming request to arrive in full. It is extended by one second per 10 KB received. */
   readonly requestTimeoutMs?: number;
-  /** After how long a silent HTTP/2 connection is asked for a sign of life, and how long nothing may come then. */
+  /** The idle time after which an HTTP/2 connection is pinged, and the timeout for any data to arrive afterward. */
   readonly keepAliveIntervalMs?: number;
   readonly keepAliveTimeoutMs?: number;
 }
 
 export interface RunningServer extends AsyncDisposable {
   readonly port: number;
-  /** The address to call, with the port in use. */
+  /** The address for clients, with the actual port. */
   readonly uri: ServiceUri;
-  /** Connections open now. */
+  /** The number of open connections. */
   readonly connectionCount: number;
-  /** Takes no more calls, lets those in flight finish for `graceMs` (5 s by default), then cuts them off. */
+  /**
+   * Stops accepting calls, waits up to `graceMs` (default: 5 s) for in-flight calls to finish, and then aborts them.
+   */
   close(options?: { readonly graceMs?: number }): Promise<void>;
 }
 
 /**
- * Bytes that may be on their way to one HTTP/2 connection, whatever its streams: with the 64 KiB that it begins with, one
- * long message would hold up all others for as many round trips as it takes.
+ * The flow control window of an HTTP/2 connection, shared by all of its streams. With the initial 64 KiB, one large
+ * message would block all others for many round trips.
  */
 const CONNECTION_WINDOW = DEFAULT_MAX_REQUEST_BYTES;
 
@@ -95,8 +100,10 @@ const HTTP2_PREFACE = "PRI * HTTP/2.0\r\n";
 const DEFAULT_GRACE_MS = 5_000;
 
 /**
- * Serves gRPC, gRPC-web and Connect on one port: HTTP/2 and HTTP/1.1, told apart by ALPN under TLS and by the first
- * bytes without. @throws ServiceError `Listen`, `TlsFiles`, `AccessPolicy`
+ * Serves gRPC, gRPC-web and Connect on one port. HTTP/2 and HTTP/1.1 are distinguished by ALPN with TLS, and by the
+ * first bytes without it.
+ *
+ * @throws ServiceError `Listen`, `TlsFiles` or `AccessPolicy`
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const server = new RpcServer(options);
@@ -116,7 +123,7 @@ class RpcServer implements RunningServer {
   readonly #shutdown = new AbortController();
   readonly #watcher: TlsFileWatcher | undefined;
   readonly #handshakeTimeoutMs: number;
-  /** Connections that are not HTTP/2, or not yet, with no request in work: the time they have left to send one. */
+  /** The header timeouts of connections that have no request in progress and are not (yet) known to be HTTP/2. */
   readonly #headerTimers = new Map<Socket, NodeJS.Timeout>();
   #port = 0;
   #closing: Promise<void> | undefined;
@@ -172,7 +179,7 @@ class RpcServer implements RunningServer {
       maxSessionInvalidFrames: 100,
       maxSessionRejectedStreams: 100,
     });
-    // Never listens: makes request objects of the streams that need them.
+    // This server never listens. It only creates request objects for the streams that need them.
     const requests = createHttp2Server(onRequest);
     this.#http2.on("stream", (stream, headers, flags, rawHeaders) => {
       if (!onStream(stream, headers, rawHeaders)) requests.emit("stream", stream, headers, flags, rawHeaders);
@@ -212,11 +219,14 @@ class RpcServer implements RunningServer {
     }
     this.#front.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS;
     this.#front.on("drop", () =>
-      this.#logger.warn({ limit: this.#front.maxConnections }, "connection refused: limit"),
+      this.#logger.warn(
+        { limit: this.#front.maxConnections },
+        "connection dropped: connection limit reached",
+      ),
     );
     options.metrics?.gauge({
       name: "rpc_connections",
-      help: "Open connections to a listener",
+      help: "Number of open connections to a listener",
       labels: ["listener"],
       collect: (gauge) => gauge.set({ listener: this.#address.kind }, this.#sockets.size),
     });
@@ -264,13 +274,13 @@ class RpcServer implements RunningServer {
     this.#watcher?.close();
     this.#begunClosing.abort();
     const closed = new Promise<void>((resolve) => this.#front.close(() => resolve()));
-    // A session closed so finishes its streams and takes no new ones; idle ones end at once.
+    // A closed session finishes its streams and accepts no new ones. Idle sessions end immediately.
     for (const session of this.#sessions) session.close();
     for (const [socket] of this.#headerTimers) socket.destroy();
     const cutOff = setTimeout(() => {
       this.#logger.warn(
         { connections: this.#sockets.size },
-        "calls still in flight after the grace period are cut off",
+        "aborting calls that are still in flight after the grace period",
       );
       this.#shutdown.abort();
       for (const session of this.#sessions) session.destroy();
@@ -290,7 +300,9 @@ class RpcServer implements RunningServer {
     });
   }
 
-  /** Tells HTTP/2 from HTTP/1.1 by the first bytes: as soon as they differ from the preface it is HTTP/1.1. */
+  /**
+   * Detects the protocol from the first bytes. A connection is HTTP/1.1 as soon as they differ from the HTTP/2 preface.
+   */
   #sniff(socket: Socket): void {
     this.#expectHeaders(socket);
     let seen = new Uint8Array(0);
@@ -369,7 +381,7 @@ function listenAddress(
   if (chainFile === undefined || keyFile === undefined) {
     throw new ServiceError(
       "TlsFiles",
-      `${listen} asks for TLS and lacks tls-chain or tls-key; add both to the URI`,
+      `${listen} uses TLS but is missing tls-chain or tls-key; add both to the URI`,
     );
   }
   return { host, port, kind, tls: { chainFile, keyFile } };

@@ -28,7 +28,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** `fetch` would resolve dots in the path by itself. */
+/** Sends a raw request, because `fetch` would normalize dot segments in the path. */
 async function get(path: string, headers: Record<string, string> = {}) {
   const { port } = server.address() as AddressInfo;
   return new Promise<{ status: number | undefined; headers: NodeJS.Dict<string | string[]>; body: string }>(
@@ -44,7 +44,7 @@ async function get(path: string, headers: Record<string, string> = {}) {
   );
 }
 
-test("gives files with the headers of their folder, and tells browsers how long they are good", async () => {
+test("serves files with the directory's headers and cache lifetimes", async () => {
   const page = await get("/explorer/?from=link");
   expect(page).toMatchObject({ status: 200, body: files["app/index.html"] });
   expect(page.headers).toMatchObject({ "x-frame-options": "DENY", "cache-control": "no-cache" });
@@ -63,6 +63,6 @@ test.each([
   "/explorer/_headers",
   "/explorer/files",
   "/secret.txt",
-])("has nothing at %s", async (path) => {
+])("does not serve %s", async (path) => {
   expect(await get(path)).toMatchObject({ status: 404, body: "" });
 });

@@ -18,16 +18,19 @@ const TYPES: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
 };
 
-/** Headers for all files, a line each below a pattern for paths, as hosts of static files read them. */
+/**
+ * The file that lists headers for all responses, one per line below a path pattern, in the format that static hosts
+ * use.
+ */
 const HEADERS_FILE = "_headers";
-/** Built files have a part of their hash in their names: under the same one comes the same for ever. */
+/** The path prefix of built files. Their names include a content hash, so they can be cached forever. */
 const HASHED = "/files/";
 
 /**
- * Serves the files of a folder, `index.html` for a folder itself.
+ * Serves the files in a directory, using `index.html` for directory paths.
  *
- * @param prefix with a slash at its end; where the folder is
- * @returns gives false, and answers nothing, where there is no such file
+ * @param prefix the URL path at which the directory is mounted, with a trailing slash.
+ * @returns a handler that resolves to false, without responding, if the file does not exist.
  */
 export function staticFiles(
   folder: string,
@@ -57,7 +60,10 @@ export function staticFiles(
   };
 }
 
-/** The file that a URL names, from the folder; undefined for what is none of its files. */
+/**
+ * Returns the path that a URL refers to, relative to the directory. Returns undefined if the URL is invalid, hidden or
+ * outside the prefix.
+ */
 function pathIn(url: string, prefix: string): string | undefined {
   const [path = ""] = url.split(/[?#]/, 1);
   if (!path.startsWith(prefix)) return undefined;
@@ -67,7 +73,7 @@ function pathIn(url: string, prefix: string): string | undefined {
   } catch {
     return undefined;
   }
-  // From a root of its own no path leads out of it.
+  // Normalizing as an absolute path prevents `..` from escaping the directory.
   const inside = normalize(`/${decoded.replaceAll("\\", "/")}`);
   const isHidden = /\/[._]|\0/.test(inside);
   if (isHidden) return undefined;

@@ -5,7 +5,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceError } from "../error.ts";
 import type { Logger } from "../logger.ts";
 
-/** Paths of a server's certificate chain and private key, both PEM. */
+/** The paths of a server's certificate chain and private key, both in PEM format. */
 export interface TlsFiles {
   readonly chainFile: string;
   readonly keyFile: string;
@@ -16,10 +16,10 @@ export interface TlsMaterial {
   readonly key: string;
 }
 
-/** How often the files are looked at, milliseconds. What changed is read when it is the same at the next look. */
+/** The interval at which the files are polled, in milliseconds. A change is loaded once it is stable for two polls. */
 const LOOK_INTERVAL_MS = 250;
 
-/** Reads both files and sees that they belong together. @throws ServiceError `TlsFiles` */
+/** Reads both files and checks that the key matches the certificate. @throws ServiceError `TlsFiles` */
 function readTlsFiles(files: TlsFiles): TlsMaterial {
   try {
     const material = {
@@ -31,18 +31,18 @@ function readTlsFiles(files: TlsFiles): TlsMaterial {
   } catch (cause) {
     throw new ServiceError(
       "TlsFiles",
-      `the certificate chain ${files.chainFile} and the key ${files.keyFile} cannot be used: ${
+      `cannot use the certificate chain ${files.chainFile} with the key ${files.keyFile}: ${
         cause instanceof Error ? cause.message : "unknown reason"
-      }; give PEM files that belong together (tls-chain, tls-key)`,
+      }; specify matching PEM files (tls-chain, tls-key)`,
       cause,
     );
   }
 }
 
 /**
- * Reads certificate and key, and calls back with new ones whenever the files have changed and are usable; until then the
- * old stay in force. Looks at what the paths lead to now: certificates are commonly renewed by switching a link, be it the
- * file itself or a folder above it. SIGHUP, which tells the reference's servers of new certificates, has them read at once.
+ * Loads a certificate and key, and calls `onChange` whenever the files change and are valid. Until then, the old ones
+ * stay in use. The paths are resolved on every poll, because certificates are often renewed by switching a symlink to
+ * the file or a parent directory. SIGHUP triggers an immediate reload, as in the reference's servers.
  */
 export class TlsFileWatcher {
   readonly #files: TlsFiles;
@@ -51,7 +51,7 @@ export class TlsFileWatcher {
   readonly #reload = (): void => this.#load();
   readonly #timer: NodeJS.Timeout;
   #material: TlsMaterial;
-  /** Where the paths led when the files were last read, and when they were last looked at; nobody has looked yet. */
+  /** The file fingerprints at the last load and at the last poll. Both are empty before the first poll. */
   #read = "";
   #seen = "";
 
@@ -65,7 +65,7 @@ export class TlsFileWatcher {
     process.on("SIGHUP", this.#reload);
   }
 
-  /** What is in force. */
+  /** The certificate and key currently in use. */
   get material(): TlsMaterial {
     return this.#material;
   }
@@ -83,9 +83,12 @@ export class TlsFileWatcher {
       if (material.cert === this.#material.cert && material.key === this.#material.key) return;
       this.#material = material;
       this.#onChange(material);
-      this.#logger.info("TLS certificate and key loaded again");
+      this.#logger.info("reloaded the TLS certificate and key");
     } catch (error) {
-      this.#logger.warn({ reason: reasonOf(error) }, "kept the TLS certificate in use");
+      this.#logger.warn(
+        { reason: reasonOf(error) },
+        "reload failed; kept the TLS certificate that is in use",
+      );
     }
   }
 
@@ -95,7 +98,7 @@ export class TlsFileWatcher {
   }
 }
 
-/** Differs when a path leads to another file, or to the same with other content. */
+/** Returns a fingerprint that changes if the path resolves to a different file or the file is modified. */
 async function markOf(path: string): Promise<string> {
   try {
     const { dev, ino, size, mtimeNs, ctimeNs } = await stat(path, { bigint: true });

@@ -38,7 +38,7 @@ describe("TLS", () => {
   const uriOf = (query: string, port: number) =>
     new ServiceUri("consensusClient", `mc://127.0.0.1:${port}/?${new URLSearchParams(query)}`);
 
-  test("serves gRPC and gRPC-web; the client checks authority and name", async () => {
+  test("serves gRPC and gRPC-web, and the client verifies the CA and host name", async () => {
     const { chainFile, keyFile } = files("node.example");
     const server = await serve({ listen: uriOf(`tls-chain=${chainFile}&tls-key=${keyFile}`, 0) });
     expect(server.uri.useTls).toBe(true);
@@ -67,7 +67,7 @@ describe("TLS", () => {
       socket.on("error", reject);
     });
 
-  /** Waits until the server shows another certificate than the first. */
+  /** Waits until the server presents a different certificate. */
   async function nextSerialOf(server: RunningServer): Promise<string> {
     for (;;) {
       const serial = await serialOf(server);
@@ -76,7 +76,7 @@ describe("TLS", () => {
     }
   }
 
-  test("takes a renewed certificate without a restart, and keeps the old one while the new is unusable", async () => {
+  test("loads a renewed certificate without a restart, and keeps the old one while the new one is invalid", async () => {
     const { write, ...tls } = files("node.example");
     const kept = Promise.withResolvers<void>();
     const logger = createLogger({
@@ -92,33 +92,30 @@ describe("TLS", () => {
     expect(await nextSerialOf(server)).toBe("02");
   });
 
-  // As Kubernetes does it: each file is a link that leads through the link of a folder, which alone is switched.
-  test.each(["mounted", "mounted/..data", "links"])(
-    "notices a link that is switched, from %s",
-    async (path) => {
-      const folders = [1, 2].map((serial) => {
-        const made = files("node.example");
-        made.write(serial);
-        return dirname(made.chainFile);
-      }) as [string, string];
-      const root = mkdtempSync(join(tmpdir(), "service-tls-"));
-      cleanups.push(() => rmSync(root, { recursive: true, force: true }));
-      for (const folder of ["mounted", "links"]) mkdirSync(join(root, folder));
-      symlinkSync(folders[0], join(root, "mounted/..data"));
-      for (const file of ["chain.pem", "key.pem"]) {
-        symlinkSync(join("..data", file), join(root, "mounted", file));
-        symlinkSync(join("../mounted", file), join(root, "links", file));
-      }
-      const tls = { chainFile: join(root, path, "chain.pem"), keyFile: join(root, path, "key.pem") };
-      const server = await serve({ listen: { host: "127.0.0.1", port: 0, tls } });
-      expect(await serialOf(server)).toBe("01");
-      symlinkSync(folders[1], join(root, "mounted/..next"));
-      renameSync(join(root, "mounted/..next"), join(root, "mounted/..data"));
-      expect(await nextSerialOf(server)).toBe("02");
-    },
-  );
+  // As in Kubernetes, each file is a symlink through a directory symlink, and only the directory symlink is switched.
+  test.each(["mounted", "mounted/..data", "links"])("detects a switched symlink, from %s", async (path) => {
+    const folders = [1, 2].map((serial) => {
+      const made = files("node.example");
+      made.write(serial);
+      return dirname(made.chainFile);
+    }) as [string, string];
+    const root = mkdtempSync(join(tmpdir(), "service-tls-"));
+    cleanups.push(() => rmSync(root, { recursive: true, force: true }));
+    for (const folder of ["mounted", "links"]) mkdirSync(join(root, folder));
+    symlinkSync(folders[0], join(root, "mounted/..data"));
+    for (const file of ["chain.pem", "key.pem"]) {
+      symlinkSync(join("..data", file), join(root, "mounted", file));
+      symlinkSync(join("../mounted", file), join(root, "links", file));
+    }
+    const tls = { chainFile: join(root, path, "chain.pem"), keyFile: join(root, path, "key.pem") };
+    const server = await serve({ listen: { host: "127.0.0.1", port: 0, tls } });
+    expect(await serialOf(server)).toBe("01");
+    symlinkSync(folders[1], join(root, "mounted/..next"));
+    renameSync(join(root, "mounted/..next"), join(root, "mounted/..data"));
+    expect(await nextSerialOf(server)).toBe("02");
+  });
 
-  test("takes certificates as other systems save them", async () => {
+  test("accepts certificate files in the encodings of other systems", async () => {
     const { chainFile, keyFile } = files("node.example");
     const { cert, key } = selfSigned("node.example", 3);
     writeFileSync(chainFile, `\ufeff${cert.replaceAll("\n", "\r\n")}`, "utf16le");
@@ -129,7 +126,7 @@ describe("TLS", () => {
     expect((await clientOf(uri).ping({ data: DATA })).data).toEqual(DATA);
   });
 
-  test("a signal of new certificates does not end the process", async () => {
+  test("does not exit on SIGHUP", async () => {
     const before = process.listenerCount("SIGHUP");
     const { write, ...tls } = files("node.example");
     const server = await serve({ listen: { host: "127.0.0.1", port: 0, tls } });
@@ -138,7 +135,7 @@ describe("TLS", () => {
     expect(process.listenerCount("SIGHUP")).toBe(before);
   });
 
-  test("does not start without usable files", async () => {
+  test("does not start without valid files", async () => {
     const { chainFile } = files("a");
     const start = (query: string) => startServer({ listen: uriOf(query, 0), routes: echo });
     for (const query of ["", `tls-chain=${chainFile}`, `tls-chain=${chainFile}&tls-key=${chainFile}`]) {
@@ -146,7 +143,7 @@ describe("TLS", () => {
     }
   });
 
-  test("survives garbage in place of a handshake", async () => {
+  test("survives garbage instead of a handshake", async () => {
     const { write, ...tls } = files("node.example");
     const server = await serve({ listen: { host: "127.0.0.1", port: 0, tls } });
     const socket = dial(server);

@@ -16,15 +16,15 @@ export interface UnaryCallOptions {
   readonly stream: ServerHttp2Stream;
   readonly headers: IncomingHttpHeaders;
   readonly values: ContextValues;
-  /** Undefined where the caller waits for as long as it takes. */
+  /** The call timeout, or undefined if the client set no deadline. */
   readonly timeoutMs: number | undefined;
-  /** Aborted when the server cuts off what is under way. */
+  /** Aborted when the server cancels in-flight calls. */
   readonly shutdownSignal: AbortSignal;
 }
 
 /**
- * What a handler is told of its call. Headers and signals are made when they are asked for, which mostly nobody does: they
- * would cost more than the call.
+ * The handler context of a fast-path call. Headers and signals are created lazily, because most handlers never use them
+ * and they cost more than the call itself.
  */
 export class UnaryCall implements HandlerContext {
   readonly method: DescMethodUnary;
@@ -58,7 +58,7 @@ export class UnaryCall implements HandlerContext {
     return `${scheme}://${authority}${path}`;
   }
 
-  /** Milliseconds that the caller will still wait. */
+  /** Returns the time remaining until the deadline, in milliseconds. */
   readonly timeoutMs = (): number | undefined =>
     this.#deadline === undefined ? undefined : this.#deadline - performance.now();
 
@@ -77,7 +77,7 @@ export class UnaryCall implements HandlerContext {
     return this.#responseTrailer;
   }
 
-  /** The call as interceptors see it; copies of it have all its properties. */
+  /** Returns the request object for interceptors. All of its properties survive a spread copy. */
   requestOf(message: Message): UnaryRequest {
     const call = this;
     return {
@@ -99,7 +99,7 @@ export class UnaryCall implements HandlerContext {
     };
   }
 
-  /** What a handler is told where an interceptor passed on another request. */
+  /** Returns the handler context for a request that an interceptor has replaced. */
   changedBy({ header, signal, contextValues }: UnaryRequest): HandlerContext {
     const { service, method, requestMethod, protocolName, url, timeoutMs } = this;
     const { responseHeader, responseTrailer } = this;
@@ -118,7 +118,7 @@ export class UnaryCall implements HandlerContext {
     };
   }
 
-  /** The handler's answer as interceptors see it. */
+  /** Wraps the handler's result as a response object for interceptors. */
   responseOf(message: Message): UnaryResponse {
     const call = this;
     this.#response = {
@@ -136,14 +136,14 @@ export class UnaryCall implements HandlerContext {
     return this.#response;
   }
 
-  /** Takes the headers of the answer that interceptors gave. */
+  /** Adopts the headers and trailers of the response that the interceptors returned. */
   answeredBy(response: UnaryResponse): void {
     if (response === this.#response) return;
     this.#responseHeader = response.header;
     this.#responseTrailer = response.trailer;
   }
 
-  /** Headers that were put into the answer; undefined where nobody looked at them. */
+  /** The response headers, or undefined if they were never accessed. */
   get writtenHeader(): Headers | undefined {
     return this.#responseHeader;
   }
@@ -152,7 +152,7 @@ export class UnaryCall implements HandlerContext {
     return this.#responseTrailer;
   }
 
-  /** Aborted when the caller has gone or waits no longer, when the server stops, and when the call has been answered. */
+  /** Aborted when the client disconnects, the deadline passes, the server shuts down or the call completes. */
   get signal(): AbortSignal {
     this.#signal ??= this.#makeSignal();
     return this.#signal;
@@ -162,7 +162,7 @@ export class UnaryCall implements HandlerContext {
     const { stream, shutdownSignal } = this.#options;
     const controller = new AbortController();
     this.#controller = controller;
-    const hangUp = (): void => controller.abort(new ConnectError("the caller has gone", Code.Canceled));
+    const hangUp = (): void => controller.abort(new ConnectError("the client disconnected", Code.Canceled));
     const expire = (): void =>
       controller.abort(new ConnectError("the operation timed out", Code.DeadlineExceeded));
     const leftMs = this.timeoutMs();
@@ -175,7 +175,7 @@ export class UnaryCall implements HandlerContext {
     return AbortSignal.any([controller.signal, shutdownSignal]);
   }
 
-  /** Ends what goes on for the call. */
+  /** Clears the call's timer and aborts its signal. */
   end(): void {
     this.#ended = true;
     clearTimeout(this.#timer);

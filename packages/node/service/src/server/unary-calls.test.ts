@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { grpcFrame } from "../grpc-frame.ts";
 import { testServers } from "../testing/test-servers.ts";
 
-// Calls whose headers say that they are not compressed are the library's to answer; all others are answered by the short way.
+// Calls with an explicit identity encoding header use the library path. All others use the fast path.
 const WAYS = [{}, { "grpc-encoding": "identity" }];
 
 const PING = Uint8Array.of(0x0a, 1, 7);
@@ -28,7 +28,7 @@ const routes = (router: ConnectRouter): void => {
   });
 };
 
-/** Headers, body and trailers of the answer. */
+/** Returns the response headers, body and trailers. */
 async function answersTo(body: Uint8Array, headers: Record<string, string> = {}) {
   const server = await serve({ routes, maxRequestBytes: 100 });
   const session = connect(`http://127.0.0.1:${server.port}`);
@@ -56,16 +56,16 @@ async function answersTo(body: Uint8Array, headers: Record<string, string> = {})
 test.each([
   ["a message", grpcFrame(PING), {}, "0"],
   ["headers and a deadline", grpcFrame(PING), { wish: "tell", seen: "x", "grpc-timeout": "5S" }, "0"],
-  ["a refusal", grpcFrame(PING), { wish: "refuse" }, "5"],
-  ["a failure, whose text stays here", grpcFrame(PING), { wish: "fail" }, "13"],
-  ["a deadline that is none", grpcFrame(PING), { "grpc-timeout": "soon" }, "3"],
+  ["a ConnectError", grpcFrame(PING), { wish: "refuse" }, "5"],
+  ["an unexpected error, whose message is hidden", grpcFrame(PING), { wish: "fail" }, "13"],
+  ["an invalid deadline", grpcFrame(PING), { "grpc-timeout": "soon" }, "3"],
   ["no message", new Uint8Array(0), {}, "12"],
   ["two messages", Uint8Array.of(...grpcFrame(PING), ...grpcFrame(PING)), {}, "12"],
-  ["half a message", grpcFrame(PING).subarray(0, 6), {}, "3"],
-  ["what is no message", grpcFrame(Uint8Array.of(8, 1)), {}, "13"],
-  ["a compressed message without the name of the compression", Uint8Array.of(1, 0, 0, 0, 0), {}, "13"],
-  ["too long a message", grpcFrame(new Uint8Array(101)), {}, "8"],
-])("%s is answered as the library does", async (_, body, headers, status) => {
+  ["a truncated message", grpcFrame(PING).subarray(0, 6), {}, "3"],
+  ["an undecodable message", grpcFrame(Uint8Array.of(8, 1)), {}, "13"],
+  ["a compressed message without an encoding header", Uint8Array.of(1, 0, 0, 0, 0), {}, "13"],
+  ["an oversized message", grpcFrame(new Uint8Array(101)), {}, "8"],
+])("%s gets the same response as from the library", async (_, body, headers, status) => {
   const [short, library] = await answersTo(body, headers);
   expect(short).toEqual(library);
   expect(short?.at(-1)).toMatchObject({ "grpc-status": status });

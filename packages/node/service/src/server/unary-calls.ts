@@ -61,9 +61,9 @@ const HEADERS: OutgoingHttpHeaders = {
 const TRAILERS: OutgoingHttpHeaders = { "grpc-status": grpcStatusOk };
 
 /**
- * Answers unary calls of gRPC over HTTP/2 as they mostly come: in the binary form, not compressed. The library's way, made
- * for streams in any protocol, costs several times more than what nodes ask of one another. It answers all other calls, and
- * these have the same interceptors, limits, headers and errors.
+ * A fast path for the most common calls: uncompressed binary unary gRPC over HTTP/2. The library's pipeline is designed
+ * for streams in any protocol, and its overhead is several times the cost of a typical call between nodes. The library
+ * handles all other calls. Both paths have the same interceptors, limits, headers and errors.
  */
 export class UnaryCalls {
   readonly #options: UnaryCallsOptions;
@@ -73,7 +73,7 @@ export class UnaryCalls {
     this.#options = options;
   }
 
-  /** A router that takes note of the unary methods that are added to the given one. */
+  /** Wraps a router so that its unary methods are also registered for the fast path. */
   noting(router: ConnectRouter): ConnectRouter {
     const noting: ConnectRouter = {
       handlers: router.handlers,
@@ -100,7 +100,7 @@ export class UnaryCalls {
     this.#methods.set(`/${method.parent.typeName}/${method.name}`, { method, implementation });
   }
 
-  /** Answers the request of a stream, unless it is one that only the library can answer: false then. */
+  /** Handles the request on a stream and returns true. Returns false if the library must handle it. */
   answer(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, rawHeaders: readonly string[]): boolean {
     const called = this.#methods.get(headers[":path"] as string);
     if (called === undefined || !isPlainCall(headers)) return false;
@@ -117,9 +117,9 @@ export class UnaryCalls {
     const { method, implementation } = called;
     const { timeoutMs } = timeout;
     const call = new UnaryCall({ method, stream, headers, values, timeoutMs, shutdownSignal });
-    // A caller that resets its stream makes it fail; there is nobody left to tell.
+    // The stream fails if the client resets it, and there is no client left to notify.
     stream.on("error", (error) =>
-      logger.debug({ reason: error.message }, "request failed on its connection"),
+      logger.debug({ reason: error.message }, "request failed with a connection error"),
     );
     endAfterAnswer(stream);
     this.#receive(stream)
@@ -132,14 +132,14 @@ export class UnaryCalls {
         (error: unknown) => refuse(stream, call, error),
       )
       .catch((error: unknown) => {
-        logger.warn({ method: method.name, err: error }, "an answer could not be delivered");
+        logger.warn({ method: method.name, err: error }, "failed to send a response");
         stream.destroy();
       })
       .finally(() => call.end());
     return true;
   }
 
-  /** The message of a request, when all of it has come. */
+  /** Resolves to the request message once it has fully arrived. */
   #receive(stream: ServerHttp2Stream): Promise<Uint8Array> {
     const { memory, readMaxBytes, requestTimeoutMs } = this.#options;
     const hold = stream.session === undefined ? undefined : memory.share(stream, stream.session);
@@ -171,18 +171,18 @@ export class UnaryCalls {
         }
       });
       stream.once("close", () => {
-        if (!stream.readableEnded) reject(new ConnectError("the caller has gone", Code.Canceled));
+        if (!stream.readableEnded) reject(new ConnectError("the client disconnected", Code.Canceled));
       });
     });
   }
 
-  /** Calls the handler through the interceptors. Its answer, encoded. */
+  /** Calls the handler through the interceptors and returns the encoded response. */
   async #run(call: UnaryCall, implementation: Implementation, message: Message): Promise<Uint8Array> {
     const { method } = call;
     const request = call.requestOf(message);
     const handle: Next = async (passed) => {
-      if (passed.stream) throw new Error("a unary call has one message");
-      // An interceptor may have put something else in place of what came.
+      if (passed.stream) throw new Error("expected a unary request, got a stream");
+      // An interceptor may have replaced the request.
       const context = passed === request ? call : call.changedBy(passed);
       const answer = await implementation(passed.message, context);
       return call.responseOf(create(method.output, answer as MessageInitShape<typeof method.output>));
@@ -192,13 +192,13 @@ export class UnaryCalls {
       handle,
     );
     const response = await run(request);
-    if (response.stream) throw new Error("a unary call is answered by one message");
+    if (response.stream) throw new Error("expected a unary response, got a stream");
     call.answeredBy(response);
     return toBinary(method.output, response.message);
   }
 }
 
-/** @param message undefined where the trailers tell of a failure */
+/** Sends a response. `message` is undefined if the trailers report an error. */
 function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array | undefined): void {
   if (stream.destroyed) return;
   const { writtenHeader, writtenTrailer } = call;
@@ -213,7 +213,7 @@ function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array | 
 }
 
 function refuse(stream: ServerHttp2Stream, call: UnaryCall, reason: unknown): void {
-  // What is no answer that somebody chose stays here.
+  // The details of unexpected errors are not sent to the client.
   const error = reason instanceof ConnectError ? reason : new ConnectError("internal error", Code.Internal);
   setTrailerStatus(call.responseTrailer, error);
   send(stream, call, undefined);

@@ -1,4 +1,4 @@
-// Closes connections in each of the moments around the end of an attempt to make them, once it has failed and once not.
+// Closes transports at each point around the end of a connection attempt, for both failed and successful attempts.
 import { subscribe } from "node:diagnostics_channel";
 import type { Socket } from "node:net";
 import { createClient } from "@connectrpc/connect";

@@ -1,4 +1,5 @@
-// Ends connections that have refused trailers pending, and collects garbage in the same turn of the event loop: `--expose-gc`
+// Closes connections with pending rejected trailers, and collects garbage in the same event loop iteration. Requires
+// `--expose-gc`.
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { startServer } from "../server/start-server.ts";
 
@@ -28,7 +29,7 @@ const request = frame(1, END_HEADERS, 1, [
   ...field(":authority", "a"),
   ...field(":path", "/"),
 ]);
-// More fields than Node.js takes: what it has read of them stays with the stream.
+// More fields than Node.js accepts. The ones it has already read stay attached to the stream.
 const trailers = Array.from({ length: 200 }, (_, i) => field(`name-${i}`, `value-${i}`)).flat();
 const unaskedPong = frame(6, ACK, 0, [1, 2, 3, 4, 5, 6, 7, 8]);
 
@@ -55,7 +56,7 @@ for (let round = 0; round < ROUNDS; round++) {
   await new Promise((resolve) => socket.once("data", resolve));
   const closed = new Promise((resolve) => socket.once("close", resolve));
   const collected = new Promise((resolve) => collecting.once("data", resolve));
-  // Both are there when the event loop looks for input next: the session ends, then memory is collected.
+  // Both writes are pending at the next I/O poll, so the session ends and garbage is collected in the same iteration.
   socket.write(
     Uint8Array.from([...request, ...frame(1, END_HEADERS | END_STREAM, 1, trailers), ...unaskedPong]),
   );

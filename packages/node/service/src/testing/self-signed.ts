@@ -5,7 +5,7 @@ export interface SelfSigned {
   readonly key: string;
 }
 
-/** A certificate for one DNS name, its own authority, made of nothing but DER. */
+/** Returns a self-signed certificate and key for one DNS name, built directly from DER. */
 export function selfSigned(dnsName: string, serial = 1): SelfSigned {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const ecdsaWithSha256 = der(0x30, [Uint8Array.of(0x06, 8, 0x2a, 0x86, 0x48, 0xce, 0x3d, 4, 3, 2)]);

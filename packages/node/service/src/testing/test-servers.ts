@@ -9,19 +9,19 @@ import { type RunningServer, type ServerOptions, startServer } from "../server/s
 
 export const DATA = Uint8Array.of(1, 2, 3);
 
-/** Gives back what it is pinged with. */
+/** Registers a Ping handler that echoes its input. */
 export const echo = (router: ConnectRouter): void => {
   router.service(Health, { ping: ({ data }) => ({ data }) });
 };
 
-/** Servers and connections that end with the test of a file that made them; for each file to call. */
+/** Returns helpers whose servers and connections are closed after each test. Call it once per test file. */
 export function testServers() {
   const cleanups: (() => unknown)[] = [];
   afterEach(async () => {
     for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
   });
 
-  /** A server that echoes pings, unless told otherwise. */
+  /** Starts a server that echoes pings by default. */
   async function serve(options: Partial<ServerOptions> = {}): Promise<RunningServer> {
     const server = await startServer({ listen: { host: "127.0.0.1", port: 0 }, routes: echo, ...options });
     cleanups.push(() => server.close({ graceMs: 0 }));
@@ -63,12 +63,12 @@ export const closed = (socket: Socket): Promise<void> =>
     socket.once("close", () => resolve());
   });
 
-/** Waits until something holds; the test's own time limit ends a wait in vain. */
+/** Waits until a condition is true. The test timeout ends the wait if it never is. */
 export async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
 }
 
-/** A gRPC call whose body is the test's to write. */
+/** Starts a gRPC call and lets the test write its body. */
 export function beginPing(session: ClientHttp2Session) {
   const stream = session.request({
     ":method": "POST",
