@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { inOnePart, LedgerError, type OpenArchiveFile } from "@mobilecoin-ts/ledger";
 
 /** Files larger than this are streamed instead of read in one call. */
-const MAX_WHOLE_BYTES = 1024 * 1024;
+const MAX_UNSTREAMED_BYTES = 1024 * 1024;
 
 /**
  * Opens an archive file at a `file:` URL. Returns undefined if the file does not exist.
@@ -17,7 +17,7 @@ export const openArchiveFileOnDisk: OpenArchiveFile = async (url, signal) => {
   try {
     const { size } = await stat(path);
     signal?.throwIfAborted();
-    return size > MAX_WHOLE_BYTES ? partsOf(path) : inOnePart(new Uint8Array(await readFile(path)));
+    return size > MAX_UNSTREAMED_BYTES ? partsOf(path) : inOnePart(new Uint8Array(await readFile(path)));
   } catch (cause) {
     if (isMissing(cause)) return undefined;
     throw unreadable(path, cause);
@@ -41,7 +41,7 @@ function unreadable(path: string, cause: unknown): LedgerError<"archive"> {
 }
 
 /** The number of directory levels above a block file. Each level is named with two hex digits. */
-const FOLDERS = 7;
+const DIRECTORY_DEPTH = 7;
 
 /**
  * Returns the index of the first block after `index` in an archive directory. Returns undefined if the archive is not
@@ -53,9 +53,9 @@ export function nextBlockOnDisk(archive: URL, index: bigint): Promise<bigint | u
   return archive.protocol === "file:" ? nextBlockIn(fileURLToPath(archive), "", index) : undefined;
 }
 
-async function nextBlockIn(folder: string, digits: string, after: bigint): Promise<bigint | undefined> {
-  const names = await namesIn(folder, digits === "");
-  if (digits.length === 2 * FOLDERS) {
+async function nextBlockIn(directory: string, digits: string, after: bigint): Promise<bigint | undefined> {
+  const names = await namesIn(directory, digits === "");
+  if (digits.length === 2 * DIRECTORY_DEPTH) {
     const indexes = names
       .filter((name) => /^[0-9a-f]{16}\.pb$/.test(name))
       .map((name) => BigInt(`0x${name.slice(0, 16)}`));
@@ -64,21 +64,21 @@ async function nextBlockIn(folder: string, digits: string, after: bigint): Promi
   for (const name of names) {
     if (!/^[0-9a-f]{2}$/.test(name)) continue;
     const last = BigInt(`0x${(digits + name).padEnd(16, "f")}`);
-    const found = last > after ? await nextBlockIn(join(folder, name), digits + name, after) : undefined;
+    const found = last > after ? await nextBlockIn(join(directory, name), digits + name, after) : undefined;
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-async function namesIn(folder: string, isArchive: boolean): Promise<readonly string[]> {
+async function namesIn(directory: string, isArchive: boolean): Promise<readonly string[]> {
   try {
-    return (await readdir(folder)).sort();
+    return (await readdir(directory)).sort();
   } catch (cause) {
     if (isMissing(cause) && isArchive) {
-      throw new LedgerError("archive", "NoBlocks", `directory ${folder} does not exist`, {
-        data: { file: folder },
+      throw new LedgerError("archive", "NoBlocks", `directory ${directory} does not exist`, {
+        data: { file: directory },
       });
     }
-    throw unreadable(folder, cause);
+    throw unreadable(directory, cause);
   }
 }

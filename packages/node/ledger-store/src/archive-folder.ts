@@ -32,13 +32,13 @@ export interface ExportArchiveOptions {
  * Writes a file atomically, so that readers never see a partial file. Syncs before and after the rename, so that even
  * after a power failure, the presence of a block's file implies that all earlier files exist.
  */
-async function writeWhole(path: string, bytes: Uint8Array): Promise<void> {
+async function writeAtomically(path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.part`;
   try {
     await mkdir(dirname(path), { recursive: true });
     await writeFile(temporary, bytes, { flush: true });
     await rename(temporary, path);
-    await syncFolder(dirname(path));
+    await syncDirectory(dirname(path));
   } catch (cause) {
     throw new LedgerError("archive", "IO", `cannot write ${path}; the files written before it are intact`, {
       cause,
@@ -47,15 +47,15 @@ async function writeWhole(path: string, bytes: Uint8Array): Promise<void> {
   }
 }
 
-async function syncFolder(folder: string): Promise<void> {
+async function syncDirectory(directory: string): Promise<void> {
   // Windows cannot open directories, but it journals renames automatically.
   if (process.platform === "win32") return;
-  await using handle = await open(folder, "r");
+  await using handle = await open(directory, "r");
   await handle.sync();
 }
 
 /** Reads a whole file. Throws `IO` on failure. */
-async function readWhole(path: string): Promise<Uint8Array> {
+async function readArchiveFile(path: string): Promise<Uint8Array> {
   try {
     return await readFile(path);
   } catch (cause) {
@@ -64,10 +64,10 @@ async function readWhole(path: string): Promise<Uint8Array> {
 }
 
 /** Returns the index of the next block to export: one past the newest block that has a file (03 section 2.8.2). */
-export function nextBlockToExport(store: LedgerStore, folder: string): bigint {
-  if (!existsSync(folder)) return 0n;
+export function nextBlockToExport(store: LedgerStore, directory: string): bigint {
+  if (!existsSync(directory)) return 0n;
   for (let index = store.blockCount() - 1n; index >= 0n; index--) {
-    if (existsSync(join(folder, archiveBlockPath(index)))) return index + 1n;
+    if (existsSync(join(directory, archiveBlockPath(index)))) return index + 1n;
   }
   return 0n;
 }
@@ -83,34 +83,37 @@ export function nextBlockToExport(store: LedgerStore, folder: string): bigint {
  */
 export async function exportArchive(
   store: LedgerStore,
-  folder: string,
+  directory: string,
   options: ExportArchiveOptions = {},
 ): Promise<number> {
   const buckets = (options.mergeBuckets ?? DEFAULT_MERGE_BUCKETS).filter((size) => size > 1n);
   let written = 0;
-  const next = nextBlockToExport(store, folder);
-  if (next > 0n && options.isContinued !== true) await requireSameChain(store, folder, next - 1n);
+  const next = nextBlockToExport(store, directory);
+  if (next > 0n && options.isContinued !== true) await requireSameChain(store, directory, next - 1n);
   for (let index = next; index < store.blockCount(); index++) {
     options.signal?.throwIfAborted();
     // Write the single-block file last, because a resumed export treats it as the sign that the block is complete.
     for (const size of buckets) {
       if ((index + 1n) % size !== 0n) continue;
       const first = index + 1n - size;
-      await writeWhole(
-        join(folder, mergedArchivePath(size, first)),
+      await writeAtomically(
+        join(directory, mergedArchivePath(size, first)),
         await mergedArchiveOf(store, size, first),
       );
     }
-    await writeWhole(join(folder, archiveBlockPath(index)), encodeArchiveBlock(store.blockData(index)));
+    await writeAtomically(
+      join(directory, archiveBlockPath(index)),
+      encodeArchiveBlock(store.blockData(index)),
+    );
     written += 1;
     options.onProgress?.({ blockIndex: index, blockCount: store.blockCount() });
   }
   return written;
 }
 
-async function requireSameChain(store: LedgerStore, folder: string, index: bigint): Promise<void> {
-  const path = join(folder, archiveBlockPath(index));
-  const { block } = decodeSingle(await readWhole(path), path);
+async function requireSameChain(store: LedgerStore, directory: string, index: bigint): Promise<void> {
+  const path = join(directory, archiveBlockPath(index));
+  const { block } = decodeSingle(await readArchiveFile(path), path);
   if (compareBytes(block.id, store.block(index).id) !== 0) {
     throw new LedgerError(
       "archive",
@@ -131,7 +134,7 @@ async function requireSameChain(store: LedgerStore, folder: string, index: bigin
  * cause, or `IO` if a file cannot be read.
  */
 export async function* readArchiveFiles(paths: readonly string[]): AsyncGenerator<BlockData> {
-  for (const path of paths) yield* decodeArchiveFile(await readWhole(path), path);
+  for (const path of paths) yield* decodeArchiveFile(await readArchiveFile(path), path);
 }
 
 /**
@@ -149,8 +152,10 @@ function decodeArchiveFile(bytes: Uint8Array, path: string): BlockData[] {
   }
   // Decoding with the wrong format yields an invalid or empty message. A block validation error means that the format
   // was right.
-  const telling = failures.find((error) => error instanceof LedgerError && error.code !== "ObjectMissing");
-  throw notAnArchive(path, telling ?? failures[0]);
+  const validationError = failures.find(
+    (error) => error instanceof LedgerError && error.code !== "ObjectMissing",
+  );
+  throw notAnArchive(path, validationError ?? failures[0]);
 }
 
 function decodeSingle(bytes: Uint8Array, path: string): BlockData {

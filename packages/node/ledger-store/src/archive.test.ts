@@ -18,21 +18,21 @@ import { integerKey, LedgerTables } from "./tables.ts";
 import { verifyLedger } from "./verify/verify-ledger.ts";
 
 const chain = sampleChain({ blockCount: 7, outputsPerBlock: 1 });
-let folder: string;
+let directory: string;
 let store: LedgerStore;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "ledger-archive-"));
-  store = LedgerStore.open(join(folder, "ledger"), { create: true });
+  directory = mkdtempSync(join(tmpdir(), "ledger-archive-"));
+  store = LedgerStore.open(join(directory, "ledger"), { create: true });
   for (const data of chain) store.appendBlock(data);
 });
 
 afterEach(async () => {
   await store.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
-const archive = () => join(folder, "archive");
+const archive = () => join(directory, "archive");
 const fileOf = (index: bigint) => join(archive(), archiveBlockPath(index));
 
 describe("archive directories", () => {
@@ -88,7 +88,7 @@ describe("archive directories", () => {
 
   test("can be imported incrementally, from disk or over HTTP", async () => {
     await exportArchive(store, archive(), { mergeBuckets: [2n] });
-    await using copy = LedgerStore.open(join(folder, "copy"), { create: true });
+    await using copy = LedgerStore.open(join(directory, "copy"), { create: true });
     expect(await importArchive(copy, openArchives([archive()]), { blockCount: 3n })).toBe(3);
     const server = await serve(archive());
     try {
@@ -104,7 +104,7 @@ describe("archive directories", () => {
     await exportArchive(store, archive(), { mergeBuckets: [] });
     const bytes = await readFile(fileOf(4n));
     writeFileSync(fileOf(4n), bytes.subarray(0, bytes.length - 9));
-    await using copy = LedgerStore.open(join(folder, "copy"), { create: true });
+    await using copy = LedgerStore.open(join(directory, "copy"), { create: true });
     await expect(importArchive(copy, openArchives([archive()]))).rejects.toMatchObject({
       code: "InvalidBlockReceived",
       message: expect.stringContaining("0000000000000004.pb"),
@@ -137,7 +137,7 @@ describe("archive directories", () => {
   });
 
   test("report which block of a merged file is invalid, and why", async () => {
-    const path = join(folder, "merged.pb");
+    const path = join(directory, "merged.pb");
     const bent = { ...chain[3]!, contents: chain[4]!.contents };
     writeFileSync(path, encodeArchiveBlocks([chain[2]!, bent]));
     await expect(Array.fromAsync(readArchiveFiles([path]))).rejects.toMatchObject({
@@ -159,19 +159,19 @@ describe("archive directories", () => {
   });
 
   test("report the path of a file that cannot be read or written", async () => {
-    const missing = join(folder, "missing.pb");
+    const missing = join(directory, "missing.pb");
     await expect(Array.fromAsync(readArchiveFiles([missing]))).rejects.toMatchObject({
       area: "archive",
       code: "IO",
       data: { file: missing },
     });
-    const file = join(folder, "file");
+    const file = join(directory, "file");
     writeFileSync(file, "");
     await expect(exportArchive(store, file)).rejects.toMatchObject({ area: "archive", code: "IO" });
   });
 
   test("report the path of a file that is not an archive file", async () => {
-    const path = join(folder, "page.pb");
+    const path = join(directory, "page.pb");
     writeFileSync(path, "<html>");
     await expect(Array.fromAsync(readArchiveFiles([path]))).rejects.toMatchObject({
       code: "NotAnArchive",
@@ -193,7 +193,7 @@ describe("ledger verification", () => {
   ] as const;
   test.each(indexes)("detects corruption in any row of %s", async (name) => {
     await store.close();
-    const path = join(folder, "ledger");
+    const path = join(directory, "ledger");
     const damage = async (change: (tables: LedgerTables) => void) => {
       const tables = new LedgerTables(path, false);
       tables.write(() => change(tables));
@@ -217,7 +217,7 @@ describe("ledger verification", () => {
 
   test("also verifies blocks that are appended during verification", async () => {
     const longer = sampleChain({ blockCount: 40, outputsPerBlock: 3 });
-    const path = join(folder, "growing");
+    const path = join(directory, "growing");
     await using writer = LedgerStore.open(path, { create: true });
     for (const data of longer.slice(0, 20)) writer.appendBlock(data);
     await using reader = LedgerStore.open(path, { readOnly: true });
@@ -234,11 +234,11 @@ describe("ledger verification", () => {
 
   test("detects a replaced block", async () => {
     await store.close();
-    const tables = new LedgerTables(join(folder, "ledger"), false);
+    const tables = new LedgerTables(join(directory, "ledger"), false);
     const other = tables.get("blocks", integerKey(2n))!.slice();
     tables.write(() => tables.put("blocks", integerKey(3n), other));
     await tables.close();
-    store = LedgerStore.open(join(folder, "ledger"));
+    store = LedgerStore.open(join(directory, "ledger"));
     await expect(verifyLedger(store)).rejects.toMatchObject({ area: "chain", code: "BlockIndex" });
   });
 });

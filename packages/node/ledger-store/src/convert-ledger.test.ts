@@ -7,14 +7,14 @@ import { copyOriginLedger } from "./origin-ledger.ts";
 import { oldLedgerChain, writeOldLedger } from "./testing/old-ledger.ts";
 import { verifyLedger } from "./verify/verify-ledger.ts";
 
-let folder: string;
-const at = (name: string) => join(folder, name);
+let directory: string;
+const at = (name: string) => join(directory, name);
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "convert-ledger-"));
+  directory = mkdtempSync(join(tmpdir(), "convert-ledger-"));
   writeOldLedger(at("reference"));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 test("rejects a ledger written by the reference and suggests the conversion command", () => {
   const advice = `mobilecoin ledger convert ${at("reference")} ${at("reference")}-converted`;

@@ -16,17 +16,17 @@ const BATCH = 20_000;
 
 /**
  * Converts a ledger written by the reference implementation, which uses an older LMDB data format, and writes it to
- * `folder`, replacing that directory. Tables, keys and values are identical in both formats. The source is not
+ * `directory`, replacing that directory. Tables, keys and values are identical in both formats. The source is not
  * modified.
  *
  * @throws LedgerError area `store`: `VersionIncompatible` if the tables have a different format version, `InUse` if a
  * process is writing to the source, `Corrupt`, `NotFound` or `IO`.
  */
-export async function convertLedger(origin: string, folder: string, signal?: AbortSignal): Promise<void> {
+export async function convertLedger(origin: string, directory: string, signal?: AbortSignal): Promise<void> {
   using old = new OldDataFile(join(origin, DATA_FILE));
   requireKnownTables(old, origin);
-  await rm(folder, { recursive: true, force: true });
-  const tables = new LedgerTables(folder, false);
+  await rm(directory, { recursive: true, force: true });
+  const tables = new LedgerTables(directory, false);
   try {
     for (const [table, name] of TABLE_NAMES) {
       for (const batch of batches(old.table(name))) {
@@ -46,7 +46,7 @@ export async function convertLedger(origin: string, folder: string, signal?: Abo
   } finally {
     await tables.close();
   }
-  await using store = LedgerStore.open(folder, { readOnly: true });
+  await using store = LedgerStore.open(directory, { readOnly: true });
   if (store.blockCount() > 0n) store.blockData(store.blockCount() - 1n);
 }
 

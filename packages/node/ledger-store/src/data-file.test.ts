@@ -6,13 +6,13 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { openEnvironment } from "./environment.ts";
 import { LedgerStore } from "./ledger-store.ts";
 
-let folder: string;
+let directory: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "ledger-data-file-"));
+  directory = mkdtempSync(join(tmpdir(), "ledger-data-file-"));
 });
 
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 function setUint32(bytes: Uint8Array, offset: number, value: number): Uint8Array {
   const changed = bytes.slice();
@@ -30,14 +30,14 @@ test.each<[string, (good: Uint8Array) => Uint8Array, string]>([
   ["a file in LMDB format 1", () => setUint32(new Uint8Array(8192), 16, 0xbeefc0de), "VersionIncompatible"],
   ["a file in LMDB format 3", (good) => setUint32(good, 28, 3), "VersionIncompatible"],
 ])("rejects %s as a ledger", async (_name, change, code) => {
-  const store = LedgerStore.open(folder, { create: true });
+  const store = LedgerStore.open(directory, { create: true });
   for (const data of sampleChain({ blockCount: 3 })) store.appendBlock(data);
   await store.close();
-  const file = join(folder, "data.mdb");
+  const file = join(directory, "data.mdb");
   const changed = change(Uint8Array.from(readFileSync(file)));
   writeFileSync(file, changed);
   for (const options of [{}, { readOnly: true }, { create: true }]) {
-    expect(() => LedgerStore.open(folder, options)).toThrow(
+    expect(() => LedgerStore.open(directory, options)).toThrow(
       expect.objectContaining({ area: "store", code, data: expect.objectContaining({ file }) }),
     );
   }
@@ -45,23 +45,23 @@ test.each<[string, (good: Uint8Array) => Uint8Array, string]>([
 });
 
 test("treats an empty data file as no ledger, and initializes it on request", async () => {
-  writeFileSync(join(folder, "data.mdb"), "");
+  writeFileSync(join(directory, "data.mdb"), "");
   for (const options of [{}, { readOnly: true }]) {
-    expect(() => LedgerStore.open(folder, options)).toThrow(expect.objectContaining({ code: "NotFound" }));
+    expect(() => LedgerStore.open(directory, options)).toThrow(expect.objectContaining({ code: "NotFound" }));
   }
-  await using store = LedgerStore.open(folder, { create: true });
+  await using store = LedgerStore.open(directory, { create: true });
   expect(store.blockCount()).toBe(0n);
 });
 
 test("reports the path of a directory that cannot be created or read", () => {
-  const file = join(folder, "file");
+  const file = join(directory, "file");
   writeFileSync(file, "");
   expect(() => LedgerStore.open(file, { create: true })).toThrow(
     expect.objectContaining({ code: "IO", data: { folder: file } }),
   );
-  mkdirSync(join(folder, "data.mdb"));
-  expect(() => LedgerStore.open(folder)).toThrow(expect.objectContaining({ code: "IO" }));
-  const nowhere = join(folder, "nowhere");
+  mkdirSync(join(directory, "data.mdb"));
+  expect(() => LedgerStore.open(directory)).toThrow(expect.objectContaining({ code: "IO" }));
+  const nowhere = join(directory, "nowhere");
   expect(() => openEnvironment(nowhere, { readOnly: true, maxTables: 1, mark: "mine" })).toThrow(
     expect.objectContaining({ code: "IO", data: { folder: nowhere } }),
   );

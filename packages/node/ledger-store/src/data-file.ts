@@ -29,7 +29,7 @@ const NO_PAGE = 0xffff_ffff_ffff_ffffn;
  * @returns false if the file is empty, which means that the environment was never initialized.
  * @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible` for any LMDB data format other than 2, or `IO`.
  */
-export function isDataFileBegun(path: string): boolean {
+export function isDataFileInitialized(path: string): boolean {
   const { size, read } = readHead(path);
   if (size === 0) return false;
   const first = read(0, META.end);
@@ -109,11 +109,11 @@ function corrupt(path: string, reason: string): LedgerError<"store"> {
 }
 
 function olderFormat(path: string): LedgerError<"store"> {
-  const folder = dirname(path);
+  const directory = dirname(path);
   return new LedgerError(
     "store",
     "VersionIncompatible",
-    `${path} uses LMDB data format 1, which the reference implementation writes; convert it into a new directory with: mobilecoin ledger convert ${folder} ${folder}-converted`,
+    `${path} uses LMDB data format 1, which the reference implementation writes; convert it into a new directory with: mobilecoin ledger convert ${directory} ${directory}-converted`,
     { data: { file: path, required: DATA_FORMAT } },
   );
 }

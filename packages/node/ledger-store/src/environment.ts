@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { open, type RootDatabase, type RootDatabaseOptionsWithPath } from "lmdb";
-import { DATA_FILE, isDataFileBegun } from "./data-file.ts";
+import { DATA_FILE, isDataFileInitialized } from "./data-file.ts";
 import { hasReaderTable } from "./unlocked-reading.ts";
 
 /** An LMDB environment with binary keys and values. The keys of the root database are the table names. */
@@ -21,9 +21,9 @@ export interface EnvironmentOptions {
  *
  * @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible` or `IO`.
  */
-export function hasEnvironment(folder: string): boolean {
-  const file = join(folder, DATA_FILE);
-  return existsSync(file) && isDataFileBegun(file);
+export function hasEnvironment(directory: string): boolean {
+  const file = join(directory, DATA_FILE);
+  return existsSync(file) && isDataFileInitialized(file);
 }
 
 /**
@@ -33,11 +33,11 @@ export function hasEnvironment(folder: string): boolean {
  * process in another container uses it with the same process id, or `IO`.
  */
 export function openEnvironment(
-  folder: string,
+  directory: string,
   { readOnly, maxTables: maxDbs, mark }: EnvironmentOptions,
 ): Environment {
-  const root = openWithPlace(folder, {
-    path: folder,
+  const root = openWithReaderSlot(directory, {
+    path: directory,
     // Without this, the library treats a directory name that contains a dot as a file name.
     noSubdir: false,
     readOnly,
@@ -53,15 +53,15 @@ export function openEnvironment(
   throw new LedgerError(
     "store",
     "ForeignDatabase",
-    `${folder} contains another application's database; choose a different directory`,
+    `${directory} contains another application's database; choose a different directory`,
     {
-      data: { folder },
+      data: { folder: directory },
     },
   );
 }
 
 /** Opens the environment and reads once, because the first read is what acquires a slot in the reader table. */
-function openWithPlace(folder: string, options: RootDatabaseOptionsWithPath): Environment {
+function openWithReaderSlot(directory: string, options: RootDatabaseOptionsWithPath): Environment {
   const timers: NodeJS.Timeout[] = [];
   const watch = createHook({
     init(_id, type, _trigger, resource: NodeJS.Timeout) {
@@ -75,18 +75,18 @@ function openWithPlace(folder: string, options: RootDatabaseOptionsWithPath): En
   } catch (cause) {
     // If it cannot get a slot, the library retries for ten seconds and then reads from a transaction that does not
     // exist.
-    const hasNoPlace = cause instanceof TypeError || String(cause).includes("No transaction to renew");
-    if (!hasNoPlace) {
-      const reason = `cannot open the database in ${folder}; check that you have read and write permission`;
-      throw new LedgerError("store", "IO", reason, { cause, data: { folder } });
+    const hasNoReaderSlot = cause instanceof TypeError || String(cause).includes("No transaction to renew");
+    if (!hasNoReaderSlot) {
+      const reason = `cannot open the database in ${directory}; check that you have read and write permission`;
+      throw new LedgerError("store", "IO", reason, { cause, data: { folder: directory } });
     }
     // The library has set a timer to end that transaction, which would crash the process.
     for (const timer of timers) clearTimeout(timer);
     throw new LedgerError(
       "store",
       "CannotLock",
-      `the database in ${folder} is in use by a process in another container with the same process id (${process.pid}), and LMDB identifies processes by id; share the PID namespace between the containers (docker run --pid container:NAME, or shareProcessNamespace in Kubernetes), or read from an archive (mobilecoin ledger export)`,
-      { data: { folder } },
+      `the database in ${directory} is in use by a process in another container with the same process id (${process.pid}), and LMDB identifies processes by id; share the PID namespace between the containers (docker run --pid container:NAME, or shareProcessNamespace in Kubernetes), or read from an archive (mobilecoin ledger export)`,
+      { data: { folder: directory } },
     );
   } finally {
     watch.disable();

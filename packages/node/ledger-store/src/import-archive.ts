@@ -34,7 +34,7 @@ export function openArchives(
 }
 
 /** The number of blocks to append before yielding to the event loop. */
-const BLOCKS_PER_TURN = 16n;
+const BLOCKS_PER_YIELD = 16n;
 
 export interface ImportArchiveOptions {
   /** The block count at which to stop importing. */
@@ -72,7 +72,7 @@ export async function importArchive(
       store.appendBlock(data);
       onProgress?.({ blockIndex: index });
       // Blocks from a merged file arrive without any I/O, so yield to let signal handlers and timers run.
-      if (index % BLOCKS_PER_TURN === 0n) await new Promise(setImmediate);
+      if (index % BLOCKS_PER_YIELD === 0n) await new Promise(setImmediate);
     }
   } finally {
     // Cancel any merged file that is still downloading.

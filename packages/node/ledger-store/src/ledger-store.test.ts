@@ -22,17 +22,17 @@ import { LedgerStore } from "./ledger-store.ts";
 import { activeMintConfigsCodec, metadataVersionCodec } from "./stored-records.ts";
 import { integerKey, LedgerTables } from "./tables.ts";
 
-let folder: string;
+let directory: string;
 let store: LedgerStore;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "ledger-store-"));
-  store = LedgerStore.open(folder, { create: true });
+  directory = mkdtempSync(join(tmpdir(), "ledger-store-"));
+  store = LedgerStore.open(directory, { create: true });
 });
 
 afterEach(async () => {
   await store.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 const chain = sampleChain({ blockCount: 4 });
@@ -58,7 +58,7 @@ describe("ledger store", () => {
   test("returns the appended blocks, including after reopening", async () => {
     append(...chain);
     await store.close();
-    store = LedgerStore.open(folder);
+    store = LedgerStore.open(directory);
     expect(store.blockCount()).toBe(4n);
     expect(store.txOutCount()).toBe(8n);
     for (const [i, data] of chain.entries()) {
@@ -104,10 +104,10 @@ describe("ledger store", () => {
       expect(read).toThrow(expect.objectContaining({ code: "NotFound" }));
     }
     expect(() => store.rootElement()).toThrow(expect.objectContaining({ code: "NoOutputs" }));
-    expect(() => LedgerStore.open(join(folder, "none"))).toThrow(
+    expect(() => LedgerStore.open(join(directory, "none"))).toThrow(
       expect.objectContaining({ code: "NotFound" }),
     );
-    expect(() => LedgerStore.open(join(folder, "none"), { readOnly: true, create: true })).toThrow(
+    expect(() => LedgerStore.open(join(directory, "none"), { readOnly: true, create: true })).toThrow(
       expect.objectContaining({ code: "NotFound" }),
     );
   });
@@ -115,14 +115,16 @@ describe("ledger store", () => {
   test("rejects a different format version", async () => {
     append(chain[0]!);
     await store.close();
-    const tables = new LedgerTables(folder, false);
+    const tables = new LedgerTables(directory, false);
     const older = { databaseFormatVersion: 20_220_222n, createdByCrateVersion: "1" };
     tables.write(() =>
       tables.put("metadata", new TextEncoder().encode("version"), metadataVersionCodec.encode(older)),
     );
     await tables.close();
-    expect(() => LedgerStore.open(folder)).toThrow(expect.objectContaining({ code: "VersionIncompatible" }));
-    store = LedgerStore.open(join(folder, "fresh"), { create: true });
+    expect(() => LedgerStore.open(directory)).toThrow(
+      expect.objectContaining({ code: "VersionIncompatible" }),
+    );
+    store = LedgerStore.open(join(directory, "fresh"), { create: true });
   });
 
   describe("rejects a first block", () => {
@@ -307,12 +309,12 @@ describe("minting in the ledger store", () => {
     };
     const mint = next({ mintTxs: [signedMint(8n, 1, 1)] }, 21);
     await store.close();
-    const tables = new LedgerTables(folder, false);
+    const tables = new LedgerTables(directory, false);
     tables.write(() =>
       tables.put("activeMintConfigs", integerKey(1n), activeMintConfigsCodec.encode(damaged)),
     );
     await tables.close();
-    store = LedgerStore.open(folder);
+    store = LedgerStore.open(directory);
     expect(refusalOf(mint)).toBe("InvalidMintConfig");
   });
 
@@ -373,7 +375,7 @@ describe("minting in the ledger store", () => {
 
 describe("ledger tables", () => {
   test("roll back a failed transaction", async () => {
-    const path = join(folder, "tables");
+    const path = join(directory, "tables");
     const tables = new LedgerTables(path, false);
     expect(() =>
       tables.write(() => {
@@ -387,7 +389,7 @@ describe("ledger tables", () => {
   });
 
   test("keep integer keys in order", async () => {
-    const tables = new LedgerTables(join(folder, "tables"), false);
+    const tables = new LedgerTables(join(directory, "tables"), false);
     tables.write(() => {
       for (const key of [256n, 2n, 1n]) tables.put("blocks", integerKey(key), Uint8Array.of(0));
     });
@@ -399,12 +401,12 @@ describe("ledger tables", () => {
 });
 
 test("a separate reader sees appended blocks and requires an existing ledger", async () => {
-  expect(() => LedgerStore.open(join(folder, "nothing"), { readOnly: true })).toThrow(
+  expect(() => LedgerStore.open(join(directory, "nothing"), { readOnly: true })).toThrow(
     expect.objectContaining({ code: "NotFound" }),
   );
   append(chain[0]!, chain[1]!);
   await store.flush();
-  await using reader = LedgerStore.open(folder, { readOnly: true });
+  await using reader = LedgerStore.open(directory, { readOnly: true });
   expect(reader.blockData(1n)).toEqual(chain[1]);
   expect(() => reader.appendBlock(chain[2]!)).toThrow();
   const root = reader.rootElement();

@@ -69,7 +69,7 @@ function u16be(value: number): Uint8Array {
   return Uint8Array.of(value >> 8, value);
 }
 
-function refuse(
+function storeError(
   code: LedgerErrorCodes["store"],
   text: string,
   data: Readonly<Record<string, number | bigint | string>> = {},
@@ -96,10 +96,10 @@ export class LedgerStore {
    */
   #blockCount: BlockCount | undefined;
 
-  private constructor(folder: string, readOnly: boolean) {
-    this.folder = folder;
+  private constructor(directory: string, readOnly: boolean) {
+    this.folder = directory;
     this.#readOnly = readOnly;
-    const tables = new LedgerTables(folder, readOnly);
+    const tables = new LedgerTables(directory, readOnly);
     this.#tables = tables;
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
@@ -114,13 +114,13 @@ export class LedgerStore {
    * process is writing to it, or `CannotLock` if another process is writing and this reader has no write permission for
    * `lock.mdb`.
    */
-  static open(folder: string, options: OpenLedgerOptions = {}): LedgerStore {
-    const exists = hasEnvironment(folder);
+  static open(directory: string, options: OpenLedgerOptions = {}): LedgerStore {
+    const exists = hasEnvironment(directory);
     if (!exists && (options.readOnly === true || options.create !== true)) {
-      throw refuse("NotFound", `there is no ledger in ${folder}`, { folder });
+      throw storeError("NotFound", `there is no ledger in ${directory}`, { folder: directory });
     }
     const readOnly = options.readOnly === true;
-    const store = new LedgerStore(folder, readOnly);
+    const store = new LedgerStore(directory, readOnly);
     try {
       store.#requireFormat(exists, readOnly);
     } catch (cause) {
@@ -133,9 +133,9 @@ export class LedgerStore {
   #requireFormat(exists: boolean, readOnly: boolean): void {
     const stored = this.#tables.get("metadata", VERSION_KEY);
     if (stored === undefined && readOnly)
-      throw refuse("NotFound", "the directory does not contain a ledger yet");
+      throw storeError("NotFound", "the directory does not contain a ledger yet");
     if (stored === undefined && exists && this.blockCount() > 0n) {
-      throw refuse("VersionIncompatible", "the ledger has no format version");
+      throw storeError("VersionIncompatible", "the ledger has no format version");
     }
     if (stored === undefined) {
       const version = {
@@ -149,7 +149,7 @@ export class LedgerStore {
     }
     const { databaseFormatVersion } = metadataVersionCodec.decode(stored);
     if (databaseFormatVersion !== LEDGER_FORMAT_VERSION) {
-      throw refuse(
+      throw storeError(
         "VersionIncompatible",
         `the ledger has format version ${databaseFormatVersion}, but ${LEDGER_FORMAT_VERSION} is required; rebuild it from an archive in a new directory with: mobilecoin ledger import`,
         { found: databaseFormatVersion, required: LEDGER_FORMAT_VERSION },
@@ -177,14 +177,14 @@ export class LedgerStore {
   /** Returns a block's header. @throws LedgerError `NotFound`. */
   block(index: bigint): Block {
     const value = this.#tables.get("blocks", integerKey(index));
-    if (value === undefined) throw refuse("NotFound", `block ${index} not found`, { index });
+    if (value === undefined) throw storeError("NotFound", `block ${index} not found`, { index });
     return blockCodec.decode(value);
   }
 
   /** Returns the header of the newest block. @throws LedgerError `NotFound` if the ledger is empty. */
   latestBlock(): Block {
     const count = this.blockCount();
-    if (count === 0n) throw refuse("NotFound", "the ledger is empty");
+    if (count === 0n) throw storeError("NotFound", "the ledger is empty");
     return this.block(count - 1n);
   }
 
@@ -235,7 +235,7 @@ export class LedgerStore {
   /** Returns the key images (32 bytes each) spent in a block. @throws LedgerError `NotFound`. */
   keyImagesOfBlock(index: bigint): readonly Uint8Array[] {
     const value = this.#tables.get("keyImagesByBlock", integerKey(index));
-    if (value === undefined) throw refuse("NotFound", `block ${index} not found`, { index });
+    if (value === undefined) throw storeError("NotFound", `block ${index} not found`, { index });
     return keyImageListCodec.decode(value).keyImages;
   }
 
@@ -246,7 +246,7 @@ export class LedgerStore {
 
   #txOutsOfBlock(index: bigint): TxOutsByBlock {
     const value = this.#tables.get("txOutsByBlock", integerKey(index));
-    if (value === undefined) throw refuse("NotFound", `block ${index} not found`, { index });
+    if (value === undefined) throw storeError("NotFound", `block ${index} not found`, { index });
     return txOutsByBlockCodec.decode(value);
   }
 
@@ -272,7 +272,8 @@ export class LedgerStore {
   /** Returns the index of the block that contains a TxOut. @throws LedgerError `NotFound`. */
   blockIndexOfTxOut(txOutIndex: bigint): BlockIndex {
     const value = this.#tables.get("blockNumberByTxOutIndex", integerKey(txOutIndex));
-    if (value === undefined) throw refuse("NotFound", `TxOut ${txOutIndex} not found`, { index: txOutIndex });
+    if (value === undefined)
+      throw storeError("NotFound", `TxOut ${txOutIndex} not found`, { index: txOutIndex });
     return readIntegerKey(value);
   }
 
@@ -293,8 +294,8 @@ export class LedgerStore {
     end: number,
   ): Iterable<{ readonly key: Uint8Array; readonly place: bigint }> {
     const range = { start: u16be(start), ...(end < 65_536 && { end: u16be(end) }) };
-    const readPlace = name === "keyImages" ? readU64le : readIntegerKey;
-    for (const { key, value } of this.#tables.entries(name, range)) yield { key, place: readPlace(value) };
+    const readPosition = name === "keyImages" ? readU64le : readIntegerKey;
+    for (const { key, value } of this.#tables.entries(name, range)) yield { key, place: readPosition(value) };
   }
 
   /**
@@ -391,39 +392,47 @@ export class LedgerStore {
     this.#requireNext(block);
     const { outputs, keyImages, mintTxs, validatedMintConfigTxs } = contents;
     if (outputs.length === 0 && validatedMintConfigTxs.length === 0) {
-      throw refuse("NoOutputs", "the block has neither outputs nor mint configurations");
+      throw storeError("NoOutputs", "the block has neither outputs nor mint configurations");
     }
     if (outputs.length < mintTxs.length)
-      throw refuse("TooFewOutputs", "the block has fewer outputs than mint transactions");
+      throw storeError("TooFewOutputs", "the block has fewer outputs than mint transactions");
     if (
       block.index !== 0n &&
       keyImages.length === 0 &&
       mintTxs.length === 0 &&
       validatedMintConfigTxs.length === 0
     ) {
-      throw refuse("NoKeyImages", "the block has no key images, mint transactions or mint configurations");
+      throw storeError(
+        "NoKeyImages",
+        "the block has no key images, mint transactions or mint configurations",
+      );
     }
     if (compareBytes(block.contentsHash, blockContentsHash(contents)) !== 0) {
-      throw refuse("InvalidBlockContents", "the block contents do not match the contents hash in the header");
+      throw storeError(
+        "InvalidBlockContents",
+        "the block contents do not match the contents hash in the header",
+      );
     }
     if (outputs.some(({ maskedAmount }) => maskedAmount === undefined)) {
-      throw refuse("MissingMaskedAmount", "an output has no masked amount in a supported format");
+      throw storeError("MissingMaskedAmount", "an output has no masked amount in a supported format");
     }
     if (keyImages.some((keyImage) => this.keyImageBlockIndex(keyImage) !== undefined)) {
-      throw refuse("KeyImageAlreadySpent", "the block contains a key image that is already spent");
+      throw storeError("KeyImageAlreadySpent", "the block contains a key image that is already spent");
     }
     if (outputs.some(({ publicKey }) => this.containsTxOutPublicKey(publicKey))) {
-      throw refuse(
+      throw storeError(
         "DuplicateOutputPublicKey",
         "the block contains an output whose public key is already in the ledger",
       );
     }
     if (!isBlockIdValid(block)) {
-      throw refuse("InvalidBlockID", "the block id does not match the header", { id: bytesToHex(block.id) });
+      throw storeError("InvalidBlockID", "the block id does not match the header", {
+        id: bytesToHex(block.id),
+      });
     }
     this.#mints.requireFreshNonces(contents);
     if (block.version >= METADATA_SINCE_VERSION && metadata === undefined) {
-      throw refuse("BlockMetadataRequired", `version ${block.version} blocks must have metadata`);
+      throw storeError("BlockMetadataRequired", `version ${block.version} blocks must have metadata`);
     }
   }
 
@@ -431,10 +440,10 @@ export class LedgerStore {
     const count = this.#storedBlockCount();
     if (count === 0n) {
       if (version !== 0)
-        throw refuse("InvalidBlockVersion", "the first block must have version 0", { version });
-      if (index !== 0n) throw refuse("InvalidBlockIndex", "the first block must have index 0", { index });
+        throw storeError("InvalidBlockVersion", "the first block must have version 0", { version });
+      if (index !== 0n) throw storeError("InvalidBlockIndex", "the first block must have index 0", { index });
       if (compareBytes(parentId, NO_PARENT_ID) !== 0) {
-        throw refuse("InvalidParentBlockID", "the first block must not have a parent", {
+        throw storeError("InvalidParentBlockID", "the first block must not have a parent", {
           id: bytesToHex(id),
         });
       }
@@ -442,7 +451,7 @@ export class LedgerStore {
     }
     const latest = this.block(count - 1n);
     if (version < latest.version || version > MAX_BLOCK_VERSION) {
-      throw refuse(
+      throw storeError(
         "InvalidBlockVersion",
         `a version ${version} block cannot follow a version ${latest.version} block`,
         {
@@ -451,9 +460,9 @@ export class LedgerStore {
       );
     }
     if (index !== nextBlockIndex(count))
-      throw refuse("InvalidBlockIndex", `expected block index ${count}, got ${index}`, { index });
+      throw storeError("InvalidBlockIndex", `expected block index ${count}, got ${index}`, { index });
     if (compareBytes(parentId, latest.id) !== 0) {
-      throw refuse("InvalidParentBlockID", "the parent id does not match the latest block", {
+      throw storeError("InvalidParentBlockID", "the parent id does not match the latest block", {
         parentId: bytesToHex(parentId),
       });
     }
@@ -488,8 +497,8 @@ export class LedgerStore {
   }
 
   /** Copies a snapshot of the ledger into an empty directory. Blocks may be appended during the copy. */
-  async copyTo(folder: string): Promise<void> {
-    await this.#tables.copyTo(folder);
+  async copyTo(directory: string): Promise<void> {
+    await this.#tables.copyTo(directory);
   }
 
   /** Waits for pending operations, closes the database and releases the directory. */

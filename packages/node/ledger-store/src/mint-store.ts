@@ -185,14 +185,14 @@ export class MintStore {
       );
     }
     const digest = mintTxPrefixHash(prefix);
-    let refusal = noConfig(tokenId);
+    let error = noConfig(tokenId);
     for (const [position, { mintConfig, totalMinted }] of active.configs.entries()) {
       if (verifyMultiSig(mintConfig.signerSet, digest, signature) === undefined) continue;
       const total = totalMinted + amount;
       if (total <= mintConfig.mintLimit) return { active, position, total };
-      refusal = limitExceeded(tokenId, amount, totalMinted, mintConfig.mintLimit);
+      error = limitExceeded(tokenId, amount, totalMinted, mintConfig.mintLimit);
     }
-    throw refusal;
+    throw error;
   }
 
   #writeActive(tokenId: bigint, active: ActiveMintConfigs): void {

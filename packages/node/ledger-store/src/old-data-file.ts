@@ -102,7 +102,7 @@ export class OldDataFile implements Disposable {
     const wanted = Buffer.from(utf8(name));
     for (const { key, value, isTable } of this.#entries(this.#mainRoot)) {
       if (!isTable || !wanted.equals(key)) continue;
-      if (value.length !== TABLE.length) throw this.#damaged();
+      if (value.length !== TABLE.length) throw this.#corrupt();
       for (const entry of this.#entries(viewOf(value).getBigUint64(TABLE.root, true))) {
         yield [entry.key, entry.value];
       }
@@ -115,10 +115,10 @@ export class OldDataFile implements Disposable {
 
   *#entries(root: bigint, depth = 0): Generator<Entry> {
     if (root === NO_PAGE) return;
-    if (depth > MAX_DEPTH) throw this.#damaged();
+    if (depth > MAX_DEPTH) throw this.#corrupt();
     const page = this.#page(root, 1);
     const flags = page.getUint16(10, true);
-    if ((flags & (PAGE_FLAGS.branch | PAGE_FLAGS.leaf)) === 0) throw this.#damaged();
+    if ((flags & (PAGE_FLAGS.branch | PAGE_FLAGS.leaf)) === 0) throw this.#corrupt();
     const count = (page.getUint16(12, true) - PAGE_HEADER) / 2;
     for (let i = 0; i < count; i++) {
       const node = this.#within(page, this.#within(page, PAGE_HEADER + 2 * i, 2).getUint16(0, true));
@@ -144,18 +144,18 @@ export class OldDataFile implements Disposable {
 
   #overflow(number: bigint, length: number): DataView {
     const page = this.#page(number, Math.ceil((PAGE_HEADER + length) / this.#pageSize));
-    if ((page.getUint16(10, true) & PAGE_FLAGS.overflow) === 0) throw this.#damaged();
+    if ((page.getUint16(10, true) & PAGE_FLAGS.overflow) === 0) throw this.#corrupt();
     return this.#within(page, PAGE_HEADER, length);
   }
 
   #page(number: bigint, count: number): DataView {
     const end = (number + BigInt(count)) * BigInt(this.#pageSize);
-    if (end > BigInt(this.#size)) throw this.#damaged();
+    if (end > BigInt(this.#size)) throw this.#corrupt();
     return this.#read(Number(number) * this.#pageSize, count * this.#pageSize);
   }
 
   #within(view: DataView, start: number, length = view.byteLength - start): DataView {
-    if (length < 0 || start + length > view.byteLength) throw this.#damaged();
+    if (length < 0 || start + length > view.byteLength) throw this.#corrupt();
     return new DataView(view.buffer, view.byteOffset + start, length);
   }
 
@@ -164,7 +164,7 @@ export class OldDataFile implements Disposable {
     return new DataView(bytes.buffer, 0, readSync(this.#file, bytes, 0, length, position));
   }
 
-  #damaged(): LedgerError<"store"> {
+  #corrupt(): LedgerError<"store"> {
     return new LedgerError(
       "store",
       "Corrupt",

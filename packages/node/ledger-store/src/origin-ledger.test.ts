@@ -10,13 +10,13 @@ import { copyOriginLedger } from "./origin-ledger.ts";
 import { verifyLedger } from "./verify/verify-ledger.ts";
 
 const chain = sampleChain({ blockCount: 5, outputsPerBlock: 1 });
-let folder: string;
+let directory: string;
 let origin: LedgerStore;
 
-const at = (name: string) => join(folder, name);
+const at = (name: string) => join(directory, name);
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "origin-ledger-"));
+  directory = mkdtempSync(join(tmpdir(), "origin-ledger-"));
   origin = LedgerStore.open(at("ledger"), { create: true });
   for (const data of chain.slice(0, 4)) origin.appendBlock(data);
   await exportArchive(origin, at("archive"));
@@ -24,7 +24,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await origin.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 test.each(["ledger", "archive"])(

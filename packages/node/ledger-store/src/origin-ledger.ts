@@ -24,22 +24,22 @@ const UNFINISHED = "unfinished";
  * @throws LedgerError area `store` or `archive`; `NotFound` if the origin has no blocks.
  */
 export async function copyOriginLedger(
-  folder: string,
+  directory: string,
   origin: string,
   options: Pick<ImportArchiveOptions, "signal" | "onProgress"> = {},
 ): Promise<boolean> {
-  await mkdir(folder, { recursive: true });
-  const lock = WriterLock.take(folder);
+  await mkdir(directory, { recursive: true });
+  const lock = WriterLock.take(directory);
   try {
-    if ((await blockCountOf(folder)) > 0n) return false;
-    const unfinished = join(folder, UNFINISHED);
+    if ((await blockCountOf(directory)) > 0n) return false;
+    const unfinished = join(directory, UNFINISHED);
     if (OldDataFile.is(join(origin, DATA_FILE))) await convertLedger(origin, unfinished, options.signal);
-    else if (existsSync(join(origin, DATA_FILE))) await copyFolder(origin, unfinished);
+    else if (existsSync(join(origin, DATA_FILE))) await copyLedgerDirectory(origin, unfinished);
     else await copyArchive(origin, unfinished, options);
     if ((await blockCountOf(unfinished)) === 0n) {
       throw new LedgerError("store", "NotFound", `${origin} has no blocks`, { data: { origin } });
     }
-    await rename(join(unfinished, DATA_FILE), join(folder, DATA_FILE));
+    await rename(join(unfinished, DATA_FILE), join(directory, DATA_FILE));
     await rm(unfinished, { recursive: true });
     return true;
   } finally {
@@ -47,9 +47,9 @@ export async function copyOriginLedger(
   }
 }
 
-async function blockCountOf(folder: string): Promise<bigint> {
+async function blockCountOf(directory: string): Promise<bigint> {
   try {
-    await using store = LedgerStore.open(folder, { readOnly: true });
+    await using store = LedgerStore.open(directory, { readOnly: true });
     return store.blockCount();
   } catch (error) {
     if (error instanceof LedgerError && error.code === "NotFound") return 0n;
@@ -57,29 +57,29 @@ async function blockCountOf(folder: string): Promise<bigint> {
   }
 }
 
-async function copyFolder(origin: string, folder: string): Promise<void> {
+async function copyLedgerDirectory(origin: string, directory: string): Promise<void> {
   await using store = LedgerStore.open(origin, { readOnly: true });
-  await rm(folder, { recursive: true, force: true });
-  await mkdir(folder);
-  await store.copyTo(folder);
-  await using file = await open(join(folder, DATA_FILE), "r+");
+  await rm(directory, { recursive: true, force: true });
+  await mkdir(directory);
+  await store.copyTo(directory);
+  await using file = await open(join(directory, DATA_FILE), "r+");
   await file.sync();
 }
 
-async function copyArchive(origin: string, folder: string, options: ImportArchiveOptions): Promise<void> {
+async function copyArchive(origin: string, directory: string, options: ImportArchiveOptions): Promise<void> {
   const archive = openArchives([origin]);
   const first = await archive.block(0n, options.signal === undefined ? {} : { signal: options.signal });
-  if (first !== undefined && !(await beginsWith(folder, first.block))) {
-    await rm(folder, { recursive: true, force: true });
+  if (first !== undefined && !(await beginsWith(directory, first.block))) {
+    await rm(directory, { recursive: true, force: true });
   }
-  await using store = LedgerStore.open(folder, { create: true });
+  await using store = LedgerStore.open(directory, { create: true });
   await importArchive(store, archive, options);
   await store.flush();
 }
 
 /** Returns whether the directory holds a partial copy of the same chain from an earlier attempt. */
-async function beginsWith(folder: string, { id }: Block): Promise<boolean> {
-  if ((await blockCountOf(folder)) === 0n) return false;
-  await using store = LedgerStore.open(folder, { readOnly: true });
+async function beginsWith(directory: string, { id }: Block): Promise<boolean> {
+  if ((await blockCountOf(directory)) === 0n) return false;
+  await using store = LedgerStore.open(directory, { readOnly: true });
   return compareBytes(store.block(0n).id, id) === 0;
 }

@@ -9,15 +9,15 @@ import { open, type RootDatabase } from "lmdb";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LedgerStore } from "./ledger-store.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "ledger-tables-"));
+const directory = mkdtempSync(join(tmpdir(), "ledger-tables-"));
 const chain = sampleChain({ blockCount: 2, outputsPerBlock: 1 });
 
 beforeAll(async () => {
-  await using store = LedgerStore.open(folder, { create: true });
+  await using store = LedgerStore.open(directory, { create: true });
   for (const data of chain) store.appendBlock(data);
 });
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const be64 = (value: number) => value.toString(16).padStart(16, "0");
 const text = (value: string) => bytesToHex(new TextEncoder().encode(value));
@@ -74,7 +74,7 @@ const options = { keyEncoding: "binary", encoding: "binary" } as const;
 let root: RootDatabase<Uint8Array, Uint8Array>;
 
 beforeAll(() => {
-  root = open({ path: folder, noSubdir: false, readOnly: true, maxDbs: 19, ...options });
+  root = open({ path: directory, noSubdir: false, readOnly: true, maxDbs: 19, ...options });
 });
 
 afterAll(() => root.close());

@@ -3,7 +3,7 @@ import { readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Database } from "lmdb";
 import { type Environment, openEnvironment } from "./environment.ts";
-import { hasReaderTable, UnlockedReading } from "./unlocked-reading.ts";
+import { hasReaderTable, UnlockedReadGuard } from "./unlocked-reading.ts";
 import { WriterLock } from "./writer-lock.ts";
 
 const NAMES = {
@@ -42,21 +42,21 @@ export class LedgerTables {
   readonly #root: Environment;
   readonly #tables: ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>>;
   readonly #writerLock: WriterLock | undefined;
-  readonly #unlocked: UnlockedReading | undefined;
+  readonly #unlocked: UnlockedReadGuard | undefined;
 
   /**
    * @throws LedgerError area `store`: `InUse` if there is already a writer, `CannotLock` if LMDB cannot protect this
    * reader from a writer, or `IO`.
    */
-  constructor(folder: string, readOnly: boolean) {
-    if (!readOnly) makeFolder(folder);
-    this.#writerLock = readOnly ? undefined : WriterLock.take(folder);
+  constructor(directory: string, readOnly: boolean) {
+    if (!readOnly) createDirectory(directory);
+    this.#writerLock = readOnly ? undefined : WriterLock.take(directory);
     let root: Environment | undefined;
     try {
-      root = openEnvironment(folder, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata });
+      root = openEnvironment(directory, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata });
       this.#root = root;
-      this.#unlocked = hasReaderTable(root) ? undefined : UnlockedReading.begin(folder);
-      this.#tables = openTables(root, folder);
+      this.#unlocked = hasReaderTable(root) ? undefined : UnlockedReadGuard.begin(directory);
+      this.#tables = openTables(root, directory);
     } catch (cause) {
       void root?.close();
       this.#writerLock?.release();
@@ -103,8 +103,8 @@ export class LedgerTables {
   }
 
   /** Copies a snapshot of all tables into an empty directory. */
-  async copyTo(folder: string): Promise<void> {
-    await this.#root.backup(folder, false);
+  async copyTo(directory: string): Promise<void> {
+    await this.#root.backup(directory, false);
     this.#unlocked?.requireUnchanged();
   }
 
@@ -117,25 +117,26 @@ export class LedgerTables {
 
 function openTables(
   root: Environment,
-  folder: string,
+  directory: string,
 ): ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>> {
   return new Map(
     TABLE_NAMES.map(([key, name]) => {
       // Contrary to its type declarations, the library returns undefined for a missing table in read-only mode.
       const table: Database<Uint8Array, Uint8Array> | undefined = root.openDB({ name, ...BYTES });
-      if (table === undefined) throw new LedgerError("store", "NotFound", `there is no ledger in ${folder}`);
+      if (table === undefined)
+        throw new LedgerError("store", "NotFound", `there is no ledger in ${directory}`);
       return [key, table];
     }),
   );
 }
 
-function makeFolder(folder: string): void {
+function createDirectory(directory: string): void {
   try {
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(directory, { recursive: true });
   } catch (cause) {
-    throw new LedgerError("store", "IO", `cannot create directory ${folder}; choose a different path`, {
+    throw new LedgerError("store", "IO", `cannot create directory ${directory}; choose a different path`, {
       cause,
-      data: { folder },
+      data: { folder: directory },
     });
   }
 }

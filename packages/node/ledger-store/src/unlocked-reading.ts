@@ -17,27 +17,27 @@ export function hasReaderTable(root: Pick<RootDatabase, "readerList">): boolean 
  * Guards reads that run without LMDB's locks. These are only safe while there is no writer, as with a copy, a backup or
  * a stopped node.
  */
-export class UnlockedReading {
-  readonly #folder: string;
+export class UnlockedReadGuard {
+  readonly #directory: string;
   readonly #file: number;
   #hasEnded = false;
   readonly #transaction: bigint;
 
-  private constructor(folder: string) {
-    this.#folder = folder;
-    this.#file = openSync(join(folder, DATA_FILE), "r");
+  private constructor(directory: string) {
+    this.#directory = directory;
+    this.#file = openSync(join(directory, DATA_FILE), "r");
     this.#transaction = newestTransaction(this.#file);
   }
 
   /** @throws LedgerError `CannotLock` (area `store`) if a process has the ledger open for writing. */
-  static begin(folder: string): UnlockedReading {
-    if (WriterLock.isTaken(folder)) throw cannotLock(folder);
-    return new UnlockedReading(folder);
+  static begin(directory: string): UnlockedReadGuard {
+    if (WriterLock.isTaken(directory)) throw cannotLock(directory);
+    return new UnlockedReadGuard(directory);
   }
 
   /** @throws LedgerError `CannotLock` (area `store`) if the ledger has been written to since `begin`. */
   requireUnchanged(): void {
-    if (newestTransaction(this.#file) !== this.#transaction) throw cannotLock(this.#folder);
+    if (newestTransaction(this.#file) !== this.#transaction) throw cannotLock(this.#directory);
   }
 
   /** Closes the file. Calling it again has no effect. */
@@ -48,11 +48,11 @@ export class UnlockedReading {
   }
 }
 
-function cannotLock(folder: string): LedgerError<"store"> {
+function cannotLock(directory: string): LedgerError<"store"> {
   return new LedgerError(
     "store",
     "CannotLock",
-    `the ledger in ${folder} is being written to, and this process cannot read it safely without write permission for lock.mdb; mount the directory read-write and make lock.mdb writable, or read from a copy or an archive (mobilecoin ledger export)`,
-    { data: { folder } },
+    `the ledger in ${directory} is being written to, and this process cannot read it safely without write permission for lock.mdb; mount the directory read-write and make lock.mdb writable, or read from a copy or an archive (mobilecoin ledger export)`,
+    { data: { folder: directory } },
   );
 }

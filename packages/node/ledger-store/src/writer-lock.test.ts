@@ -10,21 +10,21 @@ import { LedgerStore } from "./ledger-store.ts";
 
 const program = fileURLToPath(new URL("./testing/ledger-process.ts", import.meta.url));
 
-let folder: string;
+let directory: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "writer-lock-"));
-  chmodSync(folder, 0o755);
+  directory = mkdtempSync(join(tmpdir(), "writer-lock-"));
+  chmodSync(directory, 0o755);
 });
 
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 /**
  * A process that holds the ledger open. `ask` makes it write or read a block, and returns the block count or an error
  * code.
  */
 function otherProcess(mode: "write" | "read" | "look", launcher: readonly string[] = []) {
-  const [command = "", ...words] = [...launcher, process.execPath, program, mode, folder];
+  const [command = "", ...words] = [...launcher, process.execPath, program, mode, directory];
   const child = spawn(command, words, { stdio: ["pipe", "pipe", "inherit"] });
   const ended = new Promise((resolve) => child.once("close", resolve));
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
@@ -49,33 +49,33 @@ test("a ledger allows one writer until that process exits, cleanly or not", asyn
     expect(await writer.says()).toBe("0");
     expect(await writer.ask()).toBe("1");
     for (const options of [{}, { create: true }]) {
-      expect(() => LedgerStore.open(folder, options)).toThrow(
-        expect.objectContaining({ area: "store", code: "InUse", data: { folder } }),
+      expect(() => LedgerStore.open(directory, options)).toThrow(
+        expect.objectContaining({ area: "store", code: "InUse", data: { folder: directory } }),
       );
     }
-    await using reader = LedgerStore.open(folder, { readOnly: true });
+    await using reader = LedgerStore.open(directory, { readOnly: true });
     expect(reader.blockCount()).toBe(1n);
   }
-  const store = LedgerStore.open(folder);
+  const store = LedgerStore.open(directory);
   expect(store.blockCount()).toBe(1n);
-  expect(() => LedgerStore.open(folder)).toThrow(expect.objectContaining({ code: "InUse" }));
+  expect(() => LedgerStore.open(directory)).toThrow(expect.objectContaining({ code: "InUse" }));
   await store.close();
-  const last = LedgerStore.open(folder);
+  const last = LedgerStore.open(directory);
   await last.close();
   await last.close();
 });
 
 test("a reader without LMDB locks works until a writer appears, and then fails", async () => {
-  const store = LedgerStore.open(folder, { create: true });
+  const store = LedgerStore.open(directory, { create: true });
   store.appendBlock(numberedBlock(undefined));
   await store.close();
-  chmodSync(join(folder, "lock.mdb"), 0o444);
+  chmodSync(join(directory, "lock.mdb"), 0o444);
   await using early = otherProcess("read");
   expect(await early.says()).toBe("1");
   expect(await early.ask()).toBe("1");
-  chmodSync(join(folder, "lock.mdb"), 0o644);
-  await using writer = LedgerStore.open(folder);
-  chmodSync(join(folder, "lock.mdb"), 0o444);
+  chmodSync(join(directory, "lock.mdb"), 0o644);
+  await using writer = LedgerStore.open(directory);
+  chmodSync(join(directory, "lock.mdb"), 0o444);
   await using late = otherProcess("read");
   expect(await late.says()).toBe("CannotLock");
   expect(await early.ask()).toBe("1");
@@ -84,9 +84,9 @@ test("a reader without LMDB locks works until a writer appears, and then fails",
 });
 
 test("reports the path of a lock file that cannot be locked", () => {
-  writeFileSync(join(folder, "writer.lock"), "something else");
-  expect(() => LedgerStore.open(folder, { create: true })).toThrow(
-    expect.objectContaining({ code: "IO", data: { file: join(folder, "writer.lock") } }),
+  writeFileSync(join(directory, "writer.lock"), "something else");
+  expect(() => LedgerStore.open(directory, { create: true })).toThrow(
+    expect.objectContaining({ code: "IO", data: { file: join(directory, "writer.lock") } }),
   );
 });
 

@@ -6,7 +6,7 @@ import { FileLock } from "@mobilecoin-ts/runtime/files";
 const LOCK_FILE = "writer.lock";
 
 /** How long a writer waits for the lock, in milliseconds. `isTaken` may hold it briefly. */
-const PATIENCE = 500;
+const LOCK_TIMEOUT_MS = 500;
 
 /**
  * An exclusive lock on writing to a ledger directory. LMDB itself allows multiple writers to take turns, but two nodes
@@ -25,11 +25,11 @@ export class WriterLock {
    * @throws LedgerError area `store`: `InUse` if another process holds it, or `IO` if the lock file cannot be created
    * or written.
    */
-  static take(folder: string): WriterLock {
-    const file = join(folder, LOCK_FILE);
+  static take(directory: string): WriterLock {
+    const file = join(directory, LOCK_FILE);
     let lock: FileLock | undefined;
     try {
-      lock = new FileLock(file, PATIENCE);
+      lock = new FileLock(file, LOCK_TIMEOUT_MS);
       if (lock.take()) return new WriterLock(lock);
     } catch (cause) {
       lock?.close();
@@ -44,8 +44,8 @@ export class WriterLock {
     throw new LedgerError(
       "store",
       "InUse",
-      `the ledger in ${folder} is in use by another writer, and only one is allowed; stop that process or choose a different directory`,
-      { data: { folder } },
+      `the ledger in ${directory} is in use by another writer, and only one is allowed; stop that process or choose a different directory`,
+      { data: { folder: directory } },
     );
   }
 
@@ -53,8 +53,8 @@ export class WriterLock {
    * Returns whether any process holds the lock on a directory, if it is visible to this process. Only requires read
    * access to the lock file.
    */
-  static isTaken(folder: string): boolean {
-    return FileLock.isTaken(join(folder, LOCK_FILE));
+  static isTaken(directory: string): boolean {
+    return FileLock.isTaken(join(directory, LOCK_FILE));
   }
 
   /** Releases the lock. Calling it again has no effect. */
@@ -64,6 +64,6 @@ export class WriterLock {
 }
 
 /** Returns whether a process, such as a running node, has the ledger in a directory open for writing. */
-export function isLedgerInUse(folder: string): boolean {
-  return WriterLock.isTaken(folder);
+export function isLedgerInUse(directory: string): boolean {
+  return WriterLock.isTaken(directory);
 }

@@ -51,7 +51,7 @@ export class GrpcFrameReader {
   addToMany(chunk: Uint8Array, onMessage: (message: Uint8Array) => void): void {
     for (let at = 0; at < chunk.length; ) {
       at = this.#take(chunk, at);
-      if (!this.#isWhole) return;
+      if (!this.#isComplete) return;
       const message = this.end();
       this.#message = undefined;
       this.#length = 0;
@@ -64,7 +64,7 @@ export class GrpcFrameReader {
     return this.#length;
   }
 
-  get #isWhole(): boolean {
+  get #isComplete(): boolean {
     return this.#message !== undefined && this.#length === PREFIX_LENGTH + this.#message.length;
   }
 
@@ -73,14 +73,14 @@ export class GrpcFrameReader {
     let at = from;
     while (this.#length < PREFIX_LENGTH && at < chunk.length) this.#prefix[this.#length++] = chunk[at++]!;
     if (this.#length < PREFIX_LENGTH) return at;
-    this.#message ??= new Uint8Array(this.#promised());
+    this.#message ??= new Uint8Array(this.#declaredLength());
     const end = Math.min(chunk.length, at + PREFIX_LENGTH + this.#message.length - this.#length);
     this.#message.set(chunk.subarray(at, end), this.#length - PREFIX_LENGTH);
     this.#length += end - at;
     return end;
   }
 
-  #promised(): number {
+  #declaredLength(): number {
     const length = this.#prefix.reduce((sum, byte, i) => (i === 0 ? 0 : 256 * sum + byte), 0);
     if (length <= this.#maxBytes) return length;
     throw new ConnectError(
@@ -98,7 +98,7 @@ export class GrpcFrameReader {
       const reason = `protocol error: missing ${this.#kind} message for unary method`;
       throw new ConnectError(reason, Code.Unimplemented);
     }
-    if (this.#message === undefined || !this.#isWhole)
+    if (this.#message === undefined || !this.#isComplete)
       throw new ConnectError("protocol error: incomplete envelope", Code.InvalidArgument);
     if (((this.#prefix[0] as number) & compressedFlag) !== 0) {
       const reason = "received compressed envelope, but do not know how to decompress";

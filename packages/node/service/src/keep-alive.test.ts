@@ -58,15 +58,15 @@ test("a client pings only during calls: twice after receiving data, then every f
   let now = 0;
   const pings = new PingAllowance(() => now);
   expect(pings.take()).toBe(false);
-  pings.callBegan();
+  pings.callStarted();
   expect([pings.take(), pings.take(), pings.take()]).toEqual([true, true, false]);
-  pings.dataCame();
+  pings.dataReceived();
   expect([pings.take(), pings.take(), pings.take()]).toEqual([true, true, false]);
   now += 4 * 60_000;
   expect(pings.take()).toBe(false);
   now += 2 * 60_000;
   expect([pings.take(), pings.take()]).toEqual([true, false]);
-  pings.dataCame();
+  pings.dataReceived();
   pings.callEnded();
   expect(pings.take()).toBe(false);
 });

@@ -23,7 +23,7 @@ export class KeepAlive {
   readonly #options: KeepAliveOptions;
   #timer: NodeJS.Timeout | undefined;
   #bytesRead: number;
-  #heardAt = performance.now();
+  #lastReceivedAt = performance.now();
   #pingedAt: number | undefined;
 
   /** Starts monitoring a session until it closes. */
@@ -42,7 +42,7 @@ export class KeepAlive {
     const { bytesRead } = this.#session.socket;
     if (bytesRead !== this.#bytesRead) {
       this.#bytesRead = bytesRead;
-      this.#heardAt = performance.now();
+      this.#lastReceivedAt = performance.now();
       this.#pingedAt = undefined;
     }
     const pause = this.#pause(performance.now());
@@ -60,7 +60,7 @@ export class KeepAlive {
       const left = this.#pingedAt + timeoutMs - now;
       return left > 0 ? left : "over";
     }
-    const left = this.#heardAt + intervalMs - now;
+    const left = this.#lastReceivedAt + intervalMs - now;
     if (left > 0) return left;
     if (mayPing?.() === false) return intervalMs;
     this.#pingedAt = now;
@@ -78,7 +78,7 @@ export class KeepAlive {
 /** The number of pings that a server accepts at any interval after it has sent data. */
 const PINGS_AFTER_DATA = 2;
 /** The minimum interval between further pings: the server default of 5 minutes, plus a margin for network delay. */
-const PING_DISTANCE_MS = 5 * 60_000 + 20_000;
+const MIN_PING_INTERVAL_MS = 5 * 60_000 + 20_000;
 
 /**
  * Limits a client's ping rate. Servers close connections that ping too often ("too_many_pings"): more than once every
@@ -96,7 +96,7 @@ export class PingAllowance {
     this.#now = now;
   }
 
-  callBegan(): void {
+  callStarted(): void {
     this.#calls += 1;
   }
 
@@ -105,7 +105,7 @@ export class PingAllowance {
   }
 
   /** Records that a call received headers, data or trailers. */
-  dataCame(): void {
+  dataReceived(): void {
     this.#sinceData = 0;
   }
 
@@ -113,7 +113,7 @@ export class PingAllowance {
   take(): boolean {
     if (this.#calls === 0) return false;
     const now = this.#now();
-    if (this.#sinceData >= PINGS_AFTER_DATA && now - this.#lastAt < PING_DISTANCE_MS) return false;
+    if (this.#sinceData >= PINGS_AFTER_DATA && now - this.#lastAt < MIN_PING_INTERVAL_MS) return false;
     this.#sinceData += 1;
     this.#lastAt = now;
     return true;

@@ -33,7 +33,7 @@ export class LogFilter {
    */
   static parse(text: string): LogFilter {
     if (text.length > MAX_FILTER_LENGTH)
-      throw refusal(`is too long: ${text.length} characters, but the maximum is ${MAX_FILTER_LENGTH}`);
+      throw filterError(`is too long: ${text.length} characters, but the maximum is ${MAX_FILTER_LENGTH}`);
     const parts = text
       .split(",")
       .map((part) => part.trim())
@@ -49,8 +49,8 @@ export class LogFilter {
       }
       const level = levelName === undefined ? "trace" : LEVEL_OF.get(levelName.trim().toLowerCase());
       if (level === undefined || more.length > 0)
-        throw refusal(`has an invalid part ${JSON.stringify(part)}`);
-      if (!/^[\w:.\-/@]+$/.test(target)) throw refusal(`has an invalid part ${JSON.stringify(part)}`);
+        throw filterError(`has an invalid part ${JSON.stringify(part)}`);
+      if (!/^[\w:.\-/@]+$/.test(target)) throw filterError(`has an invalid part ${JSON.stringify(part)}`);
       targets.push([target, level]);
     }
     return new LogFilter(byDefault, targets);
@@ -65,7 +65,7 @@ export class LogFilter {
   }
 }
 
-function refusal(what: string): ServiceError {
+function filterError(what: string): ServiceError {
   return new ServiceError(
     "LogFilter",
     `the log filter ${what}; expected level,target=level,… with the levels ${LEVELS.join(", ")}`,

@@ -40,7 +40,7 @@ export function logOutput(name: string, variables: NodeJS.ProcessEnv = process.e
   const fileDescriptor = MC_LOG_STDERR === "1" ? 2 : 1;
   return {
     isJson,
-    form: isJson ? referenceForm(name, context) : { name, ...baseWith(context) },
+    form: isJson ? referenceFormat(name, context) : { name, ...baseWith(context) },
     fileDescriptor,
     open() {
       const output = pino.destination(fileDescriptor);
@@ -71,7 +71,7 @@ function baseWith(context: Readonly<Record<string, string>>): LoggerOptions {
     : { base: { pid: process.pid, hostname: hostname(), ...context } };
 }
 
-function referenceForm(name: string, context: Readonly<Record<string, string>>): LoggerOptions {
+function referenceFormat(name: string, context: Readonly<Record<string, string>>): LoggerOptions {
   return {
     base: { "mc.app": name, ...context },
     messageKey: "message",
@@ -101,10 +101,10 @@ function packetStream(address: string): DestinationStream {
   const socket = createSocket(host.includes(":") ? "udp6" : "udp4");
   socket.on("error", () => {});
   socket.unref();
-  return { write: (line) => socket.send(fitting(line.trimEnd()), Number(port), host, () => {}) };
+  return { write: (line) => socket.send(truncateToPacket(line.trimEnd()), Number(port), host, () => {}) };
 }
 
-function fitting(line: string): string {
+function truncateToPacket(line: string): string {
   if (line.length <= MAX_PACKET_MESSAGE) return line;
   const { message, ...fields } = JSON.parse(line);
   const text = String(message);

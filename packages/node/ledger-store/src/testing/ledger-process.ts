@@ -10,12 +10,12 @@ import { LedgerStore } from "../ledger-store.ts";
 
 const NOBODY = 65_534;
 
-const [mode, folder = ""] = process.argv.slice(2);
+const [mode, directory = ""] = process.argv.slice(2);
 const writes = mode === "write";
 if (mode === "read" && process.getuid?.() === 0) process.seteuid?.(NOBODY);
 const answer = (line: unknown): void => void process.stdout.write(`${line}\n`);
 try {
-  await using store = LedgerStore.open(folder, writes ? { create: true } : { readOnly: true });
+  await using store = LedgerStore.open(directory, writes ? { create: true } : { readOnly: true });
   answer(store.blockCount());
   for await (const _ of createInterface(process.stdin)) {
     if (writes) store.appendBlock(numberedBlock(store.blockCount() === 0n ? undefined : store.latestBlock()));

@@ -8,10 +8,10 @@ import { rebuilt, sampleChain } from "@mobilecoin-ts/ledger/testing";
  * Writes `oldLedgerChain` to a directory as LMDB 0.9 stored it. The fixture includes multi-page trees and a value on
  * overflow pages.
  */
-export function writeOldLedger(folder: string): void {
-  mkdirSync(folder, { recursive: true });
+export function writeOldLedger(directory: string): void {
+  mkdirSync(directory, { recursive: true });
   const file = readFileSync(new URL("./old-ledger.mdb.gz", import.meta.url));
-  writeFileSync(join(folder, "data.mdb"), gunzipSync(file));
+  writeFileSync(join(directory, "data.mdb"), gunzipSync(file));
 }
 
 /** Returns the blocks in that fixture. The last block spends many key images. */

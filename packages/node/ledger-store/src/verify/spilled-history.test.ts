@@ -6,8 +6,8 @@ import { rebuilt, sampleChain } from "@mobilecoin-ts/ledger/testing";
 import { afterAll, describe, expect, test } from "vitest";
 import { SpilledHistory } from "./spilled-history.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "spilled-history-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "spilled-history-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 const chain = sampleChain({ blockCount: 6, outputsPerBlock: 3 });
 const { keyImages, outputs } = chain[1]!.contents;
@@ -28,13 +28,13 @@ describe.each([
   ["in memory", 400],
 ])("a history %s", (_, waitingRecords) => {
   async function verify(blocks: readonly BlockData[]) {
-    using history = new SpilledHistory({ folder, waitingRecords });
+    using history = new SpilledHistory({ folder: directory, waitingRecords });
     return await verifyChain(blocks, { history });
   }
 
   test("accepts a valid chain and leaves no files behind", async () => {
     expect(await verify(chain)).toEqual(await verifyChain(chain));
-    expect(readdirSync(folder)).toEqual([]);
+    expect(readdirSync(directory)).toEqual([]);
   });
 
   test("distinguishes key images from output keys", async () => {
@@ -64,7 +64,7 @@ describe.each([
 });
 
 test("reports an unwritable directory only when there is data to write", async () => {
-  const missing = join(folder, "missing");
+  const missing = join(directory, "missing");
   using short = new SpilledHistory({ folder: missing });
   expect((await verifyChain(chain, { history: short })).blocks).toBe(6);
   using long = new SpilledHistory({ folder: missing, waitingRecords: 1 });

@@ -42,7 +42,7 @@ export class SpilledHistory implements ChainHistory, Disposable {
    */
   readonly #factors = new Int32Array(Uint8Array.from(randomBytes(4 * 32)).buffer);
   readonly #parts = new Map<number, { readonly waiting: Buffer; length: number; hasFile: boolean }>();
-  #folder: string | undefined;
+  #directory: string | undefined;
 
   constructor(options: SpilledHistoryOptions = {}) {
     this.#options = options;
@@ -74,7 +74,7 @@ export class SpilledHistory implements ChainHistory, Disposable {
 
   /** Deletes the temporary files. */
   [Symbol.dispose](): void {
-    if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+    if (this.#directory !== undefined) rmSync(this.#directory, { recursive: true, force: true });
   }
 
   #add(code: Repetition["code"], key: Uint8Array, { index }: Block): void {
@@ -106,17 +106,17 @@ export class SpilledHistory implements ChainHistory, Disposable {
     try {
       appendFileSync(this.#fileOf(number), records);
     } catch (cause) {
-      const folder = this.#options.folder ?? tmpdir();
-      const reason = `cannot write to ${folder}, where verification needs 82 bytes per output; free up space, or set TMPDIR to a different directory`;
+      const directory = this.#options.folder ?? tmpdir();
+      const reason = `cannot write to ${directory}, where verification needs 82 bytes per output; free up space, or set TMPDIR to a different directory`;
       // After a partial write, the rest of the partition would be misread as different records.
       this.#parts.clear();
-      throw new LedgerError("store", "IO", reason, { cause, data: { folder } });
+      throw new LedgerError("store", "IO", reason, { cause, data: { folder: directory } });
     }
   }
 
   #fileOf(number: number): string {
-    this.#folder ??= mkdtempSync(join(this.#options.folder ?? tmpdir(), "mobilecoin-verify-"));
-    return join(this.#folder, `${number}`);
+    this.#directory ??= mkdtempSync(join(this.#options.folder ?? tmpdir(), "mobilecoin-verify-"));
+    return join(this.#directory, `${number}`);
   }
 }
 

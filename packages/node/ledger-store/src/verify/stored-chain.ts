@@ -65,7 +65,7 @@ export class StoredChain {
     const data = this.#store.blockData(this.#next);
     const hashes = data.contents.outputs.map(txOutHash);
     this.#verifier.add(data, hashes);
-    this.#verifyPlaces(data);
+    this.#verifyPositions(data);
     if (this.#sums === undefined) this.#verifyIndexes(data, hashes);
     else addEntries(this.#sums, data, this.#store.firstTxOutIndexOfBlock(data.block.index), hashes);
     this.#next += 1n;
@@ -83,7 +83,7 @@ export class StoredChain {
     this.#requireStored(this.#tree.growingNodes());
   }
 
-  #verifyPlaces({ block, contents }: BlockData): void {
+  #verifyPositions({ block, contents }: BlockData): void {
     const first = this.#store.firstTxOutIndexOfBlock(block.index);
     if (first + BigInt(contents.outputs.length) !== block.cumulativeTxOutCount) {
       throw corrupt(block.index, "the positions of its outputs do not match its cumulative output count");

@@ -14,13 +14,13 @@ import { VerifyThreads } from "./verify-threads.ts";
 const chain = sampleChain({ blockCount: 12, outputsPerBlock: 3 });
 const length = { blockCount: 12n, txOutCount: 36n };
 const root = mkdtempSync(join(tmpdir(), "verify-ledger-"));
-const folder = join(root, "ledger");
+const directory = join(root, "ledger");
 /** Shared by all tests, because starting the threads is the slowest step. */
 let threads: VerifyThreads;
 
 beforeAll(async () => {
-  await write(folder, chain);
-  threads = new VerifyThreads(folder, 2);
+  await write(directory, chain);
+  threads = new VerifyThreads(directory, 2);
 });
 
 afterAll(async () => {
@@ -34,25 +34,25 @@ async function write(place: string, blocks: readonly BlockData[]): Promise<void>
 }
 
 const verifyParts = (signal?: AbortSignal) =>
-  verifyInParts(folder, length, threads, { blocksPerTask: 5, signal });
+  verifyInParts(directory, length, threads, { blocksPerTask: 5, signal });
 
 /** Returns the results of both verification methods while the ledger is modified. */
 async function findings(change: (tables: LedgerTables) => void): Promise<readonly unknown[]> {
   const copy = join(root, "copy");
-  cpSync(folder, copy, { recursive: true });
+  cpSync(directory, copy, { recursive: true });
   const edit = async (place: string, edited: (tables: LedgerTables) => void) => {
     const tables = new LedgerTables(place, false);
     tables.write(() => edited(tables));
     await tables.close();
   };
-  await edit(folder, change);
+  await edit(directory, change);
   try {
-    await using store = LedgerStore.open(folder, { readOnly: true });
+    await using store = LedgerStore.open(directory, { readOnly: true });
     const said = (error: { readonly code: string; readonly message: string }) => [error.code, error.message];
     return [await verifyParts().then(String, said), await verifyLedger(store).then(String, said)];
   } finally {
-    rmSync(folder, { recursive: true });
-    cpSync(copy, folder, { recursive: true });
+    rmSync(directory, { recursive: true });
+    cpSync(copy, directory, { recursive: true });
     rmSync(copy, { recursive: true });
   }
 }
@@ -60,11 +60,11 @@ async function findings(change: (tables: LedgerTables) => void): Promise<readonl
 describe("parallel verification", () => {
   test("returns the same counts as single-threaded verification", async () => {
     const shares: number[] = [];
-    const summary = await verifyInParts(folder, length, threads, {
+    const summary = await verifyInParts(directory, length, threads, {
       blocksPerTask: 5,
       onProgress: (share) => shares.push(share),
     });
-    await using store = LedgerStore.open(folder, { readOnly: true });
+    await using store = LedgerStore.open(directory, { readOnly: true });
     expect(summary).toEqual(await verifyLedger(store));
     expect(shares.at(-1)).toBe(1);
   });

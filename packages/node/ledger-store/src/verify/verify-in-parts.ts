@@ -14,7 +14,7 @@ const BLOCKS_PER_TASK = 512;
 /** The number of index entries per task, chosen to take about as long as a task of blocks. */
 const ENTRIES_PER_TASK = 50_000;
 /** An index is partitioned by the first two bytes of its keys. */
-const KEY_BEGINNINGS = 65_536;
+const KEY_PREFIXES = 65_536;
 
 export interface LedgerLength {
   readonly blockCount: bigint;
@@ -37,7 +37,7 @@ export interface VerifyPartsOptions {
  * @throws the same errors as `verifyLedger`, or the signal's reason.
  */
 export async function verifyInParts(
-  folder: string,
+  directory: string,
   length: LedgerLength,
   threads: VerifyThreads,
   { signal, onProgress, blocksPerTask = BLOCKS_PER_TASK }: VerifyPartsOptions = {},
@@ -56,7 +56,7 @@ export async function verifyInParts(
     if (summary !== undefined) onProgress?.(done / (blocks.length + indexes.length), summary);
   };
   const run = <Task extends VerifyTask>(tasks: readonly Task[], onResult: (result: VerifyResult) => void) =>
-    runAll(folder, tasks, threads, onResult, signal);
+    runAll(directory, tasks, threads, onResult, signal);
 
   const badBlocks = await run(blocks, (result) => add(inBlocks, result));
   const badIndex =
@@ -80,7 +80,7 @@ interface Fault<Task> {
 
 /** Runs all tasks. Returns the first failed task and its error, or undefined if all succeed. */
 async function runAll<Task extends VerifyTask>(
-  folder: string,
+  directory: string,
   tasks: readonly Task[],
   threads: VerifyThreads,
   onResult: (result: VerifyResult) => void,
@@ -90,7 +90,7 @@ async function runAll<Task extends VerifyTask>(
   while (failed !== undefined) {
     try {
       // Rerun the task here to get its error. If the thread merely ran out of memory, this completes the task instead.
-      onResult(await runTask(folder, failed));
+      onResult(await runTask(directory, failed));
     } catch (error) {
       return { task: failed, error };
     }
@@ -113,15 +113,15 @@ function blocksTasks(blockCount: bigint, blocksPerTask: number, secret?: Uint8Ar
 }
 
 function indexTasks({ blockCount, txOutCount }: LedgerLength, secret: Uint8Array): IndexTask[] {
-  const count = Math.min(Math.ceil(Number(txOutCount) / ENTRIES_PER_TASK), KEY_BEGINNINGS);
-  const beginning = (i: number): number => Math.floor((i * KEY_BEGINNINGS) / count);
+  const count = Math.min(Math.ceil(Number(txOutCount) / ENTRIES_PER_TASK), KEY_PREFIXES);
+  const beginning = (i: number): number => Math.floor((i * KEY_PREFIXES) / count);
   return INDEX_NAMES.flatMap((name) =>
     Array.from({ length: count }, (_, i) => ({
       kind: "index" as const,
       name,
       start: beginning(i),
       end: beginning(i + 1),
-      placeCount: name === "keyImages" ? blockCount : txOutCount,
+      positionLimit: name === "keyImages" ? blockCount : txOutCount,
       secret,
     })),
   );

@@ -21,23 +21,23 @@ export interface VerifyFolderOptions extends Pick<VerifyPartsOptions, "signal" |
  * @throws the same errors as `verifyLedger` and `LedgerStore.open`, or the signal's reason.
  */
 export async function verifyLedgerFolder(
-  folder: string,
+  directory: string,
   { threads = availableParallelism(), ...options }: VerifyFolderOptions = {},
 ): Promise<ChainSummary> {
-  const forOne = options.signal === undefined ? {} : { signal: options.signal };
+  const singleThreadOptions = options.signal === undefined ? {} : { signal: options.signal };
   let length: LedgerLength;
   {
-    await using store = LedgerStore.open(folder, { readOnly: true });
+    await using store = LedgerStore.open(directory, { readOnly: true });
     length = { blockCount: store.blockCount(), txOutCount: store.txOutCount() };
-    if (length.txOutCount < MIN_OUTPUTS_FOR_THREADS) return await verifyLedger(store, forOne);
+    if (length.txOutCount < MIN_OUTPUTS_FOR_THREADS) return await verifyLedger(store, singleThreadOptions);
   }
   let summary: ChainSummary;
   {
-    await using workers = new VerifyThreads(folder, threads);
-    summary = await verifyInParts(folder, length, workers, options);
+    await using workers = new VerifyThreads(directory, threads);
+    summary = await verifyInParts(directory, length, workers, options);
   }
-  await using store = LedgerStore.open(folder, { readOnly: true });
+  await using store = LedgerStore.open(directory, { readOnly: true });
   const rest = new StoredChain(store, length.blockCount);
-  await verifyToEnd(store, rest, forOne);
+  await verifyToEnd(store, rest, singleThreadOptions);
   return sumOf(summary, rest.summary) ?? summary;
 }

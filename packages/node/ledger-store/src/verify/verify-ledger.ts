@@ -12,7 +12,7 @@ export function* blocksOf(
 }
 
 /** The number of blocks to verify before yielding to the event loop. */
-const BLOCKS_PER_TURN = 16n;
+const BLOCKS_PER_YIELD = 16n;
 
 /**
  * Verifies a whole ledger. Checks the chain block by block, and that the derived data is consistent with it: key
@@ -43,7 +43,7 @@ export async function verifyToEnd(
       signal?.throwIfAborted();
       chain.verifyNext();
       onProgress?.(chain.summary);
-      if (chain.next % BLOCKS_PER_TURN === 0n) await new Promise(setImmediate);
+      if (chain.next % BLOCKS_PER_YIELD === 0n) await new Promise(setImmediate);
     }
     // Newly appended blocks only become visible in the next event loop iteration.
     await new Promise(setImmediate);

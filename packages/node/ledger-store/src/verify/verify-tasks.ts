@@ -22,7 +22,7 @@ export interface IndexTask {
   readonly start: number;
   readonly end: number;
   /** Entries with this value or higher belong to later blocks and are skipped. */
-  readonly placeCount: bigint;
+  readonly positionLimit: bigint;
   readonly secret: Uint8Array;
 }
 
@@ -39,8 +39,8 @@ export interface VerifyResult {
  *
  * @throws the same errors as `StoredChain` and `LedgerStore.open`.
  */
-export async function runTask(folder: string, task: VerifyTask): Promise<VerifyResult> {
-  await using store = LedgerStore.open(folder, { readOnly: true });
+export async function runTask(directory: string, task: VerifyTask): Promise<VerifyResult> {
+  await using store = LedgerStore.open(directory, { readOnly: true });
   return task.kind === "blocks" ? verifyBlocks(store, task) : sumIndex(store, task);
 }
 
@@ -51,17 +51,17 @@ function verifyBlocks(store: LedgerStore, { from, to, secret }: BlocksTask): Ver
   return { summary: chain.summary, ...(sums !== undefined && { sums: sums.toBytes() }) };
 }
 
-const LOOK_UP: Readonly<Record<IndexName, (store: LedgerStore, key: Uint8Array) => bigint | undefined>> = {
+const LOOKUPS: Readonly<Record<IndexName, (store: LedgerStore, key: Uint8Array) => bigint | undefined>> = {
   keyImages: (store, key) => store.keyImageBlockIndex(key),
   txOutIndexByHash: (store, key) => store.txOutIndexByHash(key),
   txOutIndexByPublicKey: (store, key) => store.txOutIndexByPublicKey(key),
 };
 
-function sumIndex(store: LedgerStore, { name, start, end, placeCount, secret }: IndexTask): VerifyResult {
+function sumIndex(store: LedgerStore, { name, start, end, positionLimit, secret }: IndexTask): VerifyResult {
   const sums = new IndexSums(secret);
   for (const { key, place } of store.indexEntries(name, start, end)) {
     // An entry that a scan returns but a lookup by key does not find is unusable, so it does not count.
-    if (place < placeCount && LOOK_UP[name](store, key) === place) sums.add(name, key, place);
+    if (place < positionLimit && LOOKUPS[name](store, key) === place) sums.add(name, key, place);
   }
   return { sums: sums.toBytes() };
 }

@@ -12,11 +12,11 @@ const resourceLimits = { maxYoungGenerationSizeMb: 16, maxOldGenerationSizeMb: 5
 export class VerifyThreads implements AsyncDisposable {
   readonly #threads: readonly Worker[];
 
-  constructor(folder: string, count: number) {
+  constructor(directory: string, count: number) {
     this.#threads = Array.from(
       { length: count },
       () =>
-        new Worker(new URL("./verify-thread.ts", import.meta.url), { workerData: folder, resourceLimits }),
+        new Worker(new URL("./verify-thread.ts", import.meta.url), { workerData: directory, resourceLimits }),
     );
   }
 

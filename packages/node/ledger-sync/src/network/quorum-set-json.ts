@@ -10,7 +10,7 @@ const MAX_DEPTH = 100;
 /** The placeholder identity that clients, which are not nodes, use to count votes (03 section 2.11). */
 const CLIENT = { responderId: "fake:7777", publicKey: NO_KEY };
 
-function refuse(text: string, cause?: unknown): LedgerSyncError<"sync"> {
+function invalidQuorumSet(text: string, cause?: unknown): LedgerSyncError<"sync"> {
   return new LedgerSyncError("sync", "InvalidQuorumSet", text, { cause });
 }
 
@@ -26,10 +26,10 @@ export function parseQuorumSet(json: string): QuorumSet {
   try {
     value = JSON.parse(json);
   } catch (cause) {
-    throw refuse("the quorum set is not valid JSON", cause);
+    throw invalidQuorumSet("the quorum set is not valid JSON", cause);
   }
   const set = quorumSetAt(value, "quorum set", 1);
-  if (!isValidQuorumSet(set)) throw refuse("a quorum set threshold exceeds the number of members");
+  if (!isValidQuorumSet(set)) throw invalidQuorumSet("a quorum set threshold exceeds the number of members");
   return set;
 }
 
@@ -41,14 +41,15 @@ export function parseQuorumSet(json: string): QuorumSet {
  * or the threshold is 0.
  */
 export function networkOfPeers(names: readonly string[], quorumSet?: QuorumSet): NetworkStateTracker {
-  if (new Set(names).size !== names.length) throw refuse("two peers have the same responder id");
-  const relied = quorumSet ?? { threshold: names.length, members: names.map((name) => memberNamed(name)) };
-  if (relied.threshold === 0)
-    throw refuse("the quorum set threshold must be at least 1, because 0 is always satisfied");
+  if (new Set(names).size !== names.length) throw invalidQuorumSet("two peers have the same responder id");
+  const trusted = quorumSet ?? { threshold: names.length, members: names.map((name) => memberNamed(name)) };
+  if (trusted.threshold === 0)
+    throw invalidQuorumSet("the quorum set threshold must be at least 1, because 0 is always satisfied");
   // The consensus package's `nodesOf` deduplicates by key, and these nodes have no keys.
-  const stranger = namesIn(relied).find((name) => !names.includes(name));
-  if (stranger !== undefined) throw refuse(`quorum set member ${stranger} is not one of the peers`);
-  return new NetworkStateTracker({ localNode: CLIENT, quorumSet: relied });
+  const unknownMember = namesIn(trusted).find((name) => !names.includes(name));
+  if (unknownMember !== undefined)
+    throw invalidQuorumSet(`quorum set member ${unknownMember} is not one of the peers`);
+  return new NetworkStateTracker({ localNode: CLIENT, quorumSet: trusted });
 }
 
 function memberNamed(responderId: string): QuorumSetMember {
@@ -62,35 +63,35 @@ function namesIn({ members }: QuorumSet): string[] {
   });
 }
 
-function quorumSetAt(value: unknown, place: string, depth: number): QuorumSet {
-  if (depth > MAX_DEPTH) throw refuse(`${place} is nested too deeply`);
-  const { threshold, members } = fieldsAt(value, place);
+function quorumSetAt(value: unknown, path: string, depth: number): QuorumSet {
+  if (depth > MAX_DEPTH) throw invalidQuorumSet(`${path} is nested too deeply`);
+  const { threshold, members } = fieldsAt(value, path);
   if (typeof threshold !== "number" || !Number.isInteger(threshold) || threshold < 0) {
-    throw refuse(`${place}.threshold must be a non-negative integer`);
+    throw invalidQuorumSet(`${path}.threshold must be a non-negative integer`);
   }
-  if (!Array.isArray(members)) throw refuse(`${place}.members must be an array`);
+  if (!Array.isArray(members)) throw invalidQuorumSet(`${path}.members must be an array`);
   return {
     threshold,
-    members: members.map((member, i) => memberAt(member, `${place}.members[${i}]`, depth)),
+    members: members.map((member, i) => memberAt(member, `${path}.members[${i}]`, depth)),
   };
 }
 
-function memberAt(value: unknown, place: string, depth: number): QuorumSetMember {
-  const { type, args } = fieldsAt(value, place);
-  if (type === "InnerSet") return { kind: "innerSet", set: quorumSetAt(args, `${place}.args`, depth + 1) };
+function memberAt(value: unknown, path: string, depth: number): QuorumSetMember {
+  const { type, args } = fieldsAt(value, path);
+  if (type === "InnerSet") return { kind: "innerSet", set: quorumSetAt(args, `${path}.args`, depth + 1) };
   if (type !== "Node" || typeof args !== "string") {
-    throw refuse(`${place} must be {"type":"Node","args":"host:port"} or an "InnerSet"`);
+    throw invalidQuorumSet(`${path} must be {"type":"Node","args":"host:port"} or an "InnerSet"`);
   }
   try {
     return memberNamed(parseResponderId(args));
   } catch (cause) {
-    throw refuse(`${place}.args: ${reasonOf(cause)}`, cause);
+    throw invalidQuorumSet(`${path}.args: ${reasonOf(cause)}`, cause);
   }
 }
 
-function fieldsAt(value: unknown, place: string): Readonly<Record<string, unknown>> {
+function fieldsAt(value: unknown, path: string): Readonly<Record<string, unknown>> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw refuse(`${place} must be an object`);
+    throw invalidQuorumSet(`${path} must be an object`);
   }
   return Object.fromEntries(Object.entries(value));
 }

@@ -36,7 +36,7 @@ export interface OpenDestinationOptions {
   readonly log?: Logger;
 }
 
-function refuse(
+function distributionError(
   code: LedgerSyncErrorCodes["distribution"],
   text: string,
   cause?: unknown,
@@ -50,19 +50,23 @@ function refuse(
  * @throws LedgerSyncError area `distribution`: `UrlParse`, `UnknownScheme`, `MissingPath` or `InvalidS3Region`.
  */
 export function openDestination(text: string, options: OpenDestinationOptions = {}): ArchiveDestination {
-  if (/^s3:\/\/(\/|$)/i.test(text)) throw refuse("MissingPath", `${text} does not specify a bucket`);
+  if (/^s3:\/\/(\/|$)/i.test(text))
+    throw distributionError("MissingPath", `${text} does not specify a bucket`);
   const url = addressOf(text);
   if (url.protocol === "file:") {
-    if (url.pathname === "/") throw refuse("MissingPath", `${text} does not specify a directory`);
+    if (url.pathname === "/") throw distributionError("MissingPath", `${text} does not specify a directory`);
     return fileDestination(fileURLToPath(url));
   }
   if (url.protocol !== "s3:")
-    throw refuse("UnknownScheme", `${text} is read-only; specify a directory or s3://bucket/prefix`);
+    throw distributionError(
+      "UnknownScheme",
+      `${text} is read-only; specify a directory or s3://bucket/prefix`,
+    );
   const { region, endpoint } = s3LocationOf(url);
   if (region !== undefined && !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(region))
-    throw refuse("InvalidS3Region", `"${region}" is not a valid S3 region`);
+    throw distributionError("InvalidS3Region", `"${region}" is not a valid S3 region`);
   if (endpoint !== undefined && !/^https?:\/\/./.test(endpoint)) {
-    throw refuse("UrlParse", `the endpoint "${endpoint}" is not an http or https URL`);
+    throw distributionError("UrlParse", `the endpoint "${endpoint}" is not an http or https URL`);
   }
   const { clock = systemClock, random = Math.random, log = silentLogger, ...rest } = options;
   return new S3Destination(url, { ...rest, clock, random, log });
@@ -74,6 +78,10 @@ function addressOf(text: string): URL {
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
     const code = cause.code === "UnknownScheme" ? "UnknownScheme" : "UrlParse";
-    throw refuse(code, `cannot write to ${text}; specify file:///directory or s3://bucket/prefix`, cause);
+    throw distributionError(
+      code,
+      `cannot write to ${text}; specify file:///directory or s3://bucket/prefix`,
+      cause,
+    );
   }
 }

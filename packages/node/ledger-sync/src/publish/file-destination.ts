@@ -7,12 +7,12 @@ import type { ArchiveDestination } from "./destination.ts";
  * Returns a destination that writes to a directory. Writes are atomic, and if a file survives a power failure, so do
  * all earlier files.
  */
-export function fileDestination(folder: string): ArchiveDestination {
+export function fileDestination(directory: string): ArchiveDestination {
   return {
-    name: folder,
+    name: directory,
     exists: async (path) => {
       try {
-        await access(join(folder, path));
+        await access(join(directory, path));
         return true;
       } catch {
         return false;
@@ -20,18 +20,18 @@ export function fileDestination(folder: string): ArchiveDestination {
     },
     read: async (path) => {
       try {
-        return new Uint8Array(await readFile(join(folder, path)));
+        return new Uint8Array(await readFile(join(directory, path)));
       } catch (cause) {
         if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return undefined;
-        throw failed(join(folder, path), "read", cause);
+        throw failed(join(directory, path), "read", cause);
       }
     },
-    write: (path, bytes) => writeFileWhole(join(folder, path), bytes),
+    write: (path, bytes) => writeFileAtomically(join(directory, path), bytes),
   };
 }
 
 /** Writes a file atomically by syncing a temporary file and renaming it. @throws LedgerSyncError `DestinationWrite` */
-export async function writeFileWhole(path: string, bytes: Uint8Array): Promise<void> {
+export async function writeFileAtomically(path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.part`;
   try {
     await mkdir(dirname(path), { recursive: true });

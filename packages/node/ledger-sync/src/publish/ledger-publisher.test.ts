@@ -18,21 +18,21 @@ import { type ArchiveDestination, openDestination } from "./destination.ts";
 import { LedgerPublisher } from "./ledger-publisher.ts";
 
 const chain = sampleChain(9);
-let folder: string;
+let directory: string;
 let store: LedgerStore;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "ledger-publisher-"));
-  store = LedgerStore.open(join(folder, "ledger"), { create: true });
+  directory = mkdtempSync(join(tmpdir(), "ledger-publisher-"));
+  store = LedgerStore.open(join(directory, "ledger"), { create: true });
   for (const data of chain.slice(0, 7)) store.appendBlock(data);
 });
 
 afterEach(async () => {
   await store.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
-const archive = () => join(folder, "archive");
+const archive = () => join(directory, "archive");
 const folderDestination = () => openDestination(pathToFileURL(archive()).href);
 const mergeBuckets = [0n, 1n, 3n];
 
@@ -83,7 +83,7 @@ describe("publishing to a directory", () => {
 
   test("starts at the origin block, the next new block, or the position in the state file", async () => {
     const destination = folderDestination();
-    const stateFile = join(folder, "state.json");
+    const stateFile = join(directory, "state.json");
     const publish = (startFrom: "zero" | "next" | "last") =>
       new LedgerPublisher({ store, destination, startFrom, stateFile }).publishNew();
     expect(await publish("last")).toBe(7);
@@ -115,7 +115,7 @@ describe("publishing to a directory", () => {
 
   test("completes on the next run after an interruption at any point", async () => {
     for (let writes = 0; writes < 10; writes++) {
-      const inner = openDestination(pathToFileURL(join(folder, `archive-${writes}`)).href);
+      const inner = openDestination(pathToFileURL(join(directory, `archive-${writes}`)).href);
       let left = writes;
       const failing: ArchiveDestination = {
         ...inner,
@@ -141,7 +141,7 @@ describe("publishing to an S3-compatible store", () => {
       port: 0,
       address: "127.0.0.1",
       silent: true,
-      directory: join(folder, "s3"),
+      directory: join(directory, "s3"),
       configureBuckets: [{ name: "blocks", configs: [] }],
     });
     const { port } = await server.run();

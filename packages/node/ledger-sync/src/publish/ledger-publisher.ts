@@ -15,7 +15,7 @@ import { type Logger, type MetricsRegistry, OpMetrics, silentLogger } from "@mob
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { ArchiveDestination } from "./destination.ts";
-import { writeFileWhole } from "./file-destination.ts";
+import { writeFileAtomically } from "./file-destination.ts";
 import { firstMissing } from "./first-missing.ts";
 
 /**
@@ -49,7 +49,7 @@ type PublisherMetrics = OpMetrics<{
   readonly duration: "publish_block_time";
 }>;
 
-function refuse(code: "DestinationMismatch" | "StateFile", text: string, cause?: unknown) {
+function distributionError(code: "DestinationMismatch" | "StateFile", text: string, cause?: unknown) {
   return new LedgerSyncError("distribution", code, text, { cause });
 }
 
@@ -159,11 +159,11 @@ export class LedgerPublisher {
   async #startByState(signal: AbortSignal | undefined): Promise<bigint> {
     const { stateFile, store } = this.#options;
     if (stateFile === undefined) {
-      throw refuse("StateFile", "starting from the last published block requires a state file");
+      throw distributionError("StateFile", "starting from the last published block requires a state file");
     }
     const next = readState(stateFile);
     if (next > store.blockCount()) {
-      throw refuse(
+      throw distributionError(
         "StateFile",
         `${stateFile} belongs to a longer ledger: it records ${next} published blocks`,
       );
@@ -177,19 +177,19 @@ export class LedgerPublisher {
     const path = archiveBlockPath(index);
     const bytes = await destination.read(path, signal);
     if (bytes === undefined)
-      throw refuse("DestinationMismatch", `${path} is missing from ${destination.name}`);
+      throw distributionError("DestinationMismatch", `${path} is missing from ${destination.name}`);
     let published: BlockData;
     try {
       published = decodeArchiveBlock(bytes);
     } catch (cause) {
-      throw refuse(
+      throw distributionError(
         "DestinationMismatch",
         `${path} in ${destination.name} is not a valid archive file`,
         cause,
       );
     }
     if (compareBytes(published.block.id, store.block(index).id) !== 0) {
-      throw refuse(
+      throw distributionError(
         "DestinationMismatch",
         `${path} in ${destination.name} contains a block from a different chain`,
       );
@@ -198,7 +198,7 @@ export class LedgerPublisher {
 
   async #saveState(next: bigint): Promise<void> {
     const { stateFile } = this.#options;
-    if (stateFile !== undefined) await writeFileWhole(stateFile, utf8(`{"next_block":${next}}\n`));
+    if (stateFile !== undefined) await writeFileAtomically(stateFile, utf8(`{"next_block":${next}}\n`));
   }
 }
 
@@ -208,10 +208,13 @@ function readState(path: string): bigint {
     text = readTextFile(path);
   } catch (cause) {
     if (cause instanceof DocumentError && cause.code === "NotFound") return 0n;
-    throw refuse("StateFile", `cannot read ${path}`, cause);
+    throw distributionError("StateFile", `cannot read ${path}`, cause);
   }
   const found = /^\s*\{\s*"next_block"\s*:\s*([0-9]{1,20})\s*\}\s*$/.exec(text);
   if (found === null)
-    throw refuse("StateFile", `${path} must contain {"next_block": number}; delete or fix the file`);
+    throw distributionError(
+      "StateFile",
+      `${path} must contain {"next_block": number}; delete or fix the file`,
+    );
   return BigInt(found[1]!);
 }

@@ -1,12 +1,12 @@
 import type { CompletedPart, ObjectCannedACL } from "@aws-sdk/client-s3";
 import { archiveBlockPath, shownAddress } from "@mobilecoin-ts/ledger";
 import { LedgerSyncError } from "../error.ts";
-import { PatientStore, type PatientStoreOptions } from "../s3/patient-store.ts";
+import { RetryingStore, type RetryingStoreOptions } from "../s3/patient-store.ts";
 import { isDenial } from "../s3/s3-fault.ts";
-import { endingWith, s3LocationOf } from "../s3/s3-store.ts";
+import { abortOptions, s3LocationOf } from "../s3/s3-store.ts";
 import type { ArchiveDestination } from "./destination.ts";
 
-export interface S3DestinationOptions extends PatientStoreOptions {
+export interface S3DestinationOptions extends RetryingStoreOptions {
   /** The ACL for uploaded files. None is set by default, because new buckets do not accept ACLs. */
   readonly accessList?: ObjectCannedACL | undefined;
 }
@@ -15,7 +15,7 @@ export interface S3DestinationOptions extends PatientStoreOptions {
 const PART_BYTES = 8 * 1024 * 1024;
 const MAX_PARTS = 10_000;
 /** The timeout for deleting the parts of an aborted upload. */
-const CLEAR_LIMIT_MS = 5_000;
+const ABORT_TIMEOUT_MS = 5_000;
 
 /** A destination under a prefix in an S3-compatible store, using path-style addressing (03 section 2.8.2). */
 export class S3Destination implements ArchiveDestination {
@@ -23,11 +23,11 @@ export class S3Destination implements ArchiveDestination {
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #accessList: ObjectCannedACL | undefined;
-  readonly #store: PatientStore;
+  readonly #store: RetryingStore;
   /** Whether the access key has successfully read a file here. */
   #mayRead = false;
   /** Whether a file was treated as missing although the key may simply lack permission to read it. */
-  #isInDoubt = false;
+  #hasAmbiguousDenial = false;
 
   /** @param url a URL returned by `archiveAddress`. */
   constructor(url: URL, { accessList, ...options }: S3DestinationOptions) {
@@ -36,7 +36,7 @@ export class S3Destination implements ArchiveDestination {
     this.#bucket = location.bucket;
     this.#prefix = location.key;
     this.#accessList = accessList;
-    this.#store = new PatientStore(location, options);
+    this.#store = new RetryingStore(location, options);
   }
 
   async exists(path: string, signal?: AbortSignal): Promise<boolean> {
@@ -45,7 +45,7 @@ export class S3Destination implements ArchiveDestination {
     if (found !== "denied") return found !== undefined;
     // If the key may not list the bucket, S3's GetObject reports a missing file as access denied.
     if (!this.#mayRead && (await this.#get(archiveBlockPath(0n), "bytes=0-0", signal)) === "denied") {
-      this.#isInDoubt = true;
+      this.#hasAmbiguousDenial = true;
     }
     return false;
   }
@@ -59,9 +59,9 @@ export class S3Destination implements ArchiveDestination {
 
   async write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
     if (bytes.length > 2 * PART_BYTES) await this.#writeInParts(path, bytes, signal);
-    else await this.#writeWhole(path, bytes, signal);
+    else await this.#putObject(path, bytes, signal);
     // The key can write here, so the files it was denied earlier really are missing.
-    this.#isInDoubt = false;
+    this.#hasAmbiguousDenial = false;
   }
 
   async #get(
@@ -73,7 +73,7 @@ export class S3Destination implements ArchiveDestination {
     const command = new GetObjectCommand({ ...this.#file(path), Range: range });
     const { found } = await this.#store.request<{ readonly found: Uint8Array | "denied" | undefined }>(
       async (client) => {
-        const { Body } = await client.send(command, endingWith(signal));
+        const { Body } = await client.send(command, abortOptions(signal));
         return { found: (await Body?.transformToByteArray()) ?? new Uint8Array(0) };
       },
       signal,
@@ -88,13 +88,13 @@ export class S3Destination implements ArchiveDestination {
     return found;
   }
 
-  async #writeWhole(path: string, bytes: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
+  async #putObject(path: string, bytes: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
     const { PutObjectCommand } = await import("@aws-sdk/client-s3");
     const put = (condition: string | undefined) =>
       this.#store.request<"done" | "exists" | "unconditional">(
         async (client) => {
           const file = { ...this.#newFile(path), Body: bytes, IfNoneMatch: condition };
-          await client.send(new PutObjectCommand(file), endingWith(signal));
+          await client.send(new PutObjectCommand(file), abortOptions(signal));
           return "done" as const;
         },
         signal,
@@ -104,14 +104,14 @@ export class S3Destination implements ArchiveDestination {
           return status === 501 ? "unconditional" : undefined;
         },
       );
-    let result = await put(this.#isInDoubt ? "*" : undefined);
+    let result = await put(this.#hasAmbiguousDenial ? "*" : undefined);
     if (result === "unconditional") result = await put(undefined);
     if (result === "exists") throw this.#notReadable(path);
   }
 
   async #writeInParts(path: string, bytes: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
     const s3 = await import("@aws-sdk/client-s3");
-    const until = endingWith(signal);
+    const until = abortOptions(signal);
     const begun = await this.#store.request(
       (client) => client.send(new s3.CreateMultipartUploadCommand(this.#newFile(path)), until),
       signal,
@@ -134,8 +134,8 @@ export class S3Destination implements ArchiveDestination {
     } catch (error) {
       // Orphaned parts are billed until they are deleted.
       const remove = new s3.AbortMultipartUploadCommand(upload);
-      const limit = AbortSignal.timeout(CLEAR_LIMIT_MS);
-      await this.#store.once((client) => client.send(remove, endingWith(limit))).catch(() => {});
+      const limit = AbortSignal.timeout(ABORT_TIMEOUT_MS);
+      await this.#store.once((client) => client.send(remove, abortOptions(limit))).catch(() => {});
       throw error;
     }
   }

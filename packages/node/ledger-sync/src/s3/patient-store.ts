@@ -2,10 +2,10 @@ import type { S3Client } from "@aws-sdk/client-s3";
 import { type Clock, growingPause, reasonOf } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import { LedgerSyncError } from "../error.ts";
-import { lastingFault, type S3Fault, s3FaultOf } from "./s3-fault.ts";
+import { permanentFault, type S3Fault, s3FaultOf } from "./s3-fault.ts";
 import { type S3Location, type S3StoreOptions, s3Client } from "./s3-store.ts";
 
-export interface PatientStoreOptions extends S3StoreOptions {
+export interface RetryingStoreOptions extends S3StoreOptions {
   /** How long to retry a failing request. By default, retries continue indefinitely once the store has responded. */
   readonly giveUpAfterMs?: number | undefined;
   readonly clock: Clock;
@@ -19,13 +19,13 @@ const MAX_RETRY_DELAY_MS = 60_000;
 const FIRST_CONTACT_MS = 30_000;
 
 /** An S3 client wrapper that retries transient failures with exponential backoff. */
-export class PatientStore {
+export class RetryingStore {
   readonly #location: S3Location;
-  readonly #options: PatientStoreOptions;
+  readonly #options: RetryingStoreOptions;
   #client: Promise<S3Client> | undefined;
-  #hasAnswered = false;
+  #hasResponded = false;
 
-  constructor(location: S3Location, options: PatientStoreOptions) {
+  constructor(location: S3Location, options: RetryingStoreOptions) {
     this.#location = location;
     this.#options = options;
   }
@@ -53,30 +53,31 @@ export class PatientStore {
     for (let failures = 0; ; failures++) {
       try {
         const result = await this.once(work);
-        this.#hasAnswered = true;
+        this.#hasResponded = true;
         return result;
       } catch (cause) {
         signal?.throwIfAborted();
         const fault = s3FaultOf(cause);
         const accepted = accept(fault);
         if (accepted !== undefined) {
-          this.#hasAnswered = true;
+          this.#hasResponded = true;
           return accepted;
         }
-        const lasting = lastingFault(fault, this.#location);
-        if (lasting !== undefined) {
+        const permanent = permanentFault(fault, this.#location);
+        if (permanent !== undefined) {
           // The client uses this message if the store returned only a code, so the cause adds nothing.
           const more = reasonOf(cause) === "UnknownError" ? {} : { cause };
-          throw new LedgerSyncError("distribution", lasting.code, lasting.text, more);
+          throw new LedgerSyncError("distribution", permanent.code, permanent.text, more);
         }
         // An error response still proves that the address is right.
-        this.#hasAnswered ||= fault.status !== undefined;
+        this.#hasResponded ||= fault.status !== undefined;
         const reason =
           fault.status === undefined ? reasonOf(cause) : `it returned ${fault.status}, ${fault.code}`;
         const growing = growingPause(failures + 1, FIRST_RETRY_DELAY_MS, MAX_RETRY_DELAY_MS);
         const waitMs = Math.max(growing * (0.5 + random() / 2), fault.retryAfterMs ?? 0);
-        const patienceMs = giveUpAfterMs ?? (this.#hasAnswered ? Number.POSITIVE_INFINITY : FIRST_CONTACT_MS);
-        if (clock.now() + waitMs - startedAt > patienceMs) {
+        const retryLimitMs =
+          giveUpAfterMs ?? (this.#hasResponded ? Number.POSITIVE_INFINITY : FIRST_CONTACT_MS);
+        if (clock.now() + waitMs - startedAt > retryLimitMs) {
           const text = `the S3 store for bucket ${this.#location.bucket} is unavailable: ${reason}; check its address, or retry later`;
           throw new LedgerSyncError("distribution", "DestinationWrite", text, { cause });
         }

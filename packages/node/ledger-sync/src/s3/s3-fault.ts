@@ -32,12 +32,12 @@ const WRONG_REGION = [
 ];
 const WRONG_KEY = ["InvalidAccessKeyId", "SignatureDoesNotMatch", "InvalidToken", "ExpiredToken"];
 const NO_CREDENTIALS = ["CredentialsProviderError", "TokenProviderError"];
-const PASSING_STATUS = [408, 409, 425, 429];
+const TRANSIENT_STATUSES = [408, 409, 425, 429];
 /**
  * Transient errors: corruption in transit, a slow connection, and clock skew, which the client corrects from the
  * response.
  */
-const PASSING_CODES = [
+const TRANSIENT_CODES = [
   "BadDigest",
   "IncompleteBody",
   "RequestTimeout",
@@ -50,21 +50,21 @@ const PASSING_CODES = [
  * produces the same error.
  */
 export function isDenial({ status, code }: S3Fault): boolean {
-  return status === 403 && !WRONG_KEY.includes(code) && !PASSING_CODES.includes(code);
+  return status === 403 && !WRONG_KEY.includes(code) && !TRANSIENT_CODES.includes(code);
 }
 
-export interface LastingFault {
+export interface PermanentFault {
   readonly code: "DestinationRefused" | "InvalidS3Region" | "MissingCredentials";
   /** A description of the problem and its fix. */
   readonly text: string;
 }
 
 /** Describes a permanent failure and its fix. Returns undefined for a transient failure, which is worth retrying. */
-export function lastingFault(
+export function permanentFault(
   { status, code, region }: S3Fault,
   { bucket }: Pick<S3Location, "bucket">,
-): LastingFault | undefined {
-  if (PASSING_CODES.includes(code)) return undefined;
+): PermanentFault | undefined {
+  if (TRANSIENT_CODES.includes(code)) return undefined;
   if (NO_CREDENTIALS.includes(code)) {
     const text =
       "no S3 credentials found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_PROFILE to a profile with credentials";
@@ -77,8 +77,8 @@ export function lastingFault(
         : `bucket ${bucket} is in region ${region}; add ?region=${region}, or set AWS_REGION`;
     return { code: "InvalidS3Region", text };
   }
-  if (status === undefined || status >= 500 || PASSING_STATUS.includes(status)) return undefined;
-  const refused = (text: string): LastingFault => ({ code: "DestinationRefused", text });
+  if (status === undefined || status >= 500 || TRANSIENT_STATUSES.includes(status)) return undefined;
+  const refused = (text: string): PermanentFault => ({ code: "DestinationRefused", text });
   if (WRONG_KEY.includes(code)) {
     return refused(
       `the store rejected the access key (${code}); check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, for temporary credentials, AWS_SESSION_TOKEN`,

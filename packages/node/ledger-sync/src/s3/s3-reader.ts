@@ -8,8 +8,8 @@ import {
 } from "@mobilecoin-ts/ledger";
 import { s3FaultOf } from "./s3-fault.ts";
 import {
+  abortOptions,
   ambientRegion,
-  endingWith,
   type S3Location,
   type S3StoreOptions,
   s3Client,
@@ -83,7 +83,7 @@ async function openSigned(
   try {
     const { Body } = await client.send(
       new GetObjectCommand({ Bucket: bucket, Key: key }),
-      endingWith(signal),
+      abortOptions(signal),
     );
     return Body?.transformToWebStream();
   } catch (cause) {

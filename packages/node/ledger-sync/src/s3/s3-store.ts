@@ -35,8 +35,8 @@ export function s3LocationOf(url: URL): S3Location {
 }
 
 /** The idle timeout and the connection timeout for S3 requests. */
-const IDLE_LIMIT_MS = 30_000;
-const CONNECT_LIMIT_MS = 10_000;
+const IDLE_TIMEOUT_MS = 30_000;
+const CONNECT_TIMEOUT_MS = 10_000;
 const DEFAULT_REGION = "us-east-1";
 
 /** Returns the region from the AWS environment variables or profile. Defaults to `us-east-1`. */
@@ -61,7 +61,7 @@ export async function s3Client(
     maxAttempts: 1,
     requestHandler:
       fetch === undefined
-        ? { socketTimeout: IDLE_LIMIT_MS, connectionTimeout: CONNECT_LIMIT_MS }
+        ? { socketTimeout: IDLE_TIMEOUT_MS, connectionTimeout: CONNECT_TIMEOUT_MS }
         : fetchHandler(fetch),
     ...(credentials === undefined ? {} : { credentials }),
   };
@@ -77,6 +77,6 @@ export async function s3Client(
 }
 
 /** Returns the request options that abort an S3 request when `signal` is aborted. */
-export function endingWith(signal: AbortSignal | undefined): { readonly abortSignal?: AbortSignal } {
+export function abortOptions(signal: AbortSignal | undefined): { readonly abortSignal?: AbortSignal } {
   return signal === undefined ? {} : { abortSignal: signal };
 }

@@ -21,7 +21,7 @@ export interface DownloadOptions {
   readonly headers: readonly Block[];
   readonly sources: SourceRotation;
   /** Returns the reason why a block with correct contents still cannot be used, or undefined if it can. */
-  readonly objection: (data: BlockData) => string | undefined;
+  readonly rejectionReason: (data: BlockData) => string | undefined;
   readonly clock: Clock;
   readonly log: Logger;
   readonly signal: AbortSignal | undefined;
@@ -169,7 +169,7 @@ async function fetchWhenFree(
 
 async function fetchFromAny(
   expected: Block,
-  { sources, objection, clock, log, onProgress }: FetchOptions,
+  { sources, rejectionReason, clock, log, onProgress }: FetchOptions,
   signal: AbortSignal,
 ): Promise<BlockData | undefined> {
   const inOrder = sources.next();
@@ -191,8 +191,8 @@ async function fetchFromAny(
           return abortable(source.fetchBlock(expected.index, expected, limited, noteProgress), limited);
         },
       );
-      const fault = data === undefined ? "block not found" : faultInBlock(expected, data);
-      const reason = fault ?? (data && objection(data));
+      const fault = data === undefined ? "block not found" : findBlockError(expected, data);
+      const reason = fault ?? (data && rejectionReason(data));
       if (data !== undefined && reason === undefined) {
         sources.succeeded(source);
         return data;
@@ -211,7 +211,7 @@ async function fetchFromAny(
   return undefined;
 }
 
-function faultInBlock(expected: Block, { block, contents }: BlockData): string | undefined {
+function findBlockError(expected: Block, { block, contents }: BlockData): string | undefined {
   const same =
     blocksEqual(block, expected) && compareBytes(blockContentsHash(contents), expected.contentsHash) === 0;
   return same ? undefined : "TransactionsAndBlockMismatch";

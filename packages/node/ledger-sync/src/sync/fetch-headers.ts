@@ -3,7 +3,7 @@ import { abortable, type Clock, reasonOf, withTimeLimit } from "@mobilecoin-ts/r
 import { fibonacciDelays, type Logger, retry } from "@mobilecoin-ts/service";
 import type { NetworkStateTracker } from "../network/network-state.ts";
 import type { BlockSource } from "../sources/block-source.ts";
-import { agreedHeaders, faultInHeaders } from "./header-agreement.ts";
+import { agreedHeaders, findHeaderError } from "./header-agreement.ts";
 
 /** The timeout for responses from peers (03 section 2.12 step 1). */
 const HEADERS_TIME_LIMIT_MS = 30_000;
@@ -55,7 +55,7 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
           );
           if (headers.length === 0 || asking.aborted) return;
           const fault =
-            headers.length > limit ? `too many blocks: ${headers.length}` : faultInHeaders(latest, headers);
+            headers.length > limit ? `too many blocks: ${headers.length}` : findHeaderError(latest, headers);
           if (fault !== undefined) {
             log.warn(
               { peer: peer.name, code: "InvalidBlockId", fault },

@@ -9,7 +9,7 @@ import type { NetworkStateTracker } from "../network/network-state.ts";
  *
  * @param latest the newest local block. If undefined, the chain must start with an origin block.
  */
-export function faultInHeaders(latest: Block | undefined, headers: readonly Block[]): string | undefined {
+export function findHeaderError(latest: Block | undefined, headers: readonly Block[]): string | undefined {
   let index = latest === undefined ? 0n : latest.index + 1n;
   let parentId = latest?.id ?? NO_PARENT_ID;
   for (const block of headers) {

@@ -25,20 +25,20 @@ import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
 
 const chain = sampleChain(12);
 const emptyContents = { keyImages: [], outputs: [], validatedMintConfigTxs: [], mintTxs: [] };
-let folder: string;
+let directory: string;
 let store: LedgerStore;
 let clock: FakeClock;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "ledger-sync-"));
-  store = LedgerStore.open(folder, { create: true });
+  directory = mkdtempSync(join(tmpdir(), "ledger-sync-"));
+  store = LedgerStore.open(directory, { create: true });
   store.appendBlock(chain[0]!);
   clock = new FakeClock();
 });
 
 afterEach(async () => {
   await store.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 const network = () =>
@@ -80,7 +80,7 @@ describe("catching up", () => {
   });
 
   test("requires the origin block", async () => {
-    await using empty = LedgerStore.open(join(folder, "empty"), { create: true });
+    await using empty = LedgerStore.open(join(directory, "empty"), { create: true });
     const sync = syncWith({ store: empty });
     expect(sync.isBehind()).toBe(true);
     await expect(sync.attempt(1)).rejects.toMatchObject({ area: "sync", code: "EmptyLedger" });
@@ -92,13 +92,13 @@ describe("catching up", () => {
       acceptOrigin: true,
       archives: [fakeArchive("liar", foreign), fakeArchive("honest", chain)],
     };
-    const path = join(folder, "begun");
+    const path = join(directory, "begun");
     await using begun = LedgerStore.open(path, { create: true });
     const peers = [fakePeer("a:1", chain), fakePeer("b:1", foreign), fakePeer("c:1", chain)];
     await syncWith({ store: begun, ...options, peers }).attempt();
     expect(begun.blockCount()).toBe(12n);
     expect(begun.block(0n)).toEqual(chain[0]!.block);
-    await using undecided = LedgerStore.open(join(folder, "undecided"), { create: true });
+    await using undecided = LedgerStore.open(join(directory, "undecided"), { create: true });
     const attempt = syncWith({ store: undecided, ...options, peers: peers.slice(0, 2) }).attempt();
     await expect(attempt).rejects.toMatchObject({ code: "NoSafeBlocks" });
     expect(undecided.blockCount()).toBe(0n);
@@ -269,7 +269,7 @@ describe("archives", () => {
 
   test("that lack required metadata are skipped", async () => {
     const recent = sampleChain(4, { version: blockVersion(3) });
-    await using other = LedgerStore.open(join(folder, "recent"), { create: true });
+    await using other = LedgerStore.open(join(directory, "recent"), { create: true });
     other.appendBlock(recent[0]!);
     const bare = fakeArchive("bare", recent, async (data) => data && { ...data, metadata: undefined });
     const peers = ["a:1", "b:1"].map((name) => fakePeer(name, recent));
@@ -279,7 +279,7 @@ describe("archives", () => {
   });
 
   test("on a slow link deliver their first blocks while the rest are downloading", async () => {
-    const archive = join(folder, "archive");
+    const archive = join(directory, "archive");
     await fileDestination(archive).write(mergedArchivePath(12n, 0n), encodeArchiveBlocks(chain));
     const begun = Promise.withResolvers<void>();
     await using server = await serveArchive(archive, async function* (bytes) {
@@ -288,7 +288,7 @@ describe("archives", () => {
       await begun.promise;
       yield bytes.subarray(bytes.length / 2);
     });
-    await using empty = LedgerStore.open(join(folder, "slow"), { create: true });
+    await using empty = LedgerStore.open(join(directory, "slow"), { create: true });
     const source = archiveSource(server.url, { mergeBuckets: [12n], attempts: 1 });
     const options = { store: empty, acceptOrigin: true, archives: [source], clock: systemClock };
     const onBlock = ({ index }: { readonly index: bigint }) => index === 2n && begun.resolve();
@@ -312,7 +312,7 @@ describe("archives", () => {
       return data;
     });
     store.close();
-    store = LedgerStore.open(join(folder, "long"), { create: true });
+    store = LedgerStore.open(join(directory, "long"), { create: true });
     store.appendBlock(long[0]!);
     const peers = ["a:1", "b:1"].map((name) => fakePeer(name, long));
     expect((await syncWith({ peers, archives: [source] }).attempt(1000)).appended).toBe(259);

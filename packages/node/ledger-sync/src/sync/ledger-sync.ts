@@ -10,7 +10,7 @@ import { type BlockSource, MAX_BLOCKS_PER_ANSWER } from "../sources/block-source
 import { archiveSource, type ContentsSource } from "../sources/contents-source.ts";
 import { downloadContents, SourceRotation } from "./download-contents.ts";
 import { fetchHeaders } from "./fetch-headers.ts";
-import { agreedHeaders, faultInHeaders } from "./header-agreement.ts";
+import { agreedHeaders, findHeaderError } from "./header-agreement.ts";
 
 /** The first block version that requires metadata. */
 const METADATA_SINCE_VERSION = 3;
@@ -120,7 +120,7 @@ export class LedgerSync {
       {
         headers,
         sources: this.#sources,
-        objection: (data) => this.#objection(data),
+        rejectionReason: (data) => this.#rejectionReason(data),
         clock: this.#clock,
         log: this.#log,
         signal,
@@ -153,7 +153,7 @@ export class LedgerSync {
     return appended;
   }
 
-  #objection({ block, metadata }: BlockData): string | undefined {
+  #rejectionReason({ block, metadata }: BlockData): string | undefined {
     if (this.#options.metadataFor !== undefined) return undefined;
     if (metadata === undefined) {
       return block.version >= METADATA_SINCE_VERSION ? "the metadata is missing" : undefined;
@@ -170,7 +170,7 @@ export class LedgerSync {
   #unsafe({ block, contents }: BlockData): string | undefined {
     const { store } = this.#options;
     // The ledger may have grown in the meantime, because the syncing node may have formed the block itself.
-    if (faultInHeaders(latestOf(store), [block]) !== undefined) {
+    if (findHeaderError(latestOf(store), [block]) !== undefined) {
       return "it does not follow the newest block";
     }
     const seen = new Set<string>();

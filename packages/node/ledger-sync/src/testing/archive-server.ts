@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 
 /** Returns a faulty response to send instead of the real file. Chunks of an iterable are sent as they are produced. */
-export type Misbehaviour = (
+export type FaultInjector = (
   bytes: Uint8Array,
   path: string,
 ) => Uint8Array | AsyncIterable<Uint8Array> | "hang" | "drop" | number;
@@ -16,12 +16,12 @@ export interface ArchiveServer extends AsyncDisposable {
 }
 
 /** Serves a directory over HTTP, optionally injecting faults. */
-export async function serveArchive(folder: string, misbehave?: Misbehaviour): Promise<ArchiveServer> {
+export async function serveArchive(directory: string, misbehave?: FaultInjector): Promise<ArchiveServer> {
   const requests: string[] = [];
   const server = createServer(async (request, response) => {
     const path = request.url ?? "";
     requests.push(path);
-    const bytes = await readFile(join(folder, path)).catch(() => undefined);
+    const bytes = await readFile(join(directory, path)).catch(() => undefined);
     if (bytes === undefined) return response.writeHead(404).end("<html>not found</html>");
     const answer = misbehave?.(Uint8Array.from(bytes), path) ?? bytes;
     if (answer === "hang") return undefined;

@@ -40,7 +40,7 @@ const SECONDS_PER_DAY = 86_400n;
 /**
  * The size of the result cache. A node presents the same evidence for hours, so it is verified once per signing day.
  */
-const MAX_KNOWN = 256;
+const MAX_CACHED_RESULTS = 256;
 const SIGNER_LENGTH = 32;
 
 /**
@@ -61,18 +61,18 @@ export function evidenceJudge(options: EvidenceJudgeOptions): EvidenceJudge {
     );
   }
   if (chainId !== undefined) requireRootForChain(root, chainId);
-  const known = new LruMap<() => Uint8Array>(MAX_KNOWN);
+  const known = new LruMap<() => Uint8Array>(MAX_CACHED_RESULTS);
   return (evidence, signedAt) => {
     const day = signedAt === undefined ? undefined : signedAt / SECONDS_PER_DAY;
     const digest = digest32("attestation_evidence", d.bytes, encodeEvidence(evidence));
     const key = `${day}:${bytesToHex(digest)}`;
-    const verdict = known.get(key) ?? verdictOn(evidence, signedAt, options);
+    const verdict = known.get(key) ?? captureResult(evidence, signedAt, options);
     known.set(key, verdict);
     return verdict();
   };
 }
 
-function verdictOn(
+function captureResult(
   evidence: AttestationEvidence,
   signedAt: bigint | undefined,
   options: EvidenceJudgeOptions,
@@ -103,7 +103,9 @@ function judge(
     return signerOf(reportData.customIdentity);
   }
   if (root.kind === "development" && iasRootDer === undefined) {
-    throw refused("expected a quote under the development root, got an Intel Attestation Service report");
+    throw evidenceError(
+      "expected a quote under the development root, got an Intel Attestation Service report",
+    );
   }
   const { reportData } = verifyIasReport(evidence.value, {
     identities,
@@ -116,15 +118,17 @@ function judge(
 /** Converts a signing time to a `Date`. The value comes from an archive and may be out of range. */
 function timeOf(signedAt: bigint): Date {
   const time = new Date(Number(signedAt) * 1_000);
-  if (Number.isNaN(time.getTime())) throw refused(`invalid signing time: ${signedAt}`);
+  if (Number.isNaN(time.getTime())) throw evidenceError(`invalid signing time: ${signedAt}`);
   return time;
 }
 
 function signerOf(customIdentity: Uint8Array): Uint8Array {
   if (customIdentity.length === SIGNER_LENGTH) return customIdentity;
-  throw refused(`expected a 32-byte block-signing key, got an identity of ${customIdentity.length} bytes`);
+  throw evidenceError(
+    `expected a 32-byte block-signing key, got an identity of ${customIdentity.length} bytes`,
+  );
 }
 
-function refused(text: string): LedgerSyncError<"watcher"> {
+function evidenceError(text: string): LedgerSyncError<"watcher"> {
   return new LedgerSyncError("watcher", "EvidenceRefused", `evidence: ${text}`);
 }

@@ -9,21 +9,21 @@ import { readWatcherConfig } from "./watcher-config.ts";
 const SOURCE = '[[sources]]\ntx_source_url = "https://a.example/blocks"\n';
 const TRUST = '[attestation]\ntrusted_identities = "identities.json"\nroot = "root.der"\n';
 const KEY = "d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a";
-let folder: string;
+let directory: string;
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "watcher-config-"));
+  directory = mkdtempSync(join(tmpdir(), "watcher-config-"));
   const identity = { MRENCLAVE: "11".repeat(32) };
-  writeFileSync(join(folder, "identities.json"), JSON.stringify({ v1: { consensus: identity } }));
+  writeFileSync(join(directory, "identities.json"), JSON.stringify({ v1: { consensus: identity } }));
   const { root } = await createDevelopmentRoot({ now: new Date("2026-11-21T08:00:00Z") });
-  writeFileSync(join(folder, "root.der"), root.der);
-  writeFileSync(join(folder, "signers.toml"), `[[node]]\npub_key = "${KEY}"\nfirst_block_index = 0\n`);
+  writeFileSync(join(directory, "root.der"), root.der);
+  writeFileSync(join(directory, "signers.toml"), `[[node]]\npub_key = "${KEY}"\nfirst_block_index = 0\n`);
 });
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 function read(text: string) {
-  const file = join(folder, "watcher.toml");
+  const file = join(directory, "watcher.toml");
   writeFileSync(file, text);
   return readWatcherConfig(file);
 }
@@ -45,17 +45,17 @@ test("accepts archive URLs and paths relative to the configuration file", async 
   const { sources } = await read(urls.map((url) => `[[sources]]\ntx_source_url = "${url}"\n`).join(""));
   expect(sources.map(({ txSourceUrl }) => txSourceUrl)).toEqual([
     "s3://blocks/a?region=eu-west-1",
-    `${pathToFileURL(join(folder, "my archive #1")).href}/`,
+    `${pathToFileURL(join(directory, "my archive #1")).href}/`,
     "file:///srv/100%25/archive/",
   ]);
 });
 
 test("warns about unknown fields in the signer list", async () => {
   writeFileSync(
-    join(folder, "misspelt.toml"),
+    join(directory, "misspelt.toml"),
     `[[node]]\npub_key = "${KEY}"\nfirst_block_index = 0\nlast_block = 5\n`,
   );
-  const file = join(folder, "misspelt-signers.toml");
+  const file = join(directory, "misspelt-signers.toml");
   writeFileSync(file, `metadata_signers = "misspelt.toml"\n${SOURCE}`);
   const warnings: string[] = [];
   await readWatcherConfig(file, { onWarning: (warning) => warnings.push(warning) });
@@ -65,7 +65,7 @@ test("warns about unknown fields in the signer list", async () => {
 });
 
 test("accepts a configuration with a byte order mark or in UTF-16", async () => {
-  const file = join(folder, "utf16.toml");
+  const file = join(directory, "utf16.toml");
   writeFileSync(file, Buffer.from(`\ufeff${SOURCE.replaceAll("\n", "\r\n")}`, "utf16le"));
   expect((await readWatcherConfig(file)).sources).toHaveLength(1);
 });

@@ -89,14 +89,14 @@ const trustShape: Shape<Trust> = struct<Trust>({
   strict: ["strict", optional(bool)],
 });
 
-/** @param folder the base directory for relative archive paths. */
-function configShape(folder: string): Shape<ConfigFile> {
+/** @param directory the base directory for relative archive paths. */
+function configShape(directory: string): Shape<ConfigFile> {
   const source = struct<WatchedSource>({
     txSourceUrl: [
       "tx_source_url",
       mapped(
         filled,
-        (place) => archiveUrlOf(place, folder),
+        (place) => archiveUrlOf(place, directory),
         (url) => url,
       ),
     ],
@@ -114,8 +114,8 @@ function configShape(folder: string): Shape<ConfigFile> {
  * Returns an archive's URL. The database identifies archives by URL, so a URL is left unchanged apart from a trailing
  * slash.
  */
-function archiveUrlOf(place: string, folder: string): string {
-  if (/^\.{0,2}\//.test(place)) return pathToFileURL(`${resolve(folder, place)}/`).href;
+function archiveUrlOf(place: string, directory: string): string {
+  if (/^\.{0,2}\//.test(place)) return pathToFileURL(`${resolve(directory, place)}/`).href;
   try {
     archiveAddress(place);
   } catch (cause) {
@@ -156,9 +156,9 @@ export async function readWatcherConfig(
   file: string,
   options: Pick<ParseOptions, "onWarning"> = {},
 ): Promise<WatcherConfig> {
-  const folder = dirname(resolve(file));
+  const directory = dirname(resolve(file));
   const { sources, attestation, metadataSigners } = reading(() =>
-    readToml(readTextFile(file), configShape(folder), { name: file, strict: true }),
+    readToml(readTextFile(file), configShape(directory), { name: file, strict: true }),
   );
   if (sources.length === 0) {
     throw invalid(
@@ -170,9 +170,9 @@ export async function readWatcherConfig(
   if (twice !== undefined) throw invalid(`${file}: ${twice} is listed twice`);
   return {
     sources,
-    judgeEvidence: attestation && (await judgeOf(attestation, folder)),
+    judgeEvidence: attestation && (await loadEvidenceJudge(attestation, directory)),
     metadataSigners:
-      metadataSigners === undefined ? undefined : signersOf(resolve(folder, metadataSigners), options),
+      metadataSigners === undefined ? undefined : signersOf(resolve(directory, metadataSigners), options),
   };
 }
 
@@ -186,16 +186,16 @@ function reading<T>(read: () => T): T {
   }
 }
 
-async function judgeOf(
+async function loadEvidenceJudge(
   { identities, enclave, root, chainId, allowDebug, strict }: Trust,
-  folder: string,
+  directory: string,
 ): Promise<EvidenceJudge> {
-  const file = resolve(folder, identities);
+  const file = resolve(directory, identities);
   const json = reading(() => readTextFile(file));
   try {
     return evidenceJudge({
       identities: parseTrustedIdentities(json, { name: file }).forEnclave(enclave),
-      root: await rootOf(root, folder),
+      root: await rootOf(root, directory),
       ...(chainId === undefined ? {} : { chainId }),
       ...(allowDebug === undefined ? {} : { allowDebug }),
       ...(strict === undefined ? {} : { strict }),
@@ -205,8 +205,8 @@ async function judgeOf(
   }
 }
 
-async function rootOf(file: string | undefined, folder: string): Promise<AttestationRoot> {
-  return file === undefined ? INTEL_SGX_ROOT : readAttestationRoot(resolve(folder, file));
+async function rootOf(file: string | undefined, directory: string): Promise<AttestationRoot> {
+  return file === undefined ? INTEL_SGX_ROOT : readAttestationRoot(resolve(directory, file));
 }
 
 function signersOf(file: string, options: Pick<ParseOptions, "onWarning">): MetadataSigners {
@@ -218,10 +218,10 @@ function signersOf(file: string, options: Pick<ParseOptions, "onWarning">): Meta
   }
 }
 
-function filesBeside(folder: string) {
+function filesBeside(directory: string) {
   return (path: string): string | undefined => {
     try {
-      return readTextFile(resolve(folder, path));
+      return readTextFile(resolve(directory, path));
     } catch {
       return undefined;
     }

@@ -100,15 +100,15 @@ export class WatcherDb implements AsyncDisposable {
    * @throws LedgerSyncError `VersionIncompatible` or `NotFound`; LedgerError (area `store`) if the database is corrupt,
    * belongs to another application or cannot be locked.
    */
-  constructor(folder: string, urls?: readonly string[]) {
-    if (!hasEnvironment(folder) && urls === undefined) {
+  constructor(directory: string, urls?: readonly string[]) {
+    if (!hasEnvironment(directory) && urls === undefined) {
       throw new LedgerSyncError(
         "watcher",
         "NotFound",
-        `no watcher database found in ${folder}; create it first with: mobilecoin watcher sync`,
+        `no watcher database found in ${directory}; create it first with: mobilecoin watcher sync`,
       );
     }
-    this.#root = openEnvironment(folder, { readOnly: false, maxTables: 16, mark: METADATA });
+    this.#root = openEnvironment(directory, { readOnly: false, maxTables: 16, mark: METADATA });
     const table = (name: string, dupSort = false): Table =>
       this.#root.openDB<Uint8Array, Uint8Array>({ name, dupSort, keyEncoding: "binary", encoding: "binary" });
     const metadata = table(METADATA);
@@ -126,7 +126,7 @@ export class WatcherDb implements AsyncDisposable {
       throw new LedgerSyncError(
         "watcher",
         "VersionIncompatible",
-        `the watcher database in ${folder} has an incompatible format`,
+        `the watcher database in ${directory} has an incompatible format`,
       );
     }
     this.#root.transactionSync(() => {
@@ -169,7 +169,7 @@ export class WatcherDb implements AsyncDisposable {
         this.#signatures.putSync(u64be(blockIndex), signatureCodec.encode(signature));
       if (evidence !== undefined) this.#putEvidence(evidence.signer, sourceUrl, evidence.bytes);
       const signer = signature?.signature.signer;
-      if (askForEvidence && signer !== undefined && !this.#wasAskedFor(signer, sourceUrl)) {
+      if (askForEvidence && signer !== undefined && !this.#wasRequested(signer, sourceUrl)) {
         this.#pollQueue.putSync(utf8(sourceUrl), signer);
       }
       for (const violation of violations) this.#addViolation(violation);
@@ -183,7 +183,7 @@ export class WatcherDb implements AsyncDisposable {
     this.#evidenceBySigner.putSync(concat(signer, utf8(sourceUrl)), hash);
   }
 
-  #wasAskedFor(signer: Uint8Array, sourceUrl: string): boolean {
+  #wasRequested(signer: Uint8Array, sourceUrl: string): boolean {
     const key = concat(signer, utf8(sourceUrl));
     return [...this.#evidenceBySigner.getValues(key, { limit: 1 })].length > 0;
   }

@@ -17,17 +17,17 @@ import { Watcher, type WatcherOptions } from "./watcher.ts";
 import { WatcherDb } from "./watcher-db.ts";
 
 const chain = sampleChain(6);
-let folder: string;
+let directory: string;
 let db: WatcherDb;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "watcher-"));
-  db = new WatcherDb(join(folder, "db"), ["a/", "b/"]);
+  directory = mkdtempSync(join(tmpdir(), "watcher-"));
+  db = new WatcherDb(join(directory, "db"), ["a/", "b/"]);
 });
 
 afterEach(async () => {
   await db.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 /** Sample blocks have placeholder evidence, so this verifier treats it as attesting to their signer. */
@@ -107,7 +107,7 @@ test("records invalid evidence with the reason", async () => {
 });
 
 test("records an invalid signature once, and stalls only that source until it is fixed", async () => {
-  const archive = join(folder, "archive");
+  const archive = join(directory, "archive");
   for (const data of chain)
     await fileDestination(archive).write(archiveBlockPath(data.block.index), encodeArchiveBlock(data));
   const forged = {
@@ -126,13 +126,13 @@ test("records an invalid signature once, and stalls only that source until it is
   expect(found[0]).toMatchObject({ blockIndex: 3n, kind: "InvalidBlock" });
   writeFileSync(join(archive, archiveBlockPath(3n)), encodeArchiveBlock(chain[3]!));
   await db.close();
-  db = new WatcherDb(join(folder, "db"), ["a/"]);
+  db = new WatcherDb(join(directory, "db"), ["a/"]);
   await watch({ sources });
   expect(db.lastSynced(source.name)).toBe(5n);
 });
 
 test("stores nothing from HTTP archives that truncate, drop or reject requests", async () => {
-  const archive = join(folder, "archive");
+  const archive = join(directory, "archive");
   for (const data of chain)
     await fileDestination(archive).write(archiveBlockPath(data.block.index), encodeArchiveBlock(data));
   await using truncating = await serveArchive(archive, (bytes) => bytes.subarray(0, bytes.length / 2));
@@ -149,7 +149,7 @@ test("stores nothing from HTTP archives that truncate, drop or reject requests",
 });
 
 test("reports a gap or an empty archive as a failure instead of the end of the archive", async () => {
-  const archive = join(folder, "archive");
+  const archive = join(directory, "archive");
   for (const { block } of chain) {
     if (block.index === 3n) continue;
     await fileDestination(archive).write(
@@ -157,7 +157,7 @@ test("reports a gap or an empty archive as a failure instead of the end of the a
       encodeArchiveBlock(chain[Number(block.index)]!),
     );
   }
-  const urls = [archive, join(folder, "nowhere")].map((path) => pathToFileURL(path).href);
+  const urls = [archive, join(directory, "nowhere")].map((path) => pathToFileURL(path).href);
   const watcher = new Watcher({ db, sources: urls.map((url) => archiveSource(url, { attempts: 1 })) });
   expect(await watcher.syncOnce()).toBe(2);
   expect(watcher.failures.get(urls[0]!)).toMatch(/block 3 is missing: .* goes on with block 4/);
@@ -226,13 +226,13 @@ describe("signers without evidence in the metadata", () => {
 });
 
 test("does not open a ledger as a watcher database, or the reverse", async () => {
-  const ledger = join(folder, "ledger");
+  const ledger = join(directory, "ledger");
   await LedgerStore.open(ledger, { create: true }).close();
   for (const urls of [undefined, ["a/"]]) {
     expect(() => new WatcherDb(ledger, urls)).toThrow(/another application's database/);
   }
   await db.close();
-  expect(() => LedgerStore.open(join(folder, "db"), { create: true })).toThrow(
+  expect(() => LedgerStore.open(join(directory, "db"), { create: true })).toThrow(
     /another application's database/,
   );
 });

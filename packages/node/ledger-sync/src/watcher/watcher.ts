@@ -81,7 +81,9 @@ export class Watcher {
    * @returns the total number of blocks read from all sources.
    */
   async syncOnce(signal?: AbortSignal): Promise<number> {
-    const counts = await Promise.all(this.#options.sources.map((source) => this.#readOn(source, 0, signal)));
+    const counts = await Promise.all(
+      this.#options.sources.map((source) => this.#syncSource(source, 0, signal)),
+    );
     return counts.reduce((sum, count) => sum + count, 0);
   }
 
@@ -91,7 +93,7 @@ export class Watcher {
       this.#options.sources.map(async (source) => {
         while (!signal.aborted) {
           try {
-            await this.#readOn(source, END_CHECKED_AFTER_MS, signal);
+            await this.#syncSource(source, END_CHECKED_AFTER_MS, signal);
           } catch (error) {
             if (signal.aborted) return;
             this.#log.error({ source: source.name, reason: reasonOf(error) }, "failed to watch a source");
@@ -106,14 +108,14 @@ export class Watcher {
    * @param endCheckedAfterMs how long the next block may be missing before checking that it really is the end of the
    * source.
    */
-  async #readOn(
+  async #syncSource(
     source: ContentsSource,
     endCheckedAfterMs: number,
     signal: AbortSignal | undefined,
   ): Promise<number> {
     let read = 0;
     while (read < MAX_ROUNDS && (await this.#step(source, endCheckedAfterMs, signal))) read += 1;
-    await this.#askForEvidence(source.name, signal);
+    await this.#requestEvidence(source.name, signal);
     return read;
   }
 
@@ -121,33 +123,33 @@ export class Watcher {
    * Requests evidence for signers that have none in the metadata (03 section 2.13.3). A failed request is retried
    * later.
    */
-  async #askForEvidence(sourceUrl: string, signal: AbortSignal | undefined): Promise<void> {
+  async #requestEvidence(sourceUrl: string, signal: AbortSignal | undefined): Promise<void> {
     const { db, evidenceSources } = this.#options;
     const ask = evidenceSources?.get(sourceUrl);
     const queued = db.queuedSigners(sourceUrl);
     if (ask === undefined || queued.length === 0) return;
     try {
-      const shown = await withTimeLimit(
+      const evidence = await withTimeLimit(
         this.#clock,
         EVIDENCE_TIME_LIMIT_MS,
         signal,
         "the request timed out",
         (limited) => abortable(ask(limited), limited),
       );
-      const signer = claimedSigner(shown);
+      const signer = claimedSigner(evidence);
       if (signer.length !== SIGNER_LENGTH)
         throw new Error("the evidence does not contain a block-signing key");
-      db.recordShown(sourceUrl, signer, encodeEvidence(shown));
-      this.#judgeShown(sourceUrl, shown, signer, queued);
+      db.recordShown(sourceUrl, signer, encodeEvidence(evidence));
+      this.#verifyFetchedEvidence(sourceUrl, evidence, signer, queued);
     } catch (error) {
       signal?.throwIfAborted();
       this.#log.warn({ source: sourceUrl, reason: reasonOf(error) }, "failed to fetch evidence from a node");
     }
   }
 
-  #judgeShown(
+  #verifyFetchedEvidence(
     sourceUrl: string,
-    shown: AttestationEvidence,
+    evidence: AttestationEvidence,
     signer: Uint8Array,
     queued: readonly Uint8Array[],
   ): void {
@@ -168,7 +170,7 @@ export class Watcher {
         broken = { kind: "EvidenceMissing", detail };
       } else {
         try {
-          judgeEvidence(shown, unixTime());
+          judgeEvidence(evidence, unixTime());
         } catch (error) {
           broken = { kind: "EvidenceInvalid", detail: reasonOf(error) };
         }
@@ -176,7 +178,7 @@ export class Watcher {
       if (broken === undefined) continue;
       const violation: Violation = { blockIndex, sourceUrl, ...broken };
       db.addViolation(violation);
-      this.#tell([violation]);
+      this.#report([violation]);
     }
   }
 
@@ -193,7 +195,7 @@ export class Watcher {
     if (maxBlockHeight !== undefined && index > maxBlockHeight) return false;
     try {
       const data = await this.#reader.read(source, index, endCheckedAfterMs, signal);
-      if (data !== undefined) this.#take(source.name, data);
+      if (data !== undefined) this.#processBlock(source.name, data);
       return data !== undefined;
     } catch (error) {
       signal?.throwIfAborted();
@@ -202,20 +204,20 @@ export class Watcher {
         "failed to read a block",
       );
       if (error instanceof LedgerError && error.code === "InvalidBlockReceived") {
-        this.#noteInvalid(source.name, index, error);
+        this.#recordInvalidBlock(source.name, index, error);
       }
       return false;
     }
   }
 
-  #noteInvalid(sourceUrl: string, blockIndex: BlockIndex, error: LedgerError): void {
+  #recordInvalidBlock(sourceUrl: string, blockIndex: BlockIndex, error: LedgerError): void {
     const detail = error.cause === undefined ? error.message : `${error.message}: ${reasonOf(error.cause)}`;
     const violation: Violation = { blockIndex, sourceUrl, kind: "InvalidBlock", detail };
     this.#options.db.addViolation(violation);
-    this.#tell([violation]);
+    this.#report([violation]);
   }
 
-  #take(sourceUrl: string, data: BlockData): void {
+  #processBlock(sourceUrl: string, data: BlockData): void {
     const { db } = this.#options;
     const { block, signature } = data;
     const violations: Violation[] = [];
@@ -229,14 +231,14 @@ export class Watcher {
       blockId: block.id,
       signature: signature && { sourceUrl, archiveFilename: archiveBlockPath(block.index), signature },
       evidence,
-      askForEvidence: evidence === undefined && this.#canAsk(sourceUrl),
+      askForEvidence: evidence === undefined && this.#canRequestEvidence(sourceUrl),
       violations,
       data: this.#options.storeBlockData === true ? data : undefined,
     });
-    this.#tell(violations);
+    this.#report(violations);
   }
 
-  #canAsk(sourceUrl: string): boolean {
+  #canRequestEvidence(sourceUrl: string): boolean {
     return this.#options.evidenceSources?.has(sourceUrl) === true;
   }
 
@@ -283,18 +285,18 @@ export class Watcher {
     }
     const evidence = metadata?.contents.attestationEvidence;
     if (evidence === undefined) {
-      if (signature !== undefined && judgeEvidence !== undefined && !this.#canAsk(sourceUrl)) {
+      if (signature !== undefined && judgeEvidence !== undefined && !this.#canRequestEvidence(sourceUrl)) {
         note("EvidenceMissing", "the block is signed, but there is no evidence for the signer");
       }
       return undefined;
     }
     if (judgeEvidence !== undefined) {
       try {
-        const vouched = judgeEvidence(evidence, signature?.signedAt);
-        if (signature !== undefined && compareBytes(vouched, signature.signer) !== 0) {
+        const attestedKey = judgeEvidence(evidence, signature?.signedAt);
+        if (signature !== undefined && compareBytes(attestedKey, signature.signer) !== 0) {
           note(
             "SignerNotInEvidence",
-            `signed by ${bytesToHex(signature.signer)}, but the evidence is for ${bytesToHex(vouched)}`,
+            `signed by ${bytesToHex(signature.signer)}, but the evidence is for ${bytesToHex(attestedKey)}`,
           );
         }
       } catch (error) {
@@ -304,7 +306,7 @@ export class Watcher {
     return signature && { signer: signature.signer, bytes: encodeEvidence(evidence) };
   }
 
-  #tell(violations: readonly Violation[]): void {
+  #report(violations: readonly Violation[]): void {
     for (const violation of violations) {
       const { blockIndex, sourceUrl, kind, detail } = violation;
       this.#log.error(

@@ -37,7 +37,7 @@ export async function startAdminHttpGateway(options: AdminHttpGatewayOptions): P
   const { host, port, logger = silentLogger } = options;
   const admin = createClient(AdminAPI, options.transport);
   const call = { timeoutMs: CALL_TIMEOUT_MS };
-  const info = () => answerTo("Failed getting info", admin.getInfo({}, call));
+  const info = () => withFailureMessage("Failed getting info", admin.getInfo({}, call));
   const pages: Readonly<Record<string, (request: IncomingMessage) => Promise<HttpAnswer>>> = {
     "GET /": async () => html(page(await info())),
     "GET /info": async () => {
@@ -48,11 +48,14 @@ export async function startAdminHttpGateway(options: AdminHttpGatewayOptions): P
     "POST /set-rust-log": async (request) => {
       const rustLog = new URLSearchParams(await readText(request, MAX_FORM_BYTES)).get("rust_log");
       if (rustLog === null) return textAnswer(400, "The form field rust_log is missing.\n");
-      await answerTo("failed setting rust_log", admin.setRustLog({ rustLog }, call));
+      await withFailureMessage("failed setting rust_log", admin.setRustLog({ rustLog }, call));
       return { status: 303, type: "text/plain; charset=utf-8", body: "", location: "/" };
     },
     "GET /metrics": async () => {
-      const { metrics } = await answerTo("failed getting metrics", admin.getPrometheusMetrics({}, call));
+      const { metrics } = await withFailureMessage(
+        "failed getting metrics",
+        admin.getPrometheusMetrics({}, call),
+      );
       return metricsAnswer(metrics);
     },
   };
@@ -76,7 +79,7 @@ class CallFailure extends Error {
   }
 }
 
-async function answerTo<T>(what: string, call: Promise<T>): Promise<T> {
+async function withFailureMessage<T>(what: string, call: Promise<T>): Promise<T> {
   return call.catch((error: unknown) => {
     throw new CallFailure(what, ConnectError.from(error));
   });

@@ -60,12 +60,12 @@ async function* changes(
 ): AsyncGenerator<ServingStatus> {
   const closing = values.get(closingKey);
   const ended = AbortSignal.any([signal, closing]);
-  let told: ServingStatus | undefined;
+  let lastReported: ServingStatus | undefined;
   while (!ended.aborted) {
     const status = statusNow();
-    if (status !== told) yield status;
-    told = status;
+    if (status !== lastReported) yield status;
+    lastReported = status;
     await sleep(WATCH_INTERVAL_MS, ended).catch(() => undefined);
   }
-  if (closing.aborted && told === ServingStatus.SERVING) yield ServingStatus.NOT_SERVING;
+  if (closing.aborted && lastReported === ServingStatus.SERVING) yield ServingStatus.NOT_SERVING;
 }

@@ -7,7 +7,7 @@ import { growingPause, sleep } from "@mobilecoin-ts/runtime";
 import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/wire";
 import { ServiceError } from "../error.ts";
 import type { ClientCredentials } from "./credentials.ts";
-import { CLIENT_WINDOW, KeptAliveSessions } from "./kept-alive-sessions.ts";
+import { CLIENT_WINDOW, KeepAliveSessionManager } from "./kept-alive-sessions.ts";
 import { MessageStream, type MessageStreamOptions } from "./message-stream.ts";
 import { type HeaderTarget, UnaryCalls } from "./unary-calls.ts";
 
@@ -74,7 +74,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
   const credentials = options.credentials ?? uriCredentials(uri);
   const baseUrl = `${uri.useTls ? "https" : "http"}://${uri.address}`;
   const caBundle = options.caBundle ?? uri.parameter("ca-bundle");
-  const sessions = new KeptAliveSessions(baseUrl, keepAlive, {
+  const sessions = new KeepAliveSessionManager(baseUrl, keepAlive, {
     ...sessionOptions(uri, caBundle),
     ...(options.connect === undefined ? {} : { createConnection: options.connect }),
   });
@@ -101,7 +101,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
         try {
           return await next(request);
         } catch (error) {
-          throw await connection.blamedFor(error, request.signal);
+          throw await connection.classifyError(error, request.signal);
         }
       },
     ],
@@ -115,8 +115,8 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
       try {
         return await unaryCalls.call(method, signal, deadlineMs, header, message);
       } catch (error) {
-        metadata.learnFrom(ConnectError.from(error));
-        throw await connection.blamedFor(error, signal);
+        metadata.handleError(ConnectError.from(error));
+        throw await connection.classifyError(error, signal);
       }
     },
     stream: (...call) => transport.stream(...call),
@@ -134,7 +134,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
 
 /** Decides whether a call may use the connection, and reconnects with backoff. */
 class Connection {
-  readonly #sessions: KeptAliveSessions;
+  readonly #sessions: KeepAliveSessionManager;
   readonly #name: string;
   readonly #delay: { readonly firstMs: number; readonly mostMs: number };
   readonly #connectTimeoutMs: number;
@@ -143,7 +143,7 @@ class Connection {
   #retryAt = 0;
   #attempt: Promise<void> | undefined;
 
-  constructor(sessions: KeptAliveSessions, name: string, options: GrpcTransportOptions) {
+  constructor(sessions: KeepAliveSessionManager, name: string, options: GrpcTransportOptions) {
     this.#sessions = sessions;
     this.#name = name;
     this.#delay = options.reconnectDelay ?? { firstMs: 1_000, mostMs: 2_000 };
@@ -158,7 +158,7 @@ class Connection {
   }
 
   /** Returns a call's error, converted to UNAVAILABLE if the connection was lost during the call. */
-  async blamedFor(error: unknown, signal: AbortSignal | undefined): Promise<unknown> {
+  async classifyError(error: unknown, signal: AbortSignal | undefined): Promise<unknown> {
     // A stream fails a moment before its connection does.
     await sleep(1);
     const state = this.#sessions.state();
@@ -169,7 +169,7 @@ class Connection {
   async ready(signal: AbortSignal): Promise<void> {
     // Check this first, because a connection attempt that is never awaited would fail unobserved.
     if (signal.aborted) throw ConnectError.from(signal.reason, Code.Canceled);
-    this.#refuseWhenClosed();
+    this.#throwIfClosed();
     const state = this.#sessions.state();
     if (state === "open" || state === "idle" || state === "verifying") return;
     if (this.#attempt === undefined && this.#now() < this.#retryAt) throw this.#failure();
@@ -183,7 +183,7 @@ class Connection {
     this.#sessions.end();
   }
 
-  #refuseWhenClosed(): void {
+  #throwIfClosed(): void {
     if (this.#sessions.ended)
       throw new ConnectError(`the connection to ${this.#name} was closed`, Code.Unavailable);
   }
@@ -194,7 +194,7 @@ class Connection {
     }, this.#connectTimeoutMs);
     const state = await this.#sessions.connect();
     clearTimeout(timer);
-    this.#refuseWhenClosed();
+    this.#throwIfClosed();
     if (state !== "error") {
       this.#failures = 0;
       return;
@@ -224,10 +224,10 @@ class Connection {
  */
 function asUnavailable(reason: unknown): ConnectError {
   const error = ConnectError.from(reason);
-  const isAnswer = [...error.metadata.keys()].length > 0;
+  const isServerError = [...error.metadata.keys()].length > 0;
   const isStreamFailure =
     error.code === Code.Internal || error.code === Code.Unknown || error.code === Code.Aborted;
-  if (isAnswer || !isStreamFailure) return error;
+  if (isServerError || !isStreamFailure) return error;
   return new ConnectError(
     `the connection was lost: ${error.rawMessage}`,
     Code.Unavailable,
@@ -275,7 +275,7 @@ class CallMetadata {
   }
 
   /** Processes an error response, which may set cookies or indicate that the credentials were rejected. */
-  learnFrom({ metadata, code }: ConnectError): void {
+  handleError({ metadata, code }: ConnectError): void {
     this.#cookies.store(metadata);
     if (code === Code.Unauthenticated) this.#credentials?.clear();
   }
@@ -290,7 +290,7 @@ function metadataInterceptor(metadata: CallMetadata, cookies: CookieJar): Interc
       if (!response.stream) cookies.store(response.trailer);
       return response;
     } catch (error) {
-      metadata.learnFrom(ConnectError.from(error));
+      metadata.handleError(ConnectError.from(error));
       throw error;
     }
   };

@@ -13,7 +13,7 @@ import { KeepAlive, PingAllowance } from "../keep-alive.ts";
 /** The HTTP/2 flow control window for responses, in bytes, both per connection and per stream. */
 export const CLIENT_WINDOW: number = 4 * 1024 * 1024;
 
-interface Kept {
+interface KeepAliveState {
   readonly keepAlive: KeepAlive;
   readonly pings: PingAllowance;
 }
@@ -24,10 +24,10 @@ type RequestOptions = Parameters<Http2SessionManager["request"]>[3];
  * A session manager that sends its own keep-alive pings. The library's timer can outlive a connection that broke during
  * a call, and pinging the dead session then throws an uncatchable exception.
  */
-export class KeptAliveSessions extends Http2SessionManager {
+export class KeepAliveSessionManager extends Http2SessionManager {
   #intervalMs: number;
   readonly #timeoutMs: number;
-  readonly #known = new WeakMap<ClientHttp2Session, Kept>();
+  readonly #known = new WeakMap<ClientHttp2Session, KeepAliveState>();
   #ended = false;
 
   constructor(
@@ -51,10 +51,10 @@ export class KeptAliveSessions extends Http2SessionManager {
     const stream = await super.request(method, path, headers, options);
     const session = stream.session as ClientHttp2Session | undefined;
     if (session === undefined || session.destroyed) return stream;
-    const { keepAlive, pings } = this.#keptAlive(session);
-    pings.callBegan();
-    stream.once("response", () => pings.dataCame());
-    stream.once("trailers", () => pings.dataCame());
+    const { keepAlive, pings } = this.#keepAliveFor(session);
+    pings.callStarted();
+    stream.once("response", () => pings.dataReceived());
+    stream.once("trailers", () => pings.dataReceived());
     stream.once("close", () => pings.callEnded());
     // After a long idle period, detect a dead connection before the call's deadline.
     keepAlive.check();
@@ -64,7 +64,7 @@ export class KeptAliveSessions extends Http2SessionManager {
   override notifyResponseByteRead(stream: ClientHttp2Stream): void {
     super.notifyResponseByteRead(stream);
     const { session } = stream;
-    if (session !== undefined) this.#known.get(session as ClientHttp2Session)?.pings.dataCame();
+    if (session !== undefined) this.#known.get(session as ClientHttp2Session)?.pings.dataReceived();
   }
 
   /** Whether `end` was called. */
@@ -82,7 +82,7 @@ export class KeptAliveSessions extends Http2SessionManager {
     else this.abort();
   }
 
-  #keptAlive(session: ClientHttp2Session): Kept {
+  #keepAliveFor(session: ClientHttp2Session): KeepAliveState {
     const known = this.#known.get(session);
     if (known !== undefined) return known;
     holdNativeSession(session);

@@ -49,7 +49,7 @@ export class MessageStream {
   readonly #times: StreamTimes;
   readonly #onNotice: (notice: Uint8Array) => void;
   #current: OpenStream | "opening" | undefined;
-  #openAgainAt = 0;
+  #reopenAt = 0;
 
   /** @param request starts the call, or returns undefined if there is no connection. It never opens a connection. */
   constructor(
@@ -75,14 +75,14 @@ export class MessageStream {
   }
 
   #open(): void {
-    const requested = performance.now() < this.#openAgainAt ? undefined : this.#request();
+    const requested = performance.now() < this.#reopenAt ? undefined : this.#request();
     if (requested === undefined) return;
     this.#current = "opening";
     const ended = (status: string | undefined): void => {
       this.#current = undefined;
       if (status === grpcStatusOk) return;
       const { afterFailureMs, afterUnknownMs } = this.#times;
-      this.#openAgainAt =
+      this.#reopenAt =
         performance.now() + (status === `${Code.Unimplemented}` ? afterUnknownMs : afterFailureMs);
     };
     requested.then(
@@ -108,7 +108,7 @@ class OpenStream {
   /** The callbacks of unacknowledged messages, oldest first. */
   #onLost: (() => void)[] = [];
   /** The number of messages that the pending receipt covers, or undefined if no receipt is pending. */
-  #askedFor: number | undefined;
+  #pendingReceiptCount: number | undefined;
   /** The timer for requesting the next receipt, or for the response timeout. */
   #timer: NodeJS.Timeout | undefined;
 
@@ -145,14 +145,14 @@ class OpenStream {
       onEnd(status);
       if (status !== grpcStatusOk) for (const onLost of this.#onLost) onLost();
     });
-    this.#ask();
+    this.#requestReceipt();
   }
 
   send(message: Uint8Array, onLost: () => void): boolean {
     if (!this.#isProven || !this.#isWritable || this.#stream.writableNeedDrain) return false;
     this.#stream.write(grpcFrame(message));
     this.#onLost.push(onLost);
-    if (this.#timer === undefined) this.#askSoon();
+    if (this.#timer === undefined) this.#scheduleReceiptRequest();
     return true;
   }
 
@@ -160,26 +160,26 @@ class OpenStream {
     return !this.#isEnding && !this.#stream.closed && !this.#stream.destroyed;
   }
 
-  #askSoon(): void {
-    this.#wait(this.#times.receiptAfterMs, () => this.#ask());
+  #scheduleReceiptRequest(): void {
+    this.#wait(this.#times.receiptAfterMs, () => this.#requestReceipt());
   }
 
-  #ask(): void {
+  #requestReceipt(): void {
     if (!this.#isWritable) return;
-    this.#askedFor = this.#onLost.length;
+    this.#pendingReceiptCount = this.#onLost.length;
     this.#stream.write(RECEIPT_REQUEST);
     this.#wait(this.#times.answerMs, () => this.#cancel());
   }
 
   #onReceipt(): void {
-    if (this.#askedFor === undefined) throw new Error("received an unrequested receipt");
+    if (this.#pendingReceiptCount === undefined) throw new Error("received an unrequested receipt");
     this.#isProven = true;
-    this.#onLost = this.#onLost.slice(this.#askedFor);
-    this.#askedFor = undefined;
+    this.#onLost = this.#onLost.slice(this.#pendingReceiptCount);
+    this.#pendingReceiptCount = undefined;
     if (this.#isEnding) return;
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    if (this.#onLost.length > 0) this.#askSoon();
+    if (this.#onLost.length > 0) this.#scheduleReceiptRequest();
   }
 
   #end(): void {

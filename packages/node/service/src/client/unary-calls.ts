@@ -26,7 +26,7 @@ import {
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 import { webHeaders } from "../web-headers.ts";
-import type { KeptAliveSessions } from "./kept-alive-sessions.ts";
+import type { KeepAliveSessionManager } from "./kept-alive-sessions.ts";
 
 /** The methods shared by `Headers` and `Map` that are needed to add headers. */
 export interface HeaderTarget {
@@ -35,7 +35,7 @@ export interface HeaderTarget {
 }
 
 export interface UnaryCallsOptions {
-  readonly sessions: KeptAliveSessions;
+  readonly sessions: KeepAliveSessionManager;
   /** The maximum response size, in bytes. */
   readonly readMaxBytes: number;
   /** Adds the connection's metadata to the headers of a call. */
@@ -149,7 +149,7 @@ function exchange(
     signal?.addEventListener("abort", abort);
     stream.on("response", (received) => {
       headers = received;
-      if (!isGrpcAnswer(received))
+      if (!isGrpcResponse(received))
         attempt(() => validateResponseWithCompression([], received[":status"] ?? 0, webHeaders(received)));
     });
     stream.on("trailers", (received) => {
@@ -176,7 +176,7 @@ function exchange(
 }
 
 /** Returns whether the headers indicate an uncompressed gRPC response. */
-function isGrpcAnswer(headers: Answer["headers"]): boolean {
+function isGrpcResponse(headers: Answer["headers"]): boolean {
   return (
     headers[":status"] === 200 &&
     parseContentType(headers["content-type"] ?? null) !== undefined &&

@@ -9,7 +9,7 @@ export interface SignalSource {
 /**
  * npm forwards the Ctrl-C that the terminal has already sent to every process, so one key press causes several signals.
  */
-const ONE_PRESS_MS = 1_000;
+const DUPLICATE_SIGNAL_MS = 1_000;
 
 /**
  * Calls `stop` on SIGINT or SIGTERM until disposed. `again` is true for every request after the first. A repeat of the
@@ -25,7 +25,7 @@ export function onStopSignal(
   const listeners = (["SIGINT", "SIGTERM"] as const).map((signal) => {
     const listener = (): void => {
       const at = performance.now();
-      if (isDisposed || (last?.signal === signal && at - last.at < ONE_PRESS_MS)) return;
+      if (isDisposed || (last?.signal === signal && at - last.at < DUPLICATE_SIGNAL_MS)) return;
       last = { signal, at };
       presses += 1;
       stop(presses > 1, signal);
@@ -38,7 +38,7 @@ export function onStopSignal(
       isDisposed = true;
       for (const { signal, listener } of listeners) {
         const remove = () => signals.off(signal, listener);
-        if (presses === 1 && last?.signal === signal) setTimeout(remove, ONE_PRESS_MS).unref();
+        if (presses === 1 && last?.signal === signal) setTimeout(remove, DUPLICATE_SIGNAL_MS).unref();
         else remove();
       }
     },

@@ -2,8 +2,8 @@ import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:
 import type { Http2ServerRequest, Http2ServerResponse } from "node:http2";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { codeToHttpStatus, errorToJsonBytes } from "@connectrpc/connect/protocol-connect";
-import { isGrpcCall, refuseGrpcCall } from "./grpc-refusal.ts";
-import { isGatewayCall, refuseGatewayCall, withoutGatewayPrefix } from "./http-gateway.ts";
+import { isGrpcCall, rejectGrpcCall } from "./grpc-refusal.ts";
+import { isGatewayCall, rejectGatewayCall, withoutGatewayPrefix } from "./http-gateway.ts";
 
 /** The parts of a request that are known before its body is read. */
 export interface CallHead {
@@ -37,8 +37,8 @@ export function sendRejection(
   response: ServerResponse | Http2ServerResponse,
   error: ConnectError,
 ): void {
-  if (isGrpcCall(request)) refuseGrpcCall(request, response, error.code, error.rawMessage);
-  else if (isGatewayCall(request)) refuseGatewayCall(request, response, error.code, error.rawMessage);
+  if (isGrpcCall(request)) rejectGrpcCall(request, response, error.code, error.rawMessage);
+  else if (isGatewayCall(request)) rejectGatewayCall(request, response, error.code, error.rawMessage);
   else {
     response.statusCode = codeToHttpStatus(error.code);
     response.setHeader("content-type", "application/json");

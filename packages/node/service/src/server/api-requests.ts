@@ -24,7 +24,7 @@ function withUnreadInput<Method extends DescMethod>(method: Method): Method {
 }
 
 /** Wraps a router so that its handlers leave binary requests for `readRequests` to decode. */
-export function leavingRequestsUnread(router: ConnectRouter): ConnectRouter {
+export function withDeferredDecoding(router: ConnectRouter): ConnectRouter {
   const leaving: ConnectRouter = {
     handlers: router.handlers,
     service(service, implementation, options) {

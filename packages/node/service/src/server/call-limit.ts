@@ -11,15 +11,15 @@ export const connectionKey: ContextKey<object | undefined> = createContextKey<ob
  * not counted: they cause no work yet, and counting them would be a cheap way to lock out other clients.
  */
 export function callLimit(limits: { readonly connection: number; readonly listener: number }): Interceptor {
-  const ofConnections = new WeakMap<object, number>();
+  const callsByConnection = new WeakMap<object, number>();
   let all = 0;
   return (next) => async (request) => {
     const connection = request.contextValues.get(connectionKey) ?? request;
     const add = (change: 1 | -1): void => {
       all += change;
-      ofConnections.set(connection, (ofConnections.get(connection) ?? 0) + change);
+      callsByConnection.set(connection, (callsByConnection.get(connection) ?? 0) + change);
     };
-    if (all >= limits.listener || (ofConnections.get(connection) ?? 0) >= limits.connection)
+    if (all >= limits.listener || (callsByConnection.get(connection) ?? 0) >= limits.connection)
       throw new ConnectError("too many calls are in progress; retry later", Code.Unavailable);
     add(1);
     try {

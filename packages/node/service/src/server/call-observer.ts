@@ -27,7 +27,7 @@ export function callObserver(logger: Logger, metrics: MetricsRegistry | undefine
       code = Code[ConnectError.from(error).code];
       // A ConnectError is an intentional response. Any other error is a bug, and its message is logged but not sent. A
       // client that disconnects during its request is not a server failure.
-      if (request.signal.aborted || isHangUp(error))
+      if (request.signal.aborted || isDisconnect(error))
         logger.debug({ method, err: error }, "a client disconnected");
       else if (!(error instanceof ConnectError))
         logger.error({ method, err: error }, "a call failed unexpectedly");
@@ -39,8 +39,12 @@ export function callObserver(logger: Logger, metrics: MetricsRegistry | undefine
   };
 }
 
-const HANG_UPS: readonly unknown[] = ["ERR_STREAM_PREMATURE_CLOSE", "ERR_HTTP2_STREAM_ERROR", "ECONNRESET"];
+const DISCONNECT_CODES: readonly unknown[] = [
+  "ERR_STREAM_PREMATURE_CLOSE",
+  "ERR_HTTP2_STREAM_ERROR",
+  "ECONNRESET",
+];
 
-function isHangUp(error: unknown): boolean {
-  return error instanceof Error && "code" in error && HANG_UPS.includes(error.code);
+function isDisconnect(error: unknown): boolean {
+  return error instanceof Error && "code" in error && DISCONNECT_CODES.includes(error.code);
 }

@@ -38,7 +38,7 @@ export function writeCorsHeaders(policy: CorsPolicy, request: Request, response:
 }
 
 /** Responds to a CORS preflight request. Returns false for any other request. */
-export function answerPreflight(policy: CorsPolicy, request: Request, response: Response): boolean {
+export function handlePreflight(policy: CorsPolicy, request: Request, response: Response): boolean {
   if (request.method !== "OPTIONS" || request.headers["access-control-request-method"] === undefined)
     return false;
   if (writeCorsHeaders(policy, request, response)) {

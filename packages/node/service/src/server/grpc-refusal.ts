@@ -12,7 +12,7 @@ export function isGrpcCall({ method, headers }: Request): boolean {
 }
 
 /** Sends a "Trailers-Only" response with an error status, without waiting for the rest of the request. */
-export function refuseGrpcCall(request: Request, response: Response, code: Code, reason: string): void {
+export function rejectGrpcCall(request: Request, response: Response, code: Code, reason: string): void {
   const headers = {
     "content-type": request.headers["content-type"] ?? "application/grpc",
     "grpc-status": `${code}`,

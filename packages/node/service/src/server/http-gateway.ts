@@ -86,7 +86,7 @@ export function gatewayMetadata(rawHeaders: readonly string[]): readonly string[
 }
 
 /** Responds with an error status, in the format that the caller accepts. */
-export function refuseGatewayCall(
+export function rejectGatewayCall(
   { headers }: Request,
   response: Response,
   code: Code,
@@ -99,7 +99,7 @@ export function refuseGatewayCall(
 }
 
 /** Handles a gateway call with the Connect handler for its method, and returns the translated response. */
-export async function answerGatewayCall(
+export async function handleGatewayCall(
   handler: UniversalHandler,
   request: UniversalServerRequest,
 ): Promise<UniversalServerResponse> {
@@ -120,12 +120,15 @@ export async function answerGatewayCall(
     return { ...answered, status, body: createAsyncIterable([bytes]) };
   }
   const unknown = new ConnectError(`HTTP status ${status}`, Code.Unknown);
-  const { code: told, rawMessage } = errorFromJsonBytes(answer, undefined, unknown);
+  const { code: reportedCode, rawMessage } = errorFromJsonBytes(answer, undefined, unknown);
   // gRPC reports an undecodable message as INTERNAL. The reference's gateway decodes messages itself and reports a
   // client error.
-  const code = told === Code.Internal && rawMessage.startsWith("parse binary:") ? Code.InvalidArgument : told;
-  const refusal = createAsyncIterable([statusIn(wanted, code, rawMessage)]);
-  return { ...answered, status: HTTP_STATUSES[code], body: refusal };
+  const code =
+    reportedCode === Code.Internal && rawMessage.startsWith("parse binary:")
+      ? Code.InvalidArgument
+      : reportedCode;
+  const errorBody = createAsyncIterable([statusIn(wanted, code, rawMessage)]);
+  return { ...answered, status: HTTP_STATUSES[code], body: errorBody };
 }
 
 function connectHeaders(received: Headers, format: Format): Headers {

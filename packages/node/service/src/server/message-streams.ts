@@ -6,7 +6,7 @@ import type { Logger } from "../logger.ts";
 import { nodeHeaders, webHeaders } from "../web-headers.ts";
 import { isPlainCall } from "./plain-call.ts";
 import type { RequestMemory } from "./request-memory.ts";
-import { endAfterAnswer, limitArrival } from "./request-times.ts";
+import { closeAfterResponse, enforceRequestTimeout } from "./request-times.ts";
 
 /**
  * Receives the headers of a stream and returns a handler for its messages, which are never empty. The handler may
@@ -89,8 +89,8 @@ export class MessageStreams {
     stream.once("close", () => this.#endings.delete(end));
     if (stream.closed) return true;
     stream.respond({ ":status": 200, "content-type": contentTypeProto }, { waitForTrailers: true });
-    endAfterAnswer(stream);
-    limitArrival(
+    closeAfterResponse(stream);
+    enforceRequestTimeout(
       stream,
       requestTimeoutMs,
       () => arrived,

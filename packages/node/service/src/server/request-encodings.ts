@@ -6,7 +6,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import type { Compression } from "@connectrpc/connect/protocol";
 
 /** The maximum number of concurrent decompressions. Each can produce a message of the maximum size. */
-const MAX_AT_ONCE = 4;
+const MAX_CONCURRENT = 4;
 
 /** Receives each decompressed message of the current request. */
 const observer = new AsyncLocalStorage<(message: Uint8Array) => void>();
@@ -26,7 +26,7 @@ export const requestCompressions: readonly Compression[] = [
 export const ACCEPTED_ENCODINGS: string = ["identity", ...requestCompressions.map(({ name }) => name)].join();
 
 /** Sets `grpc-accept-encoding` on a response and removes `grpc-encoding`, because responses are never compressed. */
-export function tellEncodings(headers: Headers): void {
+export function setEncodingHeaders(headers: Headers): void {
   headers.set("grpc-accept-encoding", ACCEPTED_ENCODINGS);
   headers.delete("grpc-encoding");
 }
@@ -50,7 +50,7 @@ const waiting: (() => void)[] = [];
  * Runs `work` under the concurrency limit, because a small message can expand greatly and thousands can arrive at once.
  */
 async function inTurn<T>(work: () => Promise<T>): Promise<T> {
-  if (running === MAX_AT_ONCE) await new Promise<void>((resolve) => waiting.push(resolve));
+  if (running === MAX_CONCURRENT) await new Promise<void>((resolve) => waiting.push(resolve));
   else running++;
   try {
     return await work();
@@ -69,7 +69,7 @@ function compression(name: string, decompress: Decompress): Compression {
       // Some clients compress an empty message to zero bytes.
       if (bytes.length === 0) return new Uint8Array(0);
       const message = await inTurn(() => decompress(bytes, { maxOutputLength })).catch((cause: unknown) => {
-        throw refusal(name, maxOutputLength, cause);
+        throw decompressionError(name, maxOutputLength, cause);
       });
       observer.getStore()?.(message);
       return new Uint8Array(message.buffer as ArrayBuffer, message.byteOffset, message.length);
@@ -77,7 +77,7 @@ function compression(name: string, decompress: Decompress): Compression {
   };
 }
 
-function refusal(name: string, limit: number, cause: unknown): ConnectError {
+function decompressionError(name: string, limit: number, cause: unknown): ConnectError {
   return cause instanceof Error && "code" in cause && cause.code === "ERR_BUFFER_TOO_LARGE"
     ? new ConnectError(`the decompressed message is larger than ${limit} bytes`, Code.ResourceExhausted)
     : new ConnectError(

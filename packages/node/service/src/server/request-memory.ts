@@ -52,10 +52,10 @@ export class RequestMemory {
     this.#total += bytes;
     if (held === 0) this.#held.delete(connection);
     else this.#held.set(connection, held);
-    if (this.#total > this.#limit) this.#endGreediest();
+    if (this.#total > this.#limit) this.#closeLargest();
   }
 
-  #endGreediest(): void {
+  #closeLargest(): void {
     const [connection, held] = [...this.#held].reduce((most, next) => (next[1] > most[1] ? next : most));
     this.#held.delete(connection);
     this.#ended.add(connection);

@@ -16,7 +16,7 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 };
 
 /** Removes a timeout header that exceeds the timer range (gRPC allows 99999999 hours), treating it as no timeout. */
-export function dropEndlessTimeout({ headers }: Pick<Request, "headers">): void {
+export function dropOversizedTimeout({ headers }: Pick<Request, "headers">): void {
   const grpc = /^(\d{1,8})([HMSmun])$/.exec(String(headers["grpc-timeout"] ?? ""));
   if (grpc !== null && Number(grpc[1]) * (UNIT_MS[grpc[2] ?? ""] ?? 0) > MAX_TIMER_MS)
     delete headers["grpc-timeout"];
@@ -27,13 +27,13 @@ export function dropEndlessTimeout({ headers }: Pick<Request, "headers">): void 
  * How long an incomplete request's stream stays open after the response. An immediate reset could overtake the
  * response.
  */
-const REST_MS = 500;
+const LINGER_MS = 500;
 
 /**
  * Closes an HTTP/2 stream shortly after its response. Otherwise, the rest of a request that was rejected early would
  * occupy a stream slot and the connection's flow control window until the request times out.
  */
-export function endAfterAnswer(stream: ServerHttp2Stream): void {
+export function closeAfterResponse(stream: ServerHttp2Stream): void {
   stream.once("finish", () => {
     if (stream.readableEnded) return;
     const timer = setInterval(() => {
@@ -45,13 +45,13 @@ export function endAfterAnswer(stream: ServerHttp2Stream): void {
       // Unread data would stay in memory for the life of the connection. Drain the stream instead of destroying it,
       // which would drop a response that has not been written to the connection yet.
       stream.removeAllListeners("data").resume();
-    }, REST_MS);
+    }, LINGER_MS);
     stream.once("close", () => clearInterval(timer));
   });
 }
 
 /** The minimum rate, in bytes per millisecond, at which a request must arrive once its base timeout has expired. */
-const SLOWEST_LINK = 10;
+const MIN_BYTES_PER_MS = 10;
 
 /** A request whose arrival can be monitored and aborted. */
 interface Arriving {
@@ -60,7 +60,7 @@ interface Arriving {
 }
 
 /** Aborts a request that arrives too slowly. The timeout is extended in proportion to the bytes received. */
-export function limitArrival(
+export function enforceRequestTimeout(
   request: Arriving,
   requestTimeoutMs: number,
   arrived: () => number,
@@ -69,7 +69,7 @@ export function limitArrival(
   const begun = performance.now();
   const wait = (milliseconds: number): NodeJS.Timeout =>
     setTimeout(() => {
-      const left = begun + requestTimeoutMs + arrived() / SLOWEST_LINK - performance.now();
+      const left = begun + requestTimeoutMs + arrived() / MIN_BYTES_PER_MS - performance.now();
       if (isComplete()) return;
       if (left > 0) timer = wait(left);
       else request.destroy();

@@ -12,16 +12,16 @@ import {
 import { universalRequestFromNodeRequest, universalResponseToNodeResponse } from "@connectrpc/connect-node";
 import type { Logger } from "../logger.ts";
 import { type Admission, rejectionOf, sendRejection } from "./admission.ts";
-import { leavingRequestsUnread, readRequests } from "./api-requests.ts";
+import { readRequests, withDeferredDecoding } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
-import { answerPreflight, type CorsPolicy, writeCorsHeaders } from "./cors.ts";
-import { isGrpcCall, refuseGrpcCall } from "./grpc-refusal.ts";
+import { type CorsPolicy, handlePreflight, writeCorsHeaders } from "./cors.ts";
+import { isGrpcCall, rejectGrpcCall } from "./grpc-refusal.ts";
 import {
-  answerGatewayCall,
   gatewayMetadata,
+  handleGatewayCall,
   isGatewayCall,
-  refuseGatewayCall,
+  rejectGatewayCall,
   withoutGatewayPrefix,
 } from "./http-gateway.ts";
 import { type HttpAnswer, sendAnswer } from "./http-pages.ts";
@@ -32,10 +32,10 @@ import {
   isCompressed,
   observingDecompression,
   requestCompressions,
-  tellEncodings,
+  setEncodingHeaders,
 } from "./request-encodings.ts";
 import { countedBody, RequestMemory } from "./request-memory.ts";
-import { dropEndlessTimeout, endAfterAnswer, limitArrival } from "./request-times.ts";
+import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-times.ts";
 import { UnaryCalls } from "./unary-calls.ts";
 
 type Request = IncomingMessage | Http2ServerRequest;
@@ -99,7 +99,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
   );
   const unaryCalls = new UnaryCalls({ ...options, memory });
   const streams = new MessageStreams({ ...options, memory });
-  routes(unaryCalls.noting(leavingRequestsUnread(router)));
+  routes(unaryCalls.wrap(withDeferredDecoding(router)));
   const handlers = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
 
   /** Dispatches a request to its method, or sends an error if the method is unknown or the request is rejected. */
@@ -110,11 +110,11 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     const isGrpc = isGrpcCall(request);
     if (headerBytes > maxHeaderBytes) {
       const reason = `the headers are larger than ${maxHeaderBytes} bytes`;
-      if (isGrpc) refuseGrpcCall(request, response, Code.ResourceExhausted, reason);
-      else refuse(response, 431);
+      if (isGrpc) rejectGrpcCall(request, response, Code.ResourceExhausted, reason);
+      else reject(response, 431);
       return;
     }
-    if (cors !== undefined && answerPreflight(cors, request, response)) return;
+    if (cors !== undefined && handlePreflight(cors, request, response)) return;
     const rejection = rejectionOf(admit, request);
     if (rejection !== undefined) {
       if (cors !== undefined) writeCorsHeaders(cors, request, response);
@@ -130,20 +130,20 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
         (answer) => sendAnswer(response, answer),
         (error: unknown) => {
           logger.error({ page: path, err: error }, "an HTTP route failed");
-          refuse(response, 500);
+          reject(response, 500);
         },
       );
       return;
     }
     if (handler === undefined && !isGrpc && !isGateway) {
-      refuse(response, 404);
+      reject(response, 404);
       return;
     }
     if (cors !== undefined) writeCorsHeaders(cors, request, response);
     if (isGateway && handler?.method.methodKind !== "unary")
-      refuseGatewayCall(request, response, Code.NotFound, "Not Found");
+      rejectGatewayCall(request, response, Code.NotFound, "Not Found");
     else if (handler !== undefined) call(handler, request, response, isGateway);
-    else refuseGrpcCall(request, response, Code.Unimplemented, `unknown method ${path}`);
+    else rejectGrpcCall(request, response, Code.Unimplemented, `unknown method ${path}`);
   };
 
   const call = (
@@ -152,7 +152,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     response: Response,
     isGateway: boolean,
   ): void => {
-    dropEndlessTimeout(request);
+    dropOversizedTimeout(request);
     const connection = ("stream" in request ? request.stream.session : undefined) ?? request.socket;
     const values = createContextValues()
       .set(rawHeadersKey, isGateway ? gatewayMetadata(request.rawHeaders) : request.rawHeaders)
@@ -167,7 +167,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     };
     const { methodKind } = handler.method;
     if (methodKind === "unary" || methodKind === "server_streaming")
-      limitArrival(
+      enforceRequestTimeout(
         request,
         requestTimeoutMs,
         () => arrived,
@@ -181,10 +181,10 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       hold(message.length);
       checkMessageLimits(message, request.headers);
     };
-    const answer = () => (isGateway ? answerGatewayCall(handler, counted) : handler(counted));
+    const answer = () => (isGateway ? handleGatewayCall(handler, counted) : handler(counted));
     (isCompressed(request) ? observingDecompression(onDecompressed, answer) : answer())
       .then((answered) => {
-        if (isGrpcCall(request) && answered.header !== undefined) tellEncodings(answered.header);
+        if (isGrpcCall(request) && answered.header !== undefined) setEncodingHeaders(answered.header);
         return universalResponseToNodeResponse(answered, response);
       })
       .catch((reason: unknown) => {
@@ -201,12 +201,12 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       logger.debug({ reason: error.message }, "request failed with a connection error");
     request.on("error", debug);
     response.on("error", debug);
-    if ("stream" in request) endAfterAnswer(request.stream);
+    if ("stream" in request) closeAfterResponse(request.stream);
     try {
       dispatch(request, response);
     } catch (reason) {
       logger.debug({ reason: reason instanceof Error ? reason.message : "unknown" }, "malformed request");
-      refuse(response, 400);
+      reject(response, 400);
     }
   };
   return {
@@ -225,7 +225,7 @@ function bodyOf(request: Request, response: Response): AsyncIterable<Uint8Array>
   return request.iterator({ destroyOnReturn: false });
 }
 
-function refuse(response: Response, status: number): void {
+function reject(response: Response, status: number): void {
   if (response.headersSent) return void response.destroy();
   response.statusCode = status;
   response.end();

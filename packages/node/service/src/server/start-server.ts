@@ -119,7 +119,7 @@ class RpcServer implements RunningServer {
   readonly #http2: ReturnType<typeof createHttp2Server>;
   readonly #sockets = new Set<Socket>();
   readonly #sessions = new Set<ServerHttp2Session>();
-  readonly #begunClosing = new AbortController();
+  readonly #closeStarted = new AbortController();
   readonly #shutdown = new AbortController();
   readonly #watcher: TlsFileWatcher | undefined;
   readonly #handshakeTimeoutMs: number;
@@ -146,7 +146,7 @@ class RpcServer implements RunningServer {
       readMaxBytes: options.maxRequestBytes ?? DEFAULT_MAX_REQUEST_BYTES,
       pages: options.pages ?? new Map(),
       messageStreams: options.messageStreams ?? new Map(),
-      closing: this.#begunClosing.signal,
+      closing: this.#closeStarted.signal,
       shutdownSignal: this.#shutdown.signal,
       interceptors: [
         callObserver(this.#logger, options.metrics),
@@ -272,7 +272,7 @@ class RpcServer implements RunningServer {
 
   async #close(graceMs: number): Promise<void> {
     this.#watcher?.close();
-    this.#begunClosing.abort();
+    this.#closeStarted.abort();
     const closed = new Promise<void>((resolve) => this.#front.close(() => resolve()));
     // A closed session finishes its streams and accepts no new ones. Idle sessions end immediately.
     for (const session of this.#sessions) session.close();

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { staticFiles } from "./static-files.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "static-files-"));
+const directory = mkdtempSync(join(tmpdir(), "static-files-"));
 const files: Readonly<Record<string, string>> = {
   "secret.txt": "not for everybody",
   "app/index.html": "<p>hello</p>",
@@ -14,10 +14,10 @@ const files: Readonly<Record<string, string>> = {
   "app/_headers": "/*\n  X-Frame-Options: DENY\n",
 };
 for (const [path, content] of Object.entries(files)) {
-  mkdirSync(join(folder, path, ".."), { recursive: true });
-  writeFileSync(join(folder, path), content);
+  mkdirSync(join(directory, path, ".."), { recursive: true });
+  writeFileSync(join(directory, path), content);
 }
-const serve = staticFiles(join(folder, "app"), "/explorer/");
+const serve = staticFiles(join(directory, "app"), "/explorer/");
 const server = createServer(async (incoming, response) => {
   if (!(await serve(incoming, response))) response.writeHead(404).end();
 });
@@ -25,7 +25,7 @@ const server = createServer(async (incoming, response) => {
 beforeAll(() => new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve)));
 afterAll(async () => {
   await new Promise((resolve) => server.close(resolve));
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 /** Sends a raw request, because `fetch` would normalize dot segments in the path. */

@@ -33,14 +33,14 @@ const HASHED = "/files/";
  * @returns a handler that resolves to false, without responding, if the file does not exist.
  */
 export function staticFiles(
-  folder: string,
+  directory: string,
   prefix = "/",
 ): (request: IncomingMessage, response: ServerResponse) => Promise<boolean> {
-  const headers = headersOf(join(folder, HEADERS_FILE));
+  const headers = headersOf(join(directory, HEADERS_FILE));
   return async (request, response) => {
     if (request.method !== "GET" && request.method !== "HEAD") return false;
     const path = pathIn(request.url ?? "", prefix);
-    const content = path === undefined ? undefined : await contentOf(join(folder, path));
+    const content = path === undefined ? undefined : await contentOf(join(directory, path));
     if (path === undefined || content === undefined) return false;
     request.resume();
     for (const [name, value] of headers) response.setHeader(name, value);

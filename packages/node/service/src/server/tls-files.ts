@@ -17,7 +17,7 @@ export interface TlsMaterial {
 }
 
 /** The interval at which the files are polled, in milliseconds. A change is loaded once it is stable for two polls. */
-const LOOK_INTERVAL_MS = 250;
+const POLL_INTERVAL_MS = 250;
 
 /** Reads both files and checks that the key matches the certificate. @throws ServiceError `TlsFiles` */
 function readTlsFiles(files: TlsFiles): TlsMaterial {
@@ -61,7 +61,7 @@ export class TlsFileWatcher {
     this.#onChange = onChange;
     this.#logger = logger;
     this.#material = readTlsFiles(files);
-    this.#timer = setInterval(() => void this.#look(), LOOK_INTERVAL_MS).unref();
+    this.#timer = setInterval(() => void this.#poll(), POLL_INTERVAL_MS).unref();
     process.on("SIGHUP", this.#reload);
   }
 
@@ -70,9 +70,11 @@ export class TlsFileWatcher {
     return this.#material;
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const before = this.#seen;
-    this.#seen = (await Promise.all([markOf(this.#files.chainFile), markOf(this.#files.keyFile)])).join();
+    this.#seen = (
+      await Promise.all([fingerprintOf(this.#files.chainFile), fingerprintOf(this.#files.keyFile)])
+    ).join();
     if (this.#seen !== this.#read && this.#seen === before) this.#load();
   }
 
@@ -99,7 +101,7 @@ export class TlsFileWatcher {
 }
 
 /** Returns a fingerprint that changes if the path resolves to a different file or the file is modified. */
-async function markOf(path: string): Promise<string> {
+async function fingerprintOf(path: string): Promise<string> {
   try {
     const { dev, ino, size, mtimeNs, ctimeNs } = await stat(path, { bigint: true });
     return [dev, ino, size, mtimeNs, ctimeNs].join(":");

@@ -17,10 +17,10 @@ const { cleanups, clientOf, dial, serve } = testServers();
 
 describe("TLS", () => {
   function files(name: string) {
-    const folder = mkdtempSync(join(tmpdir(), "service-tls-"));
-    cleanups.push(() => rmSync(folder, { recursive: true, force: true }));
-    const chainFile = join(folder, "chain.pem");
-    const keyFile = join(folder, "key.pem");
+    const directory = mkdtempSync(join(tmpdir(), "service-tls-"));
+    cleanups.push(() => rmSync(directory, { recursive: true, force: true }));
+    const chainFile = join(directory, "chain.pem");
+    const keyFile = join(directory, "key.pem");
     const write = (serial: number) => {
       const made = selfSigned(name, serial);
       for (const [file, text] of [
@@ -101,7 +101,7 @@ describe("TLS", () => {
     }) as [string, string];
     const root = mkdtempSync(join(tmpdir(), "service-tls-"));
     cleanups.push(() => rmSync(root, { recursive: true, force: true }));
-    for (const folder of ["mounted", "links"]) mkdirSync(join(root, folder));
+    for (const directory of ["mounted", "links"]) mkdirSync(join(root, directory));
     symlinkSync(folders[0], join(root, "mounted/..data"));
     for (const file of ["chain.pem", "key.pem"]) {
       symlinkSync(join("..data", file), join(root, "mounted", file));

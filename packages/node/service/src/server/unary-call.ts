@@ -100,7 +100,7 @@ export class UnaryCall implements HandlerContext {
   }
 
   /** Returns the handler context for a request that an interceptor has replaced. */
-  changedBy({ header, signal, contextValues }: UnaryRequest): HandlerContext {
+  contextFor({ header, signal, contextValues }: UnaryRequest): HandlerContext {
     const { service, method, requestMethod, protocolName, url, timeoutMs } = this;
     const { responseHeader, responseTrailer } = this;
     return {
@@ -137,7 +137,7 @@ export class UnaryCall implements HandlerContext {
   }
 
   /** Adopts the headers and trailers of the response that the interceptors returned. */
-  answeredBy(response: UnaryResponse): void {
+  adoptResponse(response: UnaryResponse): void {
     if (response === this.#response) return;
     this.#responseHeader = response.header;
     this.#responseTrailer = response.trailer;

@@ -31,7 +31,7 @@ import { isPlainCall } from "./plain-call.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
 import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
 import type { RequestMemory } from "./request-memory.ts";
-import { dropEndlessTimeout, endAfterAnswer, limitArrival } from "./request-times.ts";
+import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-times.ts";
 import { UnaryCall } from "./unary-call.ts";
 
 export interface UnaryCallsOptions {
@@ -74,8 +74,8 @@ export class UnaryCalls {
   }
 
   /** Wraps a router so that its unary methods are also registered for the fast path. */
-  noting(router: ConnectRouter): ConnectRouter {
-    const noting: ConnectRouter = {
+  wrap(router: ConnectRouter): ConnectRouter {
+    const wrapped: ConnectRouter = {
       handlers: router.handlers,
       service: (service, implementation, options) => {
         router.service(service, implementation, options);
@@ -84,16 +84,16 @@ export class UnaryCalls {
           if (method.methodKind === "unary" && typeof answer === "function" && options === undefined)
             this.#add(method as DescMethodUnary, answer.bind(implementation));
         }
-        return noting;
+        return wrapped;
       },
       rpc: (method, implementation, options) => {
         router.rpc(method, implementation, options);
         if (method.methodKind === "unary" && options === undefined)
           this.#add(method as DescMethodUnary, implementation as Implementation);
-        return noting;
+        return wrapped;
       },
     };
-    return noting;
+    return wrapped;
   }
 
   #add(method: DescMethodUnary, implementation: Implementation): void {
@@ -106,7 +106,7 @@ export class UnaryCalls {
     if (called === undefined || !isPlainCall(headers)) return false;
     if (rawHeaders.reduce((total, text) => total + text.length, 0) > this.#options.maxHeaderBytes)
       return false;
-    dropEndlessTimeout({ headers });
+    dropOversizedTimeout({ headers });
     const timeout = parseTimeout((headers["grpc-timeout"] as string | undefined) ?? null, Infinity);
     if (timeout.error !== undefined) return false;
     const { closing, shutdownSignal, logger } = this.#options;
@@ -121,7 +121,7 @@ export class UnaryCalls {
     stream.on("error", (error) =>
       logger.debug({ reason: error.message }, "request failed with a connection error"),
     );
-    endAfterAnswer(stream);
+    closeAfterResponse(stream);
     this.#receive(stream)
       .then((bytes) => {
         checkMessageLimits(bytes, headers);
@@ -129,7 +129,7 @@ export class UnaryCalls {
       })
       .then(
         (message) => send(stream, call, message),
-        (error: unknown) => refuse(stream, call, error),
+        (error: unknown) => sendFailure(stream, call, error),
       )
       .catch((error: unknown) => {
         logger.warn({ method: method.name, err: error }, "failed to send a response");
@@ -145,7 +145,7 @@ export class UnaryCalls {
     const hold = stream.session === undefined ? undefined : memory.share(stream, stream.session);
     const reader = new GrpcFrameReader("input", readMaxBytes);
     let arrived = 0;
-    limitArrival(
+    enforceRequestTimeout(
       stream,
       requestTimeoutMs,
       () => arrived,
@@ -183,7 +183,7 @@ export class UnaryCalls {
     const handle: Next = async (passed) => {
       if (passed.stream) throw new Error("expected a unary request, got a stream");
       // An interceptor may have replaced the request.
-      const context = passed === request ? call : call.changedBy(passed);
+      const context = passed === request ? call : call.contextFor(passed);
       const answer = await implementation(passed.message, context);
       return call.responseOf(create(method.output, answer as MessageInitShape<typeof method.output>));
     };
@@ -193,7 +193,7 @@ export class UnaryCalls {
     );
     const response = await run(request);
     if (response.stream) throw new Error("expected a unary response, got a stream");
-    call.answeredBy(response);
+    call.adoptResponse(response);
     return toBinary(method.output, response.message);
   }
 }
@@ -212,7 +212,7 @@ function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array | 
   else stream.end(grpcFrame(message));
 }
 
-function refuse(stream: ServerHttp2Stream, call: UnaryCall, reason: unknown): void {
+function sendFailure(stream: ServerHttp2Stream, call: UnaryCall, reason: unknown): void {
   // The details of unexpected errors are not sent to the client.
   const error = reason instanceof ConnectError ? reason : new ConnectError("internal error", Code.Internal);
   setTrailerStatus(call.responseTrailer, error);
