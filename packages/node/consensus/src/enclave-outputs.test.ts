@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { feeOutputs, mintOutputs } from "./enclave-outputs.ts";
 import { TestLedger } from "./testing/test-ledger.ts";
 
-/** A mint of the main network. */
+/** A mint transaction from the main network. */
 const MINT_TX = mintTxCodec.decode(
   hexToBytes(
     [
@@ -23,8 +23,8 @@ const MINT_TX = mintTxCodec.decode(
 
 const parentBlockId = new Uint8Array(32).fill(7);
 
-describe("outputs that blocks add", () => {
-  test("of a mint have the key that 04 section 5 gives", () => {
+describe("fee and mint outputs", () => {
+  test("match the mint output key in 04 section 5", () => {
     const [output, ...others] = mintOutputs({
       blockVersion: blockVersion(4),
       parentBlockId,
@@ -36,7 +36,7 @@ describe("outputs that blocks add", () => {
     expect(others).toEqual([]);
   });
 
-  test("differ with counter, amount, parent and transactions, all of which their keys are made of", () => {
+  test("have keys that depend on the counter, amount, parent block and transactions", () => {
     const ledger = new TestLedger(2);
     const [a, b] = [ledger.payment(0).tx, ledger.payment(1).tx];
     const amount = (value: bigint, tokenId = 0n, counter = 0n) => ({ amount: { value, tokenId }, counter });
@@ -63,7 +63,7 @@ describe("outputs that blocks add", () => {
     expect(mintOutputs({ blockVersion: blockVersion(4), parentBlockId, transactions: [] })).toEqual([]);
   });
 
-  test("are of token 0 alone where outputs have no token id", () => {
+  test("support only token 0 in block versions without token ids", () => {
     const { account } = new TestLedger(1);
     const pay = (version: number, tokenId: bigint) => () =>
       feeOutputs({

@@ -20,7 +20,9 @@ import type { FeeAmount } from "./fee-amounts.ts";
 const txListDigestible = d.list(txDigestible);
 const mintTxListDigestible = d.list(mintTxDigestible);
 
-/** The two keys of an output's recipient, 32 bytes each, as they are: no subaddress is derived from them. */
+/**
+ * The two public keys of an output's recipient (32 bytes each). They are used directly, without deriving a subaddress.
+ */
 export type RecipientKeys = Pick<PublicAddress, "viewPublicKey" | "spendPublicKey">;
 
 const amountDigestible: Digestible<Amount> = d.struct<Amount>("Amount", [
@@ -30,9 +32,9 @@ const amountDigestible: Digestible<Amount> = d.struct<Amount>("Amount", [
 
 interface BlockOutputs<Transaction> {
   readonly blockVersion: BlockVersion;
-  /** 32 bytes. */
+  /** The id of the parent block (32 bytes). */
   readonly parentBlockId: Uint8Array;
-  /** All transactions of the block, in the order they are processed in. */
+  /** All transactions in the block, in processing order. */
   readonly transactions: readonly Transaction[];
 }
 
@@ -42,9 +44,9 @@ export interface FeeOutputsOptions extends BlockOutputs<Tx> {
 }
 
 /**
- * The outputs that pay a block's fees, one for each amount (04 section 2.14.4). Every node derives the same.
+ * Returns a block's fee outputs, one per amount (04 section 2.14.4). Every node derives identical outputs.
  *
- * @throws ConsensusError `BlockVersion` for an amount of a token that the block version has no outputs of.
+ * @throws ConsensusError `BlockVersion` if the block version does not support an amount's token.
  */
 export function feeOutputs(options: FeeOutputsOptions): TxOut[] {
   const { amounts, recipient, blockVersion } = options;
@@ -55,7 +57,7 @@ export function feeOutputs(options: FeeOutputsOptions): TxOut[] {
   );
 }
 
-/** The outputs that mint transactions make, one for each. Every node derives the same. */
+/** Returns one output per mint transaction. Every node derives identical outputs. */
 export function mintOutputs(options: BlockOutputs<MintTx>): TxOut[] {
   const { transactions, blockVersion } = options;
   if (transactions.length === 0) return [];
@@ -67,8 +69,8 @@ export function mintOutputs(options: BlockOutputs<MintTx>): TxOut[] {
 }
 
 /**
- * Derives the private keys of outputs from the block before and all transactions, then amount and counter. The
- * transactions, which are most of it, are hashed once.
+ * Returns a function that derives an output's private key from the parent block, all transactions, the amount and the
+ * counter. The transactions make up most of the input, so they are hashed only once.
  */
 function outputKeys<Transaction>(
   label: string,
@@ -94,13 +96,17 @@ function derivedOutput(
   eFogHint: Uint8Array | undefined,
 ): TxOut {
   if (amount.tokenId !== MOB_TOKEN_ID && !supports(blockVersion, "maskedTokenId")) {
-    throw new ConsensusError("BlockVersion", `block version ${blockVersion} has outputs of token 0 only`);
+    throw new ConsensusError(
+      "BlockVersion",
+      `block version ${blockVersion} only supports outputs of token 0`,
+    );
   }
   return createTxOut({
     blockVersion,
     amount,
     recipient: { viewPublicKey, spendPublicKey },
-    // Nobody's hint, also for a Fog recipient: making one takes randomness, which the nodes would have to agree on.
+    // Default to an all-zero hint, even for a Fog recipient. A real hint needs randomness that all nodes would have to
+    // agree on.
     eFogHint: eFogHint ?? new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH),
     txPrivateKey,
   }).txOut;

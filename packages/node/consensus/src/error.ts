@@ -1,9 +1,9 @@
 import type { DocumentErrorCode } from "@mobilecoin-ts/documents";
 import { CodedError } from "@mobilecoin-ts/runtime";
 
-/** Refusals of the enclave's work (04 section 2.14.5). */
+/** The error codes for enclave calls (04 section 2.14.5). */
 type EnclaveErrorCode =
-  /** A block cannot be formed from what was given; the message says why. */
+  /** A block cannot be formed from the inputs. The message gives the reason. */
   | "FormBlock"
   | "BlockVersion"
   | "MalformedTx"
@@ -11,26 +11,26 @@ type EnclaveErrorCode =
   | "InvalidLocalMembershipProof"
   | "InvalidLocalMembershipRootElement"
   | "FeeMapDigestMismatch"
-  /** What should be a transaction, or a list of them, does not decode. */
+  /** A transaction or transaction list cannot be decoded. */
   | "Serialization"
-  /** What the host gave back was not encrypted by this run of the enclave for that purpose. */
+  /** The data from the host was not encrypted for this purpose by this run of the enclave. */
   | "CacheCipher"
-  /** What was sealed was not sealed by this enclave. */
+  /** The sealed data was not sealed by this enclave. */
   | "IntelSealing"
   | "NotInitialized"
   | "AlreadyInitialized"
-  /** The fee recipient's keys are none. */
+  /** The fee recipient's keys are invalid. */
   | "FeePublicAddress"
   | "ParseMintingTrustRootPublicKey";
 
-/** Refusals of consensus messages (04 section 2.7). */
+/** The error codes for consensus messages (04 section 2.7). */
 type MessageErrorCode =
-  /** Slot 0 has no block before it that a message could name. */
+  /** Slot 0 has no previous block for a message to refer to. */
   "ZeroSlot";
 
-/** Refusals of configurations, named as in 04 section 2.14.1 and 2.15. */
+/** The error codes for configurations, named as in 04 sections 2.14.1 and 2.15. */
 type ConfigErrorCode =
-  /** The name of a network file says neither TOML nor JSON. */
+  /** The network file's extension is neither .toml nor .json. */
   | "UnknownFileExtension"
   | "InvalidUri"
   | "KnownPeersContainsSelf"
@@ -48,7 +48,7 @@ type ConfigErrorCode =
   | "UnknownSignerIdentity"
   | "NestingTooDeep"
   | "SignerSetValidationFailed"
-  /** The governors of a token are no valid signer set. */
+  /** A token's governors are not a valid signer set. */
   | "InvalidSignerSet"
   /** Token 0 has governors. */
   | "MobTokenNotAllowed"
@@ -56,26 +56,26 @@ type ConfigErrorCode =
   | "InvalidGovernorsSignature"
   | "NestedMultiSigGovernorsNotSupported";
 
-/** Refusals of the tools that make mint transactions (04 section 2.16). */
+/** The error codes for the minting tools (04 section 2.16). */
 type MintToolErrorCode =
-  /** Files that are to be merged hold different transactions. */
+  /** The files to merge contain different transactions. */
   | "DifferentTransactions"
   | "MissingSignature"
   | "MissingTombstone"
-  /** No answer, or none for the moment: the same call may succeed later. */
+  /** The node did not respond or is temporarily unavailable. The call can be retried. */
   | "NodeUnavailable"
-  /** The node answered that it does not do what it is asked. */
+  /** The node rejected the request. */
   | "NodeRefused";
 
 export type ConsensusErrorCode =
   | EnclaveErrorCode
-  /** Refusals of messages, files and other documents as such (04 section 2.7, 2.15, 2.16). */
+  /** The error codes for malformed messages, files and other documents (04 sections 2.7, 2.15 and 2.16). */
   | DocumentErrorCode
   | MessageErrorCode
   | ConfigErrorCode
   | MintToolErrorCode;
 
-/** A refusal of the consensus part. */
+/** The error class of the consensus core and enclave. */
 export class ConsensusError extends CodedError<ConsensusErrorCode> {
   constructor(code: ConsensusErrorCode, message: string, cause?: unknown) {
     super("ConsensusError", code, message, { cause });

@@ -55,7 +55,7 @@ describe("zero-sort", () => {
 });
 
 describe("fee amounts", () => {
-  test("are one a token, as many as there are transactions, zero sums included", () => {
+  test("are one per token, limited by the number of transactions, and include zero sums", () => {
     expect(amountsOf([])).toEqual([]);
     expect(amountsOf([paying(1n, 200n)])).toEqual([[1n, 200n, 0n]]);
     expect(amountsOf([paying(1n, 200n), paying(1n, 300n)])).toEqual([
@@ -69,7 +69,7 @@ describe("fee amounts", () => {
     ]);
   });
 
-  test("split a sum that no output can hold", () => {
+  test("split a sum that is too large for one output", () => {
     const most = 2n ** 64n - 1n;
     expect(amountsOf([paying(0n, most), paying(0n, most)]).slice(0, 2)).toEqual([
       [0n, most, 0n],

@@ -2,15 +2,16 @@ import type { Amount, FeeMap, Tx } from "@mobilecoin-ts/transaction";
 
 const U64_MAX = (1n << 64n) - 1n;
 
-/** A fee output to be made: its amount, and its number among the outputs of its token. */
+/** The amount of a fee output and its index among the fee outputs of the same token. */
 export interface FeeAmount {
   readonly amount: Amount;
   readonly counter: bigint;
 }
 
 /**
- * Moves entries of zero behind those that are not, as the reference does (04 section 2.14.4): from the last entry down,
- * a non-zero one changes places with the first zero before it. The order it leaves is part of consensus.
+ * Returns the entries with the zero entries moved to the end, exactly as the reference does (04 section 2.14.4).
+ * Starting from the last entry, each nonzero entry is swapped with the first zero entry before it. The resulting order
+ * is consensus-critical.
  */
 export function zeroSort<T>(entries: readonly T[], isZero: (entry: T) => boolean): T[] {
   const sorted = [...entries];
@@ -23,8 +24,8 @@ export function zeroSort<T>(entries: readonly T[], isZero: (entry: T) => boolean
 }
 
 /**
- * The fee outputs of a block: for each token that may pay fees, as many tokens as there are transactions at most, the
- * sum of its fees in outputs of at most 2^64 - 1. A sum of zero makes an output too.
+ * Returns the amounts of a block's fee outputs. Fees are summed per fee token, covering at most as many tokens as there
+ * are transactions. Each sum is split into outputs of at most 2^64 - 1, and a zero sum still produces an output.
  */
 export function feeAmounts(transactions: readonly Tx[], fees: FeeMap): FeeAmount[] {
   const tokenIds = [...fees.keys()].sort((a, b) => (a < b ? -1 : 1));

@@ -42,7 +42,7 @@ const form = (
   changed: Partial<BlockchainRules> = {},
   root = ledger.rootElement,
 ) => formBlock(ledger.parent, { ...nothing, ...inputs }, root, { ...rules, ...changed });
-/** The codes of a refusal, outermost first. */
+/** Returns the codes of an error and its causes, outermost first. */
 const refusal = (attempt: () => unknown): string => {
   try {
     attempt();
@@ -87,7 +87,7 @@ function mint(amount: bigint, nonce: number): ConfiguredMintTx {
 }
 
 describe("forming a block", () => {
-  test("adds the fees, sorts, and gives every node the same block", () => {
+  test("adds fee outputs, sorts the contents, and is deterministic", () => {
     const { block, contents } = form({ transactions: payments });
     expect(isBlockIdValid(block)).toBe(true);
     expect([block.index, block.version, block.rootElement]).toEqual([1n, 4, ledger.rootElement]);
@@ -101,11 +101,11 @@ describe("forming a block", () => {
       .map((output) => matchViewKey(output, feeAccount.viewPrivateKey))
       .flatMap((match) => (match.matches ? [match.amount.value] : []));
     expect(form({ transactions: payments }).block).toEqual(block);
-    // The fee recipient's keys are used as they are, so the account's view key opens the output.
+    // The fee recipient's keys are used directly, so the account's view key decrypts the output.
     expect(found).toEqual([3n * DEFAULT_MINIMUM_FEE]);
   });
 
-  test("derives the fee output from all transactions, in their order", () => {
+  test("derives the fee output from all transactions in order", () => {
     const [a, b] = payments;
     const outputsOf = (transactions: typeof payments) => form({ transactions }).contents.outputs;
     const forwards = outputsOf([a!, b!]);
@@ -134,15 +134,15 @@ describe("forming a block", () => {
     expect(contents.keyImages).toEqual([]);
   });
 
-  test("a configuration that crossed a boundary is still the transaction's own", () => {
+  test("matches a mint configuration by value after serialization", () => {
     const made = form({ mintTxs: [mint(5n, 1)] });
     expect(form({ mintTxs: [{ ...mint(5n, 1), mintConfig: { ...mintConfig } }] })).toEqual(made);
   });
 
-  describe("from transactions that were valid before", () => {
+  describe("from previously validated transactions", () => {
     const proven = payments.map((payment) => ({ ...payment, provenRoots: memberRoots(payment.rootProofs) }));
 
-    test("gives the same block", () => {
+    test("returns the same block", () => {
       const made = form({ transactions: payments });
       expect(form({ transactions: proven })).toEqual(made);
       expect(form({ transactions: [payments[0]!, proven[1]!, payments[2]!] })).toEqual(made);
@@ -160,9 +160,9 @@ describe("forming a block", () => {
     });
 
     test.each<[string, Partial<FormBlockInputs>, Partial<BlockchainRules>, string]>([
-      ["which are too cheap now", {}, { fees: new Map([[0n, 2n ** 40n]]) }, "TxFeeError"],
+      ["whose fee is now too low", {}, { fees: new Map([[0n, 2n ** 40n]]) }, "TxFeeError"],
       [
-        "of which the second has expired",
+        "when the second has expired",
         {
           transactions: [
             proven[0]!,
@@ -177,7 +177,7 @@ describe("forming a block", () => {
         "TombstoneBlockExceeded",
       ],
       [
-        "of which the first is not of this ledger",
+        "when the first belongs to another ledger",
         {
           transactions: [
             { ...proven[0]!, rootProofs: [] },
@@ -187,12 +187,12 @@ describe("forming a block", () => {
         {},
         "InvalidLedgerContext",
       ],
-    ])("refuses those %s", (_, inputs, changed, code) => {
+    ])("rejects them %s", (_, inputs, changed, code) => {
       expect(refusal(() => form({ transactions: proven, ...inputs }, changed))).toBe(`MalformedTx: ${code}`);
     });
   });
 
-  test("the root that proofs have in common: one there must be", () => {
+  test("requires the proofs to share exactly one root", () => {
     const [{ rootProofs }, later] = [payments[0]!, ledger.provenLater(payments[1]!)];
     expect(commonRoot(rootProofs)).toEqual(ledger.rootElement);
     expect(refusal(() => commonRoot([]))).toBe("InvalidLocalMembershipProof");
@@ -206,8 +206,8 @@ describe("forming a block", () => {
   const [first, second] = payments;
   const stranger = new TestLedger(2);
   test.each<[string, () => unknown, string]>([
-    ["nothing at all", () => form({}, { blockVersion: blockVersion(0) }), "formed"],
-    ["a transaction twice", () => form({ transactions: [first!, first!] }), "FormBlock"],
+    ["no inputs", () => form({}, { blockVersion: blockVersion(0) }), "formed"],
+    ["a duplicate transaction", () => form({ transactions: [first!, first!] }), "FormBlock"],
     [
       "a fee token that is not configured",
       () => form({ transactions: [first!] }, { fees: new Map([[1n, 128n]]) }),
@@ -219,23 +219,23 @@ describe("forming a block", () => {
       "MalformedTx: TxFeeError",
     ],
     [
-      "a root that is not the proofs'",
+      "a root that does not match the proofs",
       () => form({ transactions: [first!] }, {}, stranger.rootElement),
       "InvalidLocalMembershipRootElement",
     ],
     [
-      "proofs of two states",
+      "proofs from two ledger states",
       () => form({ transactions: [first!, ledger.provenLater(second!)] }),
       "InvalidLocalMembershipProof",
     ],
-    ["a mint's nonce twice", () => form({ mintTxs: [mint(1n, 1), mint(2n, 1)] }), "FormBlock"],
+    ["a duplicate mint nonce", () => form({ mintTxs: [mint(1n, 1), mint(2n, 1)] }), "FormBlock"],
     [
       "a mint above its limit",
       () => form({ mintTxs: [mint(1001n, 1)] }),
       "MalformedMintingTx: AmountExceedsMintLimit",
     ],
     [
-      "a mint with a configuration of others",
+      "a mint with an unrelated configuration",
       () => form({ mintTxs: [{ ...mint(1n, 1), mintConfig: { ...mintConfig, mintLimit: 2000n } }] }),
       "FormBlock",
     ],
@@ -250,7 +250,7 @@ describe("forming a block", () => {
       "MalformedMintingTx: TombstoneBlockExceeded",
     ],
     [
-      "two faults: of the transactions the first counts",
+      "two invalid transactions, reporting the first",
       () => {
         const unknownToken = { ...second!.tx, prefix: { ...second!.tx.prefix, feeTokenId: 5n } };
         const expired = { ...first!.tx, prefix: { ...first!.tx.prefix, inputs: [] } };
@@ -264,17 +264,17 @@ describe("forming a block", () => {
       "MalformedTx: NoInputs",
     ],
     [
-      "two faults: of the mints the first counts",
+      "two invalid mints, reporting the first",
       () => form({ mintTxs: [mint(1001n, 1), mint(1n, 1)] }),
       "MalformedMintingTx: AmountExceedsMintLimit",
     ],
     [
-      "two faults: mints come before mint configurations",
+      "an invalid mint and an invalid mint configuration, reporting the mint",
       () => form({ mintTxs: [mint(1001n, 1)], mintConfigTxs: [mintConfigTx(1), mintConfigTx(1)] }),
       "MalformedMintingTx: AmountExceedsMintLimit",
     ],
     [
-      "a configuration's nonce twice",
+      "a duplicate mint configuration nonce",
       () => form({ mintConfigTxs: [mintConfigTx(1), mintConfigTx(1)] }),
       "FormBlock",
     ],
@@ -282,7 +282,7 @@ describe("forming a block", () => {
     expect(refusal(attempt)).toBe(outcome);
   });
 
-  test("never goes back in version", () => {
+  test("never decreases the block version", () => {
     const { block } = form({ transactions: payments });
     const older = { ...rules, blockVersion: blockVersion(3) };
     expect(refusal(() => formBlock(block, nothing, ledger.rootElement, older))).toBe("BlockVersion");

@@ -26,29 +26,29 @@ import { feeOutputs, mintOutputs, type RecipientKeys } from "./enclave-outputs.t
 import { ConsensusError } from "./error.ts";
 import { feeAmounts } from "./fee-amounts.ts";
 
-/** What all nodes of a network agree on before they agree on blocks. */
+/** The rules that all nodes of a network must share in order to form the same blocks. */
 export interface BlockchainRules {
   readonly blockVersion: BlockVersion;
   readonly fees: FeeMap;
-  /** Who decides on mint configurations, by token. */
+  /** The signers who authorize mint configurations, by token. */
   readonly governors: GovernorsMap;
-  /** Whom fees are paid to. */
+  /** The recipient of fees. */
   readonly feeRecipient: RecipientKeys;
 }
 
-/** A transaction with the ledger's proofs that it is validated against (see `ValidationContext.rootProofs`). */
+/** A transaction and the ledger proofs to validate it against (see `ValidationContext.rootProofs`). */
 export interface ProvenTx {
   readonly tx: Tx;
   readonly rootProofs: readonly TxOutMembershipProof[];
   /**
-   * `memberRoots` of an earlier validation of this very transaction at the same block version, by the caller itself,
-   * which found it valid. What cannot have changed since, its signatures and range proofs above all, is then not
-   * checked again. Undefined where there was none, or none the caller can vouch for.
+   * The `memberRoots` from the caller's own earlier, successful validation of this exact transaction at the same block
+   * version. If set, checks whose results cannot have changed are skipped, notably signatures and range proofs. Leave
+   * it undefined unless you can guarantee that such a validation took place.
    */
   readonly provenRoots?: readonly Uint8Array[] | undefined;
 }
 
-/** A mint transaction and the configuration in force that it is charged to. */
+/** A mint transaction and the active mint configuration that it counts against. */
 export interface ConfiguredMintTx {
   readonly mintTx: MintTx;
   readonly mintConfigTx: MintConfigTx;
@@ -56,22 +56,27 @@ export interface ConfiguredMintTx {
 }
 
 export interface FormBlockInputs {
-  /** In the order of the ballot. */
+  /** The transactions, in ballot order. */
   readonly transactions: readonly ProvenTx[];
   readonly mintConfigTxs: readonly MintConfigTx[];
   readonly mintTxs: readonly ConfiguredMintTx[];
 }
 
 /**
- * Forms the block after `parent` from what consensus chose (04 section 2.14.4): validates everything once more, adds the
- * fee and mint outputs, sorts. Every node forms the same block from the same inputs.
+ * Forms the block that follows `parent` from the externalized values (04 section 2.14.4). Revalidates all inputs, adds
+ * the fee and mint outputs, sorts the contents, and returns the block with its contents. Every node forms the same
+ * block from the same inputs.
  *
- * @param rootElement the root of the ledger's TxOut tree now.
- * @throws ConsensusError, of several faults the one that the reference reports: `BlockVersion`; of the transactions
- * `MalformedTx` (cause of area `validation`), `InvalidLocalMembershipProof`, `InvalidLocalMembershipRootElement`,
- * `FormBlock` (duplicates); of the outputs of fees `BlockVersion` (a token that this version has no outputs of); of mints,
- * then of mint configurations, `FormBlock` (duplicates, a configuration of others) and `MalformedMintingTx` (cause of area
- * `mint`).
+ * If there are several errors, this throws the one that the reference reports. The checks run in this order: block
+ * version, transactions, fee outputs, mints, mint configurations.
+ *
+ * @param rootElement The current root of the ledger's TxOut tree.
+ * @throws ConsensusError `BlockVersion` if the parent has a later version, or if this version does not support a fee
+ * token.
+ * @throws ConsensusError `MalformedTx` (with a cause in area `validation`), `InvalidLocalMembershipProof` or
+ * `InvalidLocalMembershipRootElement` for an invalid transaction or proof.
+ * @throws ConsensusError `FormBlock` for duplicates, or for a mint with an unrelated configuration.
+ * @throws ConsensusError `MalformedMintingTx` (with a cause in area `mint`) for an invalid mint or mint configuration.
  */
 export function formBlock(
   parent: Block,
@@ -83,7 +88,7 @@ export function formBlock(
   if (parent.version > blockVersion) {
     throw new ConsensusError(
       "BlockVersion",
-      `a block of version ${blockVersion} cannot follow one of ${parent.version}`,
+      `a block of version ${blockVersion} cannot follow a block of version ${parent.version}`,
     );
   }
   const blockIndex = parent.index + 1n;
@@ -111,12 +116,12 @@ export function formBlock(
   return { block: makeChildBlock(parent, blockVersion, contents, rootElement), contents };
 }
 
-/** A transaction names a token that has no minimum fee on this network. */
+/** Returns the error for a transaction that uses a token with no minimum fee on this network. */
 export function tokenNotYetConfigured(): TransactionError<"validation"> {
   return new TransactionError(
     "validation",
     "TokenNotYetConfigured",
-    "a token of the transaction has no minimum fee on this network",
+    "the transaction uses a token that has no minimum fee on this network",
   );
 }
 
@@ -136,7 +141,7 @@ function validateAll(
   const isComplete = candidates.length === transactions.length;
   const rejection = firstRejection(candidates) ?? (isComplete ? undefined : tokenNotYetConfigured());
   if (rejection !== undefined) {
-    throw new ConsensusError("MalformedTx", `a transaction is not valid: ${rejection.message}`, rejection);
+    throw new ConsensusError("MalformedTx", `invalid transaction: ${rejection.message}`, rejection);
   }
   requireOneRoot(
     transactions.flatMap(({ rootProofs }) => rootProofs),
@@ -144,7 +149,7 @@ function validateAll(
   );
 }
 
-/** The rejection of the first candidate that is not valid. */
+/** Returns the error for the first invalid candidate, or undefined if all are valid. */
 function firstRejection(
   candidates: readonly (ValidationCandidate & Pick<ProvenTx, "provenRoots">)[],
 ): TransactionError | undefined {
@@ -172,10 +177,10 @@ function rejectionOf(validate: () => void): TransactionError | undefined {
 }
 
 /**
- * The root that all root proofs have in common.
+ * Returns the Merkle root shared by all of the proofs.
  *
- * @throws ConsensusError `MalformedTx` for a proof that implies no root (`InvalidLedgerContext`),
- * `InvalidLocalMembershipProof` for proofs of different states, and for none at all.
+ * @throws ConsensusError `MalformedTx` (caused by `InvalidLedgerContext`) if a proof does not imply a root, or
+ * `InvalidLocalMembershipProof` if there are no proofs or they come from different ledger states.
  */
 export function commonRoot(rootProofs: readonly TxOutMembershipProof[]): TxOutMembershipElement {
   const roots = new Map<string, TxOutMembershipElement>();
@@ -185,7 +190,10 @@ export function commonRoot(rootProofs: readonly TxOutMembershipProof[]): TxOutMe
   }
   const [root, ...others] = roots.values();
   if (root === undefined || others.length > 0) {
-    throw new ConsensusError("InvalidLocalMembershipProof", "the ledger's proofs are of different states");
+    throw new ConsensusError(
+      "InvalidLocalMembershipProof",
+      "the membership proofs are missing or come from different ledger states",
+    );
   }
   return root;
 }
@@ -196,7 +204,11 @@ function rootOf(proof: TxOutMembershipProof): TxOutMembershipElement {
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
     const context = new TransactionError("validation", "InvalidLedgerContext", cause.message, { cause });
-    throw new ConsensusError("MalformedTx", `a proof of the ledger is none: ${cause.message}`, context);
+    throw new ConsensusError(
+      "MalformedTx",
+      `invalid membership proof from the ledger: ${cause.message}`,
+      context,
+    );
   }
 }
 
@@ -204,7 +216,7 @@ function rootKey({ range, hash }: TxOutMembershipElement): string {
   return `${range.from} ${range.to} ${bytesToHex(hash)}`;
 }
 
-/** All root proofs must be of one state of the ledger, and that must be the state the block is built on. */
+/** Throws unless all proofs come from the ledger state that the block is built on. */
 function requireOneRoot(
   rootProofs: readonly TxOutMembershipProof[],
   rootElement: TxOutMembershipElement,
@@ -212,7 +224,7 @@ function requireOneRoot(
   if (rootKey(commonRoot(rootProofs)) !== rootKey(rootElement)) {
     throw new ConsensusError(
       "InvalidLocalMembershipRootElement",
-      "the ledger's proofs are not of its present state",
+      "the membership proofs do not match the current ledger state",
     );
   }
 }
@@ -220,10 +232,10 @@ function requireOneRoot(
 function requireDistinct(transactions: readonly Tx[]): void {
   const distinct = (what: string, values: readonly Uint8Array[]): void => {
     if (new Set(values.map(bytesToHex)).size !== values.length) {
-      throw new ConsensusError("FormBlock", `${what} stands twice among the transactions of a block`);
+      throw new ConsensusError("FormBlock", `${what} appears twice in the block's transactions`);
     }
   };
-  // A transaction that stands twice repeats its key images.
+  // A duplicate transaction is caught by its duplicate key images.
   distinct(
     "a key image",
     transactions.flatMap(({ signature }) => keyImagesOf(signature)),
@@ -249,11 +261,11 @@ function validatedMints(
     ) {
       throw new ConsensusError(
         "FormBlock",
-        "a mint transaction came with a configuration that is not its own",
+        "the mint configuration supplied with a mint transaction does not belong to it",
       );
     }
     wrapping(() => {
-      // When the configuration was put in force its tombstone was checked; it may have passed since.
+      // The configuration's tombstone block was checked when it was activated, and may have passed since then.
       validateMintConfigTx(mintConfigTx, governorsOf(mintTx.prefix.tokenId, rules), { blockVersion });
       validateMintTx(mintTx, mintConfig, { blockVersion, blockIndex });
     });
@@ -290,12 +302,12 @@ function governorsOf(tokenId: bigint, { governors }: BlockchainRules): SignerSet
   });
 }
 
-/** Takes each nonce of a token once. */
+/** Returns a function that throws if it sees the same token and nonce twice. */
 function nonceCheck(): (prefix: { readonly nonce: Uint8Array; readonly tokenId: bigint }) => void {
   const seen = new Set<string>();
   return ({ nonce, tokenId }) => {
     const key = `${tokenId} ${bytesToHex(nonce)}`;
-    if (seen.has(key)) throw new ConsensusError("FormBlock", "a nonce stands twice in a block");
+    if (seen.has(key)) throw new ConsensusError("FormBlock", "a mint nonce appears twice in the block");
     seen.add(key);
   };
 }
@@ -305,10 +317,6 @@ function wrapping<T>(validate: () => T): T {
     return validate();
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new ConsensusError(
-      "MalformedMintingTx",
-      `a mint transaction is not valid: ${cause.message}`,
-      cause,
-    );
+    throw new ConsensusError("MalformedMintingTx", `invalid mint transaction: ${cause.message}`, cause);
   }
 }

@@ -6,7 +6,7 @@ import { PROPOSE_TX_RESULTS, proposeTxResultOf } from "./propose-tx-result.ts";
 const inputRule = (cause: TransactionError) => new TransactionError("validation", "InputRule", "", { cause });
 
 test.each<[string, unknown, string | undefined]>([
-  ["a rule of the table", new TransactionError("validation", "TxFeeError", ""), "TxFeeError"],
+  ["a validation rule", new TransactionError("validation", "TxFeeError", ""), "TxFeeError"],
   [
     "a required output",
     inputRule(new TransactionError("inputRule", "MissingRequiredOutput", "")),
@@ -28,13 +28,13 @@ test.each<[string, unknown, string | undefined]>([
   ],
   ["other minimum fees", new ConsensusError("FeeMapDigestMismatch", ""), "FeeMapDigestMismatch"],
   ["a failure of the node", new ConsensusError("FormBlock", ""), undefined],
-  ["a rejection of another area", new TransactionError("mint", "InvalidNonceLength", ""), undefined],
+  ["an error from a different area", new TransactionError("mint", "InvalidNonceLength", ""), undefined],
   ["another error", new Error(), undefined],
 ])("answers %s", (_, error, result) => {
   expect(proposeTxResultOf(error)).toBe(result);
 });
 
-test("numbers every result once", () => {
+test("assigns each result a unique number", () => {
   const numbers = Object.values(PROPOSE_TX_RESULTS);
   expect(new Set(numbers).size).toBe(numbers.length);
 });

@@ -1,7 +1,10 @@
 import { TransactionError, type TransactionErrorCodes } from "@mobilecoin-ts/transaction";
 import { ConsensusError } from "./error.ts";
 
-/** `ProposeTxResult`: a consensus node's answer to a proposed transaction, by its number on the wire (04 section 2.9). */
+/**
+ * The `ProposeTxResult` values with which a consensus node responds to a proposed transaction, and their wire numbers
+ * (04 section 2.9).
+ */
 export const PROPOSE_TX_RESULTS = {
   Ok: 0,
   InputsProofsLengthMismatch: 10,
@@ -76,8 +79,8 @@ const OF_REVEALED_TX_OUT: { readonly [Code in TransactionErrorCodes["revealedTxO
 };
 
 /**
- * The answer that a refusal of a transaction gives its sender; undefined for failures that are not about the
- * transaction.
+ * Returns the result to report to the sender of a rejected transaction, or undefined if the transaction did not cause
+ * the error.
  */
 export function proposeTxResultOf(error: unknown): ProposeTxResult | undefined {
   if (error instanceof ConsensusError) {

@@ -1,5 +1,8 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Why a local quorum set or a request to a node was refused. Bad messages of others are ignored, never thrown. */
+/**
+ * The error codes for an invalid local quorum set or an invalid call. Invalid messages from other nodes are ignored and
+ * never cause an error.
+ */
 export type ScpErrorCode = "InvalidQuorumSet" | "SlotNotGreater";
 
 export class ScpError extends CodedError<ScpErrorCode> {

@@ -4,7 +4,7 @@ import { isValidQuorumSet, type QuorumSet } from "./quorum-set.ts";
 import { isValidTopic, type Topic } from "./topic.ts";
 import { type Compare, compareSequences, union, type ValueSet } from "./value-set.ts";
 
-/** One statement of one node about one slot, with the node's whole quorum set (04 section 2.3). */
+/** A node's statement about a slot, together with the node's full quorum set (04 section 2.3). */
 export interface Message<V> {
   readonly sender: NodeId;
   readonly slotIndex: bigint;
@@ -12,7 +12,7 @@ export interface Message<V> {
   readonly topic: Topic<V>;
 }
 
-/** Counters `low` to `high`, both included. */
+/** An inclusive range of ballot counters. */
 export interface CounterRange {
   readonly low: number;
   readonly high: number;
@@ -22,7 +22,7 @@ export function isValidMessage<V>(message: Message<V>, compare: Compare<V>): boo
   return isValidQuorumSet(message.quorumSet) && isValidTopic(message.topic, compare);
 }
 
-// The rest is "what a message states" of 04 section 2.3, one function a row.
+// The functions below implement the "what a message states" table in 04 section 2.3, one per row.
 
 export function votesOrAcceptsNominated<V>({ topic }: Message<V>, compare: Compare<V>): ValueSet<V> {
   return topic.kind === "nominate" || topic.kind === "nominatePrepare"
@@ -99,7 +99,7 @@ export function acceptsCommit<V>(
   return undefined;
 }
 
-/** The values that a message accepts as committed, whatever the counters. */
+/** Returns the values that a message accepts as committed at any counter, or undefined if there are none. */
 export function committedValues<V>({ topic }: Message<V>): readonly V[] | undefined {
   if (topic.kind === "commit") return topic.b.values;
   return topic.kind === "externalize" ? topic.c.values : undefined;
@@ -110,7 +110,7 @@ export function ballotCounter<V>({ topic }: Message<V>): number {
   return topic.kind === "externalize" ? MAX_COUNTER : topic.b.counter;
 }
 
-/** Every value a message mentions, possibly more than once. */
+/** Returns every value that a message refers to, possibly with duplicates. */
 export function mentionedValues<V>({ topic }: Message<V>): readonly V[] {
   switch (topic.kind) {
     case "nominate":

@@ -3,22 +3,22 @@ import type { CounterRange, Message } from "./message.ts";
 import { type Compare, compareSequences, hasValue, intersection, type ValueSet } from "./value-set.ts";
 
 /**
- * A predicate with a state that narrows with every message it accepts (04 section 2.2).
+ * A predicate whose state narrows with every message that it accepts (04 section 2.2).
  *
- * A state is made of parts, and what makes searches bounded is that the parts decide everything: a message accepts a
- * state exactly when it accepts one of its parts, and the narrowed state is made of the parts the message accepts.
+ * A state consists of parts. A message accepts a state if and only if it accepts one of its parts, and the narrowed
+ * state consists of the accepted parts. This property is what keeps searches bounded.
  */
 export interface Narrow<V, State, Part = State> {
-  /** The state that remains, or undefined when the message supports none of it. */
+  /** Returns the remaining state, or undefined if the message supports none of it. */
   narrow(message: Message<V>, state: State): State | undefined;
-  /** The parts of a state, as far as `messages` can tell them apart. */
+  /** Splits a state into the parts that `messages` can distinguish. */
   parts(state: State, messages: readonly Message<V>[]): readonly Part[];
   accepts(message: Message<V>, part: Part): boolean;
 }
 
 // The predicate kinds of 04 section 2.2.
 
-/** Accepts what the test accepts; there is no state. */
+/** Returns a stateless predicate that accepts the messages that pass `test`. */
 export function when<V>(test: (message: Message<V>) => boolean): Narrow<V, true> {
   return {
     narrow: (message) => (test(message) ? true : undefined),
@@ -27,7 +27,7 @@ export function when<V>(test: (message: Message<V>) => boolean): Narrow<V, true>
   };
 }
 
-/** Keeps the values that the message states too. */
+/** Returns a predicate that narrows a value set to the values that each message also states. */
 export function valuesIn<V>(
   stated: (message: Message<V>) => ValueSet<V>,
   compare: Compare<V>,
@@ -42,7 +42,10 @@ export function valuesIn<V>(
   };
 }
 
-/** Keeps the ballots whose values the message states too, at the lower of the two counters. */
+/**
+ * Returns a predicate that narrows a ballot set to the values that each message also states, at the lower of the two
+ * counters.
+ */
 export function ballotsIn<V>(
   stated: (message: Message<V>) => readonly Ballot<V>[],
   compare: Compare<V>,
@@ -61,17 +64,17 @@ export function ballotsIn<V>(
     },
     parts: (state) =>
       state.filter((ballot, i) => state.findIndex((other) => compatible(ballot, other, compare)) === i),
-    // Whatever the counters: the lower one is always common ground.
+    // Counters do not matter here, because both sides always support the lower one.
     accepts: (message, ballot) => stated(message).some((theirs) => compatible(theirs, ballot, compare)),
   };
 }
 
-/** The counters at which one sequence of values is (to be) committed. */
+/** The range of counters at which a list of values is committed, or voted to be committed. */
 export interface BallotRange<V> extends CounterRange {
   readonly values: readonly V[];
 }
 
-/** Keeps the part of the range that the message states too. */
+/** Returns a predicate that narrows a range to its intersection with the range that each message states. */
 export function rangeIn<V>(
   stated: (message: Message<V>, values: readonly V[]) => CounterRange | undefined,
 ): Narrow<V, BallotRange<V>> {
@@ -83,7 +86,7 @@ export function rangeIn<V>(
       const high = Math.min(theirs.high, state.high);
       return low <= high ? { values: state.values, low, high } : undefined;
     },
-    // Ranges that have a counter in common have the highest of their lower ends in common.
+    // If ranges overlap, the highest of their lower bounds is in all of them.
     parts: ({ values, low, high }, messages) => {
       const points = new Set([low]);
       for (const message of messages) {
@@ -99,7 +102,7 @@ export function rangeIn<V>(
   };
 }
 
-/** Accepts statements that externalise just these values. */
+/** Returns a predicate that accepts statements that externalize exactly these values. */
 export function externalizing<V>(values: readonly V[], compare: Compare<V>): Narrow<V, true> {
   return when(
     ({ topic }) => topic.kind === "externalize" && compareSequences(topic.c.values, values, compare) === 0,

@@ -22,7 +22,7 @@ const externalize = (slotIndex: bigint, hn = 1): Message<number> => ({
 const config: ScpNodeConfig<number> = { local: one, quorumSet: relyingOn(2), rules };
 
 describe("ScpNode", () => {
-  test("a node that relies on nobody externalises what it proposes and goes on", () => {
+  test("a node with an empty quorum set externalizes its proposal and advances to the next slot", () => {
     const node = ScpNode.start({ ...config, quorumSet: alone }, 5n);
     expect(node.propose([3, 1, 2, 3]).externalized).toEqual([{ slotIndex: 5n, values: [1, 2, 3] }]);
     expect(node.currentSlotIndex).toBe(6n);
@@ -31,13 +31,13 @@ describe("ScpNode", () => {
     expect(node.externalizedValues(5n)).toBeUndefined();
   });
 
-  test("proposing nothing, or nothing valid, does nothing", () => {
+  test("proposing no valid values has no effect", () => {
     const node = ScpNode.start(config, 1n);
     expect(node.propose([])).toEqual({ messages: [], timers: [], externalized: [] });
     expect(node.propose([-1])).toEqual({ messages: [], timers: [], externalized: [] });
   });
 
-  test("a late message about the kept slot is answered, and moves nothing", () => {
+  test("a late message for a retained slot gets a response and does not advance the node", () => {
     const node = ScpNode.start(config, 1n);
     expect(node.handle([externalize(1n)]).externalized).toHaveLength(1);
     expect(node.currentSlotIndex).toBe(2n);
@@ -45,7 +45,7 @@ describe("ScpNode", () => {
     expect(node.handle([externalize(1n, 9)])).toEqual({ messages: [], timers: [], externalized: [] });
   });
 
-  test("future slots, the node's own messages and malformed ones are ignored", () => {
+  test("messages for future slots, the node's own messages and malformed messages are ignored", () => {
     const node = ScpNode.start(config, 1n);
     const ignored = { messages: [], timers: [], externalized: [] };
     expect(node.handle([externalize(2n)])).toEqual(ignored);
@@ -58,7 +58,7 @@ describe("ScpNode", () => {
     expect(node.handle([invalid])).toEqual(ignored);
   });
 
-  test("a restored node says what it would have said", () => {
+  test("a restored node sends the same messages as the original", () => {
     const first = ScpNode.start(config, 1n);
     first.propose([7]);
     first.timeout(new Set(["nomination"]));
@@ -68,14 +68,14 @@ describe("ScpNode", () => {
     expect(second.handle([externalize(1n)])).toEqual(first.handle([externalize(1n)]));
   });
 
-  test("a reset goes forward only", () => {
+  test("a reset can only move to a later slot", () => {
     const node = ScpNode.start(config, 4n);
     node.resetSlotIndex(9n);
     expect(node.currentSlotIndex).toBe(9n);
     expect(() => node.resetSlotIndex(9n)).toThrow(expect.objectContaining({ code: "SlotNotGreater" }));
   });
 
-  test("a quorum set that nothing satisfies is refused", () => {
+  test("an unsatisfiable quorum set is rejected", () => {
     const quorumSet: QuorumSet = { threshold: 2, members: relyingOn(2).members };
     expect(() => ScpNode.start({ ...config, quorumSet }, 1n)).toThrow(
       expect.objectContaining({ code: "InvalidQuorumSet" }),
@@ -84,7 +84,7 @@ describe("ScpNode", () => {
 });
 
 describe("timers", () => {
-  test("nomination is armed by the first step, and both end with the slot", () => {
+  test("the first step arms the nomination timer, and both timers stop when the slot ends", () => {
     const node = ScpNode.start(config, 1n);
     expect(node.propose([7]).timers).toContainEqual({ kind: "set", timer: "nomination", delayMs: 1000 });
     expect(node.timeout(new Set(["nomination"])).timers).toEqual([

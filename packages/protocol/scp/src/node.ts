@@ -11,32 +11,37 @@ export interface ScpNodeConfig<V> {
   readonly local: NodeId;
   readonly quorumSet: QuorumSet;
   readonly rules: ValueRules<V>;
-  /** Externalised slots kept to answer late messages. Default and production value 1. */
+  /**
+   * The number of externalized slots retained in order to respond to late messages. Defaults to 1, as in production.
+   */
   readonly maxExternalizedSlots?: number;
 }
 
 export interface ExternalizedValues<V> {
   readonly slotIndex: bigint;
-  /** In the order the combine function gave them. */
+  /** The values, in the order that the combine function returned them. */
   readonly values: readonly V[];
 }
 
-/** What the host has to do after an input, in this order: persist, set timers, broadcast, apply. */
+/**
+ * The effects of an input. The host must persist the state, set the timers, broadcast the messages and apply the
+ * externalized values, in that order.
+ */
 export interface NodeEffects<V> {
   readonly messages: readonly Message<V>[];
-  /** Changes to the timers of the current slot. No externalised slot has any. */
+  /** The changes to the current slot's timers. Externalized slots have no timers. */
   readonly timers: readonly TimerChange[];
   readonly externalized: readonly ExternalizedValues<V>[];
 }
 
-/** All that a node remembers; plain data. */
+/** A node's complete state, as plain data. */
 export interface ScpNodeState<V> {
   readonly current: SlotState<V>;
-  /** Oldest first. */
+  /** The retained externalized slots, oldest first. */
   readonly externalized: readonly SlotState<V>[];
 }
 
-/** A node of the protocol: the current slot, and the last externalised ones (04 section 2.4.10). */
+/** An SCP node, which holds the current slot and the most recently externalized slots (04 section 2.4.10). */
 export class ScpNode<V> {
   readonly #config: ScpNodeConfig<V>;
   readonly #localKey: string;
@@ -51,13 +56,18 @@ export class ScpNode<V> {
     this.#current = current;
   }
 
-  /** A node that begins with a slot it has no memory of. @throws ScpError `InvalidQuorumSet` */
+  /**
+   * Creates a node that starts at `slotIndex` with no prior state.
+   *
+   * @throws ScpError `InvalidQuorumSet`
+   */
   static start<V>(config: ScpNodeConfig<V>, slotIndex: bigint): ScpNode<V> {
     return new ScpNode(config, new Slot({ ...config, slotIndex }));
   }
 
   /**
-   * A node that goes on where `state` left off; set the timers that `resumeTimers` names.
+   * Restores a node from a saved `state`. The host must then set the timers that `resumeTimers` returns.
+   *
    * @throws ScpError `InvalidQuorumSet`
    */
   static restore<V>(config: ScpNodeConfig<V>, state: ScpNodeState<V>): ScpNode<V> {
@@ -75,34 +85,37 @@ export class ScpNode<V> {
     return { current: this.#current.state, externalized: this.#externalized.map((slot) => slot.state) };
   }
 
-  /** A copy of what the slot under way remembers: `state.current`, without the work of copying the externalised slots. */
+  /** A copy of the current slot's state. It equals `state.current` but avoids copying the externalized slots. */
   get currentState(): SlotState<V> {
     return this.#current.state;
   }
 
-  /** The last message about each slot held, oldest slot first, for peers that ask. */
+  /** The last message sent for each retained slot, oldest slot first, for peers that request them. */
   get lastMessages(): readonly Message<V>[] {
     return [...this.#externalized, this.#current].flatMap((slot) => slot.lastMessage ?? []);
   }
 
-  /** The timers the current slot runs, to be set in full after `restore`. */
+  /** Returns the current slot's running timers with their full delays, to be set after `restore`. */
   resumeTimers(): readonly TimerChange[] {
     return this.#current.resumeTimers();
   }
 
-  /** The values of a slot that is still held. */
+  /** Returns the externalized values of a slot, or undefined if the slot is not retained. */
   externalizedValues(slotIndex: bigint): readonly V[] | undefined {
     const topic = this.#externalized.find((slot) => slot.slotIndex === slotIndex)?.lastMessage?.topic;
     return topic?.kind === "externalize" ? topic.c.values : undefined;
   }
 
-  /** Offers values for the current slot. */
+  /** Proposes values for the current slot and returns the effects. */
   propose(values: readonly V[]): NodeEffects<V> {
     if (values.length === 0) return { messages: [], timers: [], externalized: [] };
     return this.#advance(this.#current.propose(values), []);
   }
 
-  /** Takes messages of others. Those of future slots, of slots no longer held, and the node's own are ignored. */
+  /**
+   * Handles messages from other nodes and returns the effects. The node's own messages, and messages for future or
+   * discarded slots, are ignored.
+   */
   handle(messages: readonly Message<V>[]): NodeEffects<V> {
     const relevant = messages.filter(
       (message) => nodeKey(message.sender) !== this.#localKey && message.slotIndex <= this.#current.slotIndex,
@@ -118,8 +131,8 @@ export class ScpNode<V> {
   }
 
   /**
-   * Tells that timers of the current slot ran out. A slot that is externalised by this moves on with the next message
-   * that changes it, as the reference does.
+   * Handles expired timers of the current slot and returns the effects. As in the reference, if a timeout externalizes
+   * the slot, the node advances only with the next message that changes the slot.
    */
   timeout(timers: ReadonlySet<TimerName>): NodeEffects<V> {
     const { message, timers: changes } = this.#current.timeout(timers);
@@ -127,12 +140,17 @@ export class ScpNode<V> {
   }
 
   /**
-   * Leaves every slot for a fresh later one, after the ledger was synced from elsewhere. The host cancels all timers.
+   * Discards all slots and starts a later one, after the node has caught up from another source. The host must cancel
+   * all timers.
+   *
    * @throws ScpError `SlotNotGreater`
    */
   resetSlotIndex(slotIndex: bigint): void {
     if (slotIndex <= this.#current.slotIndex) {
-      throw new ScpError("SlotNotGreater", `slot ${slotIndex} is not after ${this.#current.slotIndex}`);
+      throw new ScpError(
+        "SlotNotGreater",
+        `cannot reset to slot ${slotIndex}: expected a slot after ${this.#current.slotIndex}`,
+      );
     }
     this.#externalized = [];
     this.#current = new Slot({ ...this.#config, slotIndex });

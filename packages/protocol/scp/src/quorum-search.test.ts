@@ -14,7 +14,7 @@ const ids = Array.from({ length: 40 }, (_, n) => idOf(n));
 const compare = (a: number, b: number) => a - b;
 const COUNTERS = 3;
 
-/** The search as 04 section 2.2 has it: rules 1 to 3, without a thought for time. */
+/** A literal implementation of rules 1 to 3 in 04 section 2.2, with no optimizations. */
 function naiveQuorum<State, Part>(
   messages: Messages<number>,
   narrow: Narrow<number, State, Part>,
@@ -52,7 +52,7 @@ const arbitraryMember = (size: number, depth: number): fc.Arbitrary<QuorumSetMem
 
 const arbitrarySet = (size: number, depth: number): fc.Arbitrary<QuorumSet> =>
   fc.array(arbitraryMember(size, depth), { maxLength: 5 }).chain((members) =>
-    // Thresholds above a half make the interesting networks; the others are there too.
+    // Thresholds above one half produce the interesting networks, but lower ones are included too.
     fc
       .oneof(
         fc.integer({ min: 0, max: members.length }),
@@ -61,7 +61,7 @@ const arbitrarySet = (size: number, depth: number): fc.Arbitrary<QuorumSet> =>
       .map((threshold) => ({ threshold, members })),
   );
 
-/** Of networks whose nodes rely on many others and want different things: there sub-searches fail late. */
+/** Generates dense networks whose nodes support different values, so that subsearches fail late. */
 const contestedSet = (size: number): fc.Arbitrary<QuorumSet> =>
   fc.shuffledSubarray(ids.slice(0, size), { minLength: 3 }).chain((nodes) =>
     fc
@@ -139,10 +139,10 @@ function expectSameAsNaive<State, Part>(
   );
 }
 
-describe("the quorum found is the one of the search without bounds", () => {
+describe("the search finds the same quorum as the unbounded search", () => {
   const runs = { numRuns: 3000 };
 
-  test("with a test that has no state", () => {
+  test("with a stateless predicate", () => {
     const topic = arbitraryValues.map((x): Topic<number> => ({ kind: "nominate", x, y: [] }));
     fc.assert(
       fc.property(arbitraryNetwork(topic), (network) => {
@@ -214,11 +214,11 @@ const voting = (n: number, quorumSet: QuorumSet, x: readonly number[]): Message<
 const byKey = (messages: readonly Message<number>[]) => new Map(messages.map((m) => [nodeKey(m.sender), m]));
 const votes = valuesIn<number>((message) => votesOrAcceptsNominated(message, compare), compare);
 
-/** Time of the processor, which others on the machine do not take from a test. */
+/** Measures CPU time, which is not affected by other processes on the machine. */
 const MAX_MICROSECONDS = 2_000_000;
 
-describe("a search ends soon", () => {
-  test("where too few nodes of a large mesh speak, and where just enough do", () => {
+describe("a search finishes quickly", () => {
+  test("when too few or just enough nodes of a large mesh have sent messages", () => {
     const present = all.filter((n) => n > 8);
     const few = byKey(present.map((n) => voting(n, mesh(n, 17), [1])));
     expect(findQuorum(local, mesh(0, 17), few, votes, [1])).toBeUndefined();
@@ -226,7 +226,7 @@ describe("a search ends soon", () => {
     expect(findQuorum(local, mesh(0, 17), enough, votes, [1])?.nodes.size).toBe(18);
   });
 
-  test("where every node votes for something else", () => {
+  test("when every node votes for a different value", () => {
     for (const threshold of [13, 17, 20]) {
       const messages = byKey(
         all.slice(1).map((n) =>
@@ -243,8 +243,8 @@ describe("a search ends soon", () => {
     }
   });
 
-  // A trap that relies on nobody comes last and drops the only value that the others can agree on with `rest`: every
-  // order of the other nodes is a search of its own, and none succeeds.
+  // A trap node with an empty quorum set comes last, and drops the only value that the others share with `rest`. Every
+  // ordering of the other nodes is then a separate search, and all of them fail.
   const [trap, alternative, rest] = [25, 26, 27];
   const honest = all.slice(0, 14);
   const setWithTrap = (n: number): QuorumSet => ({
@@ -265,7 +265,7 @@ describe("a search ends soon", () => {
     voting(rest, setOf(0, []), [1]),
   ]);
 
-  test("where a trap drops what all can agree on; out of steps it still finds a quorum, of one value", () => {
+  test("when a trap node drops the common value, by falling back to a single-value quorum at the step limit", () => {
     const graph = new TrustGraph<number>(nodeKey(local), setWithTrap(0));
     for (const message of trapped.values()) graph.hear(message);
     const start = process.threadCpuUsage();
@@ -277,7 +277,7 @@ describe("a search ends soon", () => {
 });
 
 describe("blocking sets", () => {
-  test("follow the configured order and narrow as they go", () => {
+  test("follow the configured order and narrow the state at each member", () => {
     const messages = byKey([
       voting(1, setOf(0, []), [1]),
       voting(2, setOf(0, []), [2]),
@@ -288,7 +288,7 @@ describe("blocking sets", () => {
     expect(found?.state).toEqual([2]);
   });
 
-  test("no set blocks a node that relies on nobody", () => {
+  test("no set blocks a node with an empty quorum set", () => {
     expect(findBlockingSet(setOf(0, []), new Map(), votes, [1])).toBeUndefined();
     expect(compareSequences([], [], compare)).toBe(0);
   });

@@ -4,12 +4,12 @@ import type { Narrow } from "./narrowing.ts";
 import { nodeKey, type QuorumSet } from "./quorum-set.ts";
 import { type Found, TrustGraph } from "./trust-graph.ts";
 
-/** Latest message of each node, by `nodeKey`. */
+/** The latest message from each node, keyed by `nodeKey`. */
 export type Messages<V> = ReadonlyMap<string, Message<V>>;
 
 /**
- * The quorum that the greedy search of 04 section 2.2 finds among the messages, or undefined. It contains the local node,
- * whose own message is never asked.
+ * Returns the quorum that the greedy search in 04 section 2.2 finds among the messages, or undefined if there is none.
+ * The quorum includes the local node, whose own message is not tested.
  */
 export function findQuorum<V, State, Part>(
   local: NodeId,
@@ -22,8 +22,8 @@ export function findQuorum<V, State, Part>(
 }
 
 /**
- * The first set of nodes without which the quorum set cannot be satisfied, searched in the configured order
- * (04 section 2.2), or undefined.
+ * Returns the first blocking set in configured order, or undefined if there is none (04 section 2.2). A blocking set is
+ * a set of nodes without which the quorum set cannot be satisfied.
  */
 export function findBlockingSet<V, State, Part>(
   quorumSet: QuorumSet,
@@ -40,7 +40,7 @@ function graphOf<V>(localKey: string, quorumSet: QuorumSet, messages: Messages<V
   return graph;
 }
 
-/** Whether enough members of the set, at every depth, are among the nodes that `holds` names. */
+/** Returns whether the nodes for which `holds` returns true satisfy the quorum set, including its nested sets. */
 export function isSatisfied(quorumSet: QuorumSet, holds: (key: string) => boolean): boolean {
   let needed = quorumSet.threshold;
   for (const member of quorumSet.members) {

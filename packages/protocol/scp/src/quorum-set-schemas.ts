@@ -10,7 +10,7 @@ import {
 } from "@mobilecoin-ts/wire";
 import type { QuorumSet, QuorumSetMember } from "./quorum-set.ts";
 
-/** A member as its message has it: one of two fields, or neither. */
+/** A member in its protobuf form: a oneof with two cases, which may also be empty. */
 type MemberValue =
   | { readonly case: "node"; readonly value: NodeId }
   | { readonly case: "innerSet"; readonly value: QuorumSet };
@@ -57,7 +57,10 @@ const memberDigestible: Digestible<QuorumSetMember> = d.from(
   d.struct<MemberMessage>("QuorumSetMemberWrapper", [["member", d.option(memberValueDigestible)]]),
 );
 
-/** Hashed in stored order, although equality of quorum sets ignores it (03 section 2.6). */
+/**
+ * The digest schema of a quorum set. Members are hashed in stored order, although equality ignores order (03 section
+ * 2.6).
+ */
 export const quorumSetDigestible: Digestible<QuorumSet> = d.struct<QuorumSet>("QuorumSet", [
   ["threshold", d.u32],
   ["members", d.list(memberDigestible)],
@@ -74,7 +77,7 @@ const memberCodec: Codec<QuorumSetMember> = mapped(
   toMessage,
 );
 
-/** Decoding bounds the nesting by the limit on depth. */
+/** The protobuf codec for a quorum set. The decoder's depth limit bounds the nesting. */
 export const quorumSetCodec: Codec<QuorumSet> = message<QuorumSet>("QuorumSet", {
   threshold: f.uint32(1, { required: true }),
   members: f.repeated(2, memberCodec),

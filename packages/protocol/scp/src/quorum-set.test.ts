@@ -23,7 +23,7 @@ const nested = (threshold: number, ...sets: QuorumSet[]): QuorumSet => ({
 const keyOf = (n: number) => nodeKey(idOf(n));
 
 describe("quorum sets", () => {
-  test("equality forgets the order at every depth, and nothing else", () => {
+  test("equality ignores member order at every depth, and nothing else", () => {
     const set = nested(1, flat(1, 1, 2), flat(2, 3, 4));
     expect(quorumSetsEqual(set, nested(1, flat(2, 4, 3), flat(1, 2, 1)))).toBe(true);
     expect(quorumSetsEqual(set, nested(1, flat(1, 4, 3), flat(1, 2, 1)))).toBe(false);
@@ -33,7 +33,7 @@ describe("quorum sets", () => {
     expect(isValidQuorumSet({ threshold: 1, members: [{ kind: "absent" }] })).toBe(false);
   });
 
-  test("weights multiply by level, the first match wins", () => {
+  test("weights multiply across levels, and the first match wins", () => {
     const set = nested(2, flat(2, 1, 2, 3), flat(1, 3, 4));
     expect(weightOf(keyOf(3), set)).toEqual({ numerator: 4n, denominator: 6n });
     expect(weightOf(keyOf(4), set)).toEqual({ numerator: 2n, denominator: 4n });
@@ -41,7 +41,7 @@ describe("quorum sets", () => {
     expect([...nodesOf(set).keys()]).toEqual([1, 2, 3, 4].map(keyOf));
   });
 
-  test("a hopeless search in a large mesh ends at once", () => {
+  test("an unsatisfiable search in a large mesh fails immediately", () => {
     const all = Array.from({ length: 25 }, (_, i) => i + 1);
     const setOf = (n: number) => flat(17, ...all.filter((other) => other !== n));
     const present = all.filter((n) => n > 9);

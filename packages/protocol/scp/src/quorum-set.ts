@@ -1,15 +1,16 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { NodeId } from "@mobilecoin-ts/wire";
 
-/** One member of a quorum set. "absent" is an empty oneof on the wire; it makes the set invalid. */
+/** A member of a quorum set. "absent" represents an empty protobuf oneof, and makes the set invalid. */
 export type QuorumSetMember =
   | { readonly kind: "node"; readonly node: NodeId }
   | { readonly kind: "innerSet"; readonly set: QuorumSet }
   | { readonly kind: "absent" };
 
 /**
- * Whom a node relies on: `threshold` (32 bits, unsigned) of `members` must agree, the node itself not counted. The order
- * of members is kept as configured: searches, digests and the wire form depend on it (04 section 2.2).
+ * The nodes that a node trusts. At least `threshold` (an unsigned 32-bit integer) of `members` must agree, not counting
+ * the node itself. Members stay in configured order, because searches, digests and the wire encoding depend on it (04
+ * section 2.2).
  */
 export interface QuorumSet {
   readonly threshold: number;
@@ -18,7 +19,10 @@ export interface QuorumSet {
 
 const keys = new WeakMap<NodeId, string>();
 
-/** What identifies a node: its public key, in hex. Orders as the keys do (04 section 2.1). */
+/**
+ * Returns the string that identifies a node: its public key in hex. These strings sort in the same order as the keys
+ * (04 section 2.1).
+ */
 export function nodeKey(node: NodeId): string {
   let key = keys.get(node);
   if (key === undefined) {
@@ -28,7 +32,10 @@ export function nodeKey(node: NodeId): string {
   return key;
 }
 
-/** Thresholds within the number of members and no member absent, at any depth. `(0, [])` is valid. */
+/**
+ * Returns whether, at every depth, the threshold is at most the number of members and no member is absent. `(0, [])` is
+ * valid.
+ */
 export function isValidQuorumSet(set: QuorumSet): boolean {
   return (
     set.threshold <= set.members.length &&
@@ -38,7 +45,7 @@ export function isValidQuorumSet(set: QuorumSet): boolean {
   );
 }
 
-/** All nodes at any depth, by `nodeKey`, in the order met first. */
+/** Returns all nodes at any depth, keyed by `nodeKey`, in order of first appearance. */
 export function nodesOf(set: QuorumSet, into = new Map<string, NodeId>()): ReadonlyMap<string, NodeId> {
   for (const member of set.members) {
     if (member.kind === "node") {
@@ -50,13 +57,16 @@ export function nodesOf(set: QuorumSet, into = new Map<string, NodeId>()): Reado
   return into;
 }
 
-/** The fraction of the quorum set's slices that hold a node; the first match wins and nothing is reduced. */
+/**
+ * The fraction of a quorum set's slices that contain a node. It is based on the node's first occurrence and is not
+ * reduced to lowest terms.
+ */
 export interface Weight {
   readonly numerator: bigint;
   readonly denominator: bigint;
 }
 
-/** Weight of a node in leader election (04 section 2.2). */
+/** Returns a node's weight in leader election (04 section 2.2). */
 export function weightOf(key: string, set: QuorumSet): Weight {
   const threshold = BigInt(set.threshold);
   const size = BigInt(set.members.length);
@@ -101,7 +111,7 @@ function sorted(set: QuorumSet): QuorumSet {
   return { threshold: set.threshold, members: members.sort(compareMembers) };
 }
 
-/** Equal up to the order of members at every depth. */
+/** Returns whether two quorum sets are equal, ignoring member order at every depth. */
 export function quorumSetsEqual(a: QuorumSet, b: QuorumSet): boolean {
   return compareSortedSets(sorted(a), sorted(b)) === 0;
 }

@@ -1,13 +1,19 @@
 import { type Ballot, compareBallots, compareOptionalBallots } from "./ballot.ts";
 import { type Compare, compareSequences, intersection, type ValueSet } from "./value-set.ts";
 
-/** Values voted for and not accepted (`x`), and accepted (`y`) as nominated; both ascending, disjoint. */
+/**
+ * The values voted for but not accepted (`x`) and the values accepted as nominated (`y`). The sets are sorted and
+ * disjoint.
+ */
 export interface NominatePayload<V> {
   readonly x: ValueSet<V>;
   readonly y: ValueSet<V>;
 }
 
-/** Ballot voted for, the two highest incompatible ones accepted as prepared, and the range voted to commit. */
+/**
+ * The current ballot, the two highest incompatible ballots accepted as prepared, and the range of counters voted to
+ * commit.
+ */
 export interface PreparePayload<V> {
   readonly b: Ballot<V>;
   readonly p: Ballot<V> | undefined;
@@ -35,7 +41,7 @@ export type Prepare<V> = PreparePayload<V> & { readonly kind: "prepare" };
 export type Commit<V> = CommitPayload<V> & { readonly kind: "commit" };
 export type Externalize<V> = ExternalizePayload<V> & { readonly kind: "externalize" };
 
-/** What a node says about a slot (04 section 2.3). Names are the protocol's, in lower case. */
+/** The content of a node's statement about a slot (04 section 2.3). Field names are the protocol's, in lowercase. */
 export type Topic<V> = Nominate<V> | NominatePrepare<V> | Prepare<V> | Commit<V> | Externalize<V>;
 
 const KIND_ORDER = { nominate: 0, nominatePrepare: 1, prepare: 2, commit: 3, externalize: 4 } as const;
@@ -58,7 +64,10 @@ function comparePrepare<V>(a: PreparePayload<V>, b: PreparePayload<V>, compare: 
   );
 }
 
-/** The order that makes a statement newer than another. `cn` makes none newer, but for one pre-test (04 section 2.3). */
+/**
+ * Compares two statements to determine which is newer. `cn` never makes a statement newer, and affects only one
+ * preliminary check (04 section 2.3).
+ */
 export function compareTopics<V>(a: Topic<V>, b: Topic<V>, compare: Compare<V>): number {
   switch (a.kind) {
     case "nominate":
@@ -67,7 +76,7 @@ export function compareTopics<V>(a: Topic<V>, b: Topic<V>, compare: Compare<V>):
     case "nominatePrepare":
       if (b.kind === "nominatePrepare") {
         const order = comparePrepare(a, b, compare);
-        // Payloads that differ in cn alone compare as equal here, and the nominations are not asked.
+        // Payloads that differ only in cn compare as equal here, without comparing their nominations.
         return order !== 0 || a.cn !== b.cn ? order : compareNominate(a, b, compare);
       }
       break;
@@ -84,14 +93,16 @@ export function compareTopics<V>(a: Topic<V>, b: Topic<V>, compare: Compare<V>):
   return KIND_ORDER[a.kind] - KIND_ORDER[b.kind];
 }
 
-/** Equal in every field, `cn` included: what suppresses a repeated message. */
+/**
+ * Returns whether two statements are equal in every field, including `cn`. This is used to suppress duplicate messages.
+ */
 export function topicsEqual<V>(a: Topic<V>, b: Topic<V>, compare: Compare<V>): boolean {
   if (compareTopics(a, b, compare) !== 0) return false;
   if (a.kind === "externalize") return b.kind === a.kind && compareBallots(a.c, b.c, compare) === 0;
   return !("cn" in a) || !("cn" in b) || a.cn === b.cn;
 }
 
-/** The rules a statement must keep to be looked at (04 section 2.3, "structural validity"). */
+/** Returns whether a statement is structurally valid (04 section 2.3, "structural validity"). */
 export function isValidTopic<V>(topic: Topic<V>, compare: Compare<V>): boolean {
   switch (topic.kind) {
     case "nominate":

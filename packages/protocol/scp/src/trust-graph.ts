@@ -3,13 +3,13 @@ import type { Narrow } from "./narrowing.ts";
 import { nodeKey, type QuorumSet } from "./quorum-set.ts";
 
 export interface Found<State> {
-  /** `nodeKey`s in the order found. */
+  /** The `nodeKey` of each node, in the order found. */
   readonly nodes: ReadonlySet<string>;
-  /** What every node of the set supports. */
+  /** The state that every node in the set supports. */
   readonly state: State;
 }
 
-/** A quorum set with nodes by number. */
+/** A quorum set whose nodes are identified by index. */
 interface NumberedSet {
   readonly threshold: number;
   readonly members: readonly (number | NumberedSet)[];
@@ -19,17 +19,17 @@ const LOCAL = 0;
 const ABSENT = -1;
 
 /**
- * Looks at members after which a search gives up finding what the reference's search finds. Far beyond what networks of
- * a hundred nodes need; it takes a liar to get there.
+ * The number of member visits after which a search stops trying to match the reference's result. This is far more than
+ * a 100-node network needs, so only a Byzantine node can cause a search to reach it.
  */
 const MAX_STEPS = 1_000_000;
 
-/** Who relies on whom as far as known: the local quorum set, and the latest message of each other node. */
+/** The known trust relationships: the local quorum set and the quorum set in each other node's latest message. */
 export class TrustGraph<V> {
   readonly #numbers = new Map<string, number>();
   readonly #keys: string[] = [];
   readonly #local: NumberedSet;
-  /** By number. */
+  /** The latest messages, by node index. */
   readonly #messages: (Message<V> | undefined)[] = [];
   readonly #sets: (NumberedSet | undefined)[] = [];
 
@@ -38,7 +38,7 @@ export class TrustGraph<V> {
     this.#local = this.#numbered(quorumSet);
   }
 
-  /** Takes a message in place of the sender's former one. */
+  /** Stores a message, replacing the sender's previous one. */
   hear(message: Message<V>): void {
     const number = this.#numberOf(nodeKey(message.sender));
     const former = this.#messages[number];
@@ -47,20 +47,20 @@ export class TrustGraph<V> {
   }
 
   /**
-   * The first quorum that contains the local node, searched greedily in the configured order and without going back on a
-   * choice that held (04 section 2.2). The local node's own messages are never asked.
+   * Finds the first quorum that contains the local node. The search is greedy, follows the configured order, and never
+   * backtracks over a successful choice (04 section 2.2). The local node's own messages are not tested.
    *
-   * That search takes exponential time where sub-searches fail late. Here none is begun that some part of the state
-   * could not carry to its end, which changes no result; and when more than `maxSteps` were still needed, the first part
-   * that a quorum supports is searched alone. That too finds a quorum, if not the one that the reference would have
-   * found had it ever come to an end.
+   * A naive search takes exponential time if subsearches fail late. This one starts a subsearch only if some part of
+   * the state can complete it, which does not change the result. If it still exceeds `maxSteps`, it searches only the
+   * first part that a quorum supports. The result is still a quorum, but possibly not the one that the reference would
+   * eventually find.
    */
   quorum<State, Part>(
     narrow: Narrow<V, State, Part>,
     state: State,
     maxSteps = MAX_STEPS,
   ): Found<State> | undefined {
-    // Most searches are made while too few have spoken.
+    // Fast path: most searches run before enough nodes have sent a matching message.
     if (!isEnough(this.#local, this.#messages, (message) => narrow.narrow(message, state) !== undefined))
       return undefined;
     const all = this.#factions(narrow, state);
@@ -73,8 +73,8 @@ export class TrustGraph<V> {
   }
 
   /**
-   * The first set of nodes without which the local quorum set cannot be satisfied, searched in the configured order
-   * (04 section 2.2).
+   * Finds the first blocking set in configured order: a set of nodes without which the local quorum set cannot be
+   * satisfied (04 section 2.2).
    */
   blocking<State, Part>(narrow: Narrow<V, State, Part>, state: State): Found<State> | undefined {
     const order: number[] = [];
@@ -82,7 +82,10 @@ export class TrustGraph<V> {
     return left === undefined ? undefined : { nodes: this.#keysOf(order), state: left.state };
   }
 
-  /** Who accepts each part of a state, by number; parts with the same supporters have one faction. */
+  /**
+   * Returns the nodes that accept each part of a state, as flags by node index. Parts with the same supporters share
+   * one faction.
+   */
   #factions<State, Part>(narrow: Narrow<V, State, Part>, state: State): readonly Uint8Array[] {
     const messages = this.#messages.filter(
       (message, number): message is Message<V> => number !== LOCAL && message !== undefined,
@@ -95,7 +98,7 @@ export class TrustGraph<V> {
       }
       return supporters;
     });
-    // A state without parts is accepted by nobody, and is still enough for who relies on nobody.
+    // No node accepts a state without parts, but that still satisfies an empty quorum set.
     if (factions.length === 0) return [new Uint8Array(this.#keys.length)];
     if (factions.length === 1) return factions;
     return [...new Map(factions.map((faction) => [faction.join(""), faction])).values()];
@@ -153,7 +156,10 @@ export class TrustGraph<V> {
   }
 }
 
-/** Whether the local node and those whose messages pass a test satisfy a set, whomever they rely on themselves. */
+/**
+ * Returns whether the local node and the nodes whose messages pass `test` satisfy a set, ignoring those nodes' own
+ * quorum sets.
+ */
 function isEnough<V>(
   { threshold, members }: NumberedSet,
   messages: readonly (Message<V> | undefined)[],
@@ -173,19 +179,22 @@ function isEnough<V>(
 }
 
 /**
- * The greedy search in terms of factions: a faction is the set of nodes that accept one part of the state (parts with the
- * same supporters stay together for ever, so they count as one), and a state is a list of factions.
+ * The greedy quorum search, expressed in factions. A faction is the set of nodes that accept one part of the state, and
+ * a state is a list of factions. Parts with the same supporters can never be separated, so they count as one faction.
  */
 class QuorumSearch {
   readonly #local: NumberedSet;
   readonly #sets: readonly (NumberedSet | undefined)[];
   readonly #factions: readonly Uint8Array[];
-  /** Of each faction the nodes that may be in a quorum with the local node, which is always one. */
+  /** For each faction, the nodes that can be in a quorum with the local node. The local node is always included. */
   readonly #holding: readonly Uint8Array[];
-  /** Nodes found so far: as a set, and in order, the local node left out. */
+  /** The nodes found so far, as flags. `#order` lists them in order, excluding the local node. */
   readonly #found: Uint8Array;
   readonly #order: number[] = [];
-  /** For each faction, nodes found that are not in `holding`. While there are none `holding` needs no second look. */
+  /**
+   * For each faction, the number of found nodes that are not in `#holding`. While it is zero, `#holding` does not need
+   * to be recomputed.
+   */
   readonly #strangers: number[];
   #stepsLeft = Number.POSITIVE_INFINITY;
 
@@ -203,7 +212,10 @@ class QuorumSearch {
     this.#holding = factions.map((faction) => this.#largestHolding(faction));
   }
 
-  /** The numbers of the quorum found, in order, without the local node. */
+  /**
+   * Returns the node indices of the quorum in the order found, excluding the local node, or undefined if there is no
+   * quorum.
+   */
   run(maxSteps: number): readonly number[] | undefined {
     const all = this.#factions.map((_, faction) => faction);
     const viable = all.filter((faction) => this.#isSatisfied(this.#local, this.#holdingOf(faction)));
@@ -219,7 +231,10 @@ class QuorumSearch {
     return left === undefined ? undefined : this.#order;
   }
 
-  /** The factions left of `state`, or undefined when the set cannot be satisfied; then nothing has changed. */
+  /**
+   * Satisfies a set and returns the remaining factions. If that is impossible, it undoes its changes and returns
+   * undefined.
+   */
   #satisfy(
     { threshold, members }: NumberedSet,
     start: readonly number[],
@@ -234,7 +249,7 @@ class QuorumSearch {
       const next = this.#withMember(members[i] as number | NumberedSet, state);
       if (next === undefined) continue;
       needed -= 1;
-      // A choice may have dropped the very factions that could have carried this set.
+      // This choice may have eliminated every faction that could have satisfied the set.
       if (next.length < state.length && needed > 0 && !next.some((faction) => viable.includes(faction)))
         break;
       state = next;
@@ -254,7 +269,7 @@ class QuorumSearch {
     const set = this.#sets[member];
     if (set === undefined) return undefined;
     if (state.length === 1) {
-      // The common case, spared two lists.
+      // Fast path for the common case, which avoids allocating two lists.
       const faction = state[0] as number;
       if (this.#factions[faction]?.[member] !== 1 || this.#holdingOf(faction)[member] !== 1) return undefined;
       return this.#descend(member, set, state, state);
@@ -305,9 +320,9 @@ class QuorumSearch {
   }
 
   /**
-   * The largest set of nodes of a faction that satisfy each other, with the nodes found so far taken for granted. Every
-   * search that ends with the faction in its state finds a part of that set; and of a single faction, a greedy search
-   * finds every member it tries if and only if it is in the set.
+   * Returns the largest subset of a faction whose nodes satisfy each other's quorum sets, treating the nodes found so
+   * far as satisfied. Any search that ends with this faction in its state finds a subset of it. With a single faction,
+   * a greedy search succeeds for a member if and only if the member is in this set.
    */
   #largestHolding(faction: Uint8Array): Uint8Array {
     const holding = faction.slice();

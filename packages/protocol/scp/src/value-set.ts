@@ -1,7 +1,7 @@
-/** Total order of values: negative, zero or positive. */
+/** A total order on values. It returns a negative number, zero or a positive number. */
 export type Compare<V> = (a: V, b: V) => number;
 
-/** Ascending, without repeats. */
+/** A set of values, stored in ascending order without duplicates. */
 export type ValueSet<V> = readonly V[];
 
 export function valueSet<V>(values: Iterable<V>, compare: Compare<V>): ValueSet<V> {
@@ -36,7 +36,7 @@ export function difference<V>(a: ValueSet<V>, b: ValueSet<V>, compare: Compare<V
   return b.length === 0 ? a : a.filter((value) => !hasValue(b, value, compare));
 }
 
-/** Lexicographic order; a proper prefix is smaller. */
+/** Compares two sequences lexicographically. A proper prefix sorts first. */
 export function compareSequences<V>(a: readonly V[], b: readonly V[], compare: Compare<V>): number {
   if (a === b) return 0;
   const shared = Math.min(a.length, b.length);

@@ -33,7 +33,7 @@ function config(overrides: Partial<BlockchainConfig> = {}): BlockchainConfig {
 const refusal = (code: string) => expect.objectContaining({ code });
 
 describe("validateBlockchainConfig", () => {
-  it("takes a network with governors, signed by the default trust root", () => {
+  it("accepts governors signed by the default trust root", () => {
     expect(bytesToHex(ed25519PublicKey(TEST_MINTING_TRUST_ROOT_SEED))).toBe(
       bytesToHex(DEFAULT_MINTING_TRUST_ROOT),
     );
@@ -43,11 +43,11 @@ describe("validateBlockchainConfig", () => {
 
   it.each<[string, Partial<BlockchainConfig>, string]>([
     ["fees below 128", { fees: new Map([[0n, 127n]]) }, "InvalidFeeTooSmall"],
-    ["fees that 128 does not divide", { fees: new Map([[0n, 129n]]) }, "InvalidFeeNotDivisible"],
+    ["fees that are not a multiple of 128", { fees: new Map([[0n, 129n]]) }, "InvalidFeeNotDivisible"],
     ["no fee for token 0", { fees: new Map([[1n, 128n]]) }, "MissingFee"],
     ["governors of token 0", { governors: new Map([[0n, one]]) }, "MobTokenNotAllowed"],
     [
-      "governors of token 0, whatever is wrong with others",
+      "governors for token 0, ahead of errors in other tokens",
       {
         governors: new Map([
           [1n, { ...one, threshold: 2 }],
@@ -57,17 +57,17 @@ describe("validateBlockchainConfig", () => {
       "MobTokenNotAllowed",
     ],
     [
-      "governors that nobody can be",
+      "governors with an unreachable threshold",
       { governors: new Map([[1n, { ...one, threshold: 2 }]]) },
       "InvalidSignerSet",
     ],
     [
-      "governors nobody signed",
+      "unsigned governors",
       { governors: new Map([[1n, one]]), governorsSignature: undefined },
       "MissingGovernorsSignature",
     ],
     [
-      "a signature of other governors",
+      "a signature over different governors",
       {
         governors: new Map([[1n, one]]),
         governorsSignature: signGovernors(new Map([[2n, one]]), TEST_MINTING_TRUST_ROOT_SEED),
@@ -83,7 +83,7 @@ describe("validateBlockchainConfig", () => {
     expect(() => validateBlockchainConfig(config(overrides))).toThrow(refusal(code));
   });
 
-  it("holds the signature against the trust root it is given", () => {
+  it("verifies the signature against the specified trust root", () => {
     const seed = new Uint8Array(32).fill(9);
     const governors = new Map([[1n, one]]);
     const signed = config({
@@ -97,7 +97,7 @@ describe("validateBlockchainConfig", () => {
 
 describe("signGovernors", () => {
   // 04 section 5, from the reference's tests.
-  it("makes the reference's signature", () => {
+  it("produces the same signature as the reference", () => {
     const spki = (tail: string) =>
       Uint8Array.from(atob(`MCowBQYDK2VwAyEA${tail}`), (character) => character.charCodeAt(0)).slice(-32);
     const [k1, k2, k3] = [
@@ -126,7 +126,7 @@ describe("signGovernors", () => {
 });
 
 describe("blockchainConfigDigest", () => {
-  it("depends on every part, and not on the order of tokens", () => {
+  it("depends on every field, but not on the order of tokens", () => {
     const governors = new Map([
       [1n, one],
       [2n, nested],

@@ -20,24 +20,27 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { ConsensusError } from "../error.ts";
 
-/** Ed25519 public key (32 bytes) that puts governors in office on networks that name no other (04 section 2.14.1). */
+/** The default minting trust root: the Ed25519 public key (32 bytes) that authorizes governors (04 section 2.14.1). */
 export const DEFAULT_MINTING_TRUST_ROOT: Uint8Array = hexToBytes(
   "1f4fe69277ae2385e9ecd9dde5e42e9ea7907ef3982a63d9ce4118950b696e35",
 );
 
 /**
- * Private key of the default trust root, 32 bytes. Everybody knows it: it is for local networks and tests alone
- * (04 section 2.17).
+ * The private key of the default trust root (32 bytes). It is publicly known, so use it only for local networks and
+ * tests (04 section 2.17).
  */
 export const TEST_MINTING_TRUST_ROOT_SEED: Uint8Array = hexToBytes(
   "a80fdc86eefbd207184e15a8c5fa018b17409aacc07d2094b74ea734aafe7840",
 );
 
-/** What all nodes of a network must have in common: peers with another cannot connect (04 section 2.14.1). */
+/**
+ * The configuration that all nodes of a network must share. Peers whose configurations differ cannot connect (04
+ * section 2.14.1).
+ */
 export interface BlockchainConfig {
   readonly fees: FeeMap;
   readonly governors: GovernorsMap;
-  /** Ed25519 signature of the governors by the minting trust root, 64 bytes. */
+  /** The minting trust root's Ed25519 signature over the governors (64 bytes). */
   readonly governorsSignature?: Uint8Array | undefined;
   readonly blockVersion: BlockVersion;
 }
@@ -52,17 +55,24 @@ const blockchainConfigDigestible: Digestible<BlockchainConfig> = d.struct<Blockc
   ],
 );
 
-/** 32 bytes; in lower-case hex behind a dash, the suffix of responder ids in handshakes between peers. */
+/**
+ * Returns the 32-byte digest of the configuration. Peer handshakes append it to responder ids as a dash followed by
+ * lowercase hex.
+ */
 export function blockchainConfigDigest(config: BlockchainConfig): Uint8Array {
   return digest32("mc-blockchain-config", blockchainConfigDigestible, config);
 }
 
-/** Signs governors with the private key (32 bytes) of a minting trust root. Returns 64 bytes. */
+/** Signs the governors with a minting trust root's private key (32 bytes) and returns the 64-byte signature. */
 export function signGovernors(governors: GovernorsMap, trustRootSeed: Uint8Array): Uint8Array {
   return ed25519Sign(trustRootSeed, governorsMapDigest(governors));
 }
 
-/** @param trustRoot Ed25519 public key, 32 bytes. */
+/**
+ * Returns whether `signature` is the trust root's signature over the governors.
+ *
+ * @param trustRoot The Ed25519 public key (32 bytes).
+ */
 export function verifyGovernorsSignature(
   governors: GovernorsMap,
   signature: Uint8Array,
@@ -72,9 +82,9 @@ export function verifyGovernorsSignature(
 }
 
 /**
- * The rules an enclave holds a configuration to before it starts (04 section 2.14.1).
+ * Validates a configuration against the rules that the enclave enforces at startup (04 section 2.14.1).
  *
- * @param trustRoot whose signature the governors need.
+ * @param trustRoot The public key that must have signed the governors.
  * @throws TransactionError area `feeMap`: `InvalidFeeTooSmall`, `InvalidFeeNotDivisible`, `MissingFee`.
  * @throws ConsensusError `MobTokenNotAllowed`, `InvalidSignerSet`, `MissingGovernorsSignature`,
  * `InvalidGovernorsSignature`, `NestedMultiSigGovernorsNotSupported`
@@ -88,14 +98,14 @@ export function validateBlockchainConfig(
   if (governors.has(MOB_TOKEN_ID)) {
     throw new ConsensusError(
       "MobTokenNotAllowed",
-      "token 0 has governors, and nobody may mint it; remove them",
+      "token 0 cannot be minted, so it must not have governors; remove them",
     );
   }
   for (const [tokenId, signerSet] of governors) {
     if (!isValidSignerSet(signerSet)) {
       throw new ConsensusError(
         "InvalidSignerSet",
-        `the governors of token ${tokenId} have a threshold of 0, or above their number; correct it`,
+        `invalid governor threshold for token ${tokenId}: it must be between 1 and the number of governors`,
       );
     }
   }
@@ -105,7 +115,7 @@ export function validateBlockchainConfig(
     if (multiSigners.length > 0) {
       throw new ConsensusError(
         "NestedMultiSigGovernorsNotSupported",
-        `the governors of token ${tokenId} are nested, which block version ${blockVersion} does not have`,
+        `token ${tokenId} has nested governors, which block version ${blockVersion} does not support`,
       );
     }
   }
@@ -119,13 +129,13 @@ function requireGovernorsSignature(
   if (signature === undefined) {
     throw new ConsensusError(
       "MissingGovernorsSignature",
-      "governors are configured without the minting trust root's signature; have them signed (mint-client sign-governors)",
+      "the governors are not signed by the minting trust root; sign them with mint-client sign-governors",
     );
   }
   if (!verifyGovernorsSignature(governors, signature, trustRoot)) {
     throw new ConsensusError(
       "InvalidGovernorsSignature",
-      "the signature of the governors is not the minting trust root's, or is of other governors; have them signed anew",
+      "invalid governors signature: it was not made by the minting trust root, or it covers different governors; sign them again",
     );
   }
 }

@@ -42,7 +42,7 @@ const json = (overrides: object = {}) =>
 const refusal = (code: string) => expect.objectContaining({ name: "ConsensusError", code });
 
 describe("parseNetworkConfig", () => {
-  it("reads TOML, and its JSON form the same", () => {
+  it("parses TOML and the equivalent JSON identically", () => {
     const config = parseNetworkConfig(NETWORK, "toml");
     expect(config.broadcastPeers.map(({ responderId }) => responderId)).toEqual(["b.example:8443", "see:1"]);
     expect(config.txSourceUrls).toEqual(["https://archive.example/b/"]);
@@ -51,7 +51,7 @@ describe("parseNetworkConfig", () => {
     expect(formatNetworkConfig(again)).toBe(formatNetworkConfig(config));
   });
 
-  it("warns of peers that stand inside the quorum set, where TOML puts what follows it", () => {
+  it("warns about peers listed after the quorum_set header, which TOML nests inside it", () => {
     const misplaced = NETWORK.replace(/known_peers = .*\n/, "").concat(`known_peers = ["${uri("d", 4)}"]\n`);
     const warnings: string[] = [];
     const onWarning = (warning: string) => warnings.push(warning);
@@ -65,12 +65,12 @@ describe("parseNetworkConfig", () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it("does without known peers", () => {
+  it("treats known_peers as optional", () => {
     expect(parseNetworkConfig(json({ known_peers: undefined }), "json").knownPeers).toEqual([]);
     expect(parseNetworkConfig(json({ known_peers: null }), "json").knownPeers).toEqual([]);
   });
 
-  it("refuses a responder id twice, in either list", () => {
+  it("rejects a duplicate responder id in either list", () => {
     expect(() => parseNetworkConfig(json({ broadcast_peers: [uri("b", 2), uri("b", 3)] }), "json")).toThrow(
       refusal("DuplicateResponderId"),
     );
@@ -79,7 +79,7 @@ describe("parseNetworkConfig", () => {
     );
   });
 
-  it("refuses peers without an archive, but not an archive-less network of none", () => {
+  it("requires an archive only if there are broadcast peers", () => {
     expect(() => parseNetworkConfig(json({ tx_source_urls: [] }), "json")).toThrow(
       refusal("MissingTxSourceUrls"),
     );
@@ -87,8 +87,8 @@ describe("parseNetworkConfig", () => {
   });
 
   it.each<[string, object, string]>([
-    ["another scheme", { broadcast_peers: ["mc://b.example/"] }, "broadcast_peers[0] is no mcp://"],
-    ["a URL that is none", { known_peers: ["b.example"] }, "known_peers[0] is no mcp://"],
+    ["the wrong scheme", { broadcast_peers: ["mc://b.example/"] }, "broadcast_peers[0] is not an mcp://"],
+    ["an invalid URL", { known_peers: ["b.example"] }, "known_peers[0] is not an mcp://"],
     ["a missing quorum set", { quorum_set: undefined }, "quorum_set is missing"],
     ["missing peers", { broadcast_peers: undefined }, "broadcast_peers is missing"],
     [
@@ -101,25 +101,25 @@ describe("parseNetworkConfig", () => {
       { quorum_set: { threshold: 1, members: [{ type: "node", args: "b:1" }] } },
       "neither",
     ],
-    ["a threshold that is negative", { quorum_set: { threshold: -1, members: [] } }, "quorum_set.threshold"],
+    ["a negative threshold", { quorum_set: { threshold: -1, members: [] } }, "quorum_set.threshold"],
   ])("refuses %s", (_, overrides, text) => {
     expect(() => parseNetworkConfig(json(overrides), "json")).toThrow(
       expect.objectContaining({ code: "InvalidField", message: expect.stringContaining(text) }),
     );
   });
 
-  it("refuses a responder id that is none", () => {
+  it("rejects an invalid responder id", () => {
     expect(() =>
       parseNetworkConfig(json({ broadcast_peers: [uri("b", 2, "&responder-id=b")] }), "json"),
     ).toThrow(refusal("InvalidUri"));
   });
 
-  it("refuses what is neither TOML nor JSON", () => {
+  it("rejects content that is neither TOML nor JSON", () => {
     expect(() => parseNetworkConfig("{", "json")).toThrow(refusal("Malformed"));
     expect(() => parseNetworkConfig("{", "toml")).toThrow(refusal("Malformed"));
   });
 
-  it("tells the format by the file's name", () => {
+  it("infers the format from the file extension", () => {
     expect(["a/network.toml", "network.v2.json", "NETWORK.TOML"].map(networkFileFormat)).toEqual([
       "toml",
       "json",
@@ -132,7 +132,7 @@ describe("parseNetworkConfig", () => {
 });
 
 describe("resolveNetworkConfig", () => {
-  it("finds the keys of the quorum set's members in both lists", () => {
+  it("looks up the keys of quorum set members in both peer lists", () => {
     const resolved = resolveNetworkConfig(parseNetworkConfig(NETWORK, "toml"), "a.example:8443");
     const node = (responderId: string, fill: number) => ({
       kind: "node",
@@ -155,25 +155,25 @@ describe("resolveNetworkConfig", () => {
   const resolve = (overrides: object, self = "a.example:8443") =>
     resolveNetworkConfig(parseNetworkConfig(json(overrides), "json"), self);
 
-  it("refuses a node among its own peers", () => {
+  it("rejects a node that lists itself as a peer", () => {
     expect(() => resolve({}, "b.example:8443")).toThrow(refusal("KnownPeersContainsSelf"));
     expect(() => resolve({}, "d.example:8443")).toThrow(refusal("KnownPeersContainsSelf"));
   });
 
-  it("refuses peers without a key, in the quorum set or not", () => {
+  it("rejects peers without a key, even outside the quorum set", () => {
     expect(() => resolve({ known_peers: ["mcp://d.example/"] })).toThrow(refusal("InvalidUri"));
     expect(() => resolve({ broadcast_peers: ["mcp://b.example/?consensus-msg-key=zz"] })).toThrow(
       refusal("InvalidUri"),
     );
   });
 
-  it("refuses members it has no key of", () => {
+  it("rejects quorum set members whose key is unknown", () => {
     expect(() =>
       resolve({ quorum_set: { threshold: 1, members: [{ type: "Node", args: "e.example:1" }] } }),
     ).toThrow(refusal("UnknownQuorumSetMember"));
   });
 
-  it("refuses a threshold above the number of members, at any depth", () => {
+  it("rejects a threshold above the number of members at any depth", () => {
     const members = [{ type: "Node", args: "b.example:8443" }];
     expect(() => resolve({ quorum_set: { threshold: 2, members } })).toThrow(refusal("InvalidQuorumSet"));
     const inner = { type: "InnerSet", args: { threshold: 2, members } };

@@ -22,7 +22,7 @@ import { type NodeId, parseResponderId, ServiceUri, WireError } from "@mobilecoi
 import { judging, withOwnRefusals } from "../document/refusals.ts";
 import { ConsensusError } from "../error.ts";
 
-/** A quorum set as operators write it: nodes by responder id. */
+/** A quorum set as it appears in a network file, with nodes identified by responder id. */
 export interface QuorumSetConfig {
   readonly threshold: number;
   readonly members: readonly QuorumSetMemberConfig[];
@@ -34,24 +34,28 @@ export type QuorumSetMemberConfig =
 
 /** A node's network file (04 section 2.15). */
 export interface NetworkConfig {
-  /** Peers that the node connects to and sends its messages to. */
+  /** The peers that the node connects to and broadcasts its messages to. */
   readonly broadcastPeers: readonly ServiceUri[];
-  /** Peers that the node merely knows the keys of. */
+  /** The peers whose keys the node knows, but that it does not connect to. */
   readonly knownPeers: readonly ServiceUri[];
-  /** Archives that blocks are fetched from to catch up. */
+  /** The URLs of the archives from which the node fetches blocks to catch up. */
   readonly txSourceUrls: readonly string[];
   readonly quorumSet: QuorumSetConfig;
 }
 
 export type NetworkFileFormat = "toml" | "json";
 
-/** @throws ConsensusError `UnknownFileExtension` */
+/**
+ * Returns the format of a network file, based on its extension.
+ *
+ * @throws ConsensusError `UnknownFileExtension`
+ */
 export function networkFileFormat(path: string): NetworkFileFormat {
   const extension = /\.([^./\\]+)$/.exec(path)?.[1]?.toLowerCase();
   if (extension === "toml" || extension === "json") return extension;
   throw new ConsensusError(
     "UnknownFileExtension",
-    `the network file's name ends in neither .toml nor .json, so its format is unknown; rename it`,
+    `unknown network file format: the file name must end in .toml or .json`,
   );
 }
 
@@ -62,7 +66,7 @@ const peerUriShape: Shape<ServiceUri> = {
       return new ServiceUri("consensusPeer", uri);
     } catch (cause) {
       if (!(cause instanceof WireError)) throw cause;
-      throw refuseValue("is no mcp:// or insecure-mcp:// URI", cause);
+      throw refuseValue("is not an mcp:// or insecure-mcp:// URI", cause);
     }
   },
   write: (uri) => uri.href,
@@ -127,7 +131,8 @@ const networkConfigShape: Shape<NetworkConfig> = struct<NetworkConfig>({
 });
 
 /**
- * Reads a network file. What needs the node's own name, and the keys of peers, is left to `resolveNetworkConfig`.
+ * Parses a network file. `resolveNetworkConfig` performs the checks that need the node's own responder id or its peers'
+ * keys.
  *
  * @throws ConsensusError `Malformed`, `LimitExceeded`, `InvalidField`, `InvalidUri` (no responder id),
  * `DuplicateResponderId`, `MissingTxSourceUrls`
@@ -150,7 +155,7 @@ function requireUsable(config: NetworkConfig): void {
     if (seen.has(responderId)) {
       throw new ConsensusError(
         "DuplicateResponderId",
-        `two peers have the responder id ${responderId}; a peer may stand in broadcast_peers or known_peers, once`,
+        `two peers have the responder id ${responderId}; list each peer only once, in either broadcast_peers or known_peers`,
       );
     }
     seen.add(responderId);
@@ -158,7 +163,7 @@ function requireUsable(config: NetworkConfig): void {
   if (config.broadcastPeers.length > 0 && config.txSourceUrls.length === 0) {
     throw new ConsensusError(
       "MissingTxSourceUrls",
-      "there are broadcast_peers and no tx_source_urls, so the node could not catch up with them; add an archive",
+      "broadcast_peers is set but tx_source_urls is empty, so the node would be unable to catch up; add an archive URL",
     );
   }
 }
@@ -169,11 +174,11 @@ export function formatNetworkConfig(config: NetworkConfig, format: NetworkFileFo
 }
 
 /**
- * A peer as network files name it.
+ * Returns the URI that identifies a peer in a network file.
  *
- * @param uri where it listens, without parameters.
- * @param key its Ed25519 message signing key, 32 bytes.
- * @param hearsUs false where it is not sent the node's messages.
+ * @param uri The address that the peer listens on, without query parameters.
+ * @param key The peer's Ed25519 message-signing key (32 bytes).
+ * @param hearsUs Whether the node broadcasts its messages to this peer. Defaults to true.
  */
 export function peerOf(uri: string, key: Uint8Array, hearsUs = true): ServiceUri {
   const silent = hearsUs ? "" : "&broadcast-consensus-msgs=0";
@@ -181,14 +186,15 @@ export function peerOf(uri: string, key: Uint8Array, hearsUs = true): ServiceUri
 }
 
 /**
- * How many of the others a node that relies on all of them alike has to agree with: two thirds, and one of two, since
- * three nodes bear no liar but should bear one that is away.
+ * Returns the usual quorum set threshold for a node that trusts `others` peers equally: two thirds of them, rounded up.
+ * With two peers the threshold is 1, because a three-node network cannot tolerate a Byzantine node but should tolerate
+ * an offline one.
  */
 export function usualThreshold(others: number): number {
   return others === 2 ? 1 : Math.ceil((others * 2) / 3);
 }
 
-/** A peer and who it is. */
+/** A peer's address and identity. */
 export interface NetworkPeer {
   readonly uri: ServiceUri;
   readonly nodeId: NodeId;
@@ -197,15 +203,15 @@ export interface NetworkPeer {
 export interface ResolvedNetwork {
   readonly broadcastPeers: readonly NetworkPeer[];
   readonly knownPeers: readonly NetworkPeer[];
-  /** Members in the order of the file. */
+  /** The quorum set, with its members in file order. */
   readonly quorumSet: QuorumSet;
 }
 
 /**
- * The network as one node sees it: every peer with its key, and the quorum set by node ids.
+ * Resolves a network file for one node. Returns every peer with its key, and the quorum set expressed in node ids.
  *
- * @param responderId the node's own, as its peers dial it.
- * @throws ConsensusError `KnownPeersContainsSelf`, `InvalidUri` (no key, or none that is one), `InvalidQuorumSet`,
+ * @param responderId The node's own responder id, which its peers use to connect to it.
+ * @throws ConsensusError `KnownPeersContainsSelf`, `InvalidUri` (missing or invalid key), `InvalidQuorumSet`,
  * `UnknownQuorumSetMember`
  */
 export function resolveNetworkConfig(config: NetworkConfig, responderId: string): ResolvedNetwork {
@@ -215,7 +221,7 @@ export function resolveNetworkConfig(config: NetworkConfig, responderId: string)
   if ([...config.broadcastPeers, ...config.knownPeers].some(isSelf)) {
     throw new ConsensusError(
       "KnownPeersContainsSelf",
-      `the node's own responder id ${responderId} stands among its peers; remove it from the network file`,
+      `the node's own responder id ${responderId} is listed as a peer; remove it from the network file`,
     );
   }
   requireMeetable(config.quorumSet);
@@ -231,7 +237,7 @@ function requireMeetable({ threshold, members }: QuorumSetConfig): void {
   if (threshold > members.length) {
     throw new ConsensusError(
       "InvalidQuorumSet",
-      "a threshold of the quorum set is above the number of its members, so it could never be met; lower it",
+      "a quorum set threshold exceeds the number of members, so it can never be met; lower the threshold",
     );
   }
   for (const member of members) if (member.kind === "innerSet") requireMeetable(member.set);
@@ -249,7 +255,7 @@ function resolveQuorumSet(
       if (node !== undefined) return { kind: "node", node };
       throw new ConsensusError(
         "UnknownQuorumSetMember",
-        `the quorum set names ${member.responderId}, whose key is unknown; add it to broadcast_peers or known_peers`,
+        `no key is known for quorum set member ${member.responderId}; add it to broadcast_peers or known_peers`,
       );
     }),
   };
@@ -260,6 +266,6 @@ function ofUri<T>(uri: ServiceUri, read: () => T): T {
     return read();
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    throw new ConsensusError("InvalidUri", `the peer ${uri} cannot be used: ${cause.message}`, cause);
+    throw new ConsensusError("InvalidUri", `invalid peer URI ${uri}: ${cause.message}`, cause);
   }
 }

@@ -13,7 +13,7 @@ const named = (name: string): SignerIdentity => ({ kind: "identity", name });
 const NOBODY = new Map<string, SignerIdentity>();
 const refusal = (code: string) => expect.objectContaining({ name: "ConsensusError", code });
 
-/** A signer within `depth` sets of two. */
+/** Returns a signer nested inside `depth` two-member sets. */
 function nested(depth: number): SignerIdentity {
   let identity: SignerIdentity = multiSig(1, single(1), single(2));
   for (let level = 0; level < depth; level++) identity = multiSig(1, identity, single(1));
@@ -21,7 +21,7 @@ function nested(depth: number): SignerIdentity {
 }
 
 describe("resolveSignerIdentity", () => {
-  it("makes one key a set of one", () => {
+  it("resolves a single key to a one-member set", () => {
     expect(resolveSignerIdentity(single(1), NOBODY)).toEqual({
       individualSigners: [key(1)],
       multiSigners: [],
@@ -29,7 +29,7 @@ describe("resolveSignerIdentity", () => {
     });
   });
 
-  it("takes a signer that comes down to one key for that key, and keeps the order", () => {
+  it("flattens a signer that resolves to a single key, and preserves the order", () => {
     const names = new Map([
       ["Bob", multiSig(7, named("Rob"))],
       ["Rob", single(2)],
@@ -46,13 +46,13 @@ describe("resolveSignerIdentity", () => {
     });
   });
 
-  it("does not know a name in another case", () => {
+  it("treats names as case-sensitive", () => {
     expect(() => resolveSignerIdentity(named("bob"), new Map([["Bob", single(1)]]))).toThrow(
       refusal("UnknownSignerIdentity"),
     );
   });
 
-  it("ends at 32 levels, and at names that refer to each other", () => {
+  it("rejects 32 levels of nesting and circular references", () => {
     expect(() => resolveSignerIdentity(nested(30), NOBODY)).not.toThrow();
     expect(() => resolveSignerIdentity(nested(31), NOBODY)).toThrow(refusal("NestingTooDeep"));
     const circle = new Map([
@@ -62,7 +62,7 @@ describe("resolveSignerIdentity", () => {
     expect(() => resolveSignerIdentity(named("a"), circle)).toThrow(refusal("NestingTooDeep"));
   });
 
-  it("ends at names that double with every level", () => {
+  it("rejects references that double the number of signers at every level", () => {
     const names = new Map<string, SignerIdentity>([["0", multiSig(1, single(1), single(2))]]);
     for (let level = 1; level < 15; level++) {
       names.set(`${level}`, multiSig(1, named(`${level - 1}`), named(`${level - 1}`)));
@@ -70,7 +70,7 @@ describe("resolveSignerIdentity", () => {
     expect(() => resolveSignerIdentity(named("14"), names)).toThrow(refusal("LimitExceeded"));
   });
 
-  it("refuses thresholds that cannot be, or that need nobody", () => {
+  it("rejects unreachable and zero thresholds", () => {
     for (const identity of [
       multiSig(0, single(1)),
       multiSig(2, single(1)),
@@ -81,7 +81,7 @@ describe("resolveSignerIdentity", () => {
     }
   });
 
-  it("reads what it writes", () => {
+  it("round-trips a signer identity", () => {
     const identity = multiSig(2, single(1), named("x"), multiSig(1, single(2)));
     expect(signerIdentityShape.read(signerIdentityShape.write(identity))).toEqual(identity);
   });

@@ -22,20 +22,26 @@ import {
 } from "@mobilecoin-ts/documents";
 import { ConsensusError } from "../error.ts";
 
-/** A signer as operators write it in files: a key, a set, or a name that stands for either (04 section 2.15). */
+/**
+ * A signer as it appears in configuration files: a key, a signer set, or a name that refers to either (04 section
+ * 2.15).
+ */
 export type SignerIdentity =
-  /** Ed25519 public key, 32 bytes. */
+  /** A single Ed25519 public key (32 bytes). */
   | { readonly kind: "single"; readonly publicKey: Uint8Array }
   | { readonly kind: "multiSig"; readonly threshold: number; readonly signers: readonly SignerIdentity[] }
-  /** A name among the identities of the file; case counts. */
+  /** A case-sensitive reference to an identity defined in the same file. */
   | { readonly kind: "identity"; readonly name: string };
 
 export type SignerIdentities = ReadonlyMap<string, SignerIdentity>;
 
-/** Identities within one another at which resolving ends. */
+/** The nesting depth at which resolution fails. */
 const MAX_NESTING = 32;
 
-/** Signers of one set at most, those of nested sets included: names can be repeated, and double with every level. */
+/**
+ * The maximum number of signers in a set, including nested sets. Repeated references could otherwise double the count
+ * at every level.
+ */
 const MAX_SIGNERS = 10_000;
 
 const publicKeyPemShape: Shape<Uint8Array> = {
@@ -45,7 +51,7 @@ const publicKeyPemShape: Shape<Uint8Array> = {
       return decodeEd25519PublicDer(decodePem("PUBLIC KEY", pem));
     } catch (cause) {
       if (!(cause instanceof CryptoError)) throw cause;
-      throw refuseValue("is no Ed25519 public key in PEM", cause);
+      throw refuseValue("is not a PEM-encoded Ed25519 public key", cause);
     }
   },
   write: (key) => encodePem("PUBLIC KEY", encodeEd25519PublicDer(key)),
@@ -67,7 +73,7 @@ export const signerIdentityShape: Shape<SignerIdentity> = {
       case "Identity":
         return { kind: "identity", name: field("name", text) };
       default:
-        throw refuseValue('has a type that is none of "Single", "MultiSig" and "Identity"');
+        throw refuseValue('has an unknown type: expected "Single", "MultiSig" or "Identity"');
     }
   },
   write(identity) {
@@ -90,31 +96,31 @@ function tagged(type: string, ...fields: readonly (readonly [string, Document])[
   return new Map<string, Document>([["type", type], ...fields]);
 }
 
-/** Names and what they stand for; a file without any need not say so. */
+/** The schema of a file's named identities. Defaults to an empty map. */
 export const signerIdentitiesShape: Shape<SignerIdentities> = withDefault(
   record(signerIdentityShape),
   () => new Map(),
 );
 
 /**
- * The signer set that an identity stands for. A signer that comes down to one key counts as that key, whatever its own
- * threshold; the order of signers is kept.
+ * Resolves an identity to a signer set, preserving the order of signers. A nested signer that resolves to a single key
+ * is treated as that key, regardless of its own threshold.
  *
- * @throws ConsensusError `UnknownSignerIdentity`, `NestingTooDeep` (names that refer to each other included),
- * `LimitExceeded`, `SignerSetValidationFailed`
+ * @throws ConsensusError `UnknownSignerIdentity`, `NestingTooDeep` (also for circular references), `LimitExceeded`,
+ * `SignerSetValidationFailed`
  */
 export function resolveSignerIdentity(identity: SignerIdentity, identities: SignerIdentities): SignerSet {
   const signerSet = new Resolver(identities).resolve(identity, 0);
   if (!isValidSignerSet(signerSet)) {
     throw new ConsensusError(
       "SignerSetValidationFailed",
-      "a signer set has a threshold of 0, or above the number of its signers; correct the threshold",
+      "invalid signer set threshold: it must be between 1 and the number of signers",
     );
   }
   return signerSet;
 }
 
-/** The inverse of `resolveSignerIdentity`. */
+/** Converts a signer set to an identity. This is the inverse of `resolveSignerIdentity`. */
 export function identityOfSignerSet({
   individualSigners,
   multiSigners,
@@ -140,7 +146,7 @@ class Resolver {
     if (level >= MAX_NESTING) {
       throw new ConsensusError(
         "NestingTooDeep",
-        `signer identities are nested ${MAX_NESTING} deep or refer to each other; flatten them`,
+        `signer identities are circular or nested ${MAX_NESTING} levels deep; flatten them`,
       );
     }
     this.#resolved += 1;
@@ -157,7 +163,7 @@ class Resolver {
         if (named === undefined) {
           const [near] = nearestNames(identity.name, this.#identities.keys());
           const advice =
-            near === undefined ? "add it to signer_identities" : `is ${JSON.stringify(near)} meant?`;
+            near === undefined ? "add it to signer_identities" : `did you mean ${JSON.stringify(near)}?`;
           throw new ConsensusError(
             "UnknownSignerIdentity",
             `the signer identity ${JSON.stringify(identity.name)} is not defined; ${advice}`,

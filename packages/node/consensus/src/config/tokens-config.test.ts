@@ -15,7 +15,7 @@ const file = (tokens: readonly object[], rest: object = {}) => JSON.stringify({ 
 const refusal = (code: string) => expect.objectContaining({ name: "ConsensusError", code });
 
 describe("parseTokensConfig", () => {
-  it("reads fees, governors and their signature", () => {
+  it("parses fees, governors and the governors signature", () => {
     const config = parseTokensConfig(
       file(
         [
@@ -53,7 +53,7 @@ describe("parseTokensConfig", () => {
     expect(bytesToHex(config.governorsSignature!)).toBe(SIGNATURE);
   });
 
-  it("takes the default fee for token 0, and 64 bits for any", () => {
+  it("uses the default fee for token 0, and accepts 64-bit values", () => {
     const large =
       '{"tokens":[{"token_id":0},{"token_id":18446744073709551615,"minimum_fee":9007199254740993}]}';
     expect([...parseTokensConfig(large).fees]).toEqual([
@@ -63,25 +63,25 @@ describe("parseTokensConfig", () => {
     expect([...DEFAULT_TOKENS_CONFIG.fees]).toEqual([[0n, 400_000_000n]]);
   });
 
-  it("takes an empty signature for none", () => {
+  it("treats an empty signature as absent", () => {
     expect(parseTokensConfig(file([MOB], { governors_signature: "" })).governorsSignature).toBeUndefined();
   });
 
   it.each<[string, readonly object[], string]>([
-    ["a token twice", [MOB, MOB], "DuplicateTokenConfig"],
+    ["a duplicate token", [MOB, MOB], "DuplicateTokenConfig"],
     ["no token 0", [{ token_id: 1, minimum_fee: 1024 }], "MissingMobConfig"],
     ["no token", [], "MissingMobConfig"],
     ["a token without a fee", [MOB, { token_id: 1 }], "MissingMinimumFee"],
     ["a fee below the bounds", [{ token_id: 0, minimum_fee: 9_999 }], "FeeOutOfBounds"],
     ["a fee at the upper bound", [{ token_id: 0, minimum_fee: 10 ** 12 }], "FeeOutOfBounds"],
     [
-      "any fee for another token",
+      "allow_any_fee on a token other than 0",
       [MOB, { token_id: 1, minimum_fee: 1, allow_any_fee: true }],
       "AllowAnyFeeNotAllowed",
     ],
     ["governors of token 0", [{ ...MOB, governors: single(1) }], "MintConfigNotAllowed"],
     [
-      "governors that nobody can satisfy",
+      "governors with an unreachable threshold",
       [
         MOB,
         { token_id: 1, minimum_fee: 1, governors: { type: "MultiSig", threshold: 2, signers: [single(1)] } },
@@ -89,7 +89,7 @@ describe("parseTokensConfig", () => {
       "InvalidSignerSet",
     ],
     [
-      "governors that are not defined",
+      "undefined governors",
       [
         MOB,
         {
@@ -105,7 +105,7 @@ describe("parseTokensConfig", () => {
     expect(() => parseTokensConfig(file(tokens))).toThrow(refusal(code));
   });
 
-  it("takes fees at the bounds, and any fee where that is allowed", () => {
+  it("accepts fees at the bounds, and any fee if allow_any_fee is set", () => {
     for (const token of [
       { token_id: 0, minimum_fee: 10_000 },
       { token_id: 0, minimum_fee: 10 ** 12 - 1 },
@@ -119,26 +119,26 @@ describe("parseTokensConfig", () => {
 
   it.each<[string, string, string]>([
     [
-      "a signature of another length",
+      "a signature of the wrong length",
       file([MOB], { governors_signature: "ab" }),
       "governors_signature is not 64 bytes in hex",
     ],
     [
-      "a fee that is no integer",
+      "a non-integer fee",
       file([{ token_id: 0, minimum_fee: 1.5 }]),
       "tokens[0].minimum_fee is not an integer",
     ],
     [
-      "a key that is none",
+      "an invalid key",
       file([MOB, { token_id: 1, minimum_fee: 1, governors: { type: "Single", pub_key: "x" } }]),
-      "tokens[1].governors.pub_key is no Ed25519 public key in PEM",
+      "tokens[1].governors.pub_key is not a PEM-encoded Ed25519 public key",
     ],
     [
       "an unknown kind of signer",
       file([MOB, { token_id: 1, minimum_fee: 1, governors: { type: "single" } }]),
-      "has a type that is none of",
+      "has an unknown type",
     ],
-    ["a flag that is a text", file([{ ...MOB, allow_any_fee: "yes" }]), "is not true or false but a text"],
+    ["a flag that is a string", file([{ ...MOB, allow_any_fee: "yes" }]), "is not true or false but a text"],
     ["no list of tokens", "{}", "tokens is missing"],
   ])("refuses %s", (_, text, message) => {
     expect(() => parseTokensConfig(text)).toThrow(
@@ -154,7 +154,7 @@ describe("a tokens.json with mistakes", () => {
     return warnings;
   };
 
-  it("is read as the network reads it, with a warning for each misspelt name", () => {
+  it("is parsed like the reference does, with a warning for each misspelled field", () => {
     const json = `{ "tokens": [
       { "token_id": 0, "minimum_fees": 1000000 },
       { "token_id": 1, "minimum_fee": 1024, "governor": { "type": "Single", "pub_key": "x" } }
@@ -169,13 +169,13 @@ describe("a tokens.json with mistakes", () => {
     ]);
   });
 
-  it("gives no warning where all is known", () => {
+  it("produces no warnings if all fields are known", () => {
     const governors = { type: "MultiSig", threshold: 1, signers: [{ type: "Identity", name: "a" }] };
     const token = { token_id: 1, minimum_fee: 1, governors, signer_identities: { a: single(1) } };
     expect(warningsOf(file([MOB, token], { governors_signature: SIGNATURE }))).toEqual([]);
   });
 
-  it("is refused by name where its content breaks a rule", () => {
+  it("is rejected with the file name if its content breaks a rule", () => {
     const json = file([MOB, { token_id: 1, minimum_fees: 1024 }]);
     expect(() => parseTokensConfig(json, { name: "tokens.json" })).toThrow(
       expect.objectContaining({
@@ -185,7 +185,7 @@ describe("a tokens.json with mistakes", () => {
     );
   });
 
-  it("is refused with file, line, column and the fault where it is no JSON", () => {
+  it("is rejected with the file, line, column and cause if it is not valid JSON", () => {
     const json = '{ "tokens": [ { "token_id": 0, "minimum_fee": 400000000, } ] }';
     expect(() => parseTokensConfig(json, { name: "tokens.json" })).toThrow(
       expect.objectContaining({
@@ -198,7 +198,7 @@ describe("a tokens.json with mistakes", () => {
 });
 
 describe("withGovernorsSignature", () => {
-  it("puts in or replaces the signature and keeps the rest", () => {
+  it("inserts or replaces the signature and preserves the other fields", () => {
     const tokens = [MOB, { token_id: 1, minimum_fee: 1024, governors: single(1), note: ["kept"] }];
     const { governors } = parseTokensConfig(file(tokens));
     const signature = signGovernors(governors, TEST_MINTING_TRUST_ROOT_SEED);

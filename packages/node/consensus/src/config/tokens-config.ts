@@ -33,15 +33,15 @@ import {
   signerIdentityShape,
 } from "./signer-identity.ts";
 
-/** The tokens of a network, from tokens.json (04 section 2.15). */
+/** A network's token configuration, parsed from tokens.json (04 section 2.15). */
 export interface TokensConfig {
   readonly fees: FeeMap;
   readonly governors: GovernorsMap;
-  /** 64 bytes. */
+  /** The minting trust root's signature over the governors (64 bytes). */
   readonly governorsSignature: Uint8Array | undefined;
 }
 
-/** The tokens of a node that is given no file: token 0 alone. */
+/** The configuration of a node that has no tokens file. It contains only token 0. */
 export const DEFAULT_TOKENS_CONFIG: TokensConfig = {
   fees: DEFAULT_FEE_MAP,
   governors: new Map(),
@@ -85,15 +85,15 @@ const tokensFileShape: Shape<TokensFile> = struct<TokensFile>({
   ],
 });
 
-/** Bounds of the minimum fee of token 0, in picoMOB; the upper one is excluded. */
+/** The allowed range for the minimum fee of token 0, in picoMOB. The upper bound is exclusive. */
 const MOB_FEE_BOUNDS = { from: 10_000n, below: 1_000_000_000_000n } as const;
 
 /**
- * Reads tokens.json. The rules of 04 section 2.14.1 come on top: `validateBlockchainConfig`.
+ * Parses tokens.json. Call `validateBlockchainConfig` as well to enforce the rules of 04 section 2.14.1.
  *
  * @throws ConsensusError `Malformed`, `LimitExceeded`, `InvalidField`, `DuplicateTokenConfig`, `MissingMobConfig`,
- * `MissingMinimumFee`, `FeeOutOfBounds`, `AllowAnyFeeNotAllowed`, `MintConfigNotAllowed`, `InvalidSignerSet` (the cause
- * says why)
+ * `MissingMinimumFee`, `FeeOutOfBounds`, `AllowAnyFeeNotAllowed`, `MintConfigNotAllowed`, `InvalidSignerSet` (see
+ * `cause` for the reason)
  */
 export function parseTokensConfig(json: string, options: ParseOptions = {}): TokensConfig {
   const file = withOwnRefusals(() => readJson(json, tokensFileShape, options));
@@ -112,7 +112,7 @@ function tokensConfigOf({ tokens, governorsSignature }: TokensFile): TokensConfi
   return { fees, governors, governorsSignature };
 }
 
-/** The file in JSON. */
+/** Serializes a token configuration in the tokens.json format. */
 export function formatTokensConfig({ fees, governors, governorsSignature }: TokensConfig): string {
   const tokens = [...fees].map(([tokenId, minimumFee]) => {
     const signerSet = governors.get(tokenId);
@@ -129,7 +129,11 @@ export function formatTokensConfig({ fees, governors, governorsSignature }: Toke
   return formatJson(new Map<string, Document>([...signed, ["tokens", tokens]]));
 }
 
-/** The same file with a signature of its governors (64 bytes) put in. @throws ConsensusError `Malformed`, `InvalidField` */
+/**
+ * Returns the tokens.json content with its governors signature (64 bytes) added or replaced.
+ *
+ * @throws ConsensusError `Malformed`, `InvalidField`
+ */
 export function withGovernorsSignature(json: string, signature: Uint8Array): string {
   return withOwnRefusals(() => {
     const file = new Map(mapOf(parseJson(json)));
@@ -146,7 +150,7 @@ function requireTokenIds(tokenIds: readonly bigint[]): void {
   if (!tokenIds.includes(MOB_TOKEN_ID)) {
     throw new ConsensusError(
       "MissingMobConfig",
-      "token 0 is not configured, and every network has it; add it",
+      "token 0 is not configured, but every network requires it; add an entry for it",
     );
   }
 }
@@ -160,13 +164,13 @@ function minimumFeeOf({ tokenId, minimumFee, allowAnyFee }: TokenEntry): bigint 
   if (allowAnyFee && !isMob) {
     throw new ConsensusError(
       "AllowAnyFeeNotAllowed",
-      `allow_any_fee is set for token ${tokenId}, and means something for token 0 alone; remove it`,
+      `allow_any_fee is set for token ${tokenId}, but it only applies to token 0; remove it`,
     );
   }
   if (isMob && !allowAnyFee && (fee < MOB_FEE_BOUNDS.from || fee >= MOB_FEE_BOUNDS.below)) {
     throw new ConsensusError(
       "FeeOutOfBounds",
-      `the minimum fee of token 0 is not of ${MOB_FEE_BOUNDS.from}..${MOB_FEE_BOUNDS.below - 1n}; correct it, or set allow_any_fee`,
+      `the minimum fee of token 0 is outside the range ${MOB_FEE_BOUNDS.from}..${MOB_FEE_BOUNDS.below - 1n}; correct it or set allow_any_fee`,
     );
   }
   return fee;
@@ -177,14 +181,14 @@ function governorsOf({ tokenId, governors, signerIdentities }: TokenEntry): Sign
   if (tokenId === MOB_TOKEN_ID) {
     throw new ConsensusError(
       "MintConfigNotAllowed",
-      "token 0 has governors, and cannot be minted; remove them",
+      "token 0 cannot be minted, so it must not have governors; remove them",
     );
   }
   try {
     return resolveSignerIdentity(governors, signerIdentities);
   } catch (cause) {
     if (!(cause instanceof ConsensusError)) throw cause;
-    const reason = `the governors of token ${tokenId} are no signer set: ${cause.message}`;
+    const reason = `the governors of token ${tokenId} are not a valid signer set: ${cause.message}`;
     throw new ConsensusError("InvalidSignerSet", reason, cause);
   }
 }

@@ -22,7 +22,7 @@ const document: fc.Arbitrary<Document> = fc.letrec<{ any: Document }>((tie) => (
 })).any;
 
 describe("CBOR", () => {
-  it("gives back what was written", () => {
+  it("round-trips documents", () => {
     fc.assert(
       fc.property(document, (any) => {
         expect(decodeCbor(encodeCbor(any))).toEqual(any);
@@ -30,8 +30,8 @@ describe("CBOR", () => {
     );
   });
 
-  it("is what an independent library writes", () => {
-    // Without a sorter the library orders names by length.
+  it("matches the output of an independent library", () => {
+    // Without a custom sorter, the library orders keys by length.
     const options = { mapSorter: () => 0 };
     fc.assert(
       fc.property(document, (any) => {
@@ -40,11 +40,11 @@ describe("CBOR", () => {
     );
   });
 
-  it("does not write what has no form", () => {
+  it("rejects values that have no encoding", () => {
     expect(() => encodeCbor([UNREADABLE])).toThrow(expect.objectContaining({ code: "InvalidField" }));
   });
 
-  // Samples of RFC 8949, appendix A.
+  // Examples from RFC 8949, appendix A.
   it.each<[string, Document]>([
     ["00", 0],
     ["17", 23],
@@ -67,17 +67,17 @@ describe("CBOR", () => {
         ["b", [2, 3]],
       ]),
     ],
-  ])("writes and reads %s", (hex, value) => {
+  ])("encodes and decodes %s", (hex, value) => {
     expect(encodeCbor(value)).toEqual(hexToBytes(hex));
     expect(decodeHex(hex)).toEqual(value);
   });
 
   it.each<[string, string, Document]>([
-    ["a byte string in parts", "5f42010243030405ff", Uint8Array.of(1, 2, 3, 4, 5)],
-    ["a text in parts", "7f657374726561646d696e67ff", "streaming"],
-    ["an array without a length", "9f018202039f0405ffff", [1, [2, 3], [4, 5]]],
+    ["a chunked byte string", "5f42010243030405ff", Uint8Array.of(1, 2, 3, 4, 5)],
+    ["a chunked text string", "7f657374726561646d696e67ff", "streaming"],
+    ["an indefinite-length array", "9f018202039f0405ffff", [1, [2, 3], [4, 5]]],
     [
-      "a map without a length",
+      "an indefinite-length map",
       "bf61610161629f0203ffff",
       new Map<string, Document>([
         ["a", 1],
@@ -85,49 +85,49 @@ describe("CBOR", () => {
       ]),
     ],
     ["tags", "c1c1d820d9d9f71a514b67b0", 0x514b67b0],
-    ["heads that are too long", "1b0000000000000001", 1],
+    ["non-minimal heads", "1b0000000000000001", 1],
     ["floats", "f93c00", UNREADABLE],
     ["long floats", "fb3ff199999999999a", UNREADABLE],
     ["undefined", "f7", UNREADABLE],
-    ["names that are no texts, left out", "a301020304616105", new Map([["a", 5]])],
-    ["names written as byte strings", "a2416105" + "41ff06", new Map([["a", 5]])],
+    ["non-string keys, which are skipped", "a301020304616105", new Map([["a", 5]])],
+    ["keys encoded as byte strings", "a2416105" + "41ff06", new Map([["a", 5]])],
   ])("reads %s", (_, hex, value) => {
     expect(decodeHex(hex)).toEqual(value);
   });
 
   it.each([
     ["nothing", ""],
-    ["an argument cut short", "1903"],
-    ["a string cut short", "4401"],
-    ["an array cut short", "8301"],
-    ["an array longer than memory", "9bffffffffffffffff"],
-    ["a map without its value", "a16161"],
-    ["an array without its end", "9f01"],
-    ["a lone end", "ff"],
-    ["an end within a value", "82ff01"],
+    ["a truncated argument", "1903"],
+    ["a truncated string", "4401"],
+    ["a truncated array", "8301"],
+    ["an array too large for memory", "9bffffffffffffffff"],
+    ["a map key without a value", "a16161"],
+    ["an unterminated array", "9f01"],
+    ["a stray break code", "ff"],
+    ["a break code inside a definite-length array", "82ff01"],
     ["a reserved argument", "1c"],
     ["a reserved simple value", "f8ff"],
-    ["a text that is not UTF-8", "61ff"],
-    ["parts of another kind", "5f6161ff"],
-    ["parts in parts", "5f5f4101ffff"],
-    ["a name twice", "a2616101616102"],
-    ["a name twice, as text and as bytes", "a2616101416102"],
-    ["a tag and nothing else", "c0"],
-    ["bytes behind its end", "0000"],
+    ["a string that is not valid UTF-8", "61ff"],
+    ["chunks of the wrong type", "5f6161ff"],
+    ["nested chunks", "5f5f4101ffff"],
+    ["a duplicate key", "a2616101616102"],
+    ["a key repeated as text and as bytes", "a2616101416102"],
+    ["a tag without a value", "c0"],
+    ["trailing bytes", "0000"],
   ])("refuses %s", (_, hex) => {
     expect(() => decodeHex(hex)).toThrow(expect.objectContaining({ code: "Malformed" }));
   });
 
-  it("refuses 128 containers within one another, and takes 127", () => {
+  it("accepts 127 levels of nesting and rejects 128", () => {
     const nested = (depth: number) => Uint8Array.from([...new Array<number>(depth).fill(0x81), 0]);
     expect(() => decodeCbor(nested(127))).not.toThrow();
     expect(() => decodeCbor(nested(128))).toThrow(expect.objectContaining({ code: "LimitExceeded" }));
     expect(() => decodeCbor(nested(100_000))).toThrow(expect.objectContaining({ code: "LimitExceeded" }));
-    // Tags are no containers, however many.
+    // Tags do not count toward the nesting depth.
     expect(decodeCbor(Uint8Array.from([...new Array<number>(100_000).fill(0xc1), 5]))).toBe(5);
   });
 
-  it("refuses documents that are too long", () => {
+  it("rejects documents that are too long", () => {
     expect(() => decodeCbor(new Uint8Array(MAX_CBOR_LENGTH + 1))).toThrow(
       expect.objectContaining({ code: "LimitExceeded" }),
     );
@@ -136,14 +136,14 @@ describe("CBOR", () => {
     );
   });
 
-  it("gives bytes that do not change with the input", () => {
+  it("returns byte strings that do not alias the input", () => {
     const input = concat(Uint8Array.of(0x43), utf8("abc"));
     const value = decodeCbor(input);
     input.fill(0);
     expect(value).toEqual(utf8("abc"));
   });
 
-  it("throws nothing but its own error, whatever the bytes", () => {
+  it("throws only ConsensusError for arbitrary input", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
         try {

@@ -4,19 +4,19 @@ import { ConsensusError } from "../error.ts";
 import type { RepeatedValues } from "./repeated-values.ts";
 
 /**
- * Containers within one another, the outermost counted, that are not read any more: the recursion limit of serde_cbor
- * 0.11, which the network's nodes use (04 section 2.7).
+ * The nesting depth, counting the outermost container, at which decoding fails. It matches the recursion limit of
+ * serde_cbor 0.11, which the reference uses (04 section 2.7).
  */
 const MAX_CBOR_DEPTH = 128;
 
-/** Bytes of a document that are read unless the caller says otherwise: what a peer's listener receives at most. */
+/** The default maximum document size in bytes. It equals the largest message that the peer listener accepts. */
 export const MAX_CBOR_LENGTH = 4 * 1024 * 1024;
 
 /**
- * Writes CBOR: definite lengths, the shortest heads, maps in the order of their entries, no tags.
+ * Encodes a document as CBOR, with definite lengths, minimal heads, map entries in insertion order, and no tags.
  *
- * @param repeated remembers parts of documents for the next; what is written is the same with it and without
- * @throws ConsensusError `InvalidField` for what no document has a form for.
+ * @param repeated A cache of values that recur across documents. It does not affect the output.
+ * @throws ConsensusError `InvalidField` if the document contains a value that cannot be encoded.
  */
 export function encodeCbor(document: Document, repeated?: RepeatedValues): Uint8Array {
   const writer = new CborWriter(repeated);
@@ -25,11 +25,11 @@ export function encodeCbor(document: Document, repeated?: RepeatedValues): Uint8
 }
 
 /**
- * Reads the one CBOR value that `bytes` are, as the network's nodes do: indefinite lengths and heads longer than need
- * be are read, tags skipped. Names may be texts or byte strings; entries of maps whose key is neither are left out. A
- * name that comes twice is refused.
+ * Decodes `bytes` as exactly one CBOR value, as leniently as the reference does. Indefinite lengths and non-minimal
+ * heads are accepted, and tags are skipped. Map keys may be text or byte strings, and entries with any other key are
+ * dropped. Duplicate keys are rejected.
  *
- * @param repeated remembers parts of documents for the next; what is read is the same with it and without
+ * @param repeated A cache of values that recur across documents. It does not affect the result.
  * @throws ConsensusError `Malformed`, `LimitExceeded`
  */
 export function decodeCbor(
@@ -38,7 +38,10 @@ export function decodeCbor(
   repeated?: RepeatedValues,
 ): Document {
   if (bytes.length > maxLength) {
-    throw new ConsensusError("LimitExceeded", `CBOR of ${bytes.length} bytes, read are ${maxLength} at most`);
+    throw new ConsensusError(
+      "LimitExceeded",
+      `CBOR document is too large: expected at most ${maxLength} bytes, got ${bytes.length}`,
+    );
   }
   const reader = new CborReader(bytes, repeated);
   const document = reader.value(0);
@@ -52,7 +55,7 @@ const BREAK = 0xff;
 const SHORT_TEXT = 15;
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Simple values, by the argument of their head. */
+/** The simple values, identified by the argument in their head. */
 const SIMPLE = {
   false: 20,
   true: 21,
@@ -87,7 +90,7 @@ class CborWriter {
     } else if (document === null) {
       this.#head(MAJOR.simple, SIMPLE.null);
     } else if (document === UNREADABLE) {
-      throw new ConsensusError("InvalidField", "the document holds a value that cannot be written");
+      throw new ConsensusError("InvalidField", "the document contains a value that cannot be encoded");
     } else if (document instanceof Uint8Array) {
       this.#string(MAJOR.bytes, document);
     } else if (document instanceof Map) {
@@ -164,7 +167,7 @@ class CborWriter {
   }
 }
 
-/** The text that a name is, written as one or as its bytes; undefined for what is no name. */
+/** Returns a name that was encoded as either text or UTF-8 bytes, or undefined for any other value. */
 export function nameOf(value: Document | undefined): string | undefined {
   if (typeof value === "string") return value;
   if (!(value instanceof Uint8Array)) return undefined;
@@ -183,19 +186,19 @@ class CborReader {
 
   constructor(bytes: Uint8Array, repeated: RepeatedValues | undefined) {
     this.#repeated = repeated;
-    // A view of its own: `slice` of a Buffer would not copy.
+    // Use a plain Uint8Array view, because `slice` on a Buffer does not copy.
     this.#bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
   requireEnd(): void {
-    if (this.#offset !== this.#bytes.length) throw this.#malformed("goes on behind its end");
+    if (this.#offset !== this.#bytes.length) throw this.#malformed("has trailing bytes");
   }
 
-  /** @param depth containers around this value. */
+  /** Reads the next value. `depth` is the number of containers that enclose it. */
   value(depth: number): Document {
     let head = this.#byte();
-    // Tags are no containers; they may be piled up without end, so this is a loop.
+    // Tags do not count toward the depth and can be stacked without limit, so skip them in a loop.
     while (head >>> 5 === MAJOR.tag) {
       this.#argument(head & 31);
       head = this.#byte();
@@ -228,7 +231,7 @@ class CborReader {
 
   #enter(depth: number): number {
     if (depth + 1 >= MAX_CBOR_DEPTH) {
-      throw new ConsensusError("LimitExceeded", `CBOR nested ${MAX_CBOR_DEPTH} deep or more`);
+      throw new ConsensusError("LimitExceeded", `CBOR is nested ${MAX_CBOR_DEPTH} or more levels deep`);
     }
     return depth + 1;
   }
@@ -240,7 +243,10 @@ class CborReader {
     return items;
   }
 
-  /** The next value where it is a byte in its shortest form: hashes and signatures are arrays of those. */
+  /**
+   * Reads the next value if it is a minimally encoded integer below 256. This is a fast path for hashes and signatures,
+   * which are arrays of such integers.
+   */
   #smallNumber(): number | undefined {
     const head = this.#bytes[this.#offset];
     if (head === undefined || head > 24) return undefined;
@@ -255,13 +261,13 @@ class CborReader {
       const name = nameOf(this.value(depth));
       const value = this.#entry(name ?? "", depth);
       if (name === undefined) continue;
-      if (entries.has(name)) throw this.#malformed("has a map with a name twice");
+      if (entries.has(name)) throw this.#malformed("has a duplicate map key");
       entries.set(name, value);
     }
     return entries;
   }
 
-  /** The value of a map's entry. */
+  /** Reads the value of a map entry. */
   #entry(name: string, depth: number): Document {
     const start = this.#offset;
     const known = this.#repeated?.find(name, depth, this.#bytes, start);
@@ -274,7 +280,10 @@ class CborReader {
     return value;
   }
 
-  /** Tells before each element whether there is one. No length is trusted with memory before its elements are there. */
+  /**
+   * Returns a function that reports whether another element follows. No memory is allocated up front based on the
+   * untrusted length.
+   */
   #counter(info: number): () => boolean {
     if (info === INDEFINITE) {
       return () => {
@@ -284,7 +293,7 @@ class CborReader {
       };
     }
     let left = this.#argument(info);
-    if (typeof left === "bigint") throw this.#malformed("ends too early");
+    if (typeof left === "bigint") throw this.#malformed("is truncated");
     return () => left-- > 0;
   }
 
@@ -304,7 +313,7 @@ class CborReader {
         this.#skip(1 << (info - 24));
         return UNREADABLE;
       default:
-        throw this.#malformed("has a code that means nothing");
+        throw this.#malformed("has a reserved or unsupported code");
     }
   }
 
@@ -315,7 +324,7 @@ class CborReader {
       const head = this.#byte();
       if (head === BREAK) break;
       if (head >>> 5 !== major || (head & 31) === INDEFINITE) {
-        throw this.#malformed("has a string in parts, of which one is something else");
+        throw this.#malformed("has an indefinite-length string with an invalid chunk");
       }
       const chunk = this.#take(this.#argument(head & 31));
       chunks.push(chunk);
@@ -331,9 +340,10 @@ class CborReader {
   }
 
   /**
-   * The next text where it is short and ASCII. Most are names, for which the way to the platform's decoder takes longer than this.
+   * Reads the next string if it is short and ASCII. Most strings are map keys, for which this is faster than calling
+   * `TextDecoder`.
    *
-   * @param length the low five bits of its head, which up to 23 are its length in bytes
+   * @param length The low five bits of the head. Values up to 23 are the length in bytes.
    */
   #shortText(length: number): string | undefined {
     if (length > SHORT_TEXT) return undefined;
@@ -351,13 +361,13 @@ class CborReader {
     try {
       return UTF8.decode(bytes);
     } catch {
-      throw this.#malformed("has a text that is not UTF-8");
+      throw this.#malformed("has a string that is not valid UTF-8");
     }
   }
 
   #argument(info: number): number | bigint {
     if (info < 24) return info;
-    if (info > 27) throw this.#malformed("has a code that means nothing");
+    if (info > 27) throw this.#malformed("has a reserved or unsupported code");
     const offset = this.#skip(1 << (info - 24));
     switch (info) {
       case 24:
@@ -375,14 +385,14 @@ class CborReader {
 
   #byte(): number {
     const byte = this.#bytes[this.#offset];
-    if (byte === undefined) throw this.#malformed("ends too early");
+    if (byte === undefined) throw this.#malformed("is truncated");
     this.#offset += 1;
     return byte;
   }
 
-  /** Goes past so many bytes, and returns where they begin. */
+  /** Skips `length` bytes and returns the offset at which they start. */
   #skip(length: number | bigint): number {
-    if (length > this.#bytes.length - this.#offset) throw this.#malformed("ends too early");
+    if (length > this.#bytes.length - this.#offset) throw this.#malformed("is truncated");
     const start = this.#offset;
     this.#offset += Number(length);
     return start;

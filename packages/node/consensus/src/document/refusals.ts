@@ -1,7 +1,7 @@
 import { DocumentError } from "@mobilecoin-ts/documents";
 import { ConsensusError } from "../error.ts";
 
-/** Runs what reads or writes a document: its refusals become this package's. */
+/** Runs a function that reads or writes a document, and converts any `DocumentError` to a `ConsensusError`. */
 export function withOwnRefusals<T>(run: () => T): T {
   try {
     return run();
@@ -11,7 +11,10 @@ export function withOwnRefusals<T>(run: () => T): T {
   }
 }
 
-/** Runs what judges the content of a file: its refusals name the file, where it has a name. */
+/**
+ * Runs a function that validates a file's content, and prefixes any `ConsensusError` with the file name, if there is
+ * one.
+ */
 export function judging<T>(name: string | undefined, run: () => T): T {
   try {
     return run();

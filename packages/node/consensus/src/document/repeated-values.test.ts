@@ -20,7 +20,7 @@ function outcomeOf(bytes: Uint8Array, repeated?: RepeatedValues): unknown {
   }
 }
 
-it("makes one object of a value that is named and comes again", () => {
+it("returns the same object when a tracked value recurs", () => {
   const repeated = new RepeatedValues(1, ["same"]);
   const [first, second] = [1, 2].map(
     () => outcomeOf(documentOf([1, 2], [3]), repeated) as Map<string, Document>,
@@ -29,7 +29,7 @@ it("makes one object of a value that is named and comes again", () => {
   expect(second!.get("other")).not.toBe(first!.get("other"));
 });
 
-it("changes nothing of what is read or refused, whatever came before", () => {
+it("never changes the result or the error, regardless of earlier documents", () => {
   const repeated = new RepeatedValues(1, ["same"]);
   const value = fc.array(fc.constantFrom<Document>(0, 24, "a", [], [0]), { maxLength: 3 });
   fc.assert(
@@ -43,7 +43,7 @@ it("changes nothing of what is read or refused, whatever came before", () => {
   );
 });
 
-it("forgets the oldest values where together they are long", () => {
+it("evicts the oldest values when the size limit is exceeded", () => {
   const repeated = new RepeatedValues(1, ["same"]);
   const read = (first: number) =>
     (outcomeOf(documentOf([first, new Uint8Array(30_000)], 0), repeated) as Map<string, Document>).get(
@@ -54,7 +54,7 @@ it("forgets the oldest values where together they are long", () => {
   expect(read(1)).not.toBe(oldest);
 });
 
-it("writes a value that comes again as it is written by itself", () => {
+it("encodes a cached value exactly like an uncached one", () => {
   const repeated = new RepeatedValues(1, ["same"]);
   const values = [1, "ä", new Uint8Array(3000)].map((inner) => new Map([["inner", inner]]));
   for (const same of [...values, ...values]) {

@@ -1,18 +1,21 @@
 import type { Document } from "@mobilecoin-ts/documents";
 
-/** Values that are kept of one name, and the bytes of all of these: what two dozen nodes say of themselves, or two full ballots. */
+/**
+ * The limits on the number and total size of cached values per key. They fit the ids and quorum sets of two dozen
+ * nodes, or two full ballots.
+ */
 const MAX_VALUES = 64;
 const MAX_BYTES = 64 * 1024;
 
-/** A value with the bytes that it was read from. */
+/** A decoded value and its encoding. */
 interface ReadValue {
   readonly encoding: Uint8Array;
   readonly value: Document;
 }
 
 /**
- * Values of map entries that are the same in one document after another: they are read once, and are the same object then;
- * and as long as they are the same object, they are written once.
+ * A cache of map values that recur across documents. Each encoding is decoded once and yields the same object
+ * afterwards, and each object is encoded once.
  */
 export class RepeatedValues {
   readonly #depth: number;
@@ -20,20 +23,23 @@ export class RepeatedValues {
   readonly #written = new WeakMap<object, Uint8Array>();
 
   /**
-   * @param depth containers around the values that repeat
-   * @param names of their entries
+   * @param depth The number of containers that enclose the recurring values.
+   * @param names The map keys of the recurring values.
    */
   constructor(depth: number, names: readonly string[]) {
     this.#depth = depth;
     this.#byName = new Map(names.map((name) => [name, []]));
   }
 
-  /** The value that was read before from the bytes that begin here. As a value tells where it ends, there is one at most. */
+  /**
+   * Returns the cached value whose encoding appears at `start`. CBOR values are self-delimiting, so at most one can
+   * match.
+   */
   find(name: string, depth: number, bytes: Uint8Array, start: number): ReadValue | undefined {
     return this.#known(name, depth)?.findLast(({ encoding }) => standsAt(encoding, bytes, start));
   }
 
-  /** Takes note of a value that was read from `start` to `end`, where it is of those that repeat. */
+  /** Caches a value that was decoded from the bytes between `start` and `end`, if its key and depth are tracked. */
   add(name: string, depth: number, value: Document, bytes: Uint8Array, start: number, end: number): void {
     const known = this.#known(name, depth);
     if (known === undefined || end - start > MAX_BYTES) return;
@@ -44,9 +50,10 @@ export class RepeatedValues {
   }
 
   /**
-   * The bytes of an entry's value, made by `encode` the first time; the value must not have changed since.
+   * Returns the encoding of a map value, calling `encode` only the first time. The value must not be mutated
+   * afterwards.
    *
-   * @returns undefined where the value is no map, or its name is not of those that repeat
+   * @returns undefined if the value is not a map or its key is not tracked.
    */
   encodingOf(name: string, value: Document, encode: (value: Document) => Uint8Array): Uint8Array | undefined {
     if (!(value instanceof Map) || !this.#byName.has(name)) return undefined;

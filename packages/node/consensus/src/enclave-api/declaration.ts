@@ -26,14 +26,14 @@ import {
 
 const MIB = 1024 * 1024;
 
-/** Up to 100 transactions a request of a peer, in one message of gRPC. */
+/** The size limits for a peer request: up to 100 transactions in one gRPC message. */
 const FROM_PEER = { maxInput: 64 * MIB, maxOutput: 64 * MIB };
-/** A hundred transactions with their proofs, even if each is as large as one that is read can be. */
+/** The size limits for a batch: 100 transactions of the maximum accepted size, with their proofs. */
 const BATCH = { maxInput: 160 * MIB, maxOutput: 160 * MIB };
-/** Blocks have at most 5000 transactions of some 30 KiB, with proofs that are mostly shared. */
+/** The size limits for a block: at most 5000 transactions of about 30 KiB each, whose proofs are mostly shared. */
 const WHOLE_BLOCK = { maxInput: 256 * MIB, maxOutput: 128 * MIB };
 
-/** The consensus enclave: everything that can be asked of it (04 section 2.14.2). */
+/** The declaration of the consensus enclave, which lists every call that the host can make (04 section 2.14.2). */
 export const consensusEnclave = defineEnclave({
   name: "consensus",
   productId: 1,

@@ -19,27 +19,27 @@ import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 import type { ConfiguredMintTx } from "../form-block.ts";
 import { type TxWithProofs, txsWithProofsCodec } from "./proof-table.ts";
 
-/** A transaction of a block, with the ledger's present proof for each of its `highestIndices`. */
+/** A transaction in a block, with the ledger's current proof for each of its `highestIndices`. */
 export interface ProvenEncryptedTx {
   readonly wellFormedEncryptedTx: Uint8Array;
   readonly proofs: readonly TxOutMembershipProof[];
 }
 
-/** What a block is formed from (04 section 2.14.4). */
+/** The inputs from which a block is formed (04 section 2.14.4). */
 export interface FormBlockRequest {
   readonly parent: Block;
-  /** In the order of the ballot. */
+  /** The transactions, in ballot order. */
   readonly transactions: readonly ProvenEncryptedTx[];
   readonly mintConfigTxs: readonly MintConfigTx[];
   readonly mintTxs: readonly ConfiguredMintTx[];
-  /** Root of the ledger's TxOut tree now. */
+  /** The current root of the ledger's TxOut tree. */
   readonly rootElement: TxOutMembershipElement;
 }
 
 export interface FormedBlock {
   readonly block: Block;
   readonly contents: BlockContents;
-  /** Its `signedAt` is 0: an enclave knows no time. */
+  /** The block signature. Its `signedAt` is 0 because the enclave has no clock. */
   readonly signature: BlockSignature;
 }
 

@@ -3,30 +3,30 @@ import { type Codec, type Field, f, mapped, message } from "@mobilecoin-ts/wire"
 import type { BlockchainConfig } from "../config/blockchain-config.ts";
 import type { RecipientKeys } from "../enclave-outputs.ts";
 
-/** What an enclave is told before anything else (04 section 2.14.1). */
+/** The parameters of the enclave's first call, `init` (04 section 2.14.1). */
 export interface EnclaveInit {
-  /** `host:port` that peers dial the node at. */
+  /** The `host:port` that peers use to connect to the node. */
   readonly peerResponderId: string;
-  /** `host:port` that clients dial the node at. */
+  /** The `host:port` that clients use to connect to the node. */
   readonly clientResponderId: string;
-  /** What an earlier run of the same enclave returned; a new key is made where it is not given. */
+  /** The sealed key returned by an earlier run of the same enclave. If omitted, a new key is generated. */
   readonly sealedBlockSigningKey?: Uint8Array | undefined;
   readonly config: BlockchainConfig;
-  /** Whom fees are paid to, where it is not the network's usual recipient. */
+  /** The recipient of fees. Defaults to `DEFAULT_FEE_RECIPIENT`. */
   readonly feeRecipient?: RecipientKeys | undefined;
-  /** Ed25519 public key (32 bytes) that signs governors, where it is not the usual one. */
+  /** The Ed25519 public key (32 bytes) that signs governors. Defaults to `DEFAULT_MINTING_TRUST_ROOT`. */
   readonly mintingTrustRoot?: Uint8Array | undefined;
 }
 
-/** Who the enclave is after `init`. */
+/** The enclave's identity, as returned by `init`. */
 export interface EnclaveIdentity {
-  /** The block signing key for the host to keep; only the same enclave on the same machine can open it. */
+  /** The sealed block signing key, which the host stores. Only the same enclave on the same machine can unseal it. */
   readonly sealedBlockSigningKey: Uint8Array;
-  /** Ed25519 public key that the enclave signs blocks with, 32 bytes. */
+  /** The Ed25519 public key that verifies the enclave's block signatures (32 bytes). */
   readonly blockSigningKey: Uint8Array;
-  /** X25519 public key of the enclave in handshakes, 32 bytes. */
+  /** The X25519 public key that the enclave uses in handshakes (32 bytes). */
   readonly identityKey: Uint8Array;
-  /** The peer responder id as handshakes between peers have it: with the digest of the configuration behind it. */
+  /** The responder id used in peer handshakes, which has the configuration digest appended. */
   readonly peerResponderIdWithDigest: string;
 }
 
@@ -100,7 +100,7 @@ export const enclaveIdentityCodec: Codec<EnclaveIdentity> = message<EnclaveIdent
   peerResponderIdWithDigest: f.string(4),
 });
 
-/** The minimum fee of a token; undefined where the token pays no fees on this network. */
+/** A token's minimum fee. `fee` is undefined if the token cannot pay fees on this network. */
 export interface MinimumFee {
   readonly fee?: bigint | undefined;
 }

@@ -6,7 +6,7 @@ import { proofsCodec, txsWithProofsCodec } from "./proof-table.ts";
 const ledger = new TestLedger(2);
 const [{ rootProofs }, { rootProofs: others }] = [ledger.payment(0), ledger.payment(1)];
 
-test("proofs that are one object cross once, and are one object again", () => {
+test("encodes a shared proof once and decodes it to a shared object", () => {
   const txs = [
     { encryptedTx: Uint8Array.of(1), proofs: rootProofs },
     { encryptedTx: Uint8Array.of(2), proofs: [...others, rootProofs[0]!] },
@@ -20,6 +20,6 @@ test("proofs that are one object cross once, and are one object again", () => {
   expect(proofsCodec.decode(proofsCodec.encode(rootProofs))).toEqual(rootProofs);
 });
 
-test("a position outside the table is refused", () => {
+test("rejects an index outside the table", () => {
   expect(() => proofsCodec.decode(Uint8Array.of(0x12, 1, 0))).toThrow(WireError);
 });

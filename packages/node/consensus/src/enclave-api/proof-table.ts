@@ -1,7 +1,7 @@
 import { membershipProofCodec, type TxOutMembershipProof } from "@mobilecoin-ts/transaction";
 import { type Codec, f, mapped, message, WireError } from "@mobilecoin-ts/wire";
 
-/** A transaction under the enclave's key, with the ledger's present proof for each of its highest indices. */
+/** A transaction encrypted with the enclave's key, with the ledger's current proof for each of its highest indices. */
 export interface TxWithProofs {
   readonly encryptedTx: Uint8Array;
   readonly proofs: readonly TxOutMembershipProof[];
@@ -9,7 +9,7 @@ export interface TxWithProofs {
 
 interface ProofReferences {
   readonly encryptedTx: Uint8Array;
-  /** Positions in the table of proofs. */
+  /** The indices into the proof table. */
   readonly proofs: readonly number[];
 }
 
@@ -18,7 +18,7 @@ interface TxTable {
   readonly txs: readonly ProofReferences[];
 }
 
-/** Distinct proof objects in the order they are first met, and where each stands. */
+/** Assigns an index to each distinct proof object, in order of first appearance. */
 class ProofPositions {
   readonly #positions = new Map<TxOutMembershipProof, number>();
 
@@ -37,7 +37,8 @@ class ProofPositions {
 
 function proofAt(proofs: readonly TxOutMembershipProof[], position: number): TxOutMembershipProof {
   const proof = proofs[position];
-  if (proof === undefined) throw new WireError("Content", `names proof ${position} of ${proofs.length}`);
+  if (proof === undefined)
+    throw new WireError("Content", `refers to proof ${position}, but the table has only ${proofs.length}`);
   return proof;
 }
 
@@ -50,8 +51,8 @@ const tableCodec = message<TxTable>("TxTable", {
 });
 
 /**
- * Transactions with proofs, each proof object crossing once however many ring members share it; on the other side they
- * share one object again.
+ * The codec for transactions with proofs. A proof object shared by several ring members is encoded once, and is shared
+ * again after decoding.
  */
 export const txsWithProofsCodec: Codec<readonly TxWithProofs[]> = mapped(
   tableCodec,
@@ -70,7 +71,7 @@ export const txsWithProofsCodec: Codec<readonly TxWithProofs[]> = mapped(
   },
 );
 
-/** The proofs of one transaction, shared ones once. */
+/** The codec for a single transaction's proofs. Shared proofs are encoded once. */
 export const proofsCodec: Codec<readonly TxOutMembershipProof[]> = mapped(
   message<{ readonly proofs: readonly TxOutMembershipProof[]; readonly positions: readonly number[] }>(
     "Proofs",

@@ -1,16 +1,16 @@
 import { type Codec, type Field, f, message, WireError } from "@mobilecoin-ts/wire";
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "../propose-tx-result.ts";
 
-/** Why the enclave did not do what it was asked to (04 section 2.14.5). */
+/** The reason that the enclave rejected a call (04 section 2.14.5). */
 export interface Refusal {
-  /** One of `ENCLAVE_FAILURES`; anything else is a fault of the enclave. */
+  /** One of the error names in 04 section 2.14.5. `Poison` indicates a bug in the enclave. */
   readonly code: string;
   readonly message: string;
-  /** What to tell a transaction's sender; undefined where the failure is not about the transaction. */
+  /** The result to return to the transaction's sender, or undefined if the transaction did not cause the failure. */
   readonly result: ProposeTxResult | undefined;
 }
 
-/** Whether a name is one of the results that a proposal is answered with. */
+/** Returns whether `name` is a `ProposeTxResult`. */
 export function isProposeTxResult(name: string): name is ProposeTxResult {
   return Object.hasOwn(PROPOSE_TX_RESULTS, name);
 }
@@ -25,7 +25,7 @@ const resultField: Field<ProposeTxResult | undefined> = {
     const number = resultNumber.read(reader, tag, wireType, undefined, state);
     const name = Object.entries(PROPOSE_TX_RESULTS).find(([, value]) => value === number)?.[0];
     if (name === undefined || !isProposeTxResult(name))
-      throw new WireError("Content", `is no result: ${number}`);
+      throw new WireError("Content", `is not a known result code: ${number}`);
     return name;
   },
   initial: () => undefined,

@@ -1,24 +1,27 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** What the host learns of a transaction that was proposed (04 section 2.14.2). */
+/** The information about a proposed transaction that the enclave reveals to the host (04 section 2.14.2). */
 export interface TxContext {
-  /** The transaction under a key of this run of the enclave. */
+  /** The transaction, encrypted with a key that lasts for this run of the enclave. */
   readonly locallyEncryptedTx: Uint8Array;
-  /** 32 bytes. */
+  /** The transaction hash (32 bytes). */
   readonly txHash: Uint8Array;
-  /** The highest index of every membership proof, inputs in order, proofs in order, repeated ones kept. */
+  /** The highest index of every membership proof, ordered by input and then by proof, including duplicates. */
   readonly highestIndices: readonly bigint[];
-  /** 32 bytes each, in input order. */
+  /** The key images (32 bytes each), in input order. */
   readonly keyImages: readonly Uint8Array[];
-  /** 32 bytes each, in output order. */
+  /** The output public keys (32 bytes each), in output order. */
   readonly outputPublicKeys: readonly Uint8Array[];
 }
 
-/** What the host learns of a transaction that is well-formed. */
+/** The information about a well-formed transaction that the enclave reveals to the host. */
 export interface WellFormedTxContext extends Omit<TxContext, "locallyEncryptedTx"> {
-  /** Fee in 1/128 of its token's minimum, rounded down: what transactions are ordered by in a block. */
+  /**
+   * The fee in units of 1/128 of its token's minimum fee, rounded down. It determines the order of transactions in a
+   * block.
+   */
   readonly priority: bigint;
-  /** Index of the first block that the transaction can no longer be in. */
+  /** The index of the first block that can no longer include the transaction. */
   readonly tombstoneBlock: bigint;
 }
 
@@ -42,7 +45,7 @@ export const wellFormedTxContextCodec: Codec<WellFormedTxContext> = message<Well
   },
 );
 
-/** The transactions a peer sent, with the data it sent in clear. */
+/** The transactions that a peer sent, with the accompanying plaintext data. */
 export interface ProposedByPeer {
   readonly aad: Uint8Array;
   readonly contexts: readonly TxContext[];
@@ -56,7 +59,7 @@ export const proposedByPeerCodec: Codec<ProposedByPeer> = message<ProposedByPeer
 /** Transactions to be encrypted for a peer's session. */
 export interface TxsForPeer {
   readonly encryptedTxs: readonly Uint8Array[];
-  /** Goes to the peer in clear, authenticated. */
+  /** The additional data, which is sent to the peer authenticated but unencrypted. */
   readonly aad: Uint8Array;
   readonly channelId: Uint8Array;
 }

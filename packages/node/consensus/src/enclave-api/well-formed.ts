@@ -4,31 +4,33 @@ import { proofsCodec, txsWithProofsCodec } from "./proof-table.ts";
 import { type Refusal, refusalCodec } from "./refusal.ts";
 import { type WellFormedTxContext, wellFormedTxContextCodec } from "./tx-context.ts";
 
-/** A transaction to be checked, with the ledger's present proof for each of its `highestIndices`. */
+/** A transaction to validate, with the ledger's current proof for each of its `highestIndices`. */
 export interface TxToCheck {
   readonly locallyEncryptedTx: Uint8Array;
   readonly proofs: readonly TxOutMembershipProof[];
 }
 
-/** One transaction to be checked. `blockIndex` is that of the ledger's last block (04 section 2.12). */
+/** A request to validate one transaction. `blockIndex` is the index of the ledger's last block (04 section 2.12). */
 export interface WellFormedRequest extends TxToCheck {
   readonly blockIndex: BlockIndex;
 }
 
-/** Transactions to be checked together, which costs much less than one by one. */
+/** A batch of transactions to validate. Batch validation is much cheaper than validating them individually. */
 export interface WellFormedBatch {
   readonly blockIndex: BlockIndex;
   readonly txs: readonly TxToCheck[];
 }
 
-/** A transaction that was found well-formed. */
+/** A transaction that passed the well-formedness check. */
 export interface WellFormedTx {
-  /** The transaction under the second key of this run of the enclave, which takes nothing but well-formed ones. */
+  /**
+   * The transaction, encrypted with the enclave's second per-run key, which is used only for well-formed transactions.
+   */
   readonly wellFormedEncryptedTx: Uint8Array;
   readonly context: WellFormedTxContext;
 }
 
-/** What became of one transaction of a batch. */
+/** The validation result for one transaction in a batch. */
 export type WellFormedOutcome =
   | ({ readonly kind: "wellFormed" } & WellFormedTx)
   | { readonly kind: "refused"; readonly refusal: Refusal };
@@ -82,7 +84,7 @@ const outcomeCodec: Codec<WellFormedOutcome> = mapped(
       : { wellFormed: outcome, refusal: undefined },
 );
 
-/** One outcome for each transaction, in the order they were given. */
+/** The codec for a batch's results: one per transaction, in request order. */
 export const wellFormedOutcomesCodec: Codec<readonly WellFormedOutcome[]> = mapped(
   message<{ readonly outcomes: readonly WellFormedOutcome[] }>("WellFormedOutcomes", {
     outcomes: f.repeated(1, outcomeCodec),

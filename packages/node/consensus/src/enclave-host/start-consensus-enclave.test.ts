@@ -55,7 +55,7 @@ async function start(changed: Partial<StartConsensusEnclaveOptions> = {}): Promi
   return enclave;
 }
 
-/** An enclave with its configuration and evidence. */
+/** Starts an enclave, initializes it and obtains its attestation evidence. */
 async function attested(
   init: Partial<EnclaveInit> = {},
   changed: Partial<StartConsensusEnclaveOptions> = {},
@@ -113,7 +113,7 @@ describe.each<[string, EnclaveMode]>([
   ["a thread", { kind: "worker" }],
   ["a process", { kind: "process" }],
 ])("the enclave as %s", (_, mode) => {
-  test("takes payments to a block, with workers for their validation", async () => {
+  test("forms a block from payments, validating them in worker threads", async () => {
     const host = new LeakSearch();
     const enclave = await attested(
       {},
@@ -137,7 +137,7 @@ describe.each<[string, EnclaveMode]>([
     expect(host.leaked(payment!.tx.prefix.outputs[0]!.targetKey)).not.toEqual([]);
   });
 
-  test("tells what it refuses by name", async () => {
+  test("reports rejections by error code", async () => {
     const enclave = await attested({}, { mode });
     const client = await clientOf(enclave);
     const [{ tx, rootProofs }] = [payments[0]!];
@@ -164,7 +164,7 @@ describe.each<[string, EnclaveMode]>([
   });
 });
 
-test("enclaves are peers where their configurations agree", async () => {
+test("enclaves connect as peers if their configurations match", async () => {
   const own = await attested();
   const connect = async (peer: RunningConsensusEnclave, responderId: string) => {
     const { response } = await peer.calls.peerAccept(await own.calls.peerInit({ responderId }));
@@ -201,7 +201,7 @@ describe("the block signing key", () => {
     expect(second.measurement).toEqual(first.measurement);
   });
 
-  test("is lost to another program, and to another machine", async () => {
+  test("cannot be unsealed by another program or on another machine", async () => {
     const first = await start();
     const { sealedBlockSigningKey } = await first.calls.init(TEST_INIT);
     const init = { ...TEST_INIT, sealedBlockSigningKey };

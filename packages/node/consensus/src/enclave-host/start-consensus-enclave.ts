@@ -10,14 +10,15 @@ export type RunningConsensusEnclave = RunningEnclave<typeof consensusEnclave>;
 
 export type StartConsensusEnclaveOptions = StartProgramOptions;
 
-/** The trusted half of a consensus node. */
+/** The enclave program of a consensus node. */
 export const consensusProgram = enclaveProgram(
   consensusEnclave,
   new URL("../enclave/main.ts", import.meta.url),
 );
 
 /**
- * The trusted program as one file, made once a process and folder. Its hash is what a simulated enclave is measured by.
+ * Returns the enclave program bundled into one file, which is built once per process and directory. The bundle's hash
+ * is the measurement of a simulated enclave.
  *
  * @throws EnclaveError `Bundle`
  */
@@ -26,7 +27,7 @@ export function consensusEnclaveBundle(folder?: string): Promise<EnclaveBundle> 
 }
 
 /**
- * Starts the trusted half of a consensus node: `init` is the first call to make.
+ * Starts the enclave of a consensus node. The first call to it must be `init`.
  *
  * @throws EnclaveError `Bundle`, `StartFailed`
  */

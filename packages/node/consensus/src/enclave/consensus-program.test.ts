@@ -27,7 +27,7 @@ const ledger = new TestLedger(6);
 const payments = [0, 1, 2].map((i) => ledger.payment(i, DEFAULT_MINIMUM_FEE * BigInt(i + 1)));
 const [payment, second] = [payments[0]!, payments[1]!];
 
-/** What the host is told: code and result. */
+/** Returns the error code and result that the host sees. */
 function told(attempt: () => unknown): unknown {
   try {
     return attempt();
@@ -92,7 +92,7 @@ function blockOf(txs: readonly WellFormedTx[], from = payments): FormBlockReques
   };
 }
 
-describe("an enclave without its configuration", () => {
+describe("an uninitialized enclave", () => {
   const channelId = new Uint8Array(64);
   const message = { aad: new Uint8Array(0), channelId, data: new Uint8Array(32) };
   test.each<[string, (of: ConsensusProgram) => unknown]>([
@@ -123,13 +123,13 @@ describe("an enclave without its configuration", () => {
     expect(told(() => call(blank.program))).toBe("NotInitialized");
   });
 
-  test("refuses well-formedness", async () => {
+  test("rejects well-formedness checks", async () => {
     const blank = await blankProgram();
     const request = { blockIndex: 0n, locallyEncryptedTx: new Uint8Array(0), proofs: [] };
     expect(await toldLater(() => blank.program.txIsWellFormed(request))).toBe("NotInitialized");
   });
 
-  test("has no evidence at first", async () => {
+  test("has no evidence initially", async () => {
     const blank = await blankProgram();
     blank.program.init(TEST_INIT);
     expect(told(() => blank.program.sessions.evidence())).toBe("Attest");
@@ -138,11 +138,11 @@ describe("an enclave without its configuration", () => {
 });
 
 describe("the configuration", () => {
-  test("is told once", () => {
+  test("can be set only once", () => {
     expect(told(() => program.init(TEST_INIT))).toBe("AlreadyInitialized");
   });
 
-  test("can be asked for", () => {
+  test("can be queried", () => {
     expect(program.feeRecipient()).toEqual(DEFAULT_FEE_RECIPIENT);
     expect(program.minimumFee({ tokenId: 0n })).toEqual({ fee: DEFAULT_MINIMUM_FEE });
     expect(program.minimumFee({ tokenId: 1n })).toEqual({ fee: undefined });
@@ -153,7 +153,7 @@ describe("the configuration", () => {
     });
   });
 
-  test("that breaks a rule leaves the enclave as it was", async () => {
+  test("leaves the enclave unchanged if it is invalid", async () => {
     const { program: blank } = await blankProgram();
     const fees = new Map([[0n, 1n]]);
     expect(told(() => blank.init({ ...TEST_INIT, config: { ...TEST_INIT.config, fees } }))).toBe("FeeMap");
@@ -168,7 +168,7 @@ describe("the block signing key", () => {
     return blank.program.init({ ...TEST_INIT, sealedBlockSigningKey });
   };
 
-  test("survives a restart, unlike the identity of sessions", async () => {
+  test("survives a restart, unlike the session identity key", async () => {
     const before = await initialised();
     const after = await initialised(before.sealedBlockSigningKey);
     expect(after.blockSigningKey).toEqual(before.blockSigningKey);
@@ -177,7 +177,7 @@ describe("the block signing key", () => {
     expect((await initialised()).blockSigningKey).not.toEqual(before.blockSigningKey);
   });
 
-  test("is of no use to another program, or cut short", async () => {
+  test("cannot be unsealed by another program or if truncated", async () => {
     const { sealedBlockSigningKey: sealed } = await initialised();
     for (const [bytes, measurement] of [
       [sealed, 2],
@@ -206,7 +206,7 @@ describe("a proposed transaction", () => {
     });
   });
 
-  test("names the fees it was made for, or none", () => {
+  test("must carry the network's fee map digest or none", () => {
     const of = (digest: Uint8Array): unknown =>
       told(() => propose({ ...payment.tx, feeMapDigest: digest }) instanceof Uint8Array);
     expect(of(feeMapDigest(DEFAULT_FEE_MAP))).toBe(true);
@@ -214,14 +214,14 @@ describe("a proposed transaction", () => {
     expect(of(new Uint8Array(1))).toBe("FeeMapDigestMismatch");
   });
 
-  test("is refused where there is none", () => {
+  test("is rejected if it does not decode", () => {
     expect(told(() => program.clientTxPropose(client.encryptBytes(Uint8Array.of(1, 2, 3))))).toBe(
       "Serialization",
     );
     expect(told(() => propose(payment.tx) instanceof Uint8Array)).toBe(true);
   });
 
-  test("is refused under another session, replayed, or altered, and the session goes on", () => {
+  test("is rejected if replayed, altered or sent in another session, without ending the session", () => {
     const message = client.encrypt(payment.tx);
     const stranger = { ...message, channelId: new Uint8Array(64) };
     const altered = { ...message, aad: Uint8Array.of(1) };
@@ -231,7 +231,7 @@ describe("a proposed transaction", () => {
     expect(told(() => program.clientTxPropose(message))).toBe("Attest");
   });
 
-  test("that is discarded keeps the session in step", () => {
+  test("keeps the session synchronized if it is discarded", () => {
     program.sessions.clientDiscard(client.encrypt(payment.tx));
     expect(
       told(() =>
@@ -259,7 +259,7 @@ describe("well-formedness", () => {
       ...changed,
     });
 
-  test("gives priority and tombstone", async () => {
+  test("reports the priority and tombstone block", async () => {
     const contexts = (await wellFormed(node)).map(({ context }) => context);
     expect(contexts.map(({ priority, tombstoneBlock }) => [priority, tombstoneBlock])).toEqual([
       [128n, 10n],
@@ -284,12 +284,12 @@ describe("well-formedness", () => {
   test.each<[string, () => Promise<unknown>, unknown]>([
     ["no proofs", () => check(payment.tx, { proofs: [] }), "InvalidLocalMembershipProof"],
     [
-      "no inputs and so no proofs",
+      "no inputs and therefore no proofs",
       () => check(bent({ inputs: [] }), { proofs: [] }),
       "InvalidLocalMembershipProof",
     ],
     [
-      "proofs of two states",
+      "proofs from two ledger states",
       () =>
         check(payment.tx, {
           proofs: [...payment.rootProofs.slice(1), ledger.provenLater(payment).rootProofs[0]!],
@@ -297,7 +297,7 @@ describe("well-formedness", () => {
       "InvalidLocalMembershipProof",
     ],
     [
-      "a proof that is none",
+      "an invalid proof",
       () => check(payment.tx, { proofs: [{ ...proof!, elements: [] }] }),
       ["MalformedTx", "InvalidLedgerContext"],
     ],
@@ -307,37 +307,41 @@ describe("well-formedness", () => {
       ["MalformedTx", "InvalidLedgerContext"],
     ],
     [
-      "bytes that were not parked",
+      "bytes that the enclave did not encrypt",
       () => check(payment.tx, { locallyEncryptedTx: new Uint8Array(100) }),
       "CacheCipher",
     ],
     [
-      "a fee token without a fee",
+      "a fee token with no minimum fee",
       () => check(bent({ feeTokenId: 5n })),
       ["MalformedTx", "TokenNotYetConfigured"],
     ],
     [
-      "an output of a token without a fee",
+      "an output in a token with no minimum fee",
       () => check({ ...payment.tx, signature: { ...payment.tx.signature, outputTokenIds: [5n] } }),
       ["MalformedTx", "TokenNotYetConfigured"],
     ],
     [
-      "another fee than was signed",
+      "a fee that differs from the signed one",
       () => check(bent({ fee: 1n })),
       ["MalformedTx", "InvalidTransactionSignature"],
     ],
     ["no outputs", () => check(bent({ outputs: [] })), ["MalformedTx", "NoOutputs"]],
     [
-      "a block at its tombstone",
+      "the tombstone block",
       () => check(payment.tx, { blockIndex: 10n }),
       ["MalformedTx", "TombstoneBlockExceeded"],
     ],
-    ["a block just before", async () => (await check(payment.tx, { blockIndex: 9n })).context.priority, 128n],
+    [
+      "the block before the tombstone",
+      async () => (await check(payment.tx, { blockIndex: 9n })).context.priority,
+      128n,
+    ],
   ])("with %s", async (_, attempt, outcome) => {
     expect(await toldLater(attempt)).toEqual(outcome);
   });
 
-  test("is judged for each transaction of a batch by itself", async () => {
+  test("is checked independently for each transaction in a batch", async () => {
     const good = propose(payment.tx, sender);
     const txs: TxToCheck[] = [
       { locallyEncryptedTx: good, proofs: [] },
@@ -361,7 +365,7 @@ describe("well-formedness", () => {
 });
 
 describe("forming a block", () => {
-  test("gives the block that its transactions make, signed", async () => {
+  test("returns the signed block for its transactions", async () => {
     const { block, contents, signature } = program.formBlock(blockOf(await wellFormed(node)));
     const rules = { ...TEST_INIT.config, feeRecipient: DEFAULT_FEE_RECIPIENT };
     const inputs = { transactions: payments, mintConfigTxs: [], mintTxs: [] };
@@ -370,7 +374,7 @@ describe("forming a block", () => {
     expect([signature.signer, signature.signedAt]).toEqual([program.signer(), 0n]);
   });
 
-  test("gives the same block again, and from another enclave", async () => {
+  test("returns the same block when repeated, and in another enclave", async () => {
     const other = await TestProgram.start();
     const request = blockOf(await wellFormed(node));
     const { block, contents } = program.formBlock(request);
@@ -380,7 +384,7 @@ describe("forming a block", () => {
     expect(program.formBlock(request).block).toEqual(block);
   });
 
-  test("takes nothing that this enclave has not found well-formed", async () => {
+  test("accepts only transactions that this enclave found well-formed", async () => {
     const [first] = await wellFormed(node, [payment]);
     const withTx = (wellFormedEncryptedTx: Uint8Array): FormBlockRequest => ({
       ...blockOf([]),
@@ -397,12 +401,12 @@ describe("forming a block", () => {
 
   test.each<[string, (request: FormBlockRequest) => FormBlockRequest, unknown]>([
     [
-      "a transaction twice",
+      "a duplicate transaction",
       (of) => ({ ...of, transactions: [of.transactions[0]!, of.transactions[0]!] }),
       "FormBlock",
     ],
     [
-      "another root",
+      "the wrong root",
       (of) => ({ ...of, rootElement: { ...of.rootElement, hash: new Uint8Array(32) } }),
       "InvalidLocalMembershipRootElement",
     ],
@@ -412,7 +416,7 @@ describe("forming a block", () => {
       ["MalformedTx", "InvalidLedgerContext"],
     ],
     [
-      "proofs of different states",
+      "proofs from different ledger states",
       (of) => ({
         ...of,
         transactions: [
@@ -424,7 +428,7 @@ describe("forming a block", () => {
       "InvalidLocalMembershipProof",
     ],
     [
-      "proofs of another ledger",
+      "proofs from another ledger",
       (of) => ({
         ...of,
         transactions: of.transactions.map((tx) => ({
@@ -440,21 +444,21 @@ describe("forming a block", () => {
       ["MalformedTx", "InvalidTxOutMembershipProof"],
     ],
     [
-      "a block that is too late",
+      "an expired transaction",
       (of) => ({ ...of, parent: { ...of.parent, index: 9n } }),
       ["MalformedTx", "TombstoneBlockExceeded"],
     ],
     [
-      "a parent of a later version",
+      "a parent with a later block version",
       (of) => ({ ...of, parent: { ...of.parent, version: 5 } }),
       "BlockVersion",
     ],
-  ])("is refused with %s", async (_, bend, outcome) => {
+  ])("is rejected with %s", async (_, bend, outcome) => {
     const request = bend(blockOf(await wellFormed(node)));
     expect(told(() => program.formBlock(request))).toEqual(outcome);
   });
 
-  test("mints under the governors it was told", async () => {
+  test("mints under the configured governors", async () => {
     const governorSeed = new Uint8Array(32).fill(2);
     const minterSeed = new Uint8Array(32).fill(1);
     const signer = (seed: Uint8Array) => ({
@@ -509,7 +513,7 @@ describe("forming a block", () => {
 describe("peers", () => {
   const aad = Uint8Array.of(1, 2, 3);
 
-  test("exchange transactions, whoever began the session, and form the same block", async () => {
+  test("exchange transactions in both directions and form the same block", async () => {
     const peer = await TestProgram.start({ peerResponderId: "peer.test:8443" });
     const channelId = node.connect("peer.test:8443", peer);
     const own = await wellFormed(node);
@@ -550,7 +554,7 @@ describe("peers", () => {
     ).toBe("Attest");
   });
 
-  test("do not look at the fees a peer's transactions were made for", async () => {
+  test("do not check the fee map digest of a peer's transactions", async () => {
     const peer = await TestProgram.start();
     const channelId = node.connect("node.test:8443", peer);
     const tx = { ...payment.tx, feeMapDigest: feeMapDigest(DEFAULT_FEE_MAP) };
@@ -559,7 +563,7 @@ describe("peers", () => {
     expect(peer.program.peerTxPropose(message).contexts[0]?.txHash).toEqual(txHash(tx));
   });
 
-  test("are sent nothing but what is well-formed, in sessions that exist", async () => {
+  test("are sent only well-formed transactions, and only in existing sessions", async () => {
     const peer = await TestProgram.start();
     const channelId = node.connect("node.test:8443", peer);
     const proposed = propose(payment.tx, node.client());
@@ -590,7 +594,7 @@ describe("peers", () => {
     expect(told(() => stranger.connect("node.test:8443", node))).toBe("Attest");
   });
 
-  test("do not connect under another name, or without having begun", async () => {
+  test("do not connect under the wrong responder id or without starting a handshake", async () => {
     const peer = await TestProgram.start();
     expect(told(() => node.connect("peer.test:1", peer))).toBe("Attest");
     expect(
@@ -600,7 +604,7 @@ describe("peers", () => {
   });
 });
 
-test("a failure nobody thought of tells nothing", () => {
+test("an unexpected error does not leak its message", () => {
   expect(refusalOf(new TypeError("the key is 12345"))).toEqual({
     code: "Poison",
     message: "the enclave failed: TypeError",

@@ -45,7 +45,7 @@ export interface ConsensusProgramOptions {
   readonly random?: RandomBytes;
 }
 
-/** What exists from `init` on. */
+/** The state that `init` creates. */
 interface Started {
   readonly config: TrustedConfig;
   readonly endpoint: AttestedEndpoint;
@@ -53,18 +53,24 @@ interface Started {
   readonly identity: EnclaveIdentity;
 }
 
-/** The trusted half of a consensus node (04 section 2.14). Every method is a call the host makes. */
+/**
+ * The program that runs inside a consensus node's enclave (04 section 2.14). Each public method handles one call from
+ * the host.
+ */
 export class ConsensusProgram {
   readonly #options: ConsensusProgramOptions;
   readonly #random: RandomBytes;
   readonly #validate: Validate;
-  /** Transactions that somebody sent. */
+  /** The proposed transactions, which have not been validated yet. */
   readonly #proposed: TxPark<ProposedTx>;
-  /** Transactions that were found well-formed. Its key encrypts no others, so what it decrypts need not be verified again. */
+  /**
+   * The well-formed transactions. Their key encrypts nothing else, so anything it decrypts does not need to be verified
+   * again.
+   */
   readonly #wellFormed: TxPark<ProvenTxBytes>;
   #started: Started | undefined;
 
-  /** Answers of the calls by which evidence and sessions are made. */
+  /** The handlers for attestation evidence and session calls. */
   readonly sessions = {
     ...evidenceHandlers(() => this.#required.endpoint),
     ...clientSessionHandlers(() => this.#required.endpoint),
@@ -83,15 +89,16 @@ export class ConsensusProgram {
   }
 
   /**
-   * Tells the enclave its network. Once: who controls the host must not move sessions or keys to other rules.
+   * Configures the enclave for its network and returns its identity. It can be called only once, so that the host
+   * cannot reuse sessions or keys under different rules.
    *
-   * @throws ConsensusError `AlreadyInitialized`, `IntelSealing`, and what `trustConfig` throws
+   * @throws ConsensusError `AlreadyInitialized`, `IntelSealing`, and any error from `trustConfig`
    */
   init(init: EnclaveInit): EnclaveIdentity {
     if (this.#started !== undefined) {
       throw new ConsensusError(
         "AlreadyInitialized",
-        "the enclave has its configuration; start another for another",
+        "the enclave is already initialized; start a new enclave to use a different configuration",
       );
     }
     const config = trustConfig(init);
@@ -121,7 +128,7 @@ export class ConsensusProgram {
     } catch (cause) {
       throw new ConsensusError(
         "IntelSealing",
-        "the sealed block signing key is not this enclave's: it was sealed by another version or on another machine; remove the file to have a new key made",
+        "cannot unseal the block signing key: it was sealed by another enclave version or on another machine; remove the file to generate a new key",
         cause,
       );
     }
@@ -129,7 +136,7 @@ export class ConsensusProgram {
 
   get #required(): Started {
     if (this.#started === undefined) {
-      throw new ConsensusError("NotInitialized", "the enclave has no configuration yet; call init first");
+      throw new ConsensusError("NotInitialized", "the enclave is not initialized; call init first");
     }
     return this.#started;
   }
@@ -187,7 +194,9 @@ export class ConsensusProgram {
     return outcome;
   }
 
-  /** Well-formedness of transactions that were proposed (04 section 2.14.3), each by itself. */
+  /**
+   * Checks whether proposed transactions are well-formed, and returns a separate result for each (04 section 2.14.3).
+   */
   async txsAreWellFormed({ blockIndex, txs }: WellFormedBatch): Promise<WellFormedOutcome[]> {
     const { blockVersion } = this.#required.config.rules;
     const candidates = txs.map((tx) => refusedOr(() => this.#candidate(tx, blockIndex, blockVersion)));
@@ -205,7 +214,7 @@ export class ConsensusProgram {
     });
   }
 
-  /** Steps 1 and 2 of 04 section 2.14.3. */
+  /** Performs steps 1 and 2 of 04 section 2.14.3. */
   #candidate(
     { locallyEncryptedTx, proofs }: TxToCheck,
     blockIndex: BlockIndex,
@@ -221,7 +230,11 @@ export class ConsensusProgram {
     };
   }
 
-  /** Forms and signs a block (04 section 2.14.4). @throws ConsensusError as `formBlock`, and `CacheCipher` */
+  /**
+   * Forms and signs a block (04 section 2.14.4).
+   *
+   * @throws ConsensusError `CacheCipher`, and any error from `formBlock`
+   */
   formBlock({ parent, transactions, mintConfigTxs, mintTxs, rootElement }: FormBlockRequest): FormedBlock {
     const { config, blockSigningSeed } = this.#required;
     const proven = transactions.map(({ wellFormedEncryptedTx, proofs }) => {
@@ -234,7 +247,7 @@ export class ConsensusProgram {
   }
 }
 
-/** A transaction to be validated, and what the host may know of it if it is valid. */
+/** A transaction to validate, with the context to reveal to the host if it is valid. */
 interface Candidate {
   readonly check: Check;
   readonly context: WellFormedTxContext;
@@ -252,6 +265,6 @@ function requireFeeMap({ feeMapDigest }: Tx, config: TrustedConfig): void {
   if (feeMapDigest.length === 0 || equalBytes(feeMapDigest, config.feeMapDigest)) return;
   throw new ConsensusError(
     "FeeMapDigestMismatch",
-    "the transaction was made for other minimum fees than this network's; ask for them anew",
+    "the transaction was built with minimum fees that differ from this network's; fetch the current fees and rebuild it",
   );
 }

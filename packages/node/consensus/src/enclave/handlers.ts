@@ -5,7 +5,7 @@ import { EnclaveRefusal, refusalOf } from "./refusal-of.ts";
 
 type Handlers = EnclaveHandlers<typeof consensusEnclave>;
 
-/** Makes a call fail with nothing but what the host may know. */
+/** Wraps a handler so that its errors reveal only information that the host is allowed to see. */
 function refusing(answer: (input: unknown) => unknown): (input: unknown) => Promise<unknown> {
   return async (input) => {
     try {
@@ -16,7 +16,7 @@ function refusing(answer: (input: unknown) => unknown): (input: unknown) => Prom
   };
 }
 
-/** The declared calls, answered by the program. */
+/** Returns the handlers that route each declared enclave call to `program`. */
 export function handlersOf(program: ConsensusProgram): Handlers {
   const handlers: Handlers = {
     ...program.sessions,

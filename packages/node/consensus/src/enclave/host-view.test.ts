@@ -13,12 +13,12 @@ import { handlersOf } from "./handlers.ts";
 const ledger = new TestLedger(2);
 const { tx, rootProofs } = ledger.payment(0);
 
-test("the host sees nothing of a transaction before it is in a block, and no key ever", async () => {
+test("the host never sees a private key, or a transaction's content before it is in a block", async () => {
   const host = new LeakSearch();
   const keys: Uint8Array[] = [];
   const random = (length: number): Uint8Array => {
     const bytes = systemRandom(length);
-    // All that is random and this long here is a private key; handshakes have their ephemeral ones from it too.
+    // Every random value of this length is a private key, including the ephemeral handshake keys.
     if (length >= 32) keys.push(bytes.slice());
     return bytes;
   };
@@ -62,7 +62,7 @@ test("the host sees nothing of a transaction before it is in a block, and no key
     txs: [{ locallyEncryptedTx: proposed.contexts[0]!.locallyEncryptedTx, proofs: rootProofs }],
   });
 
-  // The host names the proofs itself, and is told hashes, key images and public keys of outputs.
+  // The host supplies the proofs itself, and it legitimately learns hashes, key images and output public keys.
   const known = [
     ...rootProofs.map((proof) => membershipProofCodec.encode(proof)),
     ...knownValues([...wellFormed.keyImages, ...wellFormed.outputPublicKeys]),
@@ -85,19 +85,20 @@ test("the host sees nothing of a transaction before it is in a block, and no key
     mintTxs: [],
     rootElement: ledger.rootElement,
   });
-  // The search finds what there is to be found.
+  // Confirm that the search finds data that is present.
   expect(contents.outputs).toHaveLength(2);
   for (const { targetKey } of tx.prefix.outputs) expect(host.leaked(targetKey)).not.toEqual([]);
   for (const { targetKey } of tx.prefix.inputs[0]!.ring) expect(host.leaked(targetKey)).toEqual([]);
 
   for (const [key] of [...encrypting.mock.calls, ...decrypting.mock.calls]) keys.push(key);
   const distinct = new Map(keys.map((key) => [bytesToHex(key), key]));
-  // Of each program: signing and identity key, two caches, ephemeral keys of its handshakes; and the keys of sessions.
+  // Each program has a signing key, an identity key, two cache keys and ephemeral handshake keys. Session keys are
+  // included too.
   expect(distinct.size).toBeGreaterThanOrEqual(14);
   for (const key of distinct.values()) expect(host.leaked(key)).toEqual([]);
 });
 
-test("what is refused says nothing of the transaction", async () => {
+test("an error reveals nothing about the transaction", async () => {
   const own = await TestProgram.start();
   const client = own.client();
   const { clientTxPropose } = handlersOf(own.program);
@@ -107,5 +108,5 @@ test("what is refused says nothing of the transaction", async () => {
   await expect(cut).rejects.not.toBeInstanceOf(AttestationError);
   const failure = await cut.catch((error: unknown) => error);
   expect(failure).not.toHaveProperty("cause");
-  expect(`${failure}`).toMatch(/^EnclaveRefusal: what was sent is no transaction: [\w .:()-]+$/);
+  expect(`${failure}`).toMatch(/^EnclaveRefusal: cannot decode the transaction: [\w .:()-]+$/);
 });

@@ -12,7 +12,7 @@ const RUNS = 150;
 
 interface Call {
   readonly name: string;
-  /** What is sent, before it is bent. */
+  /** The valid input, before mutation. */
   readonly sent: Uint8Array;
   readonly answer: (bytes: Uint8Array) => Promise<unknown>;
 }
@@ -26,7 +26,7 @@ function call<Input>(
   return { name, sent: codec.encode(input), answer: async (bytes) => handler(codec.decode(bytes)) };
 }
 
-test("whatever the host sends is answered, or refused by name", async () => {
+test("any input from the host gets a response or a named error", async () => {
   const ledger = new TestLedger(2);
   const { tx, rootProofs } = ledger.payment(0);
   const node = await TestProgram.start();
@@ -89,7 +89,7 @@ test("whatever the host sends is answered, or refused by name", async () => {
   for (const { name, sent, answer } of made) {
     for (let run = 0; run < RUNS; run++) {
       const bytes = run % 10 === 9 ? sent.slice(0, below(sent.length)) : sent.slice();
-      // Encrypted bytes are most of some inputs; what frames them is at the ends.
+      // Some inputs are mostly ciphertext, with the framing at either end.
       const places = [below(bytes.length + 1), below(40), bytes.length - 1 - below(200)];
       for (const place of places.slice(0, 1 + below(3))) {
         if (place >= 0 && place < bytes.length) bytes[place] = below(256);
@@ -105,7 +105,7 @@ test("whatever the host sends is answered, or refused by name", async () => {
       }
     }
   }
-  // All of it has changed nothing for those who use the enclave as it is meant to be used.
+  // The enclave still works normally for legitimate callers.
   expect(node.program.formBlock(block).contents.outputs).toHaveLength(2);
 });
 

@@ -5,7 +5,7 @@ import type { Refusal } from "../enclave-api/index.ts";
 import { ConsensusError } from "../error.ts";
 import { proposeTxResultOf } from "../propose-tx-result.ts";
 
-/** What the host is told of a failure, under the names of 04 section 2.14.5. */
+/** Converts an error to the form that is reported to the host, using the error names in 04 section 2.14.5. */
 export function refusalOf(error: unknown): Refusal {
   if (error instanceof AttestationError) {
     return { code: "Attest", message: `${error.code}: ${error.message}`, result: undefined };
@@ -18,12 +18,12 @@ export function refusalOf(error: unknown): Refusal {
     const about = error.code === "MalformedTx" ? error.cause : error;
     return { code: error.code, message: error.message, result: proposeTxResultOf(about) };
   }
-  // An error nobody thought of may say anything, so its text stays inside.
+  // The message of an unexpected error could contain secrets, so it must not leave the enclave.
   const kind = error instanceof Error ? error.name : typeof error;
   return { code: "Poison", message: `the enclave failed: ${kind}`, result: undefined };
 }
 
-/** A refusal on its way out of the enclave: what crosses the boundary is `code`, `message` and `data`. */
+/** An error that is reported to the host. Only `code`, `message` and `data` cross the enclave boundary. */
 export class EnclaveRefusal extends CodedError<string> {
   constructor({ code, message, result }: Refusal) {
     super("EnclaveRefusal", code, message, result === undefined ? {} : { data: { result } });

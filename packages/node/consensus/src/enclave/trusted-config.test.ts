@@ -20,14 +20,14 @@ const init: EnclaveInit = {
 };
 const suffix = (changed: Partial<EnclaveInit>) => trustConfig({ ...init, ...changed }).peerIdSuffix;
 
-describe("the suffix of responder ids", () => {
+describe("the responder id suffix", () => {
   test("is the configuration's digest", () => {
     expect(suffix({})).toBe(`-${bytesToHex(blockchainConfigDigest(init.config))}`);
     expect(suffix({})).toBe("-63aef3b4f46c28c31a06211cd05e673b0717e9414d652b47d5ce50499764443e");
     expect(suffix({ feeRecipient: { ...DEFAULT_FEE_RECIPIENT } })).toBe(suffix({}));
   });
 
-  test("differs with fees, governors, block version, fee recipient and trust root", () => {
+  test("depends on the fees, governors, block version, fee recipient and trust root", () => {
     const mintingTrustRoot = ed25519PublicKey(seed);
     const { spendPublicKey, viewPublicKey } = DEFAULT_FEE_RECIPIENT;
     const signed = { ...init.config, governors };
@@ -45,25 +45,29 @@ describe("the suffix of responder ids", () => {
   });
 });
 
-describe("a configuration is refused", () => {
+describe("a configuration is rejected", () => {
   const withConfig = (config: Partial<EnclaveInit["config"]>) => ({ config: { ...init.config, ...config } });
   test.each<[string, Partial<EnclaveInit>, string]>([
     ["with a fee below 128", withConfig({ fees: new Map([[0n, 127n]]) }), "InvalidFeeTooSmall"],
-    ["with a fee that is no multiple", withConfig({ fees: new Map([[0n, 129n]]) }), "InvalidFeeNotDivisible"],
-    ["without a fee of token 0", withConfig({ fees: new Map([[1n, 128n]]) }), "MissingFee"],
-    ["without a signature of the governors", withConfig({ governors }), "MissingGovernorsSignature"],
     [
-      "with a signature by somebody",
+      "with a fee that is not a multiple of 128",
+      withConfig({ fees: new Map([[0n, 129n]]) }),
+      "InvalidFeeNotDivisible",
+    ],
+    ["without a fee for token 0", withConfig({ fees: new Map([[1n, 128n]]) }), "MissingFee"],
+    ["without a governors signature", withConfig({ governors }), "MissingGovernorsSignature"],
+    [
+      "with a signature from the wrong key",
       withConfig({ governors, governorsSignature: signGovernors(governors, seed) }),
       "InvalidGovernorsSignature",
     ],
     [
-      "with a fee recipient that is none",
+      "with an invalid fee recipient",
       { feeRecipient: { ...DEFAULT_FEE_RECIPIENT, viewPublicKey: new Uint8Array(32).fill(255) } },
       "FeePublicAddress",
     ],
     [
-      "with a trust root that is none",
+      "with an invalid trust root",
       { mintingTrustRoot: new Uint8Array(31) },
       "ParseMintingTrustRootPublicKey",
     ],
@@ -71,7 +75,7 @@ describe("a configuration is refused", () => {
     expect(() => trustConfig({ ...init, ...changed })).toThrow(expect.objectContaining({ code }));
   });
 
-  test("but not with governors under the trust root that is named", () => {
+  test("unless its governors are signed by the specified trust root", () => {
     const config = { ...init.config, governors, governorsSignature: signGovernors(governors, seed) };
     const mintingTrustRoot = ed25519PublicKey(seed);
     expect(trustConfig({ ...init, config, mintingTrustRoot }).mintingTrustRoot).toEqual(mintingTrustRoot);

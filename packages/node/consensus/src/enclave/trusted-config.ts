@@ -12,28 +12,29 @@ import type { RecipientKeys } from "../enclave-outputs.ts";
 import { ConsensusError } from "../error.ts";
 import type { BlockchainRules } from "../form-block.ts";
 
-/** Whom fees are paid to on networks that name nobody else (04 section 2.14.1). */
+/** The fee recipient for networks that do not specify one (04 section 2.14.1). */
 export const DEFAULT_FEE_RECIPIENT: RecipientKeys = {
   spendPublicKey: hexToBytes("26b507c63124a2f5e940b4fb89e4b2bb0a2078ed0c8e551ad59268b9646ec241"),
   viewPublicKey: hexToBytes("5222a1e9ae32d21c23114a5ce6bb39e0cb56aea350d4619d43b1207061b10346"),
 };
 
-/** What an enclave holds its network to from `init` on. */
+/** The validated configuration that the enclave enforces after `init`. */
 export interface TrustedConfig {
   readonly rules: BlockchainRules;
   readonly fees: FeeMap;
-  /** 32 bytes; what `Tx.feeMapDigest` is compared with. */
+  /** The digest that `Tx.feeMapDigest` must match (32 bytes). */
   readonly feeMapDigest: Uint8Array;
-  /** Ed25519, 32 bytes. */
+  /** The minting trust root's Ed25519 public key (32 bytes). */
   readonly mintingTrustRoot: Uint8Array;
-  /** What responder ids of peers have behind them in handshakes, with its dash. */
+  /** The suffix appended to peer responder ids in handshakes, including the leading dash. */
   readonly peerIdSuffix: string;
 }
 
 /**
- * Checks what the host wants the network's rules to be (04 section 2.14.1).
+ * Validates the network rules that the host supplies, and returns the configuration to enforce (04 section 2.14.1).
  *
- * @throws ConsensusError `FeePublicAddress`, `ParseMintingTrustRootPublicKey`, and what `validateBlockchainConfig` throws
+ * @throws ConsensusError `FeePublicAddress`, `ParseMintingTrustRootPublicKey`, and any error from
+ * `validateBlockchainConfig`
  */
 export function trustConfig(init: EnclaveInit): TrustedConfig {
   const {
@@ -59,7 +60,7 @@ function requireKeys({ viewPublicKey, spendPublicKey }: RecipientKeys): void {
     if (Point.tryDecode(key) === undefined) {
       throw new ConsensusError(
         "FeePublicAddress",
-        "the fee recipient's keys are not two public keys; correct them",
+        "invalid fee recipient: the view key and spend key must both be valid public keys",
       );
     }
   }
@@ -71,7 +72,7 @@ function requireTrustRoot(trustRoot: Uint8Array): void {
   } catch (cause) {
     throw new ConsensusError(
       "ParseMintingTrustRootPublicKey",
-      "the minting trust root is no Ed25519 public key; correct it",
+      "invalid minting trust root: expected an Ed25519 public key",
       cause,
     );
   }
@@ -88,9 +89,9 @@ const constantsDigestible = d.struct<Constants>("NetworkConstants", [
 ]);
 
 /**
- * The configuration's digest. The reference fixes fee recipient and trust root when it is built, so that peers with
- * others are other programs; here the host names them, and peers with others fail the handshake by a second digest,
- * which is there only where they are not the usual ones.
+ * Returns the responder id suffix, which contains the configuration digest. The reference compiles in the fee recipient
+ * and trust root, so changing them changes its measurement. Here the host supplies them, so non-default values add a
+ * second digest, which makes the handshake fail between peers that disagree.
  */
 function peerIdSuffix(
   config: BlockchainConfig,

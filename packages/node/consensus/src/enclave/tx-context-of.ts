@@ -4,7 +4,7 @@ import type { ProposedTerms } from "./tx-park.ts";
 
 type ProposedContext = Omit<TxContext, "locallyEncryptedTx">;
 
-/** What the host may know of any transaction that was proposed. */
+/** Returns the information that the host may learn about any proposed transaction. */
 export function txContextOf(tx: Tx, txHash: Uint8Array): ProposedContext {
   return {
     txHash,
@@ -14,7 +14,10 @@ export function txContextOf(tx: Tx, txHash: Uint8Array): ProposedContext {
   };
 }
 
-/** What a transaction is validated by, and what the host may know of it then; undefined where the network lacks one of its tokens. */
+/**
+ * Returns a transaction's minimum fee and the context to reveal once it is validated, or undefined if it uses a token
+ * that the network has not configured.
+ */
 export function termsOf(
   { prefix, signature }: Tx,
   context: ProposedContext,

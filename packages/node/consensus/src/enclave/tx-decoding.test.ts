@@ -6,11 +6,11 @@ import { encodeTxList, MAX_TX_BYTES, receiveTx, receiveTxList } from "./tx-decod
 
 const { tx } = new TestLedger(1).payment(0);
 const bytes = txCodec.encode(tx);
-/** A field of a tag that nobody knows. */
+/** A field with an unknown tag. */
 const unknownField = (length: number): Uint8Array =>
   concat(Uint8Array.of(0x7a, (length & 0x7f) | 0x80, (length >> 7) & 0x7f), new Uint8Array(length));
 
-/** A transaction of so many outputs without content. */
+/** Returns a transaction with the specified number of empty outputs. */
 const outputsWithout = (count: number): Uint8Array => {
   const outputs = new Uint8Array(2 * count);
   for (let i = 0; i < count; i++) outputs[2 * i] = 0x12;
@@ -28,28 +28,25 @@ describe("a received transaction", () => {
     expect(received.bytes).toBe(bytes);
   });
 
-  test("loses what else came with it, where that is much", () => {
+  test("is stripped of large unknown fields", () => {
     expect(receiveTx(concat(bytes, unknownField(16_000)))).toEqual({ tx, bytes });
   });
 
   test.each<[string, Uint8Array]>([
     ["garbage", Uint8Array.of(1, 2, 3)],
-    ["a cut", bytes.slice(0, -1)],
-    ["too much", new Uint8Array(MAX_TX_BYTES + 1)],
-    ["a list beyond reason", outputsWithout(20_000)],
-    [
-      "lists beyond reason within one another",
-      concat(...Array.from({ length: 8 }, () => outputsWithout(9000))),
-    ],
-  ])("is refused as %s", (_, bad) => {
+    ["truncated input", bytes.slice(0, -1)],
+    ["oversized input", new Uint8Array(MAX_TX_BYTES + 1)],
+    ["an excessively long list", outputsWithout(20_000)],
+    ["excessively long nested lists", concat(...Array.from({ length: 8 }, () => outputsWithout(9000)))],
+  ])("is rejected for %s", (_, bad) => {
     expect(() => receiveTx(bad)).toThrow(expect.objectContaining({ code: "Serialization" }));
   });
 
-  test("is read with more outputs than are allowed, which is not for decoding to say", () => {
+  test("decodes with too many outputs, which validation rejects later", () => {
     expect(receiveTx(outputsWithout(9000)).tx.prefix.outputs).toHaveLength(9000);
   });
 
-  test("with rules is encoded anew", () => {
+  test("is re-encoded if it has input rules", () => {
     const [input] = tx.prefix.inputs;
     const inputRules = {
       requiredOutputs: [],
@@ -66,7 +63,7 @@ describe("a received transaction", () => {
 describe("a list of transactions", () => {
   const received = (list: Uint8Array) => receiveTxList(list, (each) => each);
 
-  test("holds them in order", () => {
+  test("preserves their order", () => {
     expect(received(encodeTxList([bytes, bytes]))).toEqual([
       { tx, bytes },
       { tx, bytes },
@@ -74,7 +71,7 @@ describe("a list of transactions", () => {
     expect(received(encodeTxList([]))).toEqual([]);
   });
 
-  test("is refused with anything else in it", () => {
+  test("is rejected if it contains anything else", () => {
     for (const bad of [encodeTxList([Uint8Array.of(1)]), Uint8Array.of(0x0a, 5)]) {
       expect(() => received(bad)).toThrow(expect.objectContaining({ code: "Serialization" }));
     }

@@ -2,30 +2,38 @@ import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, mapped, message, WireError } from "@mobilecoin-ts/wire";
 import { ConsensusError } from "../error.ts";
 
-/** Most bytes of one transaction; the largest there can be, of 16 inputs and outputs, has some 400 KiB. */
+/**
+ * The maximum size of an encoded transaction in bytes. The largest valid one, with 16 inputs and 16 outputs, is about
+ * 400 KiB.
+ */
 export const MAX_TX_BYTES = 1024 * 1024;
 
-/** Elements of one list in a transaction that are read; what is more than the protocol's limits is refused later. */
+/**
+ * The maximum number of elements decoded per list. The stricter protocol limits are enforced later, during validation.
+ */
 const MAX_ELEMENTS = 16_384;
 
-/** Messages in a transaction that are read; the largest there can be has some 40 000, at 7 an output and 3 a hash. */
+/**
+ * The maximum number of nested messages decoded per transaction. The largest valid one has about 40,000: 7 per output
+ * and 3 per hash.
+ */
 const MAX_MESSAGES = 60_000;
 
-/** Transactions that a peer's message may hold. */
+/** The maximum number of transactions in a peer message. */
 const MAX_TXS_PER_MESSAGE = 5_000;
 
-/** Upper bounds of what the parts of a transaction take when encoded. */
+/** Upper bounds on the encoded size of each part of a transaction, in bytes. */
 const BOUND = { tx: 1024, txOut: 400, proof: 40, element: 80, ring: 200, scalar: 40 } as const;
 
-/** A transaction as it is kept. */
+/** A decoded transaction and the encoding to store. */
 export interface ReceivedTx {
   readonly tx: Tx;
   readonly bytes: Uint8Array;
 }
 
 /**
- * Reads a transaction that somebody sent. Its bytes are kept as they came unless they are longer than the transaction in
- * them explains: whatever else they hold would be stored and sent on.
+ * Decodes an untrusted transaction. The original bytes are retained unless they are longer than the content justifies,
+ * in which case the transaction is re-encoded so that the extra data is not stored or relayed.
  *
  * @throws ConsensusError `Serialization`
  */
@@ -36,7 +44,7 @@ export function receiveTx(bytes: Uint8Array): ReceivedTx {
 }
 
 function sizeBound({ prefix, signature }: Tx): number {
-  // Rules are rare and hold outputs of their own; such a transaction is encoded anew.
+  // Input rules are rare and contain their own outputs, so always re-encode these transactions.
   if (prefix.inputs.some(({ inputRules }) => inputRules !== undefined)) return 0;
   let bound = BOUND.tx + signature.rangeProofBytes.length + prefix.outputs.length * BOUND.txOut;
   for (const { ring, proofs } of prefix.inputs) {
@@ -50,7 +58,7 @@ function sizeBound({ prefix, signature }: Tx): number {
   return bound + scalars * BOUND.scalar;
 }
 
-/** What peers send one another: transactions, each as it was encoded before. */
+/** The codec for the list of already encoded transactions that peers exchange. */
 const txListCodec: Codec<readonly Uint8Array[]> = mapped(
   message<{ readonly txs: readonly Uint8Array[] }>("TxList", { txs: f.repeatedBytes(1) }),
   ({ txs }) => txs,
@@ -62,7 +70,8 @@ export function encodeTxList(txs: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Reads transactions one by one: there is never more than one decoded.
+ * Decodes a list of transactions and returns the result of `take` for each. Only one decoded transaction is in memory
+ * at a time.
  *
  * @throws ConsensusError `Serialization`
  */
@@ -76,6 +85,6 @@ function decoded<T>(decode: () => T): T {
     return decode();
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    throw new ConsensusError("Serialization", `what was sent is no transaction: ${cause.message}`, cause);
+    throw new ConsensusError("Serialization", `cannot decode the transaction: ${cause.message}`, cause);
   }
 }

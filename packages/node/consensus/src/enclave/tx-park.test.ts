@@ -25,7 +25,7 @@ const code = (attempt: () => unknown): unknown => {
 };
 
 describe("a parked transaction", () => {
-  test("comes back as it was, as often as it is asked for", () => {
+  test("can be opened repeatedly and is unchanged", () => {
     const parking = park();
     const blobs = [parking.park(first), parking.park(second), parking.park({ ...first, provenRoots: [] })];
     expect(parking.open(blobs[0]!)).toEqual(first);
@@ -34,7 +34,7 @@ describe("a parked transaction", () => {
     expect(parking.open(blobs[0]!)).toEqual(first);
   });
 
-  test("is refused with any bit changed", () => {
+  test("is rejected if any bit is flipped", () => {
     const parking = park();
     const blob = parking.park(first);
     for (const position of [0, 1000, blob.length - 30, blob.length - 20, blob.length - 1]) {
@@ -46,7 +46,7 @@ describe("a parked transaction", () => {
     expect(code(() => parking.open(new Uint8Array(0)))).toBe("CacheCipher");
   });
 
-  test("is refused elsewhere, and after a change of the host's copy", () => {
+  test("is rejected by another instance, and after the host modifies its copy", () => {
     const other = new TxPark(provenTxCodec, (length) => new Uint8Array(length).fill(9));
     const parking = park();
     const blob = parking.park(first);

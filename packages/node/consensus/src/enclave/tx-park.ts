@@ -5,9 +5,10 @@ import { type WellFormedTxContext, wellFormedTxContextCodec } from "../enclave-a
 import { ConsensusError } from "../error.ts";
 
 /**
- * Transactions that the host keeps for the enclave, under a key that lives as long as this object: what comes back was
- * parked here before, unchanged. Nothing of them stays in memory, and what is needed of one again stands beside its bytes:
- * decoded, a transaction takes eight times its length.
+ * Encrypts transactions so that the host can store them on the enclave's behalf. The key lives as long as this object,
+ * so anything that decrypts was encrypted here and has not been modified. No transaction stays in enclave memory,
+ * because a decoded one takes eight times its encoded size. Any data needed later is encrypted along with the
+ * transaction's bytes.
  */
 export class TxPark<Parked> {
   readonly #codec: Codec<Parked>;
@@ -18,12 +19,16 @@ export class TxPark<Parked> {
     this.#cipher = new MessageCipher(random);
   }
 
-  /** Encrypts a transaction for the host to keep. */
+  /** Encrypts a transaction for the host to store. */
   park(parked: Parked): Uint8Array {
     return this.#cipher.encrypt(this.#codec.encode(parked));
   }
 
-  /** A transaction that was parked. @throws ConsensusError `CacheCipher` */
+  /**
+   * Decrypts a transaction that `park` encrypted.
+   *
+   * @throws ConsensusError `CacheCipher`
+   */
   open(blob: Uint8Array): Parked {
     try {
       return this.#codec.decode(this.#cipher.decrypt(blob));
@@ -31,25 +36,25 @@ export class TxPark<Parked> {
       if (!(cause instanceof CryptoError)) throw cause;
       throw new ConsensusError(
         "CacheCipher",
-        `what the host gave back is not what this run of the enclave parked for that purpose: ${cause.message}`,
+        `cannot decrypt the cached transaction: it was not encrypted for this purpose by this run of the enclave: ${cause.message}`,
         cause,
       );
     }
   }
 }
 
-/** A transaction that somebody sent. */
+/** A proposed transaction that has not been validated yet. */
 export interface ProposedTx {
-  /** As it was encoded. */
+  /** The encoded transaction. */
   readonly bytes: Uint8Array;
-  /** Undefined where it has to do with a token that has no minimum fee in this network. */
+  /** The validation terms, or undefined if the transaction uses a token that has no minimum fee on this network. */
   readonly terms: ProposedTerms | undefined;
 }
 
 export interface ProposedTerms {
-  /** Of the transaction's fee token. */
+  /** The minimum fee for the transaction's fee token. */
   readonly minimumFee: bigint;
-  /** What the host may know once it was found well-formed. */
+  /** The context to reveal to the host once the transaction is found to be well-formed. */
   readonly context: WellFormedTxContext;
 }
 
@@ -65,17 +70,17 @@ export const proposedTxCodec: Codec<ProposedTx> = message<ProposedTx>("ProposedT
   ),
 });
 
-/** A transaction that was found well-formed. */
+/** A transaction that passed the well-formedness check. */
 export interface ProvenTxBytes {
   readonly bytes: Uint8Array;
-  /** The roots that its ring members were proven under, 32 bytes each. */
+  /** The Merkle roots against which its ring members were proven (32 bytes each). */
   readonly provenRoots: readonly Uint8Array[];
 }
 
 interface ProvenMessage {
   readonly bytes: Uint8Array;
   readonly roots: readonly Uint8Array[];
-  /** Which root each ring member has; most share one. */
+  /** The index into `roots` for each ring member. Most members share a root. */
   readonly rootOfMember: readonly number[];
 }
 

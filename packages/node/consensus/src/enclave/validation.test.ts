@@ -34,7 +34,7 @@ function testPool(size: number): TaskPool & { readonly jobs: number[] } {
   };
 }
 
-test("transactions fare alike here and in the workers of a pool", async () => {
+test("validation gives the same results in-process and in a worker pool", async () => {
   const here = await validateHere(checks);
   expect(here.map((refusal) => refusal?.result)).toEqual(
     checks.map((_, i) => ({ 7: "InvalidTransactionSignature", 13: "TxFeeError" })[i]),
@@ -51,7 +51,7 @@ test("transactions fare alike here and in the workers of a pool", async () => {
   }
 });
 
-test("few transactions go to one worker, none to one too", async () => {
+test("small and empty batches go to a single worker", async () => {
   const pool = testPool(3);
   expect(await validateIn(pool)(checks.slice(0, 3))).toEqual([undefined, undefined, undefined]);
   expect(await validateIn(pool)([])).toEqual([]);

@@ -17,12 +17,14 @@ export interface Check extends Pick<ValidationCandidate, "context"> {
   readonly bytes: Uint8Array;
 }
 
-/** Validates transactions together: for each its refusal, or undefined where it is valid. */
+/**
+ * Validates a batch of transactions. Returns the error for each invalid transaction and undefined for each valid one.
+ */
 export type Validate = (checks: readonly Check[]) => Promise<readonly (Refusal | undefined)[]>;
 
 export const VALIDATION_TASK = "validate";
 
-/** Fewer than this many transactions are not worth another worker: together, each of them costs less. */
+/** The minimum number of transactions per worker. Smaller chunks lose the savings of batch verification. */
 const MIN_CHUNK = 8;
 
 function refusalsOf(results: readonly (TransactionError | undefined)[]): (Refusal | undefined)[] {
@@ -34,7 +36,7 @@ export const validateHere: Validate = async (checks) =>
     validateTransactions(checks.map(({ bytes, context }) => ({ tx: receiveTx(bytes).tx, context }))),
   );
 
-/** Spreads transactions over the workers of a pool. */
+/** Returns a validator that distributes transactions across a pool's workers. */
 export function validateIn(pool: TaskPool): Validate {
   if (pool.size === 0) return validateHere;
   return async (checks) => {
@@ -51,7 +53,7 @@ export function validateIn(pool: TaskPool): Validate {
   };
 }
 
-/** The task that workers of the pool run. */
+/** Validates an encoded job in a pool worker and returns the encoded results. */
 export async function validationTask(input: Uint8Array): Promise<Uint8Array> {
   const { blockIndex, version, minimumFees, txs } = jobCodec.decode(input);
   const checks = txs.map(({ encryptedTx, proofs }, i) => ({
@@ -66,12 +68,12 @@ export async function validationTask(input: Uint8Array): Promise<Uint8Array> {
   return verdictsCodec.encode(await validateHere(checks));
 }
 
-/** What all transactions of a call have in common stands once. */
+/** A chunk of transactions for one worker. Fields common to all of them appear once. */
 interface Job {
   readonly blockIndex: BlockIndex;
   readonly version: number;
   readonly minimumFees: readonly bigint[];
-  /** Not encrypted: workers of the pool are inside the enclave. */
+  /** The transactions, unencrypted because the pool's workers run inside the enclave. */
   readonly txs: ReturnType<typeof txsWithProofsCodec.defaultValue>;
 }
 

@@ -74,7 +74,7 @@ const configOf = (limit: number): MintConfig => ({
   mintLimit: BigInt(limit),
 });
 
-/** A configuration of its own for every mint, so that none stands in another's way. */
+/** Gives every mint a separate configuration so that the mints do not conflict. */
 const ownConfig = ({ prefix }: MintTx) => configOf(1000 * Number(prefix.tokenId) + prefix.nonce[0]!);
 
 const mints = (txs: readonly MintTx[]) => txs.map((any): ConsensusValue => ({ kind: "mintTx", tx: any }));
@@ -86,31 +86,31 @@ describe("combineValues", () => {
     expect(combineTxs([tx(3, 5), tx(1, 5), tx(2, 9), tx(4, 1)])).toEqual([2, 1, 0, 3]);
   });
 
-  it("takes a transaction that is named twice once", () => {
+  it("deduplicates transactions", () => {
     const one = tx(1, 5);
     const values = [txValue(one.txHash), txValue(one.txHash.slice())];
     expect(combineValues(values, lookups([one], noMints))).toHaveLength(1);
   });
 
-  it("skips a transaction that shares a key image or an output key with one before it, and only those", () => {
-    // The second shares an image with the first, and the third an output with the second, which is not kept.
+  it("skips only transactions that share a key image or output key with an earlier included one", () => {
+    // The second shares a key image with the first. The third shares an output with the second, which is dropped.
     expect(
       combineTxs([tx(1, 9, [1, 2]), tx(2, 8, [2], [7]), tx(3, 7, [3], [7]), tx(4, 6, [4], [7])]),
     ).toEqual([0, 2]);
   });
 
-  it("keeps 5000 transactions at most", () => {
+  it("includes at most 5000 transactions", () => {
     const txs = Array.from({ length: 5001 }, (_, i) => tx(i, i));
     const combined = combineTxs(txs);
     expect(combined).toHaveLength(5000);
     expect(combined).not.toContain(0);
   });
 
-  it("waits for a transaction that is missing", () => {
+  it("waits for a missing transaction", () => {
     expect(combineValues([txValue(hash(1))], lookups([], noMints))).toBeUndefined();
   });
 
-  it("keeps ten mint configurations at most, one a nonce and token", () => {
+  it("includes at most ten mint configurations, one per token and nonce", () => {
     const twins = [mintConfigTx(1, 5), mintConfigTx(1, 4), mintConfigTx(1, 6, 2)];
     const kept = combineValues(mintConfigs(twins), lookups([], noMints));
     expect(kept).toEqual(mintConfigs([twins[1]!, twins[2]!]));
@@ -120,14 +120,14 @@ describe("combineValues", () => {
     );
   });
 
-  it("keeps ten mints at most, one a nonce and token", () => {
+  it("includes at most ten mints, one per token and nonce", () => {
     const twins = [mintTx(1, 5), mintTx(1, 4), mintTx(1, 6, 2)];
     expect(combineValues(mints(twins), lookups([], ownConfig))).toEqual(mints([twins[1]!, twins[2]!]));
     const many = Array.from({ length: 12 }, (_, i) => mintTx(20 - i));
     expect(combineValues(mints(many), lookups([], ownConfig))).toEqual(mints(many.toReversed().slice(0, 10)));
   });
 
-  it("skips mints without a configuration, which then do not take their nonce", () => {
+  it("skips mints that have no configuration, without consuming their nonce", () => {
     const [orphan, twin] = [mintTx(1, 1), mintTx(1, 2)];
     const found = combineValues(
       mints([twin, orphan]),
@@ -136,7 +136,7 @@ describe("combineValues", () => {
     expect(found).toEqual(mints([twin]));
   });
 
-  it("charges a configuration once a block", () => {
+  it("uses each mint configuration at most once per block", () => {
     const [first, second, third] = [mintTx(1, 1), mintTx(2, 2), mintTx(3, 3)];
     const found = combineValues(
       mints([third, second, first]),
@@ -151,7 +151,7 @@ describe("combineValues", () => {
     expect(combineValues(values, lookups([one], ownConfig))).toEqual(values.toReversed());
   });
 
-  it("depends on the set of values alone", () => {
+  it("depends only on the set of values", () => {
     const txs = Array.from({ length: 8 }, (_, i) => tx(i, i % 3, [i % 5], [i % 7]));
     const all = [
       ...txs.map(({ txHash }) => txValue(txHash)),

@@ -10,29 +10,29 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { type ConsensusValue, compareMintConfigTxs, compareMintTxs } from "./consensus-value.ts";
 
-/** What decides on a transaction's place in a block. */
+/** The fields that determine whether and where a transaction appears in a block. */
 export interface CombinableTx {
-  /** 32 bytes. */
+  /** The transaction hash (32 bytes). */
   readonly txHash: Uint8Array;
-  /** Of its fee; higher comes first (`feePriority`). */
+  /** The fee priority (see `feePriority`). Higher priorities come first. */
   readonly priority: bigint;
   readonly keyImages: readonly Uint8Array[];
   readonly outputPublicKeys: readonly Uint8Array[];
 }
 
-/** What a node knows about values. */
+/** The lookups that `combineValues` needs from the node. */
 export interface CombineLookups {
-  /** Undefined where the transaction is not at hand. */
+  /** Returns the transaction with this hash, or undefined if the node does not have it. */
   txOf(hash: Uint8Array): CombinableTx | undefined;
-  /** The active mint configuration that a mint transaction is charged to now; undefined where there is none. */
+  /** Returns the active mint configuration that a mint transaction counts against, or undefined if there is none. */
   mintConfigOf(tx: MintTx): MintConfig | undefined;
 }
 
 /**
- * The values of a block, from all those that were nominated (04 section 2.6): transactions in the order of their
- * priority, then mint configurations, then mints. The result depends on the set of values and the lookups alone.
+ * Combines the nominated values into the values of a block (04 section 2.6): transactions in priority order, then mint
+ * configurations, then mints. The result depends only on the set of values and the lookups.
  *
- * @returns undefined where a transaction is missing: the caller waits.
+ * @returns undefined if a transaction is missing, in which case the caller must wait for it.
  */
 export function combineValues(
   values: readonly ConsensusValue[],
@@ -55,13 +55,16 @@ export function combineValues(
   ];
 }
 
-/** Block order: priority, highest first, then hash (04 section 2.12). */
+/** Compares transactions in block order: by descending priority, then by hash (04 section 2.12). */
 function compareInBlock(a: CombinableTx, b: CombinableTx): number {
   if (a.priority !== b.priority) return a.priority > b.priority ? -1 : 1;
   return compareBytes(a.txHash, b.txHash);
 }
 
-/** The first transactions in block order of which no two share a key image or an output public key. */
+/**
+ * Selects transactions in block order, skipping any that share a key image or output public key with one already
+ * selected.
+ */
 function combineTransactions(
   hashes: readonly Uint8Array[],
   { txOf }: CombineLookups,
@@ -103,7 +106,10 @@ function combineMintConfigTxs(txs: readonly MintConfigTx[]): MintConfigTx[] {
   return kept;
 }
 
-/** A configuration's limit is checked against the ledger, so one block charges it once at most. */
+/**
+ * Selects the mints for a block. Mint limits are checked against the ledger, so each configuration can be used only
+ * once per block.
+ */
 function combineMintTxs(txs: readonly MintTx[], { mintConfigOf }: CombineLookups): MintTx[] {
   const nonces = new Set<string>();
   const configs = new Set<string>();

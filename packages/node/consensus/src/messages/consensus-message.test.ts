@@ -6,7 +6,7 @@ const { seed, message } = sampleMessage();
 const signed = signConsensusMessage(message, new Uint8Array(32).fill(7), seed);
 
 describe("consensus messages", () => {
-  it("of one sender hold for their own slot and quorum set only, in whatever order they are verified", () => {
+  it("verify only for their own slot and quorum set, regardless of verification order", () => {
     const bent = [
       { slotIndex: message.slotIndex + 1n },
       { quorumSet: { ...message.quorumSet, threshold: 77 } },
@@ -23,7 +23,7 @@ describe("consensus messages", () => {
     );
   });
 
-  it("verify as the sender's, over statement and chain", () => {
+  it("have a signature that covers the sender, the statement and the chain", () => {
     expect(verifyConsensusMessage(signed)).toBe(true);
     const other = { ...message.sender, publicKey: message.sender.publicKey.toReversed() };
     const bent: ConsensusMessage[] = [

@@ -5,18 +5,21 @@ import { ConsensusError } from "../error.ts";
 import type { ConsensusValue } from "./consensus-value.ts";
 import { messageHeadDigestible, messageTopicDigestible } from "./message-digestible.ts";
 
-/** A statement about a slot as nodes send it to one another (04 section 2.7). */
+/** A signed SCP statement about a slot, as exchanged between nodes (04 section 2.7). */
 export interface ConsensusMessage {
   readonly message: Message<ConsensusValue>;
-  /** Id of the block before the slot's, 32 bytes: binds the statement to one chain. */
+  /** The id of the previous block (32 bytes), which binds the statement to one chain. */
   readonly previousBlockId: Uint8Array;
-  /** Ed25519 signature of `consensusMessageDigest` by the sender's key, 64 bytes. */
+  /** The sender's Ed25519 signature over `consensusMessageDigest` (64 bytes). */
   readonly signature: Uint8Array;
 }
 
 const PEER_MESSAGE = new Transcript("peer-message");
 
-/** The transcript behind the head of each node's last message: that is most of a message, and the same for a whole slot. */
+/**
+ * The cached transcript state after each sender's latest message header. The header makes up most of a message and is
+ * constant within a slot.
+ */
 const heads = new WeakMap<NodeId, { slotIndex: bigint; quorumSet: QuorumSet; transcript: Transcript }>();
 
 function transcriptOfHead(message: Message<ConsensusValue>): Transcript {
@@ -30,7 +33,7 @@ function transcriptOfHead(message: Message<ConsensusValue>): Transcript {
   return head.transcript.clone();
 }
 
-/** What the sender signs, 32 bytes. */
+/** Returns the 32-byte digest that the sender signs. */
 export function consensusMessageDigest(
   message: Message<ConsensusValue>,
   previousBlockId: Uint8Array,
@@ -42,10 +45,10 @@ export function consensusMessageDigest(
 }
 
 /**
- * Signs a statement.
+ * Signs an SCP statement and returns the message to send.
  *
- * @param previousBlockId id of block `slotIndex − 1`, 32 bytes.
- * @param seed private key of `message.sender`, 32 bytes.
+ * @param previousBlockId The id of block `slotIndex − 1` (32 bytes).
+ * @param seed The private key of `message.sender` (32 bytes).
  * @throws ConsensusError `ZeroSlot`
  */
 export function signConsensusMessage(
@@ -53,14 +56,16 @@ export function signConsensusMessage(
   previousBlockId: Uint8Array,
   seed: Uint8Array,
 ): ConsensusMessage {
-  if (message.slotIndex === 0n) throw new ConsensusError("ZeroSlot", "slot 0 has no block before it to name");
+  if (message.slotIndex === 0n)
+    throw new ConsensusError("ZeroSlot", "cannot sign a message for slot 0: it has no previous block");
   const signature = ed25519Sign(seed, consensusMessageDigest(message, previousBlockId));
   return { message, previousBlockId, signature };
 }
 
 /**
- * Whether the signature is the sender's. Who the sender is, nothing here says: quorum sets name it by the same key.
- * Verification is strict: what is crafted is valid for all nodes or for none.
+ * Returns whether the signature matches the sender's public key. This does not establish that the sender is trusted,
+ * which depends on whether a quorum set lists that key. Verification is strict, so a crafted signature is valid for
+ * either all nodes or none.
  */
 export function verifyConsensusMessage({ message, previousBlockId, signature }: ConsensusMessage): boolean {
   return ed25519VerifyStrict(

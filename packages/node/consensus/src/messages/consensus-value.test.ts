@@ -45,7 +45,10 @@ function mintConfigTx(prefix: Partial<MintConfigTx["prefix"]>, signature: Uint8A
 const nobody = { individualSigners: [], multiSigners: [], threshold: 1 };
 const config = { tokenId: 1n, signerSet: nobody, mintLimit: 1n };
 
-/** Each greater than the one before by the field in which they differ; later fields go the other way. */
+/**
+ * Values in ascending order. Each differs from its predecessor in one deciding field, while later fields are ordered
+ * the opposite way.
+ */
 const ASCENDING: readonly ConsensusValue[] = [
   { kind: "txHash", hash: fill(32, 1) },
   { kind: "txHash", hash: fill(32, 0xff) },
@@ -76,7 +79,7 @@ const ASCENDING: readonly ConsensusValue[] = [
 ];
 
 describe("compareConsensusValues", () => {
-  it("orders by kind, then by the fields in their order", () => {
+  it("orders by kind, then field by field", () => {
     for (const [i, a] of ASCENDING.entries()) {
       for (const [j, b] of ASCENDING.entries()) {
         expect(Math.sign(compareConsensusValues(a, b)), `${i} and ${j}`).toBe(Math.sign(i - j));
@@ -84,7 +87,7 @@ describe("compareConsensusValues", () => {
     }
   });
 
-  it("is zero exactly where the keys are the same", () => {
+  it("returns zero if and only if the keys are equal", () => {
     fc.assert(
       fc.property(consensusValue, consensusValue, (a, b) => {
         expect(compareConsensusValues(a, b) === 0).toBe(consensusValueKey(a) === consensusValueKey(b));
@@ -95,7 +98,7 @@ describe("compareConsensusValues", () => {
     );
   });
 
-  it("names a transaction by its hash", () => {
+  it("identifies a transaction by its hash", () => {
     expect(consensusValueKey({ kind: "txHash", hash: fill(32, 0xab) })).toBe(`txHash:${"ab".repeat(32)}`);
   });
 });

@@ -8,16 +8,16 @@ import {
   mintTxCodec,
 } from "@mobilecoin-ts/transaction";
 
-/** What nodes agree on, one of many in a block (04 section 2.3). */
+/** A value that nodes agree on. A block is formed from many such values (04 section 2.3). */
 export type ConsensusValue =
-  /** A transaction, by its hash of 32 bytes; its content travels apart, encrypted. */
+  /** A transaction, identified by its 32-byte hash. Its content is sent separately, encrypted. */
   | { readonly kind: "txHash"; readonly hash: Uint8Array }
   | { readonly kind: "mintConfigTx"; readonly tx: MintConfigTx }
   | { readonly kind: "mintTx"; readonly tx: MintTx };
 
 const KIND_ORDER = { txHash: 0, mintConfigTx: 1, mintTx: 2 } as const;
 
-/** The total order of values: by kind, then by content (04 section 2.3). */
+/** Compares two values by kind and then by content, which defines a total order (04 section 2.3). */
 export function compareConsensusValues(a: ConsensusValue, b: ConsensusValue): number {
   if (a === b) return 0;
   if (a.kind === "txHash" && b.kind === "txHash") return compareBytes(a.hash, b.hash);
@@ -26,7 +26,7 @@ export function compareConsensusValues(a: ConsensusValue, b: ConsensusValue): nu
   return KIND_ORDER[a.kind] - KIND_ORDER[b.kind];
 }
 
-/** By prefix (token, configurations, nonce, tombstone block, total limit), then by signatures. */
+/** Compares by prefix (token, configurations, nonce, tombstone block, total limit), then by signatures. */
 export function compareMintConfigTxs(a: MintConfigTx, b: MintConfigTx): number {
   return (
     compareU64(a.prefix.tokenId, b.prefix.tokenId) ||
@@ -38,7 +38,10 @@ export function compareMintConfigTxs(a: MintConfigTx, b: MintConfigTx): number {
   );
 }
 
-/** By prefix (token, amount, keys, nonce, tombstone block, hint with none first), then by signatures. */
+/**
+ * Compares by prefix (token, amount, keys, nonce, tombstone block, Fog hint), then by signatures. An absent hint sorts
+ * first.
+ */
 export function compareMintTxs(a: MintTx, b: MintTx): number {
   return (
     compareU64(a.prefix.tokenId, b.prefix.tokenId) ||
@@ -54,7 +57,10 @@ export function compareMintTxs(a: MintTx, b: MintTx): number {
 
 const keys = new WeakMap<ConsensusValue, string>();
 
-/** A text that two values share exactly when they are equal; a key for maps. Begins with the kind and a colon. */
+/**
+ * Returns a map key that is equal for two values if and only if the values are equal. It starts with the kind and a
+ * colon.
+ */
 export function consensusValueKey(value: ConsensusValue): string {
   let key = keys.get(value);
   if (key === undefined) {

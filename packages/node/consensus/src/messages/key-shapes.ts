@@ -14,19 +14,23 @@ import type { NodeId } from "@mobilecoin-ts/wire";
 import { nameOf } from "../document/cbor.ts";
 import { ConsensusError } from "../error.ts";
 
-/** Keys that were found to be points, lately; the same few come in message after message. */
+/** The size of the cache of recently validated keys. The same few keys recur in most messages. */
 const MAX_KNOWN_KEYS = 4096;
 
 /**
- * Keys in one message that were not met lately. To tell a point takes long, and whoever reaches a node can send it what
- * it decodes before it knows the sender; no honest message comes near.
+ * The maximum number of uncached keys in one message. Validating a curve point is expensive, and messages are decoded
+ * before the sender is authenticated. Honest messages stay far below this limit.
  */
 export const MAX_NEW_KEYS = 2048;
 
 const knownKeys = new Set<string>();
 let newKeysLeft = Number.POSITIVE_INFINITY;
 
-/** Reads a document from outside, with `MAX_NEW_KEYS` at most. @throws ConsensusError `LimitExceeded` */
+/**
+ * Runs a function that reads an untrusted document, allowing at most `MAX_NEW_KEYS` uncached keys.
+ *
+ * @throws ConsensusError `LimitExceeded`
+ */
 export function withKeyLimit<T>(read: () => T): T {
   newKeysLeft = MAX_NEW_KEYS;
   try {
@@ -43,7 +47,7 @@ function once(key: Uint8Array, kind: string, check: () => void): void {
   if (newKeysLeft < 0) {
     throw new ConsensusError(
       "LimitExceeded",
-      `a message with more than ${MAX_NEW_KEYS} keys never seen before`,
+      `the message contains more than ${MAX_NEW_KEYS} previously unseen keys`,
     );
   }
   check();
@@ -51,7 +55,7 @@ function once(key: Uint8Array, kind: string, check: () => void): void {
   knownKeys.add(name);
 }
 
-/** Ed25519 public key: 32 bytes that decompress. */
+/** The schema of an Ed25519 public key: 32 bytes that decompress to a curve point. */
 const ed25519PublicShape: Shape<Uint8Array> = mapped(
   byteString(32),
   (key) => {
@@ -59,14 +63,14 @@ const ed25519PublicShape: Shape<Uint8Array> = mapped(
       once(key, "ed25519:", () => checkEd25519PublicKey(key));
     } catch (cause) {
       if (!(cause instanceof CryptoError)) throw cause;
-      throw refuseValue("is no Ed25519 public key", cause);
+      throw refuseValue("is not a valid Ed25519 public key", cause);
     }
     return key;
   },
   (key) => key,
 );
 
-/** Ristretto public key: 32 bytes, the canonical form of a point. */
+/** The schema of a Ristretto public key: the canonical 32-byte encoding of a point. */
 export const ristrettoPublicShape: Shape<Uint8Array> = mapped(
   byteString(32),
   (key) => {
@@ -74,7 +78,7 @@ export const ristrettoPublicShape: Shape<Uint8Array> = mapped(
       once(key, "ristretto:", () => Point.decode(key));
     } catch (cause) {
       if (!(cause instanceof CurveError)) throw cause;
-      throw refuseValue("is no Ristretto point", cause);
+      throw refuseValue("is not a valid Ristretto point", cause);
     }
     return key;
   },
@@ -93,10 +97,12 @@ export const signerSetShape: Shape<SignerSet> = struct<SignerSet>({
   threshold: ["threshold", u32],
 });
 
-/** A text, which peers may write as its bytes. */
+/** The schema of a string, which peers may also encode as UTF-8 bytes. */
 const textOrBytes: Shape<string> = { ...text, read: (value) => text.read(nameOf(value) ?? value) };
 
-/** A node's name is any text here; only what is configured must have a colon. */
+/**
+ * The schema of a node id. Any string is accepted as the responder id here. Only configured ids must contain a colon.
+ */
 export const nodeIdShape: Shape<NodeId> = struct<NodeId>({
   responderId: ["responder_id", textOrBytes],
   publicKey: ["public_key", ed25519PublicShape],

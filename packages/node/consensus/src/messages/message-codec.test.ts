@@ -15,7 +15,7 @@ const PREVIOUS = new Uint8Array(32).fill(7);
 const { seed, message } = sampleMessage();
 const signed = signConsensusMessage(message, PREVIOUS, seed);
 
-/** The sample as a document whose parts can be replaced: `path` are names, joined by dots. */
+/** Returns the sample message with one part replaced. `path` is a dot-separated list of keys. */
 function bent(path: string, change: (part: Document | undefined) => Document | undefined): Uint8Array {
   return encodeCbor(replace(sampleDocument(), path.split("."), change) as Document);
 }
@@ -78,7 +78,7 @@ function sampleDocument(): Document {
 
 function signedPeer() {
   const [member] = message.quorumSet.members;
-  if (member?.kind !== "node") throw new Error("the sample has a node in its quorum set");
+  if (member?.kind !== "node") throw new Error("expected a node in the sample's quorum set");
   return member.node;
 }
 
@@ -86,7 +86,7 @@ const asArray = (part: Document | undefined) => [...(part as Uint8Array)];
 const asBytes = (part: Document | undefined) => Uint8Array.from(part as number[]);
 
 describe("decodeConsensusMessage", () => {
-  it("gives back what encodeConsensusMessage wrote", () => {
+  it("decodes the output of encodeConsensusMessage", () => {
     fc.assert(
       fc.property(consensusMessage, (any) => {
         expect(decodeConsensusMessage(encodeConsensusMessage(any))).toEqual(any);
@@ -94,24 +94,21 @@ describe("decodeConsensusMessage", () => {
     );
   });
 
-  it("reads the sample written by hand", () => {
+  it("decodes the manually encoded sample", () => {
     expect(encodeCbor(sampleDocument())).toEqual(encodeConsensusMessage(signed));
     expect(decodeConsensusMessage(encodeCbor(sampleDocument()))).toEqual(signed);
   });
 
   it.each<[string, Uint8Array]>([
     [
-      "names in another order",
+      "fields in a different order",
       bent("scp_msg", (part) => new Map([...(part as ReadonlyMap<string, Document>)].reverse())),
     ],
-    [
-      "names it does not know",
-      bent("scp_msg.topic.Nominate.new_field", () => [1, "a", null, map(["b", true])]),
-    ],
+    ["unknown fields", bent("scp_msg.topic.Nominate.new_field", () => [1, "a", null, map(["b", true])])],
     ["a key as an array", bent("scp_msg.sender_id.public_key", asArray)],
     ["a signature as bytes", bent("signature", asBytes)],
     [
-      "a set out of order and with repeats",
+      "an unsorted set with duplicates",
       bent("scp_msg.topic.Nominate.X", (part) =>
         [...(part as Document[]), ...(part as Document[])].reverse(),
       ),
@@ -121,9 +118,9 @@ describe("decodeConsensusMessage", () => {
     expect(verifyConsensusMessage(decodeConsensusMessage(cbor))).toBe(true);
   });
 
-  it("takes indefinite lengths and heads longer than need be", () => {
+  it("accepts indefinite lengths and non-minimal heads", () => {
     const cbor = encodeConsensusMessage(signed);
-    // The map of three entries becomes one without a length; the slot index 7 is written in eight bytes.
+    // Make the three-entry map indefinite-length, and encode slot index 7 in eight bytes.
     const slot = concat(Uint8Array.of(0x6a), utf8("slot_index"), Uint8Array.of(7));
     const at = indexOf(cbor, slot) + slot.length - 1;
     const loose = concat(
@@ -136,7 +133,7 @@ describe("decodeConsensusMessage", () => {
     expect(decodeConsensusMessage(loose)).toEqual(signed);
   });
 
-  it("takes byte strings for texts: names of fields and of alternatives, and responder ids", () => {
+  it("accepts byte strings for field names, variant names and responder ids", () => {
     fc.assert(
       fc.property(consensusMessage, (message) => {
         expect(decodeConsensusMessage(withBytesForTexts(encodeConsensusMessage(message)))).toEqual(message);
@@ -147,7 +144,7 @@ describe("decodeConsensusMessage", () => {
 
   it.each<[string, Uint8Array, string]>([
     [
-      "a key that is no point",
+      "a key that is not a curve point",
       bent("scp_msg.sender_id.public_key", () => Uint8Array.of(2, ...new Uint8Array(31))),
       "scp_msg.sender_id.public_key",
     ],
@@ -166,33 +163,29 @@ describe("decodeConsensusMessage", () => {
       bent("scp_msg.topic.Nominate.X.0.TxHash", (part) => (part as number[]).slice(1)),
       "has 31 bytes instead of 32",
     ],
-    ["a number that is no byte", bent("scp_msg.topic.Nominate.X.0.TxHash.3", () => 256), "is not a byte"],
+    ["an out-of-range byte", bent("scp_msg.topic.Nominate.X.0.TxHash.3", () => 256), "is not a byte"],
     ["a block id as bytes", bent("prev_block_id", asBytes), "prev_block_id is not an array of bytes"],
     [
       "a signature of 63 bytes",
       bent("signature", (part) => (part as number[]).slice(1)),
       "has 63 bytes instead of 64",
     ],
-    [
-      "a slot index that is negative",
-      bent("scp_msg.slot_index", () => -1),
-      "is not of 0..18446744073709551615",
-    ],
-    ["a slot index that is a text", bent("scp_msg.slot_index", () => "7"), "not an integer"],
+    ["a negative slot index", bent("scp_msg.slot_index", () => -1), "is not of 0..18446744073709551615"],
+    ["a slot index that is a string", bent("scp_msg.slot_index", () => "7"), "not an integer"],
     ["a threshold of 2^32", bent("scp_msg.quorum_set.threshold", () => 2 ** 32), "is not of 0..4294967295"],
     ["a missing field", bent("scp_msg.quorum_set", () => undefined), "scp_msg.quorum_set is missing"],
     ["an unknown topic", bent("scp_msg.topic", () => map(["Vote", map()])), "names no alternative"],
     ["two topics", bent("scp_msg.topic.Commit", () => map()), "has 2 entries instead of one"],
-    ["a topic that is no map", bent("scp_msg.topic", () => "Nominate"), "is not a map"],
+    ["a topic that is not a map", bent("scp_msg.topic", () => "Nominate"), "is not a map"],
     [
       "an unknown kind of member",
       bent("scp_msg.quorum_set.members.0.type", () => "Group"),
       "neither a Node nor an InnerSet",
     ],
     ["a node without a name", bent("scp_msg.sender_id.responder_id", () => 5), "is not a text"],
-    ["members that are no array", bent("scp_msg.quorum_set.members", () => map()), "is not an array"],
+    ["members that are not an array", bent("scp_msg.quorum_set.members", () => map()), "is not an array"],
     [
-      "a NominatePrepare of one payload",
+      "a NominatePrepare with one payload",
       bent("scp_msg.topic", () => map(["NominatePrepare", [map()]])),
       "is not an array of two payloads",
     ],
@@ -202,18 +195,20 @@ describe("decodeConsensusMessage", () => {
     );
   });
 
-  it("refuses a mint to keys that are no points", () => {
+  it("rejects a mint to keys that are not curve points", () => {
     const [tx] = fc.sample(mintTx, { numRuns: 1, seed: 1 });
     const prefix = { ...tx!.prefix, spendPublicKey: new Uint8Array(32).fill(0xff) };
     const x: ConsensusValue[] = [{ kind: "mintTx", tx: { ...tx!, prefix } }];
     const bad = { ...signed, message: { ...message, topic: { kind: "nominate", x, y: [] } as const } };
     expect(() => decodeConsensusMessage(encodeConsensusMessage(bad))).toThrow(
-      expect.objectContaining({ message: expect.stringContaining("spend_public_key is no Ristretto point") }),
+      expect.objectContaining({
+        message: expect.stringContaining("spend_public_key is not a valid Ristretto point"),
+      }),
     );
   });
 
-  it("does not try more keys than an honest message has", () => {
-    // About every second of these is a point.
+  it("limits the number of new keys that it validates per message", () => {
+    // About half of these are valid points.
     const keys = Array.from({ length: 5 * 1024 }, (_, i) =>
       hexToBytes(`${i.toString(16).padStart(8, "0")}${"00".repeat(28)}`),
     ).filter(isPoint);
@@ -223,17 +218,17 @@ describe("decodeConsensusMessage", () => {
     );
     const cbor = bent("scp_msg.quorum_set.members", () => points);
     expect(() => decodeConsensusMessage(cbor)).toThrow(expect.objectContaining({ code: "LimitExceeded" }));
-    // Keys that are known cost nothing: the same message is read when it comes again.
+    // Cached keys do not count toward the limit, so the same message decodes when it is sent again.
     expect(decodeConsensusMessage(cbor).message.quorumSet.members).toHaveLength(points.length);
   });
 
-  it("refuses bytes behind the message", () => {
+  it("rejects trailing bytes", () => {
     expect(() => decodeConsensusMessage(concat(encodeConsensusMessage(signed), Uint8Array.of(0)))).toThrow(
       expect.objectContaining({ code: "Malformed" }),
     );
   });
 
-  it("throws nothing but its own error, whatever the bytes", () => {
+  it("throws only ConsensusError for arbitrary input", () => {
     const attempt = (bytes: Uint8Array) => {
       try {
         decodeConsensusMessage(bytes);
@@ -254,7 +249,7 @@ describe("decodeConsensusMessage", () => {
 });
 
 describe("decodeTxProposeAad", () => {
-  it("gives back what encodeTxProposeAad wrote", () => {
+  it("decodes the output of encodeTxProposeAad", () => {
     fc.assert(
       fc.property(nodeId, fc.string(), (originNode, relayedBy) => {
         expect(decodeTxProposeAad(encodeTxProposeAad({ originNode, relayedBy }))).toEqual({
@@ -265,7 +260,7 @@ describe("decodeTxProposeAad", () => {
     );
   });
 
-  it("refuses what is none", () => {
+  it("rejects malformed input", () => {
     expect(() => decodeTxProposeAad(new Uint8Array(0))).toThrow(
       expect.objectContaining({ code: "Malformed" }),
     );
@@ -275,7 +270,7 @@ describe("decodeTxProposeAad", () => {
   });
 });
 
-/** The same CBOR with the bytes of each text in its place. */
+/** Returns the same CBOR with every text string replaced by a byte string. */
 function withBytesForTexts(cbor: Uint8Array): Uint8Array {
   const changed = cbor.slice();
   for (let at = 0; at < cbor.length; ) {
@@ -301,5 +296,5 @@ function indexOf(bytes: Uint8Array, part: Uint8Array): number {
   for (let i = 0; i + part.length <= bytes.length; i++) {
     if (part.every((byte, j) => bytes[i + j] === byte)) return i;
   }
-  throw new Error("the part is not there");
+  throw new Error("byte sequence not found");
 }

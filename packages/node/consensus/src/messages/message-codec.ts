@@ -36,7 +36,7 @@ import { type ConsensusValue, compareConsensusValues } from "./consensus-value.t
 import { nodeIdShape, withKeyLimit } from "./key-shapes.ts";
 import { mintConfigTxShape, mintTxShape } from "./mint-shapes.ts";
 
-// The table of 04 section 2.7, "wire encoding".
+// These schemas follow the "wire encoding" table in 04 section 2.7.
 
 const memberShape: Shape<QuorumSetMember> = {
   read(value) {
@@ -98,7 +98,9 @@ const valueShape: Shape<ConsensusValue> = externallyTagged<ConsensusValue>([
 
 const valuesShape: Shape<readonly ConsensusValue[]> = list(valueShape);
 
-/** Sets may come unsorted and with repeats; what is signed is the set. */
+/**
+ * The schema of a value set. It may arrive unsorted and with duplicates, and the signature covers the normalized set.
+ */
 const valueSetShape: Shape<ValueSet<ConsensusValue>> = mapped(
   valuesShape,
   (values) => valueSet(values, compareConsensusValues),
@@ -175,10 +177,13 @@ const topicShape: Shape<ValueTopic> = externallyTagged<ValueTopic>([
   },
 ]);
 
-/** What a node says of itself in each of its messages, and what all nodes say one after another when they agree. */
+/**
+ * The fields that recur across messages: each node repeats its id and quorum set, and nodes that agree send the same
+ * topic.
+ */
 const REPEATED = new RepeatedValues(2, ["sender_id", "quorum_set", "topic"]);
 
-/** A shape that makes one object of one document, and the other way round, however often it is asked. */
+/** Wraps a schema so that both reading and writing are memoized by object identity. */
 function remembering<T extends object>(shape: Shape<T>): Shape<T> {
   const values = new WeakMap<object, T>();
   const documents = new WeakMap<T, Document>();
@@ -204,7 +209,8 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
       sender: ["sender_id", remembering(nodeIdShape)],
       slotIndex: ["slot_index", u64],
       quorumSet: ["quorum_set", remembering(quorumSetShape)],
-      // A topic is written once; its document would stay as long as the topic, and is several times its size.
+      // Do not memoize writes. A topic is encoded only once, and its document, which is several times larger, would
+      // live as long as the topic.
       topic: ["topic", { read: remembering(topicShape).read, write: topicShape.write }],
     }),
   ],
@@ -212,16 +218,16 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
   signature: ["signature", byteArrayOrString(64)],
 });
 
-/** The payload of `consensus_peer.ConsensusMsg`: CBOR (04 section 2.7). */
+/** Encodes a message as the CBOR payload of `consensus_peer.ConsensusMsg` (04 section 2.7). */
 export function encodeConsensusMessage(message: ConsensusMessage): Uint8Array {
   return encodeCbor(consensusMessageShape.write(message), REPEATED);
 }
 
 /**
- * Reads a message of a peer; its signature is not looked at. Structural rules of statements are the protocol's business
- * (`isValidMessage` of scp).
+ * Decodes a peer's message. It does not verify the signature or check the statement's structural rules (see
+ * `isValidMessage` in the scp package).
  *
- * @throws ConsensusError `Malformed`, `InvalidField` (a key that is no point counts as that), `LimitExceeded`
+ * @throws ConsensusError `Malformed`, `InvalidField` (also for a key that is not a curve point), `LimitExceeded`
  */
 export function decodeConsensusMessage(bytes: Uint8Array): ConsensusMessage {
   const document = decodeCbor(bytes, MAX_CBOR_LENGTH, REPEATED);

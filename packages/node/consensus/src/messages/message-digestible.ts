@@ -13,14 +13,14 @@ import { mintConfigTxDigestible, mintTxDigestible } from "@mobilecoin-ts/transac
 import { nodeIdDigestible } from "@mobilecoin-ts/wire";
 import type { ConsensusValue } from "./consensus-value.ts";
 
-// The shapes of the table in 04 section 2.7.
+// These digest schemas follow the table in 04 section 2.7.
 
 type KindOf<T extends { readonly kind: string }, Kind extends T["kind"]> = Extract<
   T,
   { readonly kind: Kind }
 >;
 
-/** The payload of a union's case that `d.variant` has already chosen. */
+/** Returns the digest schema for the payload of a union case that `d.variant` has already selected. */
 function when<T extends { readonly kind: string }, Kind extends T["kind"], Payload>(
   kind: Kind,
   pick: (value: KindOf<T, Kind>) => Payload,
@@ -28,7 +28,7 @@ function when<T extends { readonly kind: string }, Kind extends T["kind"], Paylo
 ): Digestible<T> {
   const isChosen = (value: T): value is T & KindOf<T, Kind> => value.kind === kind;
   return d.from((value) => {
-    if (!isChosen(value)) throw new TypeError(`a ${value.kind} is hashed as a ${kind}`);
+    if (!isChosen(value)) throw new TypeError(`cannot hash a ${value.kind} as a ${kind}`);
     return pick(value);
   }, payload);
 }
@@ -111,7 +111,10 @@ const topicDigestible: Digestible<ValueTopic> = d.variant<ValueTopic>(
   ],
 );
 
-/** One statement of a node, as its signature covers it: what is the same in all that the node says about a slot, and the rest. */
+/**
+ * The signed content of a statement, in two parts: the header, which is the same in all of a node's statements about a
+ * slot, and the topic.
+ */
 export const [messageHeadDigestible, messageTopicDigestible] = d.structInHalves<Message<ConsensusValue>>(
   "Msg",
   [

@@ -25,7 +25,7 @@ const mintConfigShape: Shape<MintConfig> = struct<MintConfig>({
   mintLimit: ["mint_limit", u64],
 });
 
-/** A mint configuration transaction in messages (CBOR) and in files (JSON). */
+/** The schema of a mint configuration transaction in messages (CBOR) and files (JSON). */
 export const mintConfigTxShape: Shape<MintConfigTx> = struct<MintConfigTx>({
   prefix: [
     "prefix",
@@ -42,7 +42,7 @@ export const mintConfigTxShape: Shape<MintConfigTx> = struct<MintConfigTx>({
 
 const fogHintShape: Shape<Uint8Array> = wrapped("bytes", byteArray(84));
 
-/** A mint transaction, likewise. */
+/** The schema of a mint transaction in messages (CBOR) and files (JSON). */
 export const mintTxShape: Shape<MintTx> = struct<MintTx>({
   prefix: [
     "prefix",

@@ -4,11 +4,11 @@ import { decodeCbor, encodeCbor } from "../document/cbor.ts";
 import { withOwnRefusals } from "../document/refusals.ts";
 import { nodeIdShape } from "./key-shapes.ts";
 
-/** What accompanies transactions on their way between enclaves, authenticated and not encrypted (04 section 2.8). */
+/** The authenticated, unencrypted data that accompanies transactions sent between enclaves (04 section 2.8). */
 export interface TxProposeAad {
-  /** The node that a client gave the transactions to. */
+  /** The node to which a client submitted the transactions. */
   readonly originNode: NodeId;
-  /** Responder id of the node that sends them on. */
+  /** The responder id of the node that is relaying the transactions. */
   readonly relayedBy: string;
 }
 
@@ -17,7 +17,7 @@ const txProposeAadShape: Shape<TxProposeAad> = struct<TxProposeAad>({
   relayedBy: ["relayed_by", text],
 });
 
-/** CBOR. */
+/** Encodes the data as CBOR. */
 export function encodeTxProposeAad(aad: TxProposeAad): Uint8Array {
   return encodeCbor(txProposeAadShape.write(aad));
 }

@@ -18,13 +18,13 @@ import {
 } from "../config/signer-identity.ts";
 import { withOwnRefusals } from "../document/refusals.ts";
 
-/** Who shall be able to mint a token, and how much: what governors decide on. */
+/** A mint configuration for governors to approve. It specifies who can mint a token and how much. */
 export interface MintConfigRequest {
   readonly tokenId: bigint;
   readonly configs: readonly MintConfig[];
-  /** 64 bytes; drawn where there is none. */
+  /** The nonce (64 bytes). Defaults to a random one. */
   readonly nonce: Uint8Array | undefined;
-  /** 0 counts as none. */
+  /** The tombstone block. A value of 0 is treated as unset. */
   readonly tombstoneBlock: bigint | undefined;
   readonly totalMintLimit: bigint;
 }
@@ -45,7 +45,7 @@ interface MintConfigFile {
 
 const nonce = optional(hexBytes(MINT_NONCE_LENGTH));
 
-/** An empty one is none, as some write it. */
+/** The schema of the nonce. An empty string is treated as absent, because some files use it that way. */
 const nonceShape: Shape<Uint8Array | undefined> = {
   read: (value) => (value === "" ? undefined : nonce.read(value)),
   write: nonce.write,
@@ -69,7 +69,7 @@ const mintConfigFileShape: Shape<MintConfigFile> = struct<MintConfigFile>({
 });
 
 /**
- * Reads a mint configuration file (04 section 2.16).
+ * Parses a mint configuration file (04 section 2.16).
  *
  * @throws ConsensusError `Malformed`, `LimitExceeded`, `InvalidField`, `UnknownSignerIdentity`, `NestingTooDeep`,
  * `SignerSetValidationFailed`

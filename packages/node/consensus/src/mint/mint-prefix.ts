@@ -8,42 +8,49 @@ import {
 import { ConsensusError } from "../error.ts";
 import type { MintConfigRequest } from "./mint-config-file.ts";
 
-/** The tombstone block of mint transactions that name none: the furthest a node accepts, less one (04 section 2.16). */
+/**
+ * Returns the default tombstone block for mint transactions, which is one less than the furthest that a node accepts
+ * (04 section 2.16).
+ */
 export function defaultMintTombstone(lastBlockIndex: bigint): bigint {
   return lastBlockIndex + MAX_TOMBSTONE_BLOCKS - 1n;
 }
 
 export interface MintPrefixOptions {
-  /** For requests that name none. */
+  /** The tombstone block to use if the request does not specify one. */
   readonly tombstoneBlock?: bigint | undefined;
   readonly random?: RandomBytes;
 }
 
-/** Whom to mint how much of what. */
+/** A request to mint an amount of a token to a recipient. */
 export interface MintRequest {
   readonly tokenId: bigint;
-  /** In smallest units of the token. */
+  /** The amount, in the token's smallest unit. */
   readonly amount: bigint;
-  /** 32 bytes each, of the recipient's address. */
+  /** The view public key of the recipient's address. Both keys are 32 bytes. */
   readonly viewPublicKey: Uint8Array;
   readonly spendPublicKey: Uint8Array;
-  /** 64 bytes; drawn where there is none. */
+  /** The nonce (64 bytes). Defaults to a random one. */
   readonly nonce?: Uint8Array | undefined;
-  /** 0 counts as none. */
+  /** The tombstone block. A value of 0 is treated as unset. */
   readonly tombstoneBlock?: bigint | undefined;
-  /** For a recipient with Fog. */
+  /** The Fog hint, if the recipient uses Fog. */
   readonly fogHint?: FogHint | undefined;
 }
 
-/** Tells the recipient's Fog for whom a minted output is. */
+/** An encrypted hint that lets the recipient's Fog service identify the owner of a minted output. */
 export interface FogHint {
-  /** 84 bytes. */
+  /** The encrypted hint (84 bytes). */
   readonly eFogHint: Uint8Array;
-  /** Block index from which on its key must not be used: the transaction ends there at the latest. */
+  /** The block index at which the hint's key expires. The transaction's tombstone block is capped at this value. */
   readonly expiry: bigint;
 }
 
-/** @throws ConsensusError `MissingTombstone`, `InvalidField` (the nonce has another length) */
+/**
+ * Builds the unsigned prefix of a mint transaction.
+ *
+ * @throws ConsensusError `MissingTombstone`, `InvalidField` (wrong nonce length)
+ */
 export function mintTxPrefix(request: MintRequest, options: MintPrefixOptions = {}): MintTxPrefix {
   const { tokenId, amount, viewPublicKey, spendPublicKey, fogHint } = request;
   const tombstoneBlock = tombstoneOf(request.tombstoneBlock, options);
@@ -59,7 +66,11 @@ export function mintTxPrefix(request: MintRequest, options: MintPrefixOptions = 
   };
 }
 
-/** @throws ConsensusError `MissingTombstone`, `InvalidField` (the nonce has another length) */
+/**
+ * Builds the unsigned prefix of a mint configuration transaction.
+ *
+ * @throws ConsensusError `MissingTombstone`, `InvalidField` (wrong nonce length)
+ */
 export function mintConfigTxPrefix(
   request: MintConfigRequest,
   options: MintPrefixOptions = {},
@@ -79,7 +90,7 @@ function nonceOf(nonce: Uint8Array | undefined, { random = systemRandom }: MintP
   if (nonce.length === MINT_NONCE_LENGTH) return nonce;
   throw new ConsensusError(
     "InvalidField",
-    `the nonce has ${nonce.length} bytes instead of ${MINT_NONCE_LENGTH}`,
+    `invalid nonce: expected ${MINT_NONCE_LENGTH} bytes, got ${nonce.length}`,
   );
 }
 
@@ -88,6 +99,6 @@ function tombstoneOf(requested: bigint | undefined, { tombstoneBlock }: MintPref
   if (tombstoneBlock !== undefined && tombstoneBlock !== 0n) return tombstoneBlock;
   throw new ConsensusError(
     "MissingTombstone",
-    "no tombstone block is given, and none follows from a node's last block; name one",
+    "no tombstone block was specified or derived from a node's last block; specify one",
   );
 }

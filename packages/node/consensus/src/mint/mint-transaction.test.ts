@@ -50,7 +50,7 @@ const anyMintTransaction = consensusValue.filter(
 );
 
 describe("mint transaction files", () => {
-  it("are read as they were written", () => {
+  it("round-trip through formatting and parsing", () => {
     fc.assert(
       fc.property(anyMintTransaction, (any) => {
         expect(parseMintTransaction(formatMintTransaction(any))).toEqual(any);
@@ -76,7 +76,7 @@ describe("mint transaction files", () => {
     });
   });
 
-  it("throw nothing but the package's error, whatever the text", () => {
+  it("throw only ConsensusError for arbitrary text", () => {
     fc.assert(
       fc.property(anyMintTransaction, fc.nat(), fc.string({ maxLength: 3 }), (any, place, text) => {
         const file = formatMintTransaction(any);
@@ -93,7 +93,7 @@ describe("mint transaction files", () => {
 });
 
 describe("signatures", () => {
-  it("are over the prefix hash", () => {
+  it("cover the prefix hash", () => {
     const signed = signMintTransaction(mint(), seed(1));
     expect(mintTransactionHash(signed)).toEqual(mintTxPrefixHash(mint().tx.prefix));
     expect(
@@ -101,29 +101,29 @@ describe("signatures", () => {
     ).toBe(true);
   });
 
-  it("are sorted and stand once", () => {
+  it("are sorted and deduplicated", () => {
     const [low, high] = [new Uint8Array(64).fill(1), new Uint8Array(64).fill(2)];
     expect(withSignatures(mint(), [high, low, high]).tx.signature).toEqual([low, high]);
     expect(withSignatures(withSignatures(mint(), [high]), [low, high]).tx.signature).toEqual([low, high]);
   });
 
-  it("of several files come together", () => {
+  it("are merged from several files", () => {
     const [one, two] = [signMintTransaction(mint(), seed(1)), signMintTransaction(mint(), seed(2))];
     const merged = mergeMintTransactions(one, two, one);
     expect(merged).toEqual(signMintTransaction(one, seed(2)));
     expect(mergeMintTransactions(two, one)).toEqual(merged);
   });
 
-  it("of different transactions do not", () => {
+  it("are not merged across different transactions", () => {
     const [one, other] = [signMintTransaction(mint(), seed(1)), signMintTransaction(mint(6n), seed(2))];
     expect(() => mergeMintTransactions(one, other)).toThrow(refusal("DifferentTransactions"));
   });
 
-  it("must be there", () => {
+  it("are required", () => {
     expect(() => mergeMintTransactions(mint())).toThrow(refusal("MissingSignature"));
   });
 
-  it("are read from hex and from PEM", () => {
+  it("are parsed from hex and from PEM", () => {
     const signature = new Uint8Array(64).fill(0xab);
     expect(parseSignature(` ${bytesToHex(signature).toUpperCase()}\n`)).toEqual(signature);
     expect(parseSignature(encodePem("SIGNATURE", encodeEd25519SignatureDer(signature)))).toEqual(signature);
@@ -141,7 +141,7 @@ describe("signatures", () => {
 });
 
 describe("prefixes", () => {
-  it("draw a nonce where none is given", () => {
+  it("use a random nonce by default", () => {
     const { nonce: _, ...without } = request;
     const drawn = mintTxPrefix(
       { ...without, tombstoneBlock: 9n },
@@ -154,7 +154,7 @@ describe("prefixes", () => {
     );
   });
 
-  it("take a tombstone block from the request, then from the caller; 0 is none", () => {
+  it("take the tombstone block from the request, then from the options, treating 0 as unset", () => {
     const tombstone = (requested: bigint | undefined, fallback?: bigint) =>
       mintTxPrefix({ ...request, tombstoneBlock: requested }, { tombstoneBlock: fallback }).tombstoneBlock;
     expect([tombstone(9n, 8n), tombstone(0n, 8n), tombstone(undefined, 8n)]).toEqual([9n, 8n, 8n]);
@@ -215,7 +215,7 @@ describe("mint configuration files", () => {
     ).not.toThrow();
   });
 
-  it("may leave out nonce, tombstone block and names", () => {
+  it("can omit the nonce, tombstone block and signer identities", () => {
     const bare = JSON.stringify({ token_id: 1, configs: [], total_mint_limit: 0 });
     expect(parseMintConfigFile(bare)).toMatchObject({
       nonce: undefined,
@@ -226,19 +226,19 @@ describe("mint configuration files", () => {
 
   it.each<[string, object, string]>([
     ["a short nonce", { nonce: "ab" }, "InvalidField"],
-    ["a limit that is a text", { total_mint_limit: "107" }, "InvalidField"],
-    ["a name that is not defined", { signer_identities: {} }, "UnknownSignerIdentity"],
+    ["a limit that is a string", { total_mint_limit: "107" }, "InvalidField"],
+    ["an undefined identity", { signer_identities: {} }, "UnknownSignerIdentity"],
     [
-      "names in a circle",
+      "circular identities",
       { signer_identities: { Minter: { type: "Identity", name: "Minter" } } },
       "NestingTooDeep",
     ],
     [
-      "minters that nobody can be",
+      "minters with an unreachable threshold",
       { configs: [{ mint_limit: 1, minters: { type: "MultiSig", threshold: 1, signers: [] } }] },
       "SignerSetValidationFailed",
     ],
-  ])("are refused with %s", (_, overrides, code) => {
+  ])("are rejected with %s", (_, overrides, code) => {
     expect(() => parseMintConfigFile(file(overrides))).toThrow(refusal(code));
   });
 });

@@ -22,7 +22,7 @@ import { ConsensusError } from "../error.ts";
 import type { ConsensusValue } from "../messages/consensus-value.ts";
 import { mintConfigTxShape, mintTxShape } from "../messages/mint-shapes.ts";
 
-/** A mint or mint configuration transaction: what several people sign in turn before a node gets it. */
+/** A mint or mint configuration transaction. Several parties may sign it before it is submitted to a node. */
 export type MintTransaction = Extract<ConsensusValue, { readonly kind: "mintConfigTx" | "mintTx" }>;
 
 const mintTransactionShape: Shape<MintTransaction> = externallyTagged<MintTransaction>([
@@ -38,45 +38,49 @@ const mintTransactionShape: Shape<MintTransaction> = externallyTagged<MintTransa
   },
 ]);
 
-/** Reads a transaction file (04 section 2.16). @throws ConsensusError `Malformed`, `InvalidField`, `LimitExceeded` */
+/**
+ * Parses a transaction file (04 section 2.16).
+ *
+ * @throws ConsensusError `Malformed`, `InvalidField`, `LimitExceeded`
+ */
 export function parseMintTransaction(json: string, options: ParseOptions = {}): MintTransaction {
   return withOwnRefusals(() => readJson(json, mintTransactionShape, options));
 }
 
-/** The transaction file: JSON, bytes and keys as arrays of numbers. */
+/** Serializes a transaction as a JSON transaction file, with bytes and keys as arrays of numbers. */
 export function formatMintTransaction(transaction: MintTransaction): string {
   return formatJson(mintTransactionShape.write(transaction));
 }
 
-/** What its signers sign, 32 bytes. */
+/** Returns the 32-byte hash that the transaction's signers sign. */
 export function mintTransactionHash(transaction: MintTransaction): Uint8Array {
   return transaction.kind === "mintTx"
     ? mintTxPrefixHash(transaction.tx.prefix)
     : mintConfigTxPrefixHash(transaction.tx.prefix);
 }
 
-/** The transaction with signatures (64 bytes each) added: each once, in ascending order. */
+/** Returns the transaction with the signatures (64 bytes each) added, deduplicated and sorted in ascending order. */
 export function withSignatures(
   transaction: MintTransaction,
   signatures: readonly Uint8Array[],
 ): MintTransaction {
   const sorted = [...transaction.tx.signature, ...signatures].sort(compareBytes);
   const signature = sorted.filter((bytes, i) => i === 0 || !equalBytes(bytes, sorted[i - 1]!));
-  // Spelled out for each kind: a spread of the union would lose which prefix belongs to which.
+  // Handle each kind separately, because spreading the union would lose the link between kind and prefix type.
   return transaction.kind === "mintTx"
     ? { kind: "mintTx", tx: { ...transaction.tx, signature } }
     : { kind: "mintConfigTx", tx: { ...transaction.tx, signature } };
 }
 
-/** Adds the signature of a private key, 32 bytes. */
+/** Signs the transaction with a private key (32 bytes) and returns it with the signature added. */
 export function signMintTransaction(transaction: MintTransaction, seed: Uint8Array): MintTransaction {
   return withSignatures(transaction, [ed25519Sign(seed, mintTransactionHash(transaction))]);
 }
 
 /**
- * One transaction from files that its signers signed apart.
+ * Merges separately signed copies of a transaction into one that has all of their signatures.
  *
- * @throws ConsensusError `DifferentTransactions`, `MissingSignature` (nobody has signed)
+ * @throws ConsensusError `DifferentTransactions`, `MissingSignature` (no copy is signed)
  */
 export function mergeMintTransactions(
   first: MintTransaction,
@@ -87,7 +91,7 @@ export function mergeMintTransactions(
     if (other.kind === first.kind && equalBytes(mintTransactionHash(other), hash)) continue;
     throw new ConsensusError(
       "DifferentTransactions",
-      "the files hold different transactions, so their signatures do not belong together; submit them one by one",
+      "cannot merge signatures: the files contain different transactions; submit them separately",
     );
   }
   const merged = withSignatures(
@@ -97,15 +101,17 @@ export function mergeMintTransactions(
   if (merged.tx.signature.length > 0) return merged;
   throw new ConsensusError(
     "MissingSignature",
-    "nobody has signed the transaction, so every node would refuse it; sign it first",
+    "the transaction has no signatures, so nodes would reject it; sign it first",
   );
 }
 
-const NO_SIGNATURE = "a signature is neither 128 hex digits nor PEM";
+const NO_SIGNATURE = "invalid signature: expected 128 hex digits or PEM";
 
 /**
- * A signature of 64 bytes, from 128 hex digits or from PEM: in DER under the label SIGNATURE, or by itself under any label,
- * as programs for hardware keys write it (04 section 2.16). @throws ConsensusError `InvalidField`
+ * Parses a 64-byte signature from 128 hex digits or from PEM. The PEM may contain DER under the label SIGNATURE, or the
+ * raw signature under any label, as hardware key tools write it (04 section 2.16).
+ *
+ * @throws ConsensusError `InvalidField`
  */
 export function parseSignature(text: string): Uint8Array {
   const hex = withoutBlanks(text);

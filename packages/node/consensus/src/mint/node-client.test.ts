@@ -68,7 +68,7 @@ function fakeNode() {
 }
 
 describe("ConsensusNodeClient", () => {
-  it("tells a node's last block and known fees, in the order of tokens", async () => {
+  it("returns a node's last block and its fees in token order", async () => {
     const { transport } = fakeNode();
     expect(await new ConsensusNodeClient(transport).lastBlockInfo()).toEqual({
       index: 11n,
@@ -80,7 +80,7 @@ describe("ConsensusNodeClient", () => {
     });
   });
 
-  it("takes the one fee of a node from before there were tokens", async () => {
+  it("uses the single fee of a node that predates multiple tokens", async () => {
     const transport = createRouterTransport(({ service }) => {
       service(BlockchainAPI, { getLastBlockInfo: () => ({ index: 1n, mobMinimumFee: 4n }) });
     });
@@ -89,7 +89,7 @@ describe("ConsensusNodeClient", () => {
     );
   });
 
-  it("hands over mint transactions unchanged", async () => {
+  it("submits mint transactions unchanged", async () => {
     const { fake, transport } = fakeNode();
     const client = new ConsensusNodeClient(transport);
     expect(await client.propose(mint)).toEqual({ kind: "accepted", blockCount: 12n });
@@ -109,7 +109,7 @@ describe("ConsensusNodeClient", () => {
     [{ code: MintValidationResultCode.NoGovernors, tokenId: 8n }, 10, "NoGovernors", 8n],
     [{ code: MintValidationResultCode.InvalidNonceLength, nonceLength: 3n }, 3, "InvalidNonceLength", 3n],
     [{ code: MintValidationResultCode.InvalidBlockVersion, blockVersion: 1 }, 1, "InvalidBlockVersion", 1n],
-  ])("tells why a node refuses: %s", async (result, code, reason, detail) => {
+  ])("reports why a node rejects a transaction: %s", async (result, code, reason, detail) => {
     const { fake, transport } = fakeNode();
     fake.result = result;
     expect(await new ConsensusNodeClient(transport).propose(mint)).toEqual({
@@ -121,7 +121,7 @@ describe("ConsensusNodeClient", () => {
     });
   });
 
-  it("parts calls that may be made again from those that may not", async () => {
+  it("distinguishes retryable errors from permanent ones", async () => {
     const { fake, transport } = fakeNode();
     const client = new ConsensusNodeClient(transport);
     fake.failure = new ConnectError("Temporarily over capacity", Code.Unavailable);
@@ -133,7 +133,7 @@ describe("ConsensusNodeClient", () => {
     });
   });
 
-  it("stops with the reason of whoever stops it", async () => {
+  it("throws the abort reason when the call is aborted", async () => {
     const stopped = new Error("enough");
     const transport = createRouterTransport(({ service }) => {
       service(BlockchainAPI, { getLastBlockInfo: () => new Promise<never>(() => {}) });
@@ -144,7 +144,7 @@ describe("ConsensusNodeClient", () => {
     await expect(call).rejects.toBe(stopped);
   });
 
-  it("gives up on a node that does not answer in time", async () => {
+  it("times out if the node does not respond", async () => {
     const transport = createRouterTransport(({ service }) => {
       service(BlockchainAPI, { getLastBlockInfo: () => new Promise<never>(() => {}) });
     });

@@ -21,21 +21,24 @@ import { MintConfigTxSchema, MintTxSchema } from "@mobilecoin-ts/wire/gen/extern
 import { ConsensusError } from "../error.ts";
 import type { MintTransaction } from "./mint-transaction.ts";
 
-/** What became of a mint transaction that was given to a node. */
+/** The result of submitting a mint transaction to a node. */
 export type MintProposal =
   | { readonly kind: "accepted"; readonly blockCount: BlockCount }
-  /** Refused by a rule. `code` is the number of `reason` in `MintValidationResultCode` (04 section 2.9). */
+  /**
+   * The node rejected the transaction. `code` is the numeric value of `reason` in `MintValidationResultCode` (04
+   * section 2.9).
+   */
   | {
       readonly kind: "refused";
       readonly blockCount: BlockCount;
       readonly code: number;
       readonly reason: string;
-      /** Of the reasons that are about one: a token id, the length of a nonce, a block version. */
+      /** The token id, nonce length or block version that the reason refers to, if any. */
       readonly detail: bigint | undefined;
     };
 
 export interface ConsensusNodeClientOptions {
-  /** Milliseconds that a call may take; 30 000 unless given. */
+  /** The timeout for each call, in milliseconds. Defaults to 30,000. */
   readonly timeoutMs?: number;
 }
 
@@ -47,13 +50,16 @@ interface Answer {
 
 const TIMEOUT_MS = 30_000;
 
-/** The calls of a consensus node that need no attestation (04 section 2.9.2). */
+/** A client for the consensus node RPCs that do not require attestation (04 section 2.9.2). */
 export class ConsensusNodeClient {
   readonly #consensus: Client<typeof ConsensusClientAPI>;
   readonly #blockchain: Client<typeof BlockchainAPI>;
   readonly #options: CallOptions;
 
-  /** @param transport to the node, which sends chain id and credentials along; stays its owner's to close. */
+  /**
+   * @param transport The transport to the node. It must add the chain id and credentials, and the caller is responsible
+   * for closing it.
+   */
   constructor(transport: Transport, options: ConsensusNodeClientOptions = {}) {
     this.#consensus = createClient(ConsensusClientAPI, transport);
     this.#blockchain = createClient(BlockchainAPI, transport);
@@ -69,7 +75,11 @@ export class ConsensusNodeClient {
     return lastBlockInfoOf(await answered(call, signal));
   }
 
-  /** Gives the node a mint transaction. @throws ConsensusError `NodeUnavailable`, `NodeRefused` */
+  /**
+   * Submits a mint transaction to the node and returns whether it was accepted.
+   *
+   * @throws ConsensusError `NodeUnavailable`, `NodeRefused`
+   */
   async propose(transaction: MintTransaction, signal?: AbortSignal): Promise<MintProposal> {
     const { result, blockCount } = await answered<Answer>(this.#proposed(transaction, signal), signal);
     if (result === undefined || result.code === MintValidationResultCode.Ok) {
@@ -81,7 +91,7 @@ export class ConsensusNodeClient {
 
   #proposed(transaction: MintTransaction, signal: AbortSignal | undefined): Promise<Answer> {
     const options = this.#callOptions(signal);
-    // The ledger's form of these messages is the wire's too.
+    // These messages have the same encoding in the ledger and on the wire.
     if (transaction.kind === "mintTx") {
       const message = fromBinary(MintTxSchema, mintTxCodec.encode(transaction.tx));
       return this.#consensus.proposeMintTx(message, options);
@@ -109,7 +119,7 @@ function detailOf({ code, tokenId, nonceLength, blockVersion }: MintValidationRe
   }
 }
 
-/** Codes of calls that may succeed when they are made again. */
+/** The status codes of calls that may succeed if retried. */
 const PASSING: ReadonlySet<Code> = new Set([
   Code.Unavailable,
   Code.DeadlineExceeded,
@@ -121,19 +131,19 @@ async function answered<T>(call: Promise<T>, signal: AbortSignal | undefined): P
   try {
     return await call;
   } catch (cause) {
-    // Whoever stops a call gets the reason it gave.
+    // If the caller aborted the call, throw its abort reason.
     signal?.throwIfAborted();
     const error = ConnectError.from(cause);
     if (PASSING.has(error.code)) {
       throw new ConsensusError(
         "NodeUnavailable",
-        `the node does not answer: ${error.rawMessage}; check its address, or try again later`,
+        `the node is not responding: ${error.rawMessage}; check its address or retry later`,
         cause,
       );
     }
     throw new ConsensusError(
       "NodeRefused",
-      `the node refused the call: ${error.rawMessage}; check the network, the chain id and the credentials`,
+      `the node rejected the request: ${error.rawMessage}; check the network, the chain id and the credentials`,
       cause,
     );
   }

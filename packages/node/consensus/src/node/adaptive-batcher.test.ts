@@ -5,7 +5,7 @@ import { endOfTurn } from "./end-of-turn.ts";
 const impatient = (most: number) => ({ most, enough: most, patience: 0, patienceMs: 0 });
 
 describe("AdaptiveBatcher", () => {
-  it("runs a lone item at once and gathers those that arrive meanwhile", async () => {
+  it("runs a single item immediately and batches those that arrive in the meantime", async () => {
     const sizes: number[] = [];
     let later: Promise<number>[] = [];
     const batcher = new AdaptiveBatcher<number, number>(async (items) => {
@@ -18,7 +18,7 @@ describe("AdaptiveBatcher", () => {
     expect(sizes).toEqual([1, 3, 1]);
   });
 
-  it("takes half of many", async () => {
+  it("takes half of a long queue", async () => {
     const sizes: number[] = [];
     const process = async (items: readonly number[]) => {
       sizes.push(items.length);
@@ -31,7 +31,7 @@ describe("AdaptiveBatcher", () => {
     expect(sizes).toEqual([10, 5, 3, 2]);
   });
 
-  /** A batcher after a batch of two, and the sizes of its batches. */
+  /** Returns a batcher that has just run a batch of two, and a record of its batch sizes. */
   async function underLoad(patienceMs: number) {
     const sizes: number[] = [];
     const process = async (items: readonly number[]) => {
@@ -48,7 +48,7 @@ describe("AdaptiveBatcher", () => {
     return { batcher, sizes };
   }
 
-  it("waits for enough items after a batch of several", async () => {
+  it("waits for enough items after a multi-item batch", async () => {
     const { batcher, sizes } = await underLoad(3_600_000);
     const results: Promise<number>[] = [];
     for (const item of [3, 4, 5]) {
@@ -59,13 +59,13 @@ describe("AdaptiveBatcher", () => {
     expect(sizes).toEqual([2, 3]);
   });
 
-  it("does not wait for ever", async () => {
+  it("stops waiting after the time limit", async () => {
     const { batcher, sizes } = await underLoad(20);
     expect(await batcher.run(3)).toBe(3);
     expect(sizes).toEqual([2, 1]);
   });
 
-  it("begins a second batch beside the first where enough wait, and no third", async () => {
+  it("starts a second concurrent batch if enough items are queued, but not a third", async () => {
     const sizes: number[] = [];
     const ends: (() => void)[] = [];
     const process = async (items: readonly number[]) => {
@@ -90,7 +90,7 @@ describe("AdaptiveBatcher", () => {
     expect(await Promise.all(results)).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it("fails the items of a batch that throws, and goes on with the next", async () => {
+  it("rejects the items of a batch that throws, and continues with the next batch", async () => {
     const batcher = new AdaptiveBatcher<string, string>(async (items) => {
       if (items.includes("bad")) throw new Error("no");
       return items;
@@ -100,8 +100,8 @@ describe("AdaptiveBatcher", () => {
     expect(good).toEqual({ status: "fulfilled", value: "good" });
   });
 
-  it("refuses an item that its batch gave no answer for", async () => {
+  it("rejects an item for which the batch returned no result", async () => {
     const batcher = new AdaptiveBatcher<number, number>(async () => [], impatient(1));
-    await expect(batcher.run(1)).rejects.toThrow("fewer items");
+    await expect(batcher.run(1)).rejects.toThrow("fewer results");
   });
 });

@@ -7,25 +7,26 @@ interface Waiting<Item, Result> {
 }
 
 export interface BatcherOptions {
-  /** Items of a batch at most. */
+  /** The maximum number of items in a batch. */
   readonly most: number;
-  /** Items that a batch waits for under load. */
+  /** The number of items that a batch waits for under load. */
   readonly enough: number;
-  /** How long it waits after the batch before, as a part of the time that that one took. */
+  /** The time to wait for more items, as a fraction of the previous batch's duration. */
   readonly patience: number;
-  /** The same at most, milliseconds. */
+  /** The upper limit on that wait, in milliseconds. */
   readonly patienceMs: number;
   /**
-   * Batches that may be under way at once; 1 unless given. With 2, whoever processes them finds the next one waiting, however
-   * long it takes to hand out the results of the one before.
+   * The maximum number of concurrent batches. Defaults to 1. With 2, the processor always has the next batch ready
+   * while the previous results are being delivered.
    */
   readonly atOnce?: number;
 }
 
 /**
- * Runs items one batch at a time: a lone item at once, and whatever arrives while a batch is under way together in the
- * next. Where that were several, there is load, and the next waits for company a little: what costs less together leaves
- * more time for all. Of many that wait it takes half, so that who sends more once these are done is at work meanwhile.
+ * Groups items into batches according to load. A single item runs immediately, and items that arrive while a batch is
+ * running go into the next one. A batch of several items indicates load, so the next batch waits briefly for more,
+ * because larger batches cost less per item. If the queue is long, a batch takes only half of it, so that those callers
+ * can prepare more work while the other half runs.
  */
 export class AdaptiveBatcher<Item, Result> {
   readonly #process: (items: readonly Item[]) => Promise<readonly Result[]>;
@@ -34,12 +35,12 @@ export class AdaptiveBatcher<Item, Result> {
   #isHandingOut = false;
   #underWay = 0;
   #lastSize = 0;
-  /** Until then there is load. */
+  /** The time until which the batcher considers itself under load. */
   #busyUntil = 0;
-  /** Called when a batch has ended, or there are enough items for one. */
+  /** Called when a batch finishes or enough items are queued for a new one. */
   #onChange: () => void = () => undefined;
 
-  /** @param process answers with one result an item, in order; where it throws, every item of the batch fails. */
+  /** @param process Returns one result per item, in order. If it throws, every item in the batch fails. */
   constructor(process: (items: readonly Item[]) => Promise<readonly Result[]>, options: BatcherOptions) {
     this.#process = process;
     this.#options = options;
@@ -56,7 +57,7 @@ export class AdaptiveBatcher<Item, Result> {
   async #drain(): Promise<void> {
     if (this.#isHandingOut) return;
     this.#isHandingOut = true;
-    // What arrives together goes together.
+    // Wait so that items that arrive in the same event loop turn share a batch.
     await endOfTurn();
     while (this.#waiting.length > 0 || this.#underWay > 0) {
       if (this.#underWay === 0) await this.#gather();
@@ -71,7 +72,10 @@ export class AdaptiveBatcher<Item, Result> {
     this.#isHandingOut = false;
   }
 
-  /** Whether the next batch may begin beside the one under way: where it is as large, as small ones cost more. */
+  /**
+   * Returns whether another batch can start concurrently. It must be at least as large as the running one, because
+   * small batches cost more per item.
+   */
   #mayGoAhead(): boolean {
     const { atOnce = 1, enough } = this.#options;
     return this.#underWay < atOnce && this.#waiting.length >= Math.max(enough, this.#lastSize);
@@ -91,7 +95,7 @@ export class AdaptiveBatcher<Item, Result> {
       const results = await this.#process(batch.map(({ item }) => item));
       for (const [i, { resolve, reject }] of batch.entries()) {
         const result = results[i];
-        if (result === undefined) reject(new Error("the batch answered for fewer items than it had"));
+        if (result === undefined) reject(new Error("the batch returned fewer results than it had items"));
         else resolve(result);
       }
     } catch (error) {

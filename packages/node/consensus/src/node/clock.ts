@@ -1,10 +1,13 @@
 import * as runtime from "@mobilecoin-ts/runtime";
 
-/** A clock in the form that this package's options took first; they take one of `@mobilecoin-ts/runtime` as well. */
+/**
+ * The clock interface that this package's options originally accepted. They also accept a `Clock` from
+ * `@mobilecoin-ts/runtime`.
+ */
 export interface Clock {
-  /** Milliseconds since the Unix epoch. */
+  /** Returns the time in milliseconds since the Unix epoch. */
   now(): number;
-  /** Begins a pause, which `end` ends early. */
+  /** Starts a pause. Call `end` to finish it early. */
   pause(milliseconds: number): { readonly ended: Promise<void>; readonly end: () => void };
 }
 
@@ -19,7 +22,7 @@ export const systemClock: Clock = {
   },
 };
 
-/** The clock that an option gives. */
+/** Converts either accepted clock type to a runtime `Clock`. */
 export function clockOf(given: Clock | runtime.Clock): runtime.Clock {
   if (!("pause" in given)) return given;
   return {

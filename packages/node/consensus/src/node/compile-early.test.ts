@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 
-/** What V8 tells of a process that calls a function a hundred times. */
+/** Returns V8's output for a process that calls a function 100 times. */
 function compilations(before: string): { readonly isCompiled: boolean; readonly complaints: string } {
   const program = `
     import { compileEarly } from "${new URL("./compile-early.ts", import.meta.url)}";
@@ -13,8 +13,8 @@ function compilations(before: string): { readonly isCompiled: boolean; readonly 
   return { isCompiled: /onceABlock.*MAGLEV/.test(stdout), complaints: stderr };
 }
 
-// The flags are no part of what Node.js promises: this tells when a new version drops one.
-test("code that has run a hundred times is compiled, which it otherwise is not", () => {
+// Node.js does not guarantee these flags, so this test detects when a new version removes one.
+test("compiles a function after 100 calls only if the flags are set", () => {
   expect(compilations("")).toEqual({ isCompiled: false, complaints: "" });
   expect(compilations("compileEarly();")).toEqual({ isCompiled: true, complaints: "" });
 });

@@ -1,8 +1,9 @@
 import { setFlagsFromString } from "node:v8";
 
 /**
- * V8 gives a function to Maglev, its quick compiler, after 400 calls, and most functions of a node run once or twice a block.
- * TurboFan, which follows after 3000, costs many times as much, and is put off so that it does not slow the first payments.
+ * By default, V8 compiles a function with Maglev, its fast compiler, after 400 calls, but most of a node's functions
+ * run only once or twice per block. TurboFan normally follows after 3000 calls. It is far more expensive, so it is
+ * deferred to avoid slowing down the first payments.
  */
 const COMPILER_FLAGS = [
   "--invocation-count-for-maglev=10",
@@ -11,9 +12,9 @@ const COMPILER_FLAGS = [
 ];
 
 /**
- * Has code compiled after a few blocks, where that would take hundreds, for some 7 MB of memory. It sets flags of the whole
- * process, so it is for a program that runs one node. Call it after the start, whose code need not be compiled, and not for a
- * node without peers, whose larger load needs the memory.
+ * Makes V8 compile hot code after a few blocks instead of hundreds, at a cost of about 7 MB of memory. It sets
+ * process-wide flags, so use it only in a process that runs a single node. Call it after startup, so that startup code
+ * is not compiled. Do not use it for a node without peers, which needs the memory for its higher load.
  */
 export function compileEarly(): void {
   for (const flag of COMPILER_FLAGS) setFlagsFromString(flag);

@@ -1,5 +1,5 @@
 import type { EnclaveCalls } from "@mobilecoin-ts/enclave";
 import type { consensusEnclave } from "../enclave-api/index.ts";
 
-/** The enclave as the rest of the node calls it. */
+/** The interface through which the rest of the node calls the enclave. */
 export type ConsensusEnclave = EnclaveCalls<typeof consensusEnclave>;

@@ -9,10 +9,10 @@ import { initialiseEnclave, keepEvidence } from "./start/prepare-enclave.ts";
 import { requireUsableLedger } from "./start/require-usable-ledger.ts";
 import type { ConsensusStatus } from "./worker/byzantine-ledger.ts";
 
-/** How long calls under way may take to end when the node stops, milliseconds. */
+/** The time that in-flight calls have to finish when the node stops, in milliseconds. */
 const GRACE_MS = 2_000;
 
-/** What can be told of a running node. */
+/** The status of a running node. */
 export interface ConsensusNodeStatus extends ConsensusStatus {
   readonly blockCount: BlockCount;
   readonly lastBlockId: Uint8Array;
@@ -20,7 +20,7 @@ export interface ConsensusNodeStatus extends ConsensusStatus {
   readonly cachedTxs: number;
 }
 
-/** A consensus node: its enclave, its worker, its peers, and the services it offers (04). */
+/** A consensus node, consisting of its enclave, worker, peer connections and gRPC services (protocol part 04). */
 export class ConsensusNode implements AsyncDisposable {
   readonly #parts: NodeParts;
   readonly #consensus: Consensus;
@@ -33,13 +33,14 @@ export class ConsensusNode implements AsyncDisposable {
   }
 
   /**
-   * Starts a node. When it returns, the node has evidence of its enclave, listens, and takes part.
+   * Starts a node. When the promise resolves, the node has attestation evidence, is listening and participates in
+   * consensus.
    *
-   * @throws NodeError `Configuration`; whatever the enclave, the ledger or a socket refuses.
+   * @throws NodeError `Configuration`, and any error from the enclave, the ledger or a socket.
    */
   static async start(options: ConsensusNodeOptions): Promise<ConsensusNode> {
     const { adminListenUri, logger, peerResponderId: peer, clientResponderId: client } = options;
-    // Ends in reverse what was started, where a later step fails.
+    // If a step fails, this stops everything already started, in reverse order.
     await using started = new AsyncDisposableStack();
     const listening = async (starting: ReturnType<typeof listenForPeers>): Promise<void> => {
       const server = await starting;
@@ -78,19 +79,19 @@ export class ConsensusNode implements AsyncDisposable {
     };
   }
 
-  /** Cuts the node off from peers (`host:port`), all others let in again: a broken network, for tests. */
+  /** Simulates a network partition for tests. Blocks the specified peers (`host:port`) and unblocks all others. */
   cutOff(addresses: ReadonlySet<string>): void {
     this.#consensus.peers.block(addresses);
   }
 
-  /** Whether transactions are taken and no block is made of them until this is over: a stalled network, for tests. */
+  /** Simulates a stalled network for tests. While stalled, the node accepts transactions but does not propose them. */
   stall(isStalled: boolean): void {
     const { intake } = this.#consensus;
     if (isStalled) intake.hold();
     else intake.release();
   }
 
-  /** Ends what is under way and stops; the ledger and the enclave are left to their owner. */
+  /** Finishes in-flight work and stops the node. The caller is responsible for closing the ledger and the enclave. */
   async close(): Promise<void> {
     await this.#started.disposeAsync();
   }

@@ -3,7 +3,7 @@ import { EarlyTxs } from "./early-txs.ts";
 import { TestClock } from "./testing/test-clock.ts";
 import { txContext } from "./testing/tx-context.ts";
 
-test("hands out once what it keeps, each transaction with the first route it came by", () => {
+test("returns each stored transaction once, with the route it first arrived by", () => {
   const early = new EarlyTxs<string>(new TestClock());
   early.keep(txContext(1), "a");
   early.keep(txContext(2), "b");
@@ -15,7 +15,7 @@ test("hands out once what it keeps, each transaction with the first route it cam
   expect(early.take()).toEqual([]);
 });
 
-test("forgets what waited for longer than half a minute", () => {
+test("drops transactions that waited more than 30 seconds", () => {
   const clock = new TestClock();
   const early = new EarlyTxs<undefined>(clock);
   early.keep(txContext(1), undefined);
@@ -25,7 +25,7 @@ test("forgets what waited for longer than half a minute", () => {
   expect(early.take()).toMatchObject([{ context: txContext(2), route: undefined }]);
 });
 
-test("keeps no more than a thousand", () => {
+test("stores at most 1000 transactions", () => {
   const early = new EarlyTxs<undefined>(new TestClock());
   for (let i = 0; i < 1_001; i++) early.keep(txContext(i), undefined);
   expect(early.take()).toHaveLength(1_000);

@@ -2,10 +2,10 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { TxContext } from "../enclave-api/index.ts";
 
-/** Transactions that wait for a block; beyond it new ones are dropped. */
+/** The maximum number of transactions waiting for a block. New ones are dropped beyond this limit. */
 const MAX_WAITING = 1_000;
 
-/** How long a transaction waits, milliseconds. */
+/** The maximum time that a transaction waits, in milliseconds. */
 const MAX_AGE_MS = 30_000;
 
 interface EarlyTx<Route> {
@@ -15,8 +15,8 @@ interface EarlyTx<Route> {
 }
 
 /**
- * Transactions of peers whose proofs are of a ledger that has a block more than this one: they are looked at again when
- * the next block is here, instead of being lost to this node until somebody asks it to vote on them.
+ * Holds transactions from peers whose proofs refer to a block that this node does not have yet. They are retried when
+ * the next block arrives. Otherwise the node would not have them until it was asked to vote on them.
  */
 export class EarlyTxs<Route> {
   readonly #clock: Clock;
@@ -30,14 +30,14 @@ export class EarlyTxs<Route> {
     return this.#waiting.size;
   }
 
-  /** Keeps a transaction, with where it came from; one that is kept already stays as it is. */
+  /** Stores a transaction with its route, unless it is already stored. */
   keep(context: TxContext, route: Route): void {
     const key = bytesToHex(context.txHash);
     if (this.#waiting.has(key) || this.#waiting.size >= MAX_WAITING) return;
     this.#waiting.set(key, { context, route, since: this.#clock.now() });
   }
 
-  /** Hands out all that is kept and not too old. */
+  /** Removes all stored transactions and returns those that have not expired. */
   take(): { readonly context: TxContext; readonly route: Route }[] {
     const oldest = this.#clock.now() - MAX_AGE_MS;
     const taken = [...this.#waiting.values()].filter(({ since }) => since >= oldest);

@@ -3,14 +3,14 @@ import { isProposeTxResult } from "../enclave-api/refusal.ts";
 import type { ProposeTxResult } from "../propose-tx-result.ts";
 import { NodeError } from "./error.ts";
 
-/** What a refusal of a transaction tells its sender. */
+/** The rejection that is reported to a transaction's sender. */
 export interface ProposeRefusal {
   readonly result: ProposeTxResult;
-  /** For people; no program should read it. */
+  /** A human-readable message. Clients should not parse it. */
   readonly message: string;
 }
 
-/** The result to answer a proposal with; undefined where the failure is not the transaction's. */
+/** Returns the rejection to report for a proposal, or undefined if the transaction did not cause the error. */
 export function proposeRefusalOf(error: unknown): ProposeRefusal | undefined {
   if (error instanceof NodeError && error.result !== undefined) {
     return { result: error.result, message: error.message };

@@ -1,4 +1,4 @@
-/** Resolves when all that has arrived at this moment is looked at. */
+/** Resolves at the end of the current event loop turn, after pending I/O has been processed. */
 export function endOfTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -2,29 +2,29 @@ import { CodedError } from "@mobilecoin-ts/runtime";
 import type { ProposeTxResult } from "../propose-tx-result.ts";
 
 export type NodeErrorCode =
-  /** A transaction that was asked for is not, or no longer, in the cache. */
+  /** A requested transaction is not in the cache. */
   | "NotInCache"
-  /** The transaction breaks a rule; `result` names it. */
+  /** The transaction violates a rule, which `result` identifies. */
   | "TransactionRefused"
   /** The ledger could not be read or written. */
   | "Ledger"
-  /** The enclave refused for a reason that is not the transaction's. */
+  /** The enclave failed for a reason unrelated to the transaction. */
   | "Enclave"
-  /** A peer did not answer, or answered what it must not. */
+  /** A peer did not respond or sent an invalid response. */
   | "Peer"
-  /** The node's configuration cannot work. */
+  /** The node's configuration is invalid. */
   | "Configuration"
-  /** The node has as much to do as it takes on; the same request may succeed later. */
+  /** The node is at capacity. The request can be retried later. */
   | "OverCapacity";
 
 export interface NodeErrorOptions {
   readonly cause?: unknown;
   readonly result?: ProposeTxResult;
-  /** Hashes (32 bytes each) that are not in the cache. */
+  /** The hashes (32 bytes each) of the transactions that are not in the cache. */
   readonly txHashes?: readonly Uint8Array[];
 }
 
-/** A failure of the part of a node outside its enclave. */
+/** An error in the part of the node that runs outside the enclave. */
 export class NodeError extends CodedError<NodeErrorCode> {
   readonly result: ProposeTxResult | undefined;
   readonly txHashes: readonly Uint8Array[];

@@ -20,7 +20,7 @@ beforeEach(() => {
 afterEach(() => ledger[Symbol.asyncDispose]());
 
 describe("a mint configuration", () => {
-  test("is accepted until a block has it", () => {
+  test("is accepted until it is in a block", () => {
     const tx = mintConfigTx(1);
     expect(manager.refusalOfMintConfigTx(tx)).toBeUndefined();
     appendMints(ledger.store, { mintConfigTxs: [tx] });
@@ -28,7 +28,7 @@ describe("a mint configuration", () => {
     expect(manager.refusalOfMintConfigTx(mintConfigTx(2))).toBeUndefined();
   });
 
-  test("is refused with what the code is about", () => {
+  test("is rejected with the details of the error", () => {
     const refusalOf = (...of: Parameters<typeof mintConfigTx>) =>
       manager.refusalOfMintConfigTx(mintConfigTx(...of));
     const [config] = mintConfigTx(1).prefix.configs;
@@ -48,7 +48,7 @@ describe("a mint configuration", () => {
     });
   });
 
-  test("has to reach the next block before its tombstone", () => {
+  test("must not expire before the next block", () => {
     const tombstoneAt = (tombstoneBlock: bigint) =>
       manager.refusalOfMintConfigTx(mintConfigTx(1, { tombstoneBlock }))?.code;
     expect(tombstoneAt(1n)).toBe("TombstoneBlockExceeded");
@@ -57,7 +57,7 @@ describe("a mint configuration", () => {
 });
 
 describe("a mint", () => {
-  test("is accepted under a configuration in force, up to its limit, once", () => {
+  test("is accepted once, under an active configuration and within its limit", () => {
     expect(manager.refusalOfMintTx(mintTx(1))).toEqual({ code: "NoMatchingMintConfig" });
     const config = mintConfigTx(1);
     appendMints(ledger.store, { mintConfigTxs: [config] });
@@ -74,7 +74,7 @@ describe("a mint", () => {
     expect(manager.refusalOfMintTx(mintTx(2, { amount: 90n }))).toBeUndefined();
   });
 
-  test("is charged to the configuration that allows it", () => {
+  test("counts against the configuration that allows it", () => {
     expect(manager.configured(mintTx(1))).toBeUndefined();
     const config = mintConfigTx(1);
     appendMints(ledger.store, { mintConfigTxs: [config] });

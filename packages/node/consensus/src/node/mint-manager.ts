@@ -11,7 +11,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import type { ConfiguredMintTx } from "../form-block.ts";
 
-/** Names of `MintValidationResultCode` (04 section 2.9), but for `Ok`. */
+/** The names in `MintValidationResultCode` other than `Ok` (04 section 2.9). */
 type MintRefusalCode =
   | "InvalidBlockVersion"
   | "InvalidTokenId"
@@ -26,10 +26,10 @@ type MintRefusalCode =
   | "NoMatchingMintConfig"
   | "MintingToFogNotSupported";
 
-/** Why a mint or mint configuration transaction may not be appended now. */
+/** The reason that a mint or mint configuration transaction cannot currently be appended. */
 export interface MintRefusal {
   readonly code: MintRefusalCode;
-  /** The token id, nonce length or block version that the code is about, by the name of its field on the wire. */
+  /** The token id, nonce length or block version that the code refers to, keyed by its protobuf field name. */
   readonly detail?:
     | { readonly tokenId: bigint }
     | { readonly nonceLength: bigint }
@@ -48,7 +48,7 @@ export class MintManager {
     this.#blockVersion = blockVersion;
   }
 
-  /** Undefined where the transaction may be appended now. */
+  /** Returns the reason that the mint configuration cannot currently be appended, or undefined if it is valid. */
   refusalOfMintConfigTx(tx: MintConfigTx): MintRefusal | undefined {
     const { tokenId, nonce } = tx.prefix;
     if (this.#store.mintConfigNonceBlock(nonce, tokenId) !== undefined) return { code: "NonceAlreadyUsed" };
@@ -57,7 +57,7 @@ export class MintManager {
     return refusalIn(() => validateMintConfigTx(tx, governors, this.#context()));
   }
 
-  /** Undefined where the transaction may be appended now. */
+  /** Returns the reason that the mint cannot currently be appended, or undefined if it is valid. */
   refusalOfMintTx(tx: MintTx): MintRefusal | undefined {
     const { tokenId, nonce } = tx.prefix;
     if (this.#store.mintNonceBlock(nonce, tokenId) !== undefined) return { code: "NonceAlreadyUsed" };
@@ -67,7 +67,9 @@ export class MintManager {
     });
   }
 
-  /** A mint transaction with the configuration in force that it is charged to; undefined where there is none. */
+  /**
+   * Pairs a mint transaction with the active configuration that it counts against. Returns undefined if there is none.
+   */
   configured(mintTx: MintTx): ConfiguredMintTx | undefined {
     const active = this.#store.activeMintConfigs(mintTx.prefix.tokenId);
     if (active === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** What the parts of a node log through; `pino` loggers are of this form. Never given a secret, an amount or a transaction. */
+/**
+ * The logger interface used by the node's components. `pino` loggers implement it. Never log secrets, amounts or
+ * transactions.
+ */
 export interface NodeLog {
   debug(fields: object, message: string): void;
   info(fields: object, message: string): void;

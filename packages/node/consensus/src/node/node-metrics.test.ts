@@ -2,7 +2,7 @@ import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
 import { NodeMetrics } from "./node-metrics.ts";
 
-test("refused transactions are counted by the reason, under the reference's name", async () => {
+test("counts rejected transactions by reason, under the reference's metric name", async () => {
   const registry = new MetricsRegistry();
   const metrics = new NodeMetrics(registry);
   metrics.countRefusal("TxFeeError");

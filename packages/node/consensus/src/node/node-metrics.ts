@@ -40,7 +40,7 @@ export type NodeCounter =
 
 export type NodeDuration = "well_formed_check_time" | "validate_tx_time";
 
-/** What dashboards show of a slot. */
+/** The parts of a slot's state that dashboards display. */
 type SlotFigures = Pick<SlotState<unknown>, "slotIndex" | "phase" | "x" | "y" | "z" | "round" | "b">;
 
 const PHASE_CODES: Readonly<Record<Phase, number>> = {
@@ -52,39 +52,43 @@ const PHASE_CODES: Readonly<Record<Phase, number>> = {
 
 const PENDING_TIME_BUCKETS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 15, 20, 25, 30, 45, 60];
 
-/** A node's metrics, under the names that dashboards of the reference know (08 section 2.5). */
+/** A node's metrics. They use the reference's metric names, so that its dashboards work unchanged. */
 export class NodeMetrics {
   readonly #counters: Counter<"op">;
   readonly #durations: Histogram<"op">;
   readonly #pendingTime: Histogram;
   readonly #refusals: Counter<"err">;
   #slot: SlotFigures | undefined;
-  /** Values of gauges: they are told with every turn of the worker, and seldom read. */
+  /** The latest gauge values. The worker updates them on every iteration, but they are rarely scraped. */
   readonly #told = new Map<NodeGauge, number>();
 
   constructor(registry: MetricsRegistry) {
     registry.gauge({
       name: "consensus_scp_gauge",
-      help: "State of consensus",
+      help: "Current consensus state, by op",
       labels: ["op"],
       collect: (gauge) => {
         for (const [op, value] of this.#told) gauge.set({ op }, value);
       },
     });
-    this.#counters = registry.counter({ name: "consensus_scp", help: "Events of consensus", labels: ["op"] });
+    this.#counters = registry.counter({
+      name: "consensus_scp",
+      help: "Number of consensus events, by op",
+      labels: ["op"],
+    });
     this.#durations = registry.histogram({
       name: "consensus_scp_duration",
-      help: "Time spent, seconds",
+      help: "Duration of consensus operations, in seconds",
       labels: ["op"],
     });
     this.#pendingTime = registry.histogram({
       name: "pending_value_processing_time",
-      help: "Time from a value's submission at this node to its block, seconds",
+      help: "Time from a value's submission to this node until it is in a block, in seconds",
       buckets: PENDING_TIME_BUCKETS,
     });
     this.#refusals = registry.counter({
       name: "consensus_service_tx_validation_errors",
-      help: "Transactions refused, by result",
+      help: "Number of rejected transactions, by result",
       labels: ["err"],
     });
   }
@@ -97,7 +101,7 @@ export class NodeMetrics {
     this.#counters.inc({ op }, by);
   }
 
-  /** @param seconds what `op` took */
+  /** Records how long `op` took, in seconds. */
   duration(op: NodeDuration, seconds: number): void {
     this.#durations.observe({ op }, seconds);
   }
@@ -110,7 +114,10 @@ export class NodeMetrics {
     this.#refusals.inc({ err: result });
   }
 
-  /** Publishes the figures of the slot under way; when it is a new one, the last of the former as those of the previous slot. */
+  /**
+   * Publishes the current slot's metrics. When the slot changes, the final values of the old slot become the
+   * `prev_slot` metrics.
+   */
   publishSlot(slot: SlotFigures): void {
     const before = this.#slot;
     if (before !== undefined && before.slotIndex !== slot.slotIndex) {

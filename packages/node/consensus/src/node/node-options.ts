@@ -12,50 +12,50 @@ import type { ConsensusEnclave } from "./consensus-enclave.ts";
 
 export interface ConsensusNodeOptions {
   readonly chainId: string;
-  /** `host:port` that peers dial this node at. */
+  /** The `host:port` that peers use to connect to this node. */
   readonly peerResponderId: string;
-  /** `host:port` that clients dial this node at. */
+  /** The `host:port` that clients use to connect to this node. */
   readonly clientResponderId: string;
-  /** Ed25519 seed, 32 bytes, of the key that signs consensus messages and block metadata. */
+  /** The Ed25519 seed (32 bytes) of the key that signs consensus messages and block metadata. */
   readonly messageSigningSeed: Uint8Array;
   readonly network: ResolvedNetwork;
-  /** Archives of peers, from which the contents of blocks are fetched to catch up. */
+  /** The URLs of the peers' archives, from which the node fetches block contents to catch up. */
   readonly txSourceUrls: readonly string[];
   readonly config: BlockchainConfig;
-  /** The node's ledger; holds at least the origin block, and stays its owner's to close. */
+  /** The node's ledger, which must contain at least the origin block. The caller is responsible for closing it. */
   readonly store: LedgerStore;
-  /** The node's enclave, started and not yet told what it is for; stays its owner's to close. */
+  /** The node's enclave, started but not yet initialized. The caller is responsible for closing it. */
   readonly enclave: ConsensusEnclave;
-  /** Threads that validate in the enclave besides its own; 0 unless given. */
+  /** The number of validation threads in the enclave, in addition to its main thread. Defaults to 0. */
   readonly enclaveWorkers?: number;
-  /** Turns the enclave's reports into evidence. */
+  /** The provider that turns the enclave's reports into attestation evidence. */
   readonly quoting: QuotingProvider;
   readonly sealedKeyFile: SealedKeyFile;
-  /** Whom fees are paid to, where it is not the network's usual recipient. */
+  /** The recipient of fees. Defaults to the network's standard recipient. */
   readonly feeRecipient?: { readonly viewPublicKey: Uint8Array; readonly spendPublicKey: Uint8Array };
   readonly mintingTrustRoot?: Uint8Array;
   readonly peerListenUri: ServiceUri;
   readonly clientListenUri: ServiceUri;
   readonly adminListenUri?: ServiceUri;
-  /** Who may call the client listener; everybody where it is not given. */
+  /** The authenticator for the client listener. By default, any client can call it. */
   readonly authenticator?: Authenticator;
-  /** Web pages that may call the client listener; none where it is not given. */
+  /** The web origins that can call the client listener. By default, none can. */
   readonly cors?: CorsPolicy;
-  /** Around each call to the client listener. */
+  /** The interceptors that wrap each call to the client listener. */
   readonly clientInterceptors?: readonly Interceptor[];
   readonly trackedSessions?: number;
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
-  /** Its `now` is since the Unix epoch. */
+  /** The source of time. Its `now` must return milliseconds since the Unix epoch. */
   readonly clock?: Clock | ReleasedClock;
   readonly behindGraceMs?: number;
-  /** Folder to write all consensus messages to (`ScpLog`); they are not written unless given. */
+  /** The directory in which to log all consensus messages (see `ScpLog`). By default, they are not logged. */
   readonly scpLogFolder?: string;
-  /** What `GetInfo` of the admin service shows of the configuration. */
+  /** Returns the configuration to include in the admin service's `GetInfo` response. */
   readonly describeConfig?: () => object;
   readonly onBlock?: (block: Block) => void;
-  /** Ends a start that waits for the enclave's first evidence. */
+  /** A signal that aborts startup while the node is waiting for its first attestation evidence. */
   readonly signal?: AbortSignal;
-  /** Called when the node cannot go on; it has to be closed then. */
+  /** Called when the node cannot continue. The caller must then close it. */
   readonly onFatal: (error: unknown) => void;
 }

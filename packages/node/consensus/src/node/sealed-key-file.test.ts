@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { ConsensusError } from "../error.ts";
 import { SealedKeyFile } from "./sealed-key-file.ts";
 
-test("a file that is another's is refused in the words of consensus", () => {
+test("reports a file that is not a sealed key as a ConsensusError", () => {
   const folder = mkdtempSync(join(tmpdir(), "sealed-"));
   try {
     const file = new SealedKeyFile(join(folder, "key"));

@@ -5,15 +5,16 @@ import { ConsensusNode } from "./consensus-node.ts";
 import type { ConsensusNodeOptions } from "./node-options.ts";
 import { usefulValidationThreads } from "./validation-threads.ts";
 
-/** How a validator's enclave runs, and who makes its evidence. */
+/** The runtime for a validator's enclave and the source of its attestation evidence. */
 export type ValidatorEnclave = EnclaveSite;
 
 export interface ValidatorOptions
   extends Omit<ConsensusNodeOptions, "enclave" | "quoting" | "network" | "txSourceUrls"> {
   readonly enclave: ValidatorEnclave;
   /**
-   * Threads for validation besides the enclave's own. Unless given, as many as a node that has the machine to itself makes use
-   * of; none on SGX hardware, where the signed manifest says how many there can be.
+   * The number of validation threads, in addition to the enclave's main thread. Defaults to the number that is useful
+   * for a node with a dedicated machine. On SGX hardware it defaults to 0, because the signed manifest limits the
+   * thread count.
    */
   readonly enclaveWorkers?: number;
   readonly network: NetworkConfig;
@@ -22,15 +23,15 @@ export interface ValidatorOptions
 /** A consensus node and its enclave. */
 export interface Validator extends AsyncDisposable {
   readonly node: ConsensusNode;
-  /** Stops both; the ledger is left to its owner. */
+  /** Stops the node and the enclave. The caller is responsible for closing the ledger. */
   close(): Promise<void>;
 }
 
 /**
- * Starts an enclave and the node around it. When either fails meanwhile, both are stopped and the failure is thrown;
- * `onFatal` is told of later ones.
+ * Starts an enclave and its consensus node. If either fails during startup, both are stopped and the error is thrown.
+ * Later failures are reported to `onFatal`.
  *
- * @throws what `startConsensusEnclave` and `ConsensusNode.start` throw
+ * @throws Any error from `startConsensusEnclave` or `ConsensusNode.start`.
  */
 export async function startValidator(options: ValidatorOptions): Promise<Validator> {
   const { enclave: site, network, logger } = options;
@@ -47,7 +48,7 @@ export async function startValidator(options: ValidatorOptions): Promise<Validat
       ...startOptionsAt(site),
       workers: enclaveWorkers,
       onLog: (level, text) => logger[level]({ enclave: true }, text),
-      onExit: (reason) => onFatal(new Error(`the enclave ended: ${reason}`)),
+      onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),
   );
   const node = parts.use(

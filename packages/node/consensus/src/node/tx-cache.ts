@@ -3,49 +3,55 @@ import type { BlockContents } from "@mobilecoin-ts/ledger";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { WellFormedTxContext } from "../enclave-api/index.ts";
 
-/** Bytes of settled transactions that are kept, besides those that the newest blocks settled. */
+/**
+ * The maximum total size of retained settled transactions. Those settled by the newest blocks are retained even beyond
+ * it.
+ */
 const MAX_SETTLED_BYTES = 8 * 1024 * 1024;
 
-/** Peers that are a block behind need all transactions of the last one. */
+/**
+ * The number of recent blocks whose transactions are retained, because a peer that is one block behind needs all of
+ * them.
+ */
 const NEWEST_BLOCKS = 2;
 
-/** Transactions that are remembered without their bytes. */
+/** The maximum number of transactions whose context is remembered after their bytes are evicted. */
 const MAX_REMEMBERED_TXS = 5_000;
 
-/** A transaction that the enclave found well-formed, as it encrypted it. */
+/** A well-formed transaction, encrypted by the enclave. */
 export interface HeldTx {
   readonly wellFormedEncryptedTx: Uint8Array;
   readonly context: WellFormedTxContext;
 }
 
-/** What is known of a transaction whose bytes are not held. */
+/** The context that is remembered for a transaction after its bytes are evicted. */
 export type RememberedTx = Omit<WellFormedTxContext, "highestIndices">;
 
 interface SettledTx extends HeldTx {
-  /** How many blocks there had been. */
+  /** The cache's block counter at the time the transaction was settled. */
   readonly after: number;
 }
 
 /**
- * Well-formed transactions by hash (hex). Those that no block can take any more are *settled*: their bytes stay for a short
- * while, for peers that are a little behind, and what they are known by for longer, so that nobody has them checked again by
- * sending them once more.
+ * A cache of well-formed transactions, keyed by hash (hex). A transaction is *settled* once no future block can include
+ * it. Its bytes are retained briefly for peers that are slightly behind. Its context is remembered for longer, so that
+ * resending it does not trigger another validation.
  */
 export class TxCache {
   readonly #waiting = new Map<string, HeldTx>();
-  /** Oldest first, and so is the next. */
+  /** The settled transactions. This map and `#remembered` are ordered oldest first. */
   readonly #settled = new Map<string, SettledTx>();
   readonly #remembered = new Map<string, RememberedTx>();
   #waitingBytes = 0;
   #settledBytes = 0;
   #blocks = 0;
 
-  /** How many are held. */
+  /** The number of transactions whose bytes are cached. */
   get size(): number {
     return this.#waiting.size + this.#settled.size;
   }
 
-  /** How many may still get into a block. */
+  /** The number of transactions that can still be included in a block. */
   get waiting(): number {
     return this.#waiting.size;
   }
@@ -54,7 +60,7 @@ export class TxCache {
     return this.#waiting.get(key) ?? this.#settled.get(key);
   }
 
-  /** Also of one that is only remembered. */
+  /** Returns a transaction's context, even if its bytes have been evicted. */
   contextOf(key: string): RememberedTx | undefined {
     return this.held(key)?.context ?? this.#remembered.get(key);
   }
@@ -64,7 +70,7 @@ export class TxCache {
     this.#waitingBytes += tx.wellFormedEncryptedTx.length;
   }
 
-  /** Takes note of a transaction that no block can take. */
+  /** Remembers the context of a transaction that no block can include. */
   remember(key: string, { highestIndices, ...context }: WellFormedTxContext): void {
     this.#remembered.set(key, context);
     for (const oldest of this.#remembered.keys()) {
@@ -73,13 +79,13 @@ export class TxCache {
     }
   }
 
-  /** Whether so many more bytes can be held, if need be without what is settled. */
+  /** Returns whether `length` more bytes fit, after evicting settled transactions as needed. */
   makeRoom(length: number, maxBytes: number): boolean {
     this.#dropSettled(() => this.#waitingBytes + this.#settledBytes + length > maxBytes);
     return this.#waitingBytes + this.#settledBytes + length <= maxBytes;
   }
 
-  /** Takes note of a block: it settles its transactions, and all others that spend or make one of the same outputs. */
+  /** Settles a new block's transactions, and any others that share a key image or output public key with it. */
   settle({ keyImages, outputs }: Pick<BlockContents, "keyImages" | "outputs">): void {
     this.#blocks++;
     const taken = new Set([...keyImages, ...outputs.map(({ publicKey }) => publicKey)].map(bytesToHex));
@@ -95,7 +101,7 @@ export class TxCache {
     this.#dropSettled(({ after }) => this.#settledBytes > MAX_SETTLED_BYTES && after <= newest);
   }
 
-  /** Forgets all whose tombstone is at or below a block. */
+  /** Removes all transactions whose tombstone block is at or below `blockIndex`. */
   removeExpired(blockIndex: BlockIndex): void {
     const isExpired = ({ tombstoneBlock }: RememberedTx): boolean => tombstoneBlock <= blockIndex;
     for (const [key, tx] of this.#waiting) if (isExpired(tx.context)) this.#forgetWaiting(key, tx);
@@ -103,7 +109,7 @@ export class TxCache {
     for (const [key, context] of this.#remembered) if (isExpired(context)) this.#remembered.delete(key);
   }
 
-  /** Drops the bytes of the oldest that are settled, as long as they are to be dropped. */
+  /** Evicts the bytes of settled transactions, oldest first, while the predicate is true. */
   #dropSettled(isToDrop: (oldest: SettledTx) => boolean): void {
     for (const [key, tx] of this.#settled) {
       if (!isToDrop(tx)) break;

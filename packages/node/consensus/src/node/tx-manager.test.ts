@@ -15,17 +15,17 @@ const txsAreWellFormed = vi.fn<(batch: WellFormedBatch) => Promise<readonly Well
 beforeEach(() => {
   ledger = new TestStore(chain.slice(0, 2));
   txsAreWellFormed.mockReset().mockImplementation(findAllWellFormed);
-  const txsForPeer = () => Promise.reject(new Error("no peer asks"));
+  const txsForPeer = () => Promise.reject(new Error("no peer should request transactions"));
   manager = new TxManager({ txsAreWellFormed, txsForPeer }, ledger.store);
 });
 afterEach(() => ledger[Symbol.asyncDispose]());
 
-/** Lets the enclave find a transaction with these properties well-formed. */
+/** Makes the enclave report a transaction with these properties as well-formed. */
 async function insert(number: number, properties: Partial<WellFormedProperties> = {}): Promise<TxContext> {
   const context = txContext(number);
   txsAreWellFormed.mockImplementationOnce(async (batch) => {
     const [outcome] = await findAllWellFormed(batch);
-    if (outcome?.kind !== "wellFormed") throw new Error("it is not well-formed");
+    if (outcome?.kind !== "wellFormed") throw new Error("expected a well-formed transaction");
     return [{ ...outcome, context: { ...outcome.context, ...properties } }];
   });
   await manager.insert(context);
@@ -34,14 +34,14 @@ async function insert(number: number, properties: Partial<WellFormedProperties> 
 type WellFormedProperties = Extract<WellFormedOutcome, { kind: "wellFormed" }>["context"];
 
 describe("inserting a transaction", () => {
-  test("checks it once, however often it comes", async () => {
+  test("validates it only once if it arrives repeatedly", async () => {
     await Promise.all([manager.insert(txContext(1)), manager.insert(txContext(1))]);
     await manager.insert(txContext(1));
     expect(txsAreWellFormed.mock.calls.flatMap(([{ txs }]) => txs)).toHaveLength(1);
     expect(manager.has(txContext(1).txHash)).toBe(true);
   });
 
-  test("refuses what is proven for outputs that this ledger does not have yet", async () => {
+  test("rejects proofs for outputs that the ledger does not have yet", async () => {
     const early = { ...txContext(1), highestIndices: [ledger.store.txOutCount()] };
     await expect(manager.insert(early)).rejects.toMatchObject({ result: "LedgerTxOutIndexOutOfBounds" });
     expect(txsAreWellFormed).not.toHaveBeenCalled();
@@ -50,7 +50,7 @@ describe("inserting a transaction", () => {
     expect(manager.has(early.txHash)).toBe(true);
   });
 
-  test("refuses what the enclave refuses, with its result", async () => {
+  test("rejects it with the enclave's result if the enclave rejects it", async () => {
     const refusal = { code: "MalformedTx", message: "too little", result: "TxFeeError" as const };
     txsAreWellFormed.mockResolvedValueOnce([{ kind: "refused", refusal }]);
     await expect(manager.insert(txContext(1))).rejects.toMatchObject({
@@ -62,21 +62,21 @@ describe("inserting a transaction", () => {
 });
 
 test.each<[string, Partial<WellFormedProperties>, string | undefined]>([
-  ["the next block is its last", { tombstoneBlock: 3n }, undefined],
+  ["the next block is its last chance", { tombstoneBlock: 3n }, undefined],
   ["it has expired", { tombstoneBlock: 2n }, "TombstoneBlockExceeded"],
   ["its tombstone is too far", { tombstoneBlock: 3n + MAX_TOMBSTONE_BLOCKS }, "TombstoneBlockTooFar"],
   ["its input is spent", { keyImages: chain[1]!.contents.keyImages }, "ContainsSpentKeyImage"],
   [
-    "the ledger has its output",
+    "its output is already in the ledger",
     { outputPublicKeys: [chain[0]!.contents.outputs[3]!.publicKey] },
     "ContainsExistingOutputPublicKey",
   ],
-])("tells whether a transaction may be appended where %s", async (_, properties, refusal) => {
+])("reports whether a transaction can be appended when %s", async (_, properties, refusal) => {
   const { txHash } = await insert(1, properties);
   expect(manager.refusalOf(txHash)).toBe(refusal);
 });
 
-test("transactions are refused while those that wait have too many bytes; those that are settled make room", async () => {
+test("rejects transactions while the pending ones exceed the size limit, and evicts settled ones to make room", async () => {
   const locallyEncryptedTx = new Uint8Array(2 ** 28);
   const large = (number: number): TxContext => ({ ...txContext(number), locallyEncryptedTx });
   for (let number = 0; number < 4; number++) await manager.insert(large(number));
@@ -87,17 +87,17 @@ test("transactions are refused while those that wait have too many bytes; those 
   expect(manager.has(txContext(0).txHash)).toBe(false);
 });
 
-describe("what is forgotten", () => {
+describe("cache eviction", () => {
   const { keyImages, outputs } = chain[2]!.contents;
 
-  test("is what has expired", async () => {
+  test("removes expired transactions", async () => {
     await insert(1, { tombstoneBlock: 7n });
     await insert(2, { tombstoneBlock: 8n });
     manager.removeExpired(7n);
     expect([1, 2].map((number) => manager.has(txContext(number).txHash))).toEqual([false, true]);
   });
 
-  test("are the bytes of what no block can take any more, once newer blocks have settled enough", async () => {
+  test("drops the bytes of settled transactions once newer blocks have settled enough others", async () => {
     const large = (number: number): TxContext => ({
       ...txContext(number),
       locallyEncryptedTx: concat(txContext(number).locallyEncryptedTx, new Uint8Array(5 * 2 ** 20)),
@@ -105,13 +105,13 @@ describe("what is forgotten", () => {
     const held = (): boolean[] => [0, 1, 2, 3].map((number) => manager.has(large(number).txHash));
     for (let number = 0; number < 4; number++) await manager.insert(large(number));
     for (let number = 0; number < 2; number++) manager.settle({ ...txContext(number), outputs: [] });
-    // A peer that is a block behind needs them.
+    // A peer that is one block behind still needs them.
     expect(held()).toEqual([true, true, true, true]);
     manager.settle({ ...txContext(2), outputs: [] });
     expect(held()).toEqual([false, true, true, true]);
   });
 
-  test("is not that it was well-formed: it is refused without being checked again", async () => {
+  test("remembers an evicted transaction and rejects it without validating it again", async () => {
     await insert(1, { keyImages });
     await insert(2, { outputPublicKeys: [outputs[5]!.publicKey] });
     ledger.store.appendBlock(chain[2]!);

@@ -15,7 +15,9 @@ import { NodeError } from "./error.ts";
 import type { NodeMetrics } from "./node-metrics.ts";
 import { type HeldTx, type RememberedTx, TxCache } from "./tx-cache.ts";
 
-/** Transactions whose well-formedness one enclave call checks together: from eight on, each costs a quarter less than alone. */
+/**
+ * The batching options for well-formedness checks. In batches of eight or more, each transaction costs a quarter less.
+ */
 const WELL_FORMED_BATCH: BatcherOptions = {
   most: 64,
   enough: 8,
@@ -23,29 +25,34 @@ const WELL_FORMED_BATCH: BatcherOptions = {
   patienceMs: 200,
 };
 
-/** Transactions that wait for a block and are held at most; beyond it new ones are refused. */
+/** The maximum number of cached transactions waiting for a block. New ones are rejected beyond this limit. */
 const MAX_WAITING_TXS = 20_000;
 
-/** Bytes of all transactions that are held or being checked. Most have some ten thousand; one may have hundreds of those. */
+/**
+ * The maximum total size of the transactions that are cached or being validated. Most are tens of kilobytes, but one
+ * can be far larger.
+ */
 const MAX_BYTES = 2 ** 30;
 
-/** Proofs of one state of the ledger, by the index of the output they are for. */
+/** Membership proofs from a single ledger state, keyed by output index. */
 type KnownProofs = Map<bigint, TxOutMembershipProof>;
 
-/** The transactions a node knows: well-formed ones, encrypted by its enclave, by hash (04 section 2.12). */
+/**
+ * Manages a node's well-formed transactions, which are encrypted by its enclave and keyed by hash (04 section 2.12).
+ */
 export class TxManager {
   readonly #enclave: Pick<ConsensusEnclave, "txsAreWellFormed" | "txsForPeer">;
   readonly #store: LedgerStore;
   readonly #cache = new TxCache();
   readonly #arriving = new Set<Promise<unknown>>();
   readonly #inserting = new Map<string, Promise<void>>();
-  /** Of transactions that are being checked. */
+  /** The total size of the transactions being validated. */
   #insertingBytes = 0;
   #inserted = 0;
   readonly #batcher: AdaptiveBatcher<TxContext, HeldTx | NodeError>;
   readonly #metrics: Pick<NodeMetrics, "duration"> | undefined;
 
-  /** @param validationThreads that the enclave has besides its own */
+  /** @param validationThreads The number of threads that the enclave has in addition to its main thread. */
   constructor(
     enclave: Pick<ConsensusEnclave, "txsAreWellFormed" | "txsForPeer">,
     store: LedgerStore,
@@ -57,32 +64,32 @@ export class TxManager {
     this.#metrics = metrics;
     this.#batcher = new AdaptiveBatcher((contexts) => this.#checkWellFormed(contexts), {
       ...WELL_FORMED_BATCH,
-      // Without a thread for it, a batch that waits would hold up all other calls to the enclave.
+      // Without a validation thread, a queued batch would block all other enclave calls.
       atOnce: validationThreads > 0 ? 2 : 1,
     });
   }
 
-  /** How many transactions are held. */
+  /** The number of cached transactions. */
   get size(): number {
     return this.#cache.size;
   }
 
-  /** How many transactions are being checked. */
+  /** The number of transactions being validated. */
   get checking(): number {
     return this.#inserting.size;
   }
 
-  /** How many transactions were ever found well-formed. */
+  /** The total number of transactions found to be well-formed since startup. */
   get inserted(): number {
     return this.#inserted;
   }
 
-  /** Whether a transaction is held. */
+  /** Returns whether a transaction is cached. */
   has(txHash: Uint8Array): boolean {
     return this.#cache.held(bytesToHex(txHash)) !== undefined;
   }
 
-  /** Notes that the enclave is reading transactions that have come; until it has, nobody knows which. */
+  /** Tracks an enclave call that is decrypting incoming transactions, whose hashes are unknown until it finishes. */
   async arriving<T>(reading: Promise<T>): Promise<T> {
     this.#arriving.add(reading);
     try {
@@ -92,17 +99,21 @@ export class TxManager {
     }
   }
 
-  /** Resolves when these transactions, if they have come, are read and checked, whatever the result. */
+  /**
+   * Resolves when any in-progress decryption, and any validation of these transactions, has finished, regardless of the
+   * result.
+   */
   async checked(txHashes: readonly Uint8Array[]): Promise<void> {
     await Promise.allSettled(this.#arriving);
     await Promise.allSettled(txHashes.map((txHash) => this.#inserting.get(bytesToHex(txHash))));
   }
 
   /**
-   * Checks that a transaction is well-formed, and keeps it where a block may take it. One that is known, even if it is no
-   * longer held, is not checked again.
+   * Checks that a transaction is well-formed, and caches it if a block can still include it. A known transaction is not
+   * checked again, even if its bytes have been evicted.
    *
-   * @throws NodeError `TransactionRefused` with the `result`, `Ledger`; whatever else the enclave throws passes.
+   * @throws NodeError `TransactionRefused` (with `result`), `Ledger`, `Enclave`, `OverCapacity`. Other enclave errors
+   * propagate.
    */
   async insert(context: TxContext): Promise<void> {
     const key = bytesToHex(context.txHash);
@@ -122,7 +133,7 @@ export class TxManager {
     const { length } = context.locallyEncryptedTx;
     const waiting = this.#cache.waiting + this.#inserting.size;
     if (waiting >= MAX_WAITING_TXS || !this.#cache.makeRoom(length, MAX_BYTES - this.#insertingBytes)) {
-      throw new NodeError("OverCapacity", "the node holds as many transactions as it can; try again later");
+      throw new NodeError("OverCapacity", "the node's transaction cache is full; retry later");
     }
     this.#insertingBytes += length;
     const started = performance.now();
@@ -152,7 +163,8 @@ export class TxManager {
       const checked = await this.#enclave.txsAreWellFormed({ blockIndex, txs: provable });
       for (const [i, { index }] of provable.entries()) {
         const outcome = checked[i];
-        if (outcome === undefined) throw new NodeError("Peer", "the enclave left a transaction unanswered");
+        if (outcome === undefined)
+          throw new NodeError("Peer", "the enclave returned no result for a transaction");
         results[index] = outcome.kind === "wellFormed" ? outcome : refused(outcome.refusal);
       }
     }
@@ -160,16 +172,16 @@ export class TxManager {
   }
 
   /**
-   * The ledger's present proof for each of the indices, one object for equal indices.
+   * Returns the ledger's current proof for each index. Equal indices share one proof object.
    *
-   * @param known proofs of the same state of the ledger, for other transactions; those that are new are added.
+   * @param known A cache of proofs from the same ledger state, shared between transactions. New proofs are added to it.
    */
   #rootProofs(highestIndices: readonly bigint[], known: KnownProofs): TxOutMembershipProof[] | NodeError {
     const count = this.#store.txOutCount();
     if (highestIndices.some((index) => index >= count)) {
       return new NodeError(
         "TransactionRefused",
-        "a membership proof is for an output this ledger does not have",
+        "a membership proof refers to an output that is not in this node's ledger",
         {
           result: "LedgerTxOutIndexOutOfBounds",
         },
@@ -181,12 +193,15 @@ export class TxManager {
       for (const [i, index] of unknown.entries()) known.set(index, proofs[i] as TxOutMembershipProof);
       return highestIndices.map((index) => known.get(index) as TxOutMembershipProof);
     } catch (cause) {
-      return new NodeError("Ledger", "the ledger gave no proofs", { cause, result: "Ledger" });
+      return new NodeError("Ledger", "failed to read membership proofs from the ledger", {
+        cause,
+        result: "Ledger",
+      });
     }
   }
 
   /**
-   * Why a transaction may not be appended now; undefined where it may.
+   * Returns the reason that a transaction cannot currently be appended, or undefined if it is valid.
    *
    * @throws NodeError `NotInCache`
    */
@@ -211,7 +226,7 @@ export class TxManager {
     return undefined;
   }
 
-  /** What is known of a transaction, even if it is no longer held. */
+  /** Returns a transaction's context, even if its bytes have been evicted, or undefined if it is unknown. */
   knownContext(txHash: Uint8Array): RememberedTx | undefined {
     return this.#cache.contextOf(bytesToHex(txHash));
   }
@@ -223,24 +238,36 @@ export class TxManager {
     return context;
   }
 
-  /** Bytes that a transaction takes in a message to a peer, about. @throws NodeError `NotInCache` */
+  /**
+   * Returns the approximate size of a transaction in a peer message, in bytes.
+   *
+   * @throws NodeError `NotInCache`
+   */
   lengthOf(txHash: Uint8Array): number {
     return this.#held([txHash])[0]!.wellFormedEncryptedTx.length;
   }
 
-  /** Those of the hashes whose transactions are not held. */
+  /** Returns the hashes whose transactions are not cached. */
   missing(txHashes: readonly Uint8Array[]): Uint8Array[] {
     return txHashes.filter((txHash) => !this.has(txHash));
   }
 
-  /** @throws NodeError `NotInCache` naming all that are missing. */
+  /**
+   * Returns the cached transactions.
+   *
+   * @throws NodeError `NotInCache` with all missing hashes.
+   */
   #held(txHashes: readonly Uint8Array[]): HeldTx[] {
     const missing = this.missing(txHashes);
     if (missing.length > 0) throw notInCache(missing);
     return txHashes.map((txHash) => this.#cache.held(bytesToHex(txHash)) as HeldTx);
   }
 
-  /** Transactions as the enclave forms a block of them, in the order given. @throws NodeError `NotInCache`, `Ledger` */
+  /**
+   * Returns the transactions with current proofs, in the specified order, ready for the enclave to form a block.
+   *
+   * @throws NodeError `NotInCache`, `Ledger`
+   */
   provenTxs(txHashes: readonly Uint8Array[]): ProvenEncryptedTx[] {
     const known: KnownProofs = new Map();
     return this.#held(txHashes).map(({ wellFormedEncryptedTx, context }) => {
@@ -256,24 +283,24 @@ export class TxManager {
     return this.#enclave.txsForPeer({ encryptedTxs, aad, channelId });
   }
 
-  /** Forgets what can no longer be appended after a block: all whose tombstone is at or below `blockIndex`. */
+  /** Removes expired transactions, whose tombstone block is at or below `blockIndex`. */
   removeExpired(blockIndex: BlockIndex): void {
     this.#cache.removeExpired(blockIndex);
   }
 
-  /** Takes note of a block, after which some transactions can never be appended. */
+  /** Marks the transactions that a new block includes or conflicts with as settled. */
   settle(contents: Pick<BlockContents, "keyImages" | "outputs">): void {
     this.#cache.settle(contents);
   }
 }
 
 function notInCache(txHashes: readonly Uint8Array[]): NodeError {
-  return new NodeError("NotInCache", `${txHashes.length} transactions are not known to this node`, {
+  return new NodeError("NotInCache", `${txHashes.length} transactions are not in this node's cache`, {
     txHashes,
   });
 }
 
-/** A refusal of the enclave, as the error that tells of it here. */
+/** Converts a rejection from the enclave to a `NodeError`. */
 function refused({ code, message, result }: Refusal): NodeError {
   if (result !== undefined) return new NodeError("TransactionRefused", message, { result });
   return new NodeError("Enclave", `${code}: ${message}`);

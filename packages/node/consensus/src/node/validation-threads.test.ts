@@ -8,6 +8,6 @@ test.each([
   [1, 4, 3],
   [5, 16, 2],
   [1, 64, 8],
-])("%i nodes on %i processors have use for %i threads each", (nodes, processors, threads) => {
+])("%i nodes on %i cores use %i threads each", (nodes, processors, threads) => {
   expect(usefulValidationThreads(nodes, processors)).toBe(threads);
 });

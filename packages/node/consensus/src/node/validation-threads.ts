@@ -1,13 +1,16 @@
 import { availableParallelism } from "node:os";
 
-/** What more threads validate, the threads of node and enclave can no longer hand over and put into blocks. */
+/**
+ * The maximum useful number of validation threads. Beyond it, the main threads of the node and enclave become the
+ * bottleneck.
+ */
 const MOST_THREADS = 8;
 
 /**
- * How many threads for validation, besides the enclave's own, a node makes use of: one for each processor but the one that
- * the threads of node and enclave keep busy.
+ * Returns the number of validation threads that a node can use in addition to the enclave's main thread. This is one
+ * per core, minus one core for the main threads of the node and enclave.
  *
- * @param nodes that share the machine
+ * @param nodes The number of nodes that share the machine.
  */
 export function usefulValidationThreads(nodes = 1, processors = availableParallelism()): number {
   return Math.min(MOST_THREADS, Math.max(0, Math.floor(processors / nodes) - 1));

@@ -20,14 +20,14 @@ function intakeWith(insert: ValueIntakeOptions["txManager"]["insert"] = async ()
   return { intake, worker, peers, clock, metrics };
 }
 
-test("a client's transaction goes to the peers and the worker, which counts its time; a mint to the worker alone", () => {
+test("sends a client's transaction to the peers and the worker with a timestamp, and a mint only to the worker", () => {
   const { intake, worker, peers, clock } = intakeWith();
   intake.submit(value);
   expect(peers.broadcastTx.mock.calls).toEqual([[value.hash, undefined, undefined]]);
   expect(worker.submit.mock.calls).toEqual([[[value], clock.now()]]);
 });
 
-test("what is held goes on when it is released, in order and once", () => {
+test("submits held values once and in order on release", () => {
   const { intake, worker } = intakeWith();
   const other = { kind: "txHash", hash: txContext(2).txHash } as const;
   intake.hold();
@@ -39,14 +39,14 @@ test("what is held goes on when it is released, in order and once", () => {
   expect(worker.submit.mock.calls.map(([values]) => values)).toEqual([[value], [other]]);
 });
 
-test("a peer's transaction goes on with where it came from, once it is found valid", async () => {
+test("submits a peer's transaction with its route after validation", async () => {
   const { intake, worker, peers } = intakeWith();
   await intake.acceptFromPeer(txContext(1), { originNode: b, relayedBy: c.responderId });
   expect(peers.broadcastTx.mock.calls).toEqual([[value.hash, b, c.responderId]]);
   expect(worker.submit.mock.calls).toEqual([[[value], undefined]]);
 });
 
-test("one that is ahead of the ledger is looked at again after the next block, one that is refused is not", async () => {
+test("retries a transaction that is ahead of the ledger after the next block, but not a rejected one", async () => {
   const reasons = ["LedgerTxOutIndexOutOfBounds", "TxFeeError"] as const;
   const insert = vi.fn<ValueIntakeOptions["txManager"]["insert"]>(async () => undefined);
   for (const result of reasons) {

@@ -19,11 +19,11 @@ export interface ValueIntakeOptions {
   readonly metrics: Pick<NodeMetrics, "countRefusal">;
 }
 
-/** The way of what clients and peers send into consensus. */
+/** Routes values from clients and peers into consensus. */
 export class ValueIntake {
   readonly #options: ValueIntakeOptions;
   readonly #early: EarlyTxs<TxProposeAad | undefined>;
-  /** What waits for `release`; undefined where nothing has to. */
+  /** The submissions waiting for `release`, or undefined if the intake is not on hold. */
   #held: Parameters<ValueIntake["submit"]>[] | undefined;
 
   constructor(options: ValueIntakeOptions) {
@@ -32,9 +32,9 @@ export class ValueIntake {
   }
 
   /**
-   * Takes a value that was found valid: to the worker, and to the peers where it is a transaction.
+   * Submits a validated value to the worker, and broadcasts it to peers if it is a transaction.
    *
-   * @param origin the node that a client gave it to; undefined where that is this one
+   * @param origin The node to which a client submitted the value, or undefined for this node.
    */
   submit(value: ConsensusValue, origin?: NodeId, relayedBy?: string): void {
     if (this.#held !== undefined) {
@@ -46,7 +46,7 @@ export class ValueIntake {
     worker.submit([value], origin === undefined ? clock.now() : undefined);
   }
 
-  /** Keeps values from the worker and the peers until `release`. */
+  /** Buffers submitted values until `release` is called. */
   hold(): void {
     this.#held ??= [];
   }
@@ -57,7 +57,7 @@ export class ValueIntake {
     for (const submission of held) this.submit(...submission);
   }
 
-  /** Checks a transaction that a peer sent, and submits it; never throws. */
+  /** Validates and submits a transaction from a peer. It never throws. */
   async acceptFromPeer(context: TxContext, route: TxProposeAad | undefined): Promise<void> {
     try {
       await this.#options.txManager.insert(context);
@@ -69,12 +69,12 @@ export class ValueIntake {
         if (error instanceof NodeError && error.result !== undefined) {
           this.#options.metrics.countRefusal(error.result);
         }
-        this.#options.log.info({ err: error }, "a transaction that a peer sent is refused");
+        this.#options.log.info({ err: error }, "rejected a transaction from a peer");
       }
     }
   }
 
-  /** Looks again at transactions that came before a block that they need. */
+  /** Retries the transactions that arrived before a block that they depend on. */
   retryEarly(): void {
     for (const { context, route } of this.#early.take()) void this.acceptFromPeer(context, route);
   }

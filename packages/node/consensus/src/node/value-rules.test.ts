@@ -8,7 +8,7 @@ const cheap = wellFormedContext(1);
 const dear = wellFormedContext(2, { priority: 500n });
 const doubleSpend = wellFormedContext(3, { keyImages: dear.keyImages });
 
-/** Knows these transactions, and a configuration for every mint. */
+/** Returns lookups that know these transactions and have a configuration for every mint. */
 const txManager = {
   knownContext: (hash: Uint8Array) => [cheap, dear, doubleSpend].find(({ txHash }) => txHash === hash),
 };
@@ -19,19 +19,19 @@ const configured = { mintConfigTx: config, mintConfig: config.prefix.configs[0]!
 const tx = ({ txHash: hash }: typeof cheap): ConsensusValue => ({ kind: "txHash", hash });
 const mint: ConsensusValue = { kind: "mintTx", tx: mintTx(1) };
 
-test("transactions are ordered by fee, without those that spend the same", () => {
+test("orders transactions by fee and omits double spends", () => {
   const mintManager = { configured: () => undefined };
   expect(combineNodeValues([cheap, doubleSpend, dear].map(tx), txManager, mintManager)).toEqual(
     [dear, cheap].map(tx),
   );
 });
 
-test("nothing is combined while a transaction is missing", () => {
+test("returns no ballot values while a transaction is missing", () => {
   const mintManager = { configured: () => undefined };
   expect(combineNodeValues([tx(cheap), tx(wellFormedContext(4))], txManager, mintManager)).toBeUndefined();
 });
 
-test("a mint without a configuration is left out", () => {
+test("omits a mint that has no configuration", () => {
   const combined = (mintManager: Parameters<typeof combineNodeValues>[2]) =>
     combineNodeValues([mint, tx(cheap)], txManager, mintManager);
   expect(combined({ configured: (mintTx) => ({ ...configured, mintTx }) })).toEqual([tx(cheap), mint]);

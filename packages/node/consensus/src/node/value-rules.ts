@@ -3,7 +3,7 @@ import { type ConsensusValue, combineValues, compareConsensusValues } from "../m
 import type { MintManager } from "./mint-manager.ts";
 import type { TxManager } from "./tx-manager.ts";
 
-/** What a node agrees to, by its ledger and the transactions it has (04 section 2.6). */
+/** Returns the SCP value rules for a node, based on its ledger and cached transactions (04 section 2.6). */
 export function nodeValueRules(txManager: TxManager, mintManager: MintManager): ValueRules<ConsensusValue> {
   return {
     compare: compareConsensusValues,
@@ -21,7 +21,7 @@ export function nodeValueRules(txManager: TxManager, mintManager: MintManager): 
   };
 }
 
-/** The values of a ballot from nominated ones; undefined while a transaction is missing (04 section 2.6). */
+/** Combines nominated values into a ballot's values. Returns undefined if a transaction is missing (04 section 2.6). */
 export function combineNodeValues(
   values: readonly ConsensusValue[],
   txManager: Pick<TxManager, "knownContext">,

@@ -1,6 +1,9 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 
-/** Length of the pieces that are looked for: too long to meet by chance, too short to be hidden by how things are framed. */
+/**
+ * The length of the byte windows to search for. It is long enough to avoid chance matches, and short enough not to be
+ * split by message framing.
+ */
 const WINDOW = 20;
 
 function windowsOf(bytes: Uint8Array): Set<string> {
@@ -10,29 +13,29 @@ function windowsOf(bytes: Uint8Array): Set<string> {
   return windows;
 }
 
-/** Finds pieces of secrets in everything that somebody saw. */
+/** Searches observed bytes for fragments of secrets. */
 export class LeakSearch {
   readonly #seen = new Set<string>();
 
-  /** Adds bytes that were seen. */
+  /** Records observed bytes. */
   see(bytes: Uint8Array): void {
     for (const window of windowsOf(bytes)) this.#seen.add(window);
   }
 
-  /** The pieces of a secret that were seen, apart from those that also stand in what may be known. */
+  /** Returns the observed fragments of a secret, excluding those that also appear in public data. */
   leaked(secret: Uint8Array, known: readonly Uint8Array[] = []): string[] {
     return [...secretWindows(secret, known)].filter((window) => this.#seen.has(window));
   }
 }
 
-/** The pieces of a secret that do not stand in what may be known. */
+/** Returns the fragments of a secret that do not appear in public data. */
 export function secretWindows(secret: Uint8Array, known: readonly Uint8Array[]): Set<string> {
   const windows = windowsOf(secret);
   for (const bytes of known) for (const window of windowsOf(bytes)) windows.delete(window);
   return windows;
 }
 
-/** Values of 32 bytes that may be known, each with the length that encodings put in front of it. */
+/** Returns public 32-byte values with the length prefix that encodings add. */
 export function knownValues(values: readonly Uint8Array[]): Uint8Array[] {
   return values.map((value) => Uint8Array.of(value.length, ...value));
 }

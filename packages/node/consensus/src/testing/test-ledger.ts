@@ -21,7 +21,7 @@ import type { ProvenTx } from "../form-block.ts";
 const VERSION = blockVersion(4);
 const OUTPUT_VALUE = 10n ** 12n;
 
-/** A ledger of one origin block in memory, whose outputs one account owns; for tests. */
+/** An in-memory test ledger with a single origin block, whose outputs all belong to one account. */
 export class TestLedger {
   readonly account: AccountKey;
   readonly parent: Block;
@@ -42,7 +42,7 @@ export class TestLedger {
     return this.#tree.rootElement();
   }
 
-  /** Payment number `i`, spending an output of its own from a ring of its own. */
+  /** Returns payment number `i`. Each payment spends a different output and uses a separate ring. */
   payment(i: number, fee = DEFAULT_MINIMUM_FEE): ProvenTx {
     const indices = Array.from({ length: RING_SIZE }, (_, k) => BigInt(i * RING_SIZE + k));
     const builder = new TransactionBuilder({
@@ -67,7 +67,7 @@ export class TestLedger {
     return { tx, rootProofs: indices.map(() => rootProof) };
   }
 
-  /** The same payment with root proofs of the ledger after it has grown by an output. */
+  /** Returns the payment with root proofs from a ledger that has one more output. */
   provenLater({ tx, rootProofs }: ProvenTx): ProvenTx {
     const grown = MerkleTree.of([...this.#outputs, this.#output()].map(txOutMerkleLeaf));
     const later = grown.proof(BigInt(this.#outputs.length - 1));

@@ -26,18 +26,21 @@ export const TEST_INIT: EnclaveInit = {
   config: { fees: DEFAULT_FEE_MAP, governors: new Map(), blockVersion: blockVersion(4) },
 };
 
-/** Prepends the measurement instead of encrypting. */
+/** Returns a fake sealing that prepends the measurement instead of encrypting. */
 function testSealing({ mrEnclave }: QuotingPlatform): Sealing {
   return {
     seal: (plaintext) => concat(mrEnclave, plaintext),
     unseal(sealed) {
-      if (!equalBytes(sealed.slice(0, 32), mrEnclave)) throw new Error("sealed by another");
+      if (!equalBytes(sealed.slice(0, 32), mrEnclave)) throw new Error("sealed by a different enclave");
       return sealed.slice(32);
     },
   };
 }
 
-/** The trusted program on a simulated platform, in this thread; not initialised. `measurement` tells programs apart. */
+/**
+ * Creates an uninitialized enclave program on a simulated platform in this thread. Pass a different `measurement` to
+ * simulate a different program.
+ */
 export async function blankProgram(
   options: Partial<ConsensusProgramOptions> = {},
   measurement = 1,
@@ -56,7 +59,7 @@ export async function blankProgram(
   };
 }
 
-/** A program that has its configuration and evidence. */
+/** An enclave program that is initialized and has attestation evidence. */
 export class TestProgram {
   readonly program: ConsensusProgram;
   readonly platform: QuotingPlatform;
@@ -79,12 +82,12 @@ export class TestProgram {
     return new TestProgram(program, platform);
   }
 
-  /** A wallet with a session. */
+  /** Returns a client with an attested session. */
   client(): TestClient {
     return new TestClient(this);
   }
 
-  /** Connects to another program as a node does to a peer: the session's id. */
+  /** Connects to another program as a peer and returns the session id. */
   connect(responderId: string, peer: TestProgram): Uint8Array {
     const { response } = peer.program.sessions.peerAccept(this.program.sessions.peerInit({ responderId }));
     return this.program.sessions.peerConnect({ responderId, response }).channelId;

@@ -9,7 +9,7 @@ import { compareTopics } from "../topic.ts";
 import type { SeededRandom } from "./random.ts";
 import type { VirtualClock } from "./virtual-clock.ts";
 
-/** What nodes tell each other: statements, and the values of past slots for those that fell behind. */
+/** A packet between simulated nodes: an SCP statement, or a catch-up request or response for past slots. */
 export type Packet =
   | { readonly kind: "statement"; readonly from: number; readonly message: Message<number> }
   | { readonly kind: "ask"; readonly from: number; readonly slotIndex: bigint }
@@ -25,15 +25,15 @@ export interface HostOptions {
   readonly config: ScpNodeConfig<number>;
   readonly clock: VirtualClock;
   readonly random: SeededRandom;
-  /** Peers the host sends statements to, by number. */
+  /** The indices of the peers to which the host sends statements. */
   readonly peers: readonly number[];
-  /** Nodes whose ledgers the host can read, by number. */
+  /** The indices of the nodes whose ledgers the host can read. */
   readonly archives: readonly number[];
-  /** Whether the host passes on what it hears. */
+  /** Whether the host relays the statements that it receives. */
   readonly relays: boolean;
   nodeIdOf(peer: number): NodeId;
   send(to: number, packet: Packet): void;
-  /** Values to propose for a slot. */
+  /** Returns the values to propose for a slot. */
   valuesFor(slotIndex: bigint): readonly number[];
   onExternalized(slotIndex: bigint, values: readonly number[]): void;
 }
@@ -43,33 +43,33 @@ const REPEAT_MS = 1000;
 const SOON_MS = 200;
 const SLOW_TO_PROPOSE_MS = 8000;
 const MAX_TOLD = 10;
-/** Statements remembered as passed on already. */
+/** The number of relayed statements to remember. */
 const MAX_RELAYED = 10_000;
-/** Statements of future slots kept until their slot comes. */
+/** The maximum number of statements buffered for future slots. */
 const MAX_EARLY = 200;
 
 /**
- * What a server does around a node: keeps its timers, writes its state down before it sends, repeats the last messages to
- * peers that may have missed them, and copies past slots from peers when it fell behind.
+ * Simulates the server around an SCP node. It runs the timers, persists the state before sending, rebroadcasts its last
+ * messages in case peers missed them, and catches up from peers when it falls behind.
  */
 export class Host {
   readonly #options: HostOptions;
   #node: ScpNode<number>;
-  /** On disk. */
+  /** The persisted state, which survives crashes. */
   #saved: ScpNodeState<number>;
-  /** On disk: the values of every slot externalised or copied. */
+  /** The persisted values of every slot that was externalized or fetched. */
   readonly #ledger: (readonly number[])[] = [];
   #up = true;
-  /** Counts starts; events of a former life are void. */
+  /** A generation counter that invalidates events scheduled before a crash. */
   #life = 0;
   readonly #timers = new Map<TimerName, object>();
   #inbox: Message<number>[] = [];
   #highestSeen = 0n;
-  /** What peers told about the current slot, as statements. */
+  /** The peers' catch-up responses for the current slot, represented as statements. */
   #told = new Map<string, Message<number>>();
   #early: Message<number>[] = [];
   readonly #relayed = new Set<string>();
-  /** Newest statement of each other node about each slot not yet forgotten, in networks that relay. */
+  /** The latest statement from each other node for each retained slot. It is used only in networks that relay. */
   readonly #heard = new Map<string, Message<number>>();
 
   constructor(options: HostOptions) {
@@ -83,7 +83,7 @@ export class Host {
     return this.#up;
   }
 
-  /** Slots in the ledger. */
+  /** The number of slots in the ledger. */
   get height(): number {
     return this.#ledger.length;
   }
@@ -139,7 +139,7 @@ export class Host {
     if (this.#inbox.length === 1) this.#later(5 * this.#options.random.unit(), () => this.#readInbox());
   }
 
-  /** Passes on what was not passed on before, to all peers but the issuer and the deliverer (04 section 2.8). */
+  /** Relays a statement once to all peers except its issuer and its deliverer (04 section 2.8). */
   #relay(from: number, message: Message<number>): void {
     const { compare } = this.#options.config.rules;
     const sender = nodeKey(message.sender);
@@ -164,7 +164,7 @@ export class Host {
     this.#offer(message, from);
   }
 
-  /** Sends somebody else's statement to the peers that may not have it. */
+  /** Sends another node's statement to the peers that may not have it. */
   #offer(message: Message<number>, from: number | undefined): void {
     const { peers, nodeIdOf, send, index } = this.#options;
     const issuer = nodeKey(message.sender);
@@ -183,7 +183,7 @@ export class Host {
   #repeat(): void {
     const { archives, index, send } = this.#options;
     for (const message of this.#node.lastMessages) this.#broadcast(message);
-    // A statement that was lost on its way is not passed on again by whoever has done so, but for this.
+    // Each statement is relayed only once, so this is the only way to recover one that was lost in transit.
     for (const message of this.#heard.values()) this.#offer(message, undefined);
     const slotIndex = this.#node.currentSlotIndex;
     if (this.#highestSeen > slotIndex)
@@ -238,7 +238,9 @@ export class Host {
     }
   }
 
-  /** Believes past values once a set that blocks every quorum tells the same: one of them at least is honest. */
+  /**
+   * Accepts a past slot's values once a blocking set reports the same ones, since at least one of its nodes is honest.
+   */
   #learn(from: number, slotIndex: bigint, values: readonly number[]): void {
     const { quorumSet, rules } = this.#options.config;
     if (slotIndex !== this.#node.currentSlotIndex) return;

@@ -9,7 +9,10 @@ import type { SeededRandom } from "./random.ts";
 
 const MAX_LIES = 400;
 
-/** Answers what it hears, sometimes and to single peers, with whatever might do harm; every statement is its own. */
+/**
+ * A Byzantine node that randomly reacts to packets by sending a harmful statement to a single peer. It always sends
+ * under its own identity.
+ */
 export class Liar {
   readonly #index: number;
   readonly #local: NodeId;

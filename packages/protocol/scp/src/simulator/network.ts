@@ -7,10 +7,10 @@ export interface Weather {
   readonly duplicated: number;
 }
 
-/** Carries messages between numbered nodes: late, out of order, twice, or not at all; nothing passes a partition. */
+/** A simulated network that delays, reorders, duplicates and drops packets. No packet crosses a partition. */
 export class Network<Packet> {
   weather: Weather = { maxDelayMs: 100, dropped: 0, duplicated: 0 };
-  /** Packets handed over, duplicates included. */
+  /** The number of packets delivered, including duplicates. */
   delivered = 0;
   readonly #clock: VirtualClock;
   readonly #random: SeededRandom;

@@ -7,34 +7,34 @@ import { SeededRandom } from "./random.ts";
 import { liveNodes, randomTopology } from "./topology.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
-/** What came of one seed. */
+/** The result of simulating one seed. */
 export interface SimulationResult {
   readonly seed: number;
   readonly topology: string;
-  /** Nodes that are owed progress. */
+  /** The number of nodes that must make progress. */
   readonly live: number;
-  /** Slots that an honest node externalised. */
+  /** The number of slots that an honest node externalized. */
   readonly slots: number;
-  /** Messages delivered. */
+  /** The number of messages delivered. */
   readonly messages: number;
-  /** Slots for which two honest nodes externalised different values, or values nobody may. */
+  /** The number of slots for which honest nodes externalized different or invalid values. */
   readonly divergences: number;
-  /** Nodes that `liveNodes` owes progress and that did not reach the last slot in time. */
+  /** The number of live nodes (see `liveNodes`) that did not reach the last slot in time. */
   readonly stalls: number;
-  /** When it ended, milliseconds of virtual time. */
+  /** The virtual time at which the simulation ended, in milliseconds. */
   readonly virtualMs: number;
 }
 
 export interface SimulationOptions {
-  /** Value rules other than the honest ones, to see the simulator find fault. */
+  /** Replacement value rules, for testing that the simulator detects faults. */
   readonly rules?: ValueRules<number>;
 }
 
-/** After this the network is whole, every node that is not dead runs, and no message is lost. */
+/** The duration of fault injection. Afterwards, partitions heal, crashed nodes restart and no messages are lost. */
 const STORM_MS = 20_000;
-/** Virtual time after the storm in which every live node must get to the end. */
+/** The virtual time after fault injection within which every live node must reach the last slot. */
 const PATIENCE_MS = 600_000;
-/** How long to watch a network after the storm that can get nowhere. */
+/** The time to keep checking safety after fault injection in a network that has no live nodes. */
 const WATCH_MS = 30_000;
 const SLOTS = 4;
 const MAX_VALUES = 100;
@@ -45,7 +45,7 @@ const RULES: ValueRules<number> = {
   combine: (values) => values.slice(0, MAX_VALUES),
 };
 
-/** Runs the network that a seed stands for (32 bits, unsigned); the same seed always gives the same result. */
+/** Simulates the network generated from an unsigned 32-bit seed. The same seed always produces the same result. */
 export function simulate(seed: number, options: SimulationOptions = {}): SimulationResult {
   const random = new SeededRandom(seed);
   const topology = randomTopology(random);
@@ -102,7 +102,7 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
     }
     const kind = random.pick(["silent", "equivocates", "invents"] as const);
     if (kind === "equivocates") {
-      // Two honest-looking nodes of one key, each seen by a part of the others.
+      // Run two well-behaved nodes with the same key, each visible to a different subset of the peers.
       const parts = random.shuffled(peers);
       const cut = random.integer(0, parts.length);
       makeHost(index, parts.slice(0, cut), false);
@@ -140,7 +140,7 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
     for (const host of honest) host.restart();
   });
 
-  // A slot that ends within the storm says little of what comes after, so the last one is always decided in the calm.
+  // Slots completed during fault injection prove little about liveness, so require more slots after it ends.
   let goal = SLOTS;
   let calm = false;
   clock.after(STORM_MS + 1, () => {

@@ -8,7 +8,7 @@ const MAX_ENUMERATED = 10;
 const topologies = Array.from({ length: 400 }, (_, seed) => randomTopology(new SeededRandom(seed + 1)));
 const small = topologies.filter(({ nodes }) => nodes.length <= MAX_ENUMERATED);
 
-/** Sets of honest nodes, as bits, that satisfy each other when liars agree with everybody. */
+/** Returns the sets of honest nodes, as bitmasks, that form a quorum if the Byzantine nodes agree with everyone. */
 function quorums({ nodes, quorumSets, liars }: Topology): number[] {
   const numbers = new Map(nodes.map((node, i) => [nodeKey(node), i]));
   const found: number[] = [];
@@ -22,8 +22,8 @@ function quorums({ nodes, quorumSets, liars }: Topology): number[] {
   return found;
 }
 
-describe("the networks simulated", () => {
-  test("are such that no two quorums can part, whatever the liars say", () => {
+describe("the simulated topologies", () => {
+  test("have quorum intersection despite their Byzantine nodes", () => {
     const kinds = new Map<string, Topology>();
     for (const topology of small) kinds.set(`${topology.name}, ${topology.liars.size} lie`, topology);
     expect(kinds.size).toBeGreaterThan(25);
@@ -33,7 +33,7 @@ describe("the networks simulated", () => {
     }
   });
 
-  test("owe progress to a quorum of honest nodes that run, and the links among those carry every statement", () => {
+  test("require progress from a connected quorum of running honest nodes", () => {
     for (const topology of topologies) {
       const live = liveNodes(topology);
       for (const start of live) {

@@ -3,23 +3,25 @@ import { isSatisfied } from "../quorum-search.ts";
 import { nodeKey, type QuorumSet } from "../quorum-set.ts";
 import type { SeededRandom } from "./random.ts";
 
-/** Who relies on whom, who speaks to whom, and what the network has to bear. */
+/** A simulated network's quorum sets, connections and faulty nodes. */
 export interface Topology {
   readonly name: string;
   readonly nodes: readonly NodeId[];
-  /** Of each node. */
+  /** The quorum set of each node. */
   readonly quorumSets: readonly QuorumSet[];
-  /** Of each node the nodes it sends statements to. Where that is not everybody, `relays` is set. */
+  /** The peers to which each node sends statements. If the network is not a full mesh, `relays` is set. */
   readonly peers: readonly (readonly number[])[];
-  /** Nodes pass on what they hear to all peers but the issuer and the deliverer (04 section 2.8). */
+  /** Whether nodes relay statements to all peers except the issuer and the deliverer (04 section 2.8). */
   readonly relays: boolean;
-  /** Nodes that lie. Any two quorums of honest nodes still share an honest node, the liars counted as agreeing. */
+  /** The Byzantine nodes. Any two quorums still share an honest node, even if the Byzantine nodes agree with both. */
   readonly liars: ReadonlySet<number>;
-  /** Nodes that never start. */
+  /** The nodes that never start. */
   readonly dead: ReadonlySet<number>;
 }
 
-/** What a seed may draw from. Large networks are rare, because one costs as much as a hundred small ones. */
+/**
+ * Returns a random topology. Large networks are rare, because one costs as much to simulate as a hundred small ones.
+ */
 export function randomTopology(random: SeededRandom): Topology {
   const dice = random.unit();
   if (dice < 0.3) return mesh(random, random.integer(1, 7), "twoThirds");
@@ -36,8 +38,8 @@ export function randomTopology(random: SeededRandom): Topology {
 }
 
 /**
- * The honest nodes that a network owes progress: the largest set of nodes that run, do not lie, and satisfy each other.
- * It is empty where the dead and the liars together can withhold their consent.
+ * Returns the nodes that must make progress: the largest set of running honest nodes that satisfy each other's quorum
+ * sets. It is empty if the dead and Byzantine nodes together can block progress.
  */
 export function liveNodes({ nodes, quorumSets, liars, dead }: Topology): ReadonlySet<number> {
   const live = new Map(
@@ -69,14 +71,16 @@ const everybody = (nodes: readonly NodeId[]) =>
 
 const NOBODY: ReadonlySet<number> = new Set();
 
-/** Every node relies on so many of all others: the reference's meshes, dense3 and dense5. */
+/**
+ * Returns a mesh in which each node requires a threshold of all other nodes, like the reference's dense3 and dense5.
+ */
 function mesh(random: SeededRandom, size: number, kind: "twoThirds" | "majority"): Topology {
   const nodes = randomNodes(random, size);
   const quorum = Math.floor(kind === "majority" ? size / 2 : (2 * size) / 3) + 1;
   const quorumSize = Math.min(quorum, size);
   const spare = size - quorumSize;
   const liars = random.integer(0, Math.min(spare, 2 * quorumSize - size - 1));
-  // Now and then one too many is dead: nothing may happen then, and nothing bad does.
+  // Occasionally make one node too many dead, to check that the network stays safe when it cannot make progress.
   const tooMany = size > 1 && random.chance(0.04) ? 1 : 0;
   const dead = tooMany === 1 ? spare - liars + 1 : random.integer(0, spare - liars);
   const order = random.shuffled(nodes.map((_, i) => i));
@@ -96,7 +100,7 @@ function mesh(random: SeededRandom, size: number, kind: "twoThirds" | "majority"
   };
 }
 
-/** Takes most links away. Those that run and are honest stay connected, whatever the liars withhold. */
+/** Removes most links. The running honest nodes stay connected to each other without relying on Byzantine nodes. */
 function withFewLinks(random: SeededRandom, topology: Topology): Topology {
   const { nodes, liars, dead } = topology;
   const links = nodes.map(() => new Set<number>());
@@ -117,7 +121,7 @@ function withFewLinks(random: SeededRandom, topology: Topology): Topology {
   };
 }
 
-/** Each node relies on the next alone: every node is needed, and every one must be honest. */
+/** Returns a cycle in which each node trusts only the next one, so every node must be running and honest. */
 function cycle(random: SeededRandom, size: number): Topology {
   const nodes = randomNodes(random, size);
   return {
@@ -131,7 +135,7 @@ function cycle(random: SeededRandom, size: number): Topology {
   };
 }
 
-/** ring5 and ring5b of 04 section 2.17: a cycle whose nodes speak to both neighbours, or to the next one alone. */
+/** Returns ring5 or ring5b from 04 section 2.17: a cycle whose nodes send to both neighbors or only to the next one. */
 function ring(random: SeededRandom, kind: "both ways" | "one way"): Topology {
   const size = 5;
   const next = (i: number) => (i + 1) % size;
@@ -144,7 +148,7 @@ function ring(random: SeededRandom, kind: "both ways" | "one way"): Topology {
   };
 }
 
-/** a-b-c of 04 section 2.17: everybody relies on both others, and the outer ones hear of each other through b. */
+/** Returns a-b-c from 04 section 2.17: each node requires both others, and the outer nodes communicate through b. */
 function lineOfThree(random: SeededRandom): Topology {
   const nodes = randomNodes(random, 3);
   return {
@@ -163,7 +167,10 @@ function lineOfThree(random: SeededRandom): Topology {
   };
 }
 
-/** All but one of the groups, and of each all but one node; a node's own group lists it too, as in the reference's. */
+/**
+ * Returns a hierarchy that requires all but one group, and all but one node per group. As in the reference, a node is
+ * listed in its own group.
+ */
 function hierarchy(random: SeededRandom, groups: number, size: number): Topology {
   const nodes = randomNodes(random, groups * size);
   const members = Array.from({ length: groups }, (_, g) => nodes.slice(g * size, (g + 1) * size));
@@ -171,7 +178,7 @@ function hierarchy(random: SeededRandom, groups: number, size: number): Topology
     threshold: groups - 1,
     members: members.map((group) => ({ kind: "innerSet", set: setOf(size - 1, group) })),
   };
-  // Two quorums share size - 2 nodes of a group: with groups of three that must not be the liar.
+  // Two quorums share size - 2 nodes of a group. In groups of three that is a single node, which must not be Byzantine.
   const mayLie = size > 3;
   const liars = new Set<number>();
   const dead = new Set<number>();

@@ -6,9 +6,9 @@ interface Event {
 
 const before = (a: Event, b: Event) => a.at < b.at || (a.at === b.at && a.order < b.order);
 
-/** Time that passes only from one event to the next; events of the same instant run in the order they were made. */
+/** A clock that jumps from one event to the next. Simultaneous events run in the order in which they were scheduled. */
 export class VirtualClock {
-  /** Milliseconds since the start. */
+  /** The time since the start, in milliseconds. */
   now = 0;
   #scheduled = 0;
   readonly #heap: Event[] = [];
@@ -23,7 +23,7 @@ export class VirtualClock {
     }
   }
 
-  /** Runs the next event; false when none is left. */
+  /** Runs the next event. Returns false if there is none. */
   step(): boolean {
     const heap = this.#heap;
     const next = heap[0];

@@ -12,7 +12,10 @@ const ballot = (counter: number, ...values: readonly number[]): Ballot<number> =
 const prepare = (b: Ballot<number>, rest: { p?: Ballot<number>; cn?: number; hn?: number } = {}) =>
   ({ kind: "prepare", b, p: undefined, pp: undefined, cn: 0, hn: 0, ...rest }) as const;
 
-/** A ballot protocol whose nomination has the value 1, and peers of which two make a quorum with it, and block. */
+/**
+ * Returns a ballot protocol that has nominated the value 1. Any two of its peers form a quorum with it and are a
+ * blocking set.
+ */
 function started(changes: Partial<BallotState<number>> = {}) {
   const heard = new HeardMessages(config);
   const timers = new SlotTimers(["nomination"]);
@@ -47,7 +50,7 @@ test("a ballot is accepted and confirmed as prepared, then as committed", () => 
   expect(ballots.state).toMatchObject({ h: ballot(MAX_COUNTER, 1), c: x });
 });
 
-test("the timer runs once a quorum has come as far, and anew where the others are ahead", () => {
+test("the timer starts once a quorum reaches the local counter, and restarts if the others are ahead", () => {
   const { ballots, timers, hear } = started();
   hear(prepare(ballot(1, 1))).maybeArmTimer();
   expect(timers.takeChanges()).toEqual([]);
@@ -60,7 +63,7 @@ test("the timer runs once a quorum has come as far, and anew where the others ar
   expect(ballots.state).toMatchObject({ b: ballot(4, 1), ballotTimeouts: 1 });
 });
 
-test("the vote to commit goes over to a higher ballot of other values that is confirmed as prepared", () => {
+test("the vote to commit switches to a higher incompatible ballot that is confirmed as prepared", () => {
   const x = ballot(1, 1);
   const { ballots, hear } = started({ phase: "prepare", b: x, p: x, h: x, c: x });
   const other = prepare(ballot(2, 2), { p: ballot(2, 2) });
@@ -69,7 +72,7 @@ test("the vote to commit goes over to a higher ballot of other values that is co
   expect([b, p, h, c]).toEqual([ballot(2, 2), ballot(2, 2), ballot(2, 2), ballot(1, 2)]);
 });
 
-test("once a commit is accepted a timeout changes the counter, never the values", () => {
+test("after a commit is accepted, a timeout changes the counter but never the values", () => {
   const two = ballot(2, 2);
   const { ballots } = started({ phase: "commit", b: two, p: two, h: two, c: two });
   ballots.timeout();

@@ -22,8 +22,8 @@ import { BASE_INTERVAL_MS, type SlotTimers } from "./timers.ts";
 import { isWedged, rangeOf, type Votes } from "./votes.ts";
 
 /**
- * The ballot protocol: prepares a ballot, commits it and externalises its values (04 sections 2.4.6 to 2.4.8). Steps bear
- * the numbers they have there.
+ * The ballot protocol, which prepares a ballot, commits it and externalizes its values. Step numbers match 04 sections
+ * 2.4.6 to 2.4.8.
  */
 export class BallotProtocol<V> {
   readonly #compare: Compare<V>;
@@ -81,26 +81,26 @@ export class BallotProtocol<V> {
     return this.#phase;
   }
 
-  /** How long the ballot may take, milliseconds (04 section 2.4.2). */
+  /** The ballot timeout, in milliseconds (04 section 2.4.2). */
   get timeoutMs(): number {
     return BASE_INTERVAL_MS * incremented(this.#b.counter);
   }
 
-  /** Begins with the first ballot once nomination has values for it (04 section 2.4.4, step 5). */
+  /** Starts the first ballot once nomination has produced values (04 section 2.4.4, step 5). */
   begin(): void {
     if (!isZeroBallot(this.#b)) return;
     const values = this.#nomination.combined();
     if (values !== undefined) this.#b = { counter: 1, values };
   }
 
-  /** The timer ran out: goes on to the next counter (04 section 2.4.2). */
+  /** Handles a ballot timeout by moving to the next counter (04 section 2.4.2). */
   timeout(): void {
     this.#timers.expire("ballot");
     this.#ballotTimeouts += 1;
     this.#bumpTo(incremented(this.#b.counter));
   }
 
-  /** Arms the timer once a quorum has come as far as the local node (04 section 2.4.2). */
+  /** Arms the timer once a quorum has reached the local node's counter (04 section 2.4.2). */
   maybeArmTimer(): void {
     if (this.#phase === "externalize" || this.#timers.isArmed("ballot")) return;
     const { counter } = this.#b;
@@ -108,7 +108,7 @@ export class BallotProtocol<V> {
     if (this.#heard.quorum(reached, true) !== undefined) this.#timers.arm("ballot", this.timeoutMs);
   }
 
-  /** The phases "nominatePrepare" and "prepare" (04 section 2.4.6); ends in "commit" where a commit is accepted. */
+  /** Runs the "nominatePrepare" and "prepare" phases (04 section 2.4.6). Moves to "commit" if a commit is accepted. */
   prepare(): void {
     for (;;) {
       const accepted = this.acceptedPrepared();
@@ -122,7 +122,7 @@ export class BallotProtocol<V> {
     }
   }
 
-  /** The phase "commit" (04 section 2.4.7); ends in "externalize" where a commit is confirmed. */
+  /** Runs the "commit" phase (04 section 2.4.7). Moves to "externalize" if a commit is confirmed. */
   commit(): void {
     do {
       this.#raisePrepared(); // 5
@@ -132,7 +132,7 @@ export class BallotProtocol<V> {
     } while (this.#catchUp()); // 9
   }
 
-  /** The phase "externalize" (04 section 2.4.8): the range confirmed as committed may still grow. */
+  /** Runs the "externalize" phase (04 section 2.4.8), in which the range confirmed as committed can still grow. */
   externalize(): void {
     const accepted = this.#acceptedCommitted();
     const confirmed = accepted && this.#votes.confirmedCommitted(accepted);
@@ -141,12 +141,12 @@ export class BallotProtocol<V> {
     }
   }
 
-  /** Takes note of what peers are told. */
+  /** Records a statement that was sent to peers. */
   remember(topic: Topic<V>): void {
     this.#told = toldWith(this.#told, topic, this.#compare);
   }
 
-  /** Ballots accepted as prepared, ascending (04 section 2.4.5). */
+  /** Returns the ballots accepted as prepared, in ascending order (04 section 2.4.5). */
   acceptedPrepared(): readonly Ballot<V>[] {
     return this.#votes.acceptedPrepared(this.state);
   }
@@ -155,7 +155,10 @@ export class BallotProtocol<V> {
     return isWedged(this.#ballotTimeouts, this.#b.counter) ? this.#strictVotes : this.#referenceVotes;
   }
 
-  /** Step 1: P and PP are the highest ballots accepted as prepared. False where they would fall and must not. */
+  /**
+   * Step 1: sets P and PP to the highest ballots accepted as prepared. Returns false if they would decrease and that is
+   * not allowed.
+   */
   #acceptPrepared(accepted: readonly Ballot<V>[]): boolean {
     const compare = this.#compare;
     const highest = accepted.at(-1);
@@ -173,7 +176,7 @@ export class BallotProtocol<V> {
     return true;
   }
 
-  /** Step 2: H is the highest ballot confirmed as prepared. With the first one nomination is over. */
+  /** Step 2: sets H to the highest ballot confirmed as prepared. The first such ballot ends nomination. */
   #confirmPrepared(accepted: readonly Ballot<V>[]): void {
     const highest = this.#votes.confirmedPrepared(accepted).at(-1);
     if (highest === undefined) return;
@@ -184,7 +187,9 @@ export class BallotProtocol<V> {
     if (this.#h === undefined || compareBallots(this.#h, highest, this.#compare) < 0) this.#h = highest;
   }
 
-  /** Step 3: C is the lowest ballot to vote to commit once H is confirmed as prepared, unless something aborts that. */
+  /**
+   * Step 3: once H is confirmed as prepared and has not been aborted, sets C to the lowest ballot to vote to commit.
+   */
   #voteToCommit(): void {
     const [compare, b, h] = [this.#compare, this.#b, this.#h];
     if (this.#c !== undefined || h === undefined) return;
@@ -199,7 +204,7 @@ export class BallotProtocol<V> {
     this.#c = c;
   }
 
-  /** Step 4: C and H are the lowest and highest ballot accepted as committed. False where none is. */
+  /** Step 4: sets C and H to the lowest and highest ballots accepted as committed. Returns false if there are none. */
   #acceptCommit(): boolean {
     const compare = this.#compare;
     const [first, ...others] = this.#votes.acceptedCommitted(this.state);
@@ -214,26 +219,29 @@ export class BallotProtocol<V> {
     this.#b = movedOnto(this.#b, this.#h, compare);
     this.#phase = "commit";
     this.#timers.cancel("nomination");
-    // Whoever accepts a commit accepts the same as prepared, whether or not those who lie have said so.
+    // Accepting a commit implies accepting the ballot as prepared, even if Byzantine nodes never stated that.
     this.#p = this.#acceptedAsB() ?? this.#h;
     this.#pp = undefined;
     return true;
   }
 
-  /** Step 5: P may still rise. */
+  /** Step 5: raises P if a higher ballot is accepted as prepared. */
   #raisePrepared(): void {
     const prepared = this.#acceptedAsB();
     if (prepared === undefined) return;
     if (this.#p === undefined || compareBallots(prepared, this.#p, this.#compare) >= 0) this.#p = prepared;
   }
 
-  /** Step 6: so may C and H. */
+  /** Step 6: updates C and H to the range that is now accepted as committed. */
   #extendCommit(): void {
     const accepted = this.#acceptedCommitted();
     if (accepted !== undefined) this.#setCommitted(accepted);
   }
 
-  /** Step 7: C and H are the lowest and highest ballot confirmed as committed, which decides. False where none is. */
+  /**
+   * Step 7: sets C and H to the lowest and highest ballots confirmed as committed, which decides the slot. Returns
+   * false if there are none.
+   */
   #confirmCommit(): boolean {
     if (this.#c === undefined || this.#h === undefined) return false;
     const accepted = { values: this.#b.values, low: this.#c.counter, high: this.#h.counter };
@@ -246,14 +254,17 @@ export class BallotProtocol<V> {
     return true;
   }
 
-  /** Step 8 of a commit: B is not below H, whose values it has. */
+  /** Step 8 of the commit phase: raises B's counter to at least that of H, which has the same values. */
   #raiseCounter(): void {
     if (this.#h !== undefined && this.#b.counter < this.#h.counter) {
       this.#b = { counter: this.#h.counter, values: this.#b.values };
     }
   }
 
-  /** Step 9: goes on to where no blocking set is ahead. False where B is there already, or has no values for it. */
+  /**
+   * Step 9: raises B's counter until no blocking set is ahead. Returns false if it is already high enough or there are
+   * no values for the ballot.
+   */
   #catchUp(): boolean {
     const counter = this.#heard.unblockingCounter(this.#b.counter);
     if (this.#b.counter >= counter || !this.#bumpTo(counter)) return false;
@@ -261,14 +272,14 @@ export class BallotProtocol<V> {
     return true;
   }
 
-  /** Makes B a ballot of that counter. False where there are no values for it. */
+  /** Moves B to the specified counter. Returns false if there are no values for the ballot. */
   #bumpTo(counter: number): boolean {
     const values = this.#nextValues();
     if (values !== undefined) this.#b = { counter, values };
     return values !== undefined;
   }
 
-  /** Values for a higher counter (04 section 2.4.5). From "commit" on they never change. */
+  /** Returns the values for the next ballot (04 section 2.4.5). They are fixed from the "commit" phase onward. */
   #nextValues(): readonly V[] | undefined {
     if (this.#phase === "commit") return this.#b.values;
     if (this.#phase === "externalize") return undefined;
@@ -279,12 +290,12 @@ export class BallotProtocol<V> {
     return values ?? (isZeroBallot(this.#b) ? undefined : this.#b.values);
   }
 
-  /** The highest ballot accepted as prepared that has the values of B. */
+  /** Returns the highest ballot accepted as prepared that has the same values as B. */
   #acceptedAsB(): Ballot<V> | undefined {
     return this.acceptedPrepared().findLast((ballot) => compatible(ballot, this.#b, this.#compare));
   }
 
-  /** The counters accepted as committed for the values of B. */
+  /** Returns the counters accepted as committed for the values of B. */
   #acceptedCommitted(): BallotRange<V> | undefined {
     return rangeOf(this.#votes.acceptedCommitted(this.state), this.#b.values, this.#compare);
   }

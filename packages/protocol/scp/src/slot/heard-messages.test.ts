@@ -14,7 +14,7 @@ const prepare = (counter: number): Topic<number> => ({
   hn: 0,
 });
 
-test("the latest message of each node counts; peers stand in the order of the quorum set", () => {
+test("uses each node's latest message, and lists peers in quorum set order", () => {
   const [second, third, stranger] = [2, 3, 5].map((n) => say(n, setOf(0), prepare(1)));
   const heard = new HeardMessages(config, [second!, third!, stranger!]);
   expect(heard.ofPeers).toEqual([third, second]);
@@ -27,13 +27,13 @@ test("the latest message of each node counts; peers stand in the order of the qu
   expect(heard.all).toEqual([later, third, stranger]);
 });
 
-test("the unblocking counter is as high as all quorums have come", () => {
+test("the unblocking counter is the lowest that no blocking set exceeds", () => {
   const unblockingCounter = (counters: readonly number[], from: number) =>
     new HeardMessages(
       config,
       counters.map((counter, i) => say(i + 2, setOf(0), prepare(counter))),
     ).unblockingCounter(from);
-  // Two of the three block.
+  // Any two of the three form a blocking set.
   expect(unblockingCounter([7], 1)).toBe(1);
   expect(unblockingCounter([7, 3], 1)).toBe(3);
   expect(unblockingCounter([7, 3, 5], 1)).toBe(5);

@@ -8,8 +8,8 @@ const MAX_HASH = 2n ** 256n - 1n;
 const PUBLIC_KEY_LENGTH = 32;
 
 /**
- * SHA3-256 of slot, salt, round and key, integers big-endian; compared as a 256-bit big-endian integer
- * (04 section 2.4.1).
+ * Returns the SHA3-256 hash of the slot, salt, round and key, with integers encoded big-endian. Hashes are compared as
+ * 256-bit big-endian integers (04 section 2.4.1).
  */
 function leaderHash(slotIndex: bigint, salt: number, round: number, publicKey: Uint8Array): Uint8Array {
   const input = new Uint8Array(13 + PUBLIC_KEY_LENGTH);
@@ -20,12 +20,12 @@ function leaderHash(slotIndex: bigint, salt: number, round: number, publicKey: U
   return sha3256(input);
 }
 
-/** What decides whether a node is a neighbour in a round: 32 bytes, big-endian. */
+/** Returns the hash (32 bytes, big-endian) that determines whether a node is a neighbor in a round. */
 export function neighborHash(slotIndex: bigint, round: number, publicKey: Uint8Array): Uint8Array {
   return leaderHash(slotIndex, NEIGHBOR_SALT, round, publicKey);
 }
 
-/** What orders the neighbours of a round: 32 bytes, big-endian. */
+/** Returns the hash (32 bytes, big-endian) that ranks the neighbors in a round. */
 export function priorityHash(slotIndex: bigint, round: number, publicKey: Uint8Array): Uint8Array {
   return leaderHash(slotIndex, PRIORITY_SALT, round, publicKey);
 }
@@ -35,7 +35,10 @@ function toInteger(hash: Uint8Array): bigint {
   return [0, 8, 16, 24].reduce((sum, offset) => (sum << 64n) | view.getBigUint64(offset), 0n);
 }
 
-/** The leader that a round adds: the neighbour of highest priority that is none yet, or else the local node. */
+/**
+ * Returns the leader that a round adds: the highest-priority neighbor that is not a leader yet, or the local node if
+ * there is none.
+ */
 export function nextLeader(
   local: NodeId,
   quorumSet: QuorumSet,

@@ -8,7 +8,7 @@ import { SlotTimers } from "./timers.ts";
 
 const config = { local: idOf(1), quorumSet: setOf(2, 2, 3, 4), slotIndex: 1n, rules: numberRules };
 
-/** A nomination that these nodes lead. */
+/** Returns a nomination with the specified leaders. */
 function ledBy(...leaders: readonly number[]) {
   const heard = new HeardMessages(config);
   const timers = new SlotTimers([]);
@@ -22,7 +22,7 @@ function ledBy(...leaders: readonly number[]) {
   return { nomination, timers, hear };
 }
 
-test("votes go to what leaders vote for and accept, the local node's own values included if it leads", () => {
+test("votes for the values that leaders vote for or accept, including its own if it is a leader", () => {
   const led = ledBy(2);
   led.nomination.propose([9]);
   expect(led.hear(3, [7]).x).toEqual([]);
@@ -32,7 +32,7 @@ test("votes go to what leaders vote for and accept, the local node's own values 
   expect(leading.hear(2, [5]).x).toEqual([9]);
 });
 
-test("a value is accepted by the votes of a quorum, confirmed when the quorum accepts it, and then no other is voted for", () => {
+test("accepts a value that a quorum votes for, confirms it when a quorum accepts it, and then votes for no others", () => {
   const { nomination, hear } = ledBy(2);
   expect(hear(2, [5])).toMatchObject({ x: [5], y: [], z: [] });
   expect(hear(3, [5])).toMatchObject({ x: [], y: [5], z: [] });
@@ -43,13 +43,13 @@ test("a value is accepted by the votes of a quorum, confirmed when the quorum ac
   expect(hear(2, [6], [5]).x).toEqual([]);
 });
 
-test("a blocking set makes a value accepted that the local node never voted for", () => {
+test("accepts a value that a blocking set accepts, without having voted for it", () => {
   const { hear } = ledBy(1);
   expect(hear(3, [], [8]).y).toEqual([]);
   expect(hear(4, [], [8])).toMatchObject({ x: [], y: [8], z: [8] });
 });
 
-test("each round is longer and has another leader until all lead", () => {
+test("each round is longer and adds a leader until all nodes are leaders", () => {
   const { nomination, timers } = ledBy(2);
   const leaders = [];
   for (let round = 1; round <= 12; round++) {

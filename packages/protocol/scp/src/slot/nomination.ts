@@ -8,7 +8,7 @@ import { nextLeader } from "./leader-election.ts";
 import type { NominationState } from "./state.ts";
 import { BASE_INTERVAL_MS, type SlotTimers } from "./timers.ts";
 
-/** The nomination protocol: agrees on values that a ballot may be made of (04 section 2.4.4). */
+/** The nomination protocol, which agrees on candidate values for a ballot (04 section 2.4.4). */
 export class Nomination<V> {
   readonly #config: SlotConfig<V>;
   readonly #localKey: string;
@@ -50,27 +50,30 @@ export class Nomination<V> {
     };
   }
 
-  /** How long the round lasts, milliseconds (04 section 2.4.2). */
+  /** The duration of the current round, in milliseconds (04 section 2.4.2). */
   get timeoutMs(): number {
     return BASE_INTERVAL_MS * this.#round;
   }
 
-  /** Whether there are values for a ballot. */
+  /** Whether any value is confirmed as nominated. */
   get isConfirmed(): boolean {
     return this.#z.length > 0;
   }
 
-  /** The values of a ballot as nomination has them now: undefined where nothing is confirmed, or cannot be combined. */
+  /**
+   * Returns the ballot values for the confirmed nominations, or undefined if there are none or they cannot be combined
+   * yet.
+   */
   combined(): readonly V[] | undefined {
     return this.isConfirmed ? this.#config.rules.combine(this.#z) : undefined;
   }
 
-  /** Takes valid values, to be voted for where the local node leads. */
+  /** Adds valid values, which the local node votes for if it is a leader. */
   propose(values: ValueSet<V>): void {
     this.#w = union(this.#w, values, this.#config.rules.compare);
   }
 
-  /** The timer ran out: another leader joins the others (04 sections 2.4.1 and 2.4.2). */
+  /** Handles a nomination timeout by starting a new round with an additional leader (04 sections 2.4.1 and 2.4.2). */
   timeout(): void {
     const { local, quorumSet, slotIndex } = this.#config;
     this.#timers.expire("nomination");
@@ -79,7 +82,7 @@ export class Nomination<V> {
     this.#leaders = [...leaders.add(nextLeader(local, quorumSet, slotIndex, this.#round, leaders))];
   }
 
-  /** Steps 1 to 4; the fifth is `BallotProtocol.begin`. */
+  /** Runs steps 1 to 4. Step 5 is `BallotProtocol.begin`. */
   step(): void {
     if (!this.#timers.isArmed("nomination")) this.#timers.arm("nomination", this.timeoutMs);
     if (!this.isConfirmed) this.#vote();
@@ -87,7 +90,7 @@ export class Nomination<V> {
     this.#confirm();
   }
 
-  /** Step 2: votes for what the leaders vote for or accept. */
+  /** Step 2: votes for the values that the leaders vote for or accept. */
   #vote(): void {
     const { compare } = this.#config.rules;
     const votes = this.#leaders.includes(this.#localKey) ? [...this.#w] : [];
@@ -98,7 +101,7 @@ export class Nomination<V> {
     this.#x = union(this.#x, difference(valueSet(votes, compare), this.#y, compare), compare);
   }
 
-  /** Step 3: what is accepted is no longer voted for. */
+  /** Step 3: moves newly accepted values from the voted set to the accepted set. */
   #accept(): void {
     const { compare } = this.#config.rules;
     const accepted = this.accepted();
@@ -106,7 +109,7 @@ export class Nomination<V> {
     this.#y = union(this.#y, accepted, compare);
   }
 
-  /** Values that a blocking set accepts as nominated, or that a quorum votes for or accepts (step 3). */
+  /** Returns the values that a blocking set accepts as nominated, or that a quorum votes for or accepts (step 3). */
   accepted(): ValueSet<V> {
     const { compare } = this.#config.rules;
     const others = this.#heard.all.filter(({ sender }) => nodeKey(sender) !== this.#localKey);
@@ -118,7 +121,7 @@ export class Nomination<V> {
     return union(blocked, this.#heard.quorum(votes, this.#x)?.state ?? [], compare);
   }
 
-  /** Step 4: confirms accepted values that a quorum accepts too. */
+  /** Step 4: confirms the accepted values that a quorum also accepts. */
   #confirm(): void {
     const { compare } = this.#config.rules;
     const pending = difference(this.#y, this.#z, compare);

@@ -9,7 +9,7 @@ import { type BallotState, initialSlotState } from "./state.ts";
 const config = { local: idOf(1), quorumSet: setOf(2, 2, 3, 4), slotIndex: 1n, rules: numberRules };
 const ballot = (counter: number, ...values: readonly number[]): Ballot<number> => ({ counter, values });
 const own = (changes: Partial<BallotState<number>>) => ({ ...initialSlotState(config), ...changes });
-/** The votes of nodes 2, 3, and so on. */
+/** Returns the votes of nodes 2, 3 and so on. */
 const votesOf = (...topics: readonly Topic<number>[]) => {
   const messages = topics.map((topic, i) => say(i + 2, setOf(2, 1, 2, 3, 4), topic));
   return new ReferenceVotes(new HeardMessages(config, messages), numberRules.compare);
@@ -30,7 +30,7 @@ const committed = (cn: number, hn: number): Topic<number> => ({
   hn,
 });
 
-test("a blocking set supports a ballot whatever its counters; what a quorum votes for has the lowest of them", () => {
+test("a blocking set supports a ballot regardless of counters, while a quorum supports its lowest counter", () => {
   const votes = votesOf(prepared(ballot(5, 1)), prepared(ballot(3, 1)));
   expect(votes.acceptedPrepared(own({ b: ballot(4, 2) }))).toEqual([ballot(3, 1), ballot(5, 1)]);
   const voted = votesOf(prepared(ballot(5, 1)), { ...prepared(ballot(2, 1)), p: undefined } as Topic<number>);
@@ -38,7 +38,7 @@ test("a blocking set supports a ballot whatever its counters; what a quorum vote
   expect(votes.confirmedPrepared([ballot(4, 1), ballot(9, 2)])).toEqual([ballot(3, 1)]);
 });
 
-test("a range that a blocking set accepts as committed grows by what a quorum votes for", () => {
+test("a range that a blocking set accepts as committed is extended by a quorum's votes", () => {
   const votes = votesOf(committed(2, 4), committed(3, 6));
   expect(votes.acceptedCommitted(own({}))).toEqual([{ values: [1], low: 3, high: 6 }]);
   const x = { b: ballot(9, 1), c: ballot(1, 1), h: ballot(9, 1) };

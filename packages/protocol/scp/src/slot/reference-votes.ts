@@ -14,8 +14,8 @@ import type { BallotState } from "./state.ts";
 import { ownPrepared, rangeOf, type Votes } from "./votes.ts";
 
 /**
- * Counts votes as the reference does: one greedy search that starts from all that is asked and narrows as it goes, so that
- * what it finds is common to the quorum, if not always the most that there is.
+ * Counts votes as the reference does, with a single greedy search that starts from all candidates and narrows them at
+ * each node. The whole quorum supports the result, but it is not always the largest possible result.
  */
 export class ReferenceVotes<V> implements Votes<V> {
   readonly #heard: HeardMessages<V>;
@@ -68,17 +68,17 @@ export class ReferenceVotes<V> implements Votes<V> {
     return this.#heard.quorum(this.#acceptCommit, accepted)?.state;
   }
 
-  /** Nothing: a slot waits until others support the highest ballot again. */
+  /** Returns undefined, so the slot waits until other nodes support the highest ballot again. */
   afterFall(): undefined {
     return undefined;
   }
 
-  /** Ranges that a blocking set accepts as committed. */
+  /** Returns the ranges that a blocking set accepts as committed. */
   #blockedCommits(): readonly BallotRange<V>[] {
     const compare = this.#compare;
     const ranges: BallotRange<V>[] = [];
-    // Of nodes that accept the same values one speaks for all; the reference leaves open which. Here it is the last one,
-    // as configured, that a blocking set agrees with, since to prefer another would be to miss what is there.
+    // One node represents all nodes that accept the same values, and the reference does not specify which. Use the last
+    // one in configured order that a blocking set agrees with, so that an accepted range is never missed.
     for (const message of this.#heard.ofPeers.toReversed()) {
       const values = committedValues(message);
       if (values === undefined || rangeOf(ranges, values, compare) !== undefined) continue;

@@ -18,7 +18,7 @@ const config: SlotConfig<number> = {
   rules: numberRules,
 };
 
-// Messages that any mixture of honest nodes and liars may send: malformed ones, invalid values and infinity included.
+// Messages from any mix of honest and Byzantine nodes, including malformed ones, invalid values and infinite counters.
 const counter = fc.oneof(
   { weight: 6, arbitrary: fc.integer({ min: 0, max: 4 }) },
   { weight: 1, arbitrary: fc.constantFrom(30, MAX_COUNTER - 1, MAX_COUNTER) },
@@ -37,7 +37,7 @@ const topic: fc.Arbitrary<Topic<number>> = fc.oneof(
   fc.record({ kind: fc.constant("commit" as const), b: ballot, pn: counter, cn: counter, hn: counter }),
   fc.record({ kind: fc.constant("externalize" as const), c: ballot, hn: counter }),
 );
-/** As honest nodes send them: with counters in order. */
+/** Generates statements with correctly ordered counters, as honest nodes send them. */
 const orderly = topic.map((message): Topic<number> => {
   if (!("cn" in message)) return message;
   const [cn, hn] = [Math.min(message.cn, message.hn), Math.max(message.cn, message.hn)];
@@ -93,7 +93,7 @@ const input: fc.Arbitrary<Input> = fc.oneof(
 );
 const inputs = fc.array(input, { maxLength: 25 });
 
-/** Only timers that run can run out. */
+/** Applies an input, firing only the timers that are armed. */
 function perform(slot: Slot<number>, step: Input): SlotEffects<number> {
   if (step.kind === "propose") return slot.propose(step.values);
   if (step.kind === "handle") return slot.handle(step.messages);
@@ -107,8 +107,8 @@ const byKey = ({ messages, ...rest }: Slot<number>["state"]) => ({
 });
 const runs = { numRuns: 1500 };
 
-describe("a slot, whatever it is told", () => {
-  test("says only what is well-formed, and of valid values", () => {
+describe("a slot with arbitrary input", () => {
+  test("sends only well-formed statements about valid values", () => {
     fc.assert(
       fc.property(inputs, (steps) => {
         const slot = new Slot(config);
@@ -123,7 +123,7 @@ describe("a slot, whatever it is told", () => {
     );
   });
 
-  test("never goes back: not in its phase, its counter, its accepted and confirmed values, nor what it externalised", () => {
+  test("never regresses in its phase, counter, accepted and confirmed values, or externalized values", () => {
     fc.assert(
       fc.property(inputs, (steps) => {
         const slot = new Slot(config);
@@ -133,7 +133,7 @@ describe("a slot, whatever it is told", () => {
           const after = slot.state;
           expect(PHASES.indexOf(after.phase)).toBeGreaterThanOrEqual(PHASES.indexOf(before.phase));
           expect(after.b.counter).toBeGreaterThanOrEqual(before.b.counter);
-          // Values change at a higher counter only, but for the one that cannot grow.
+          // Values change only with a higher counter, unless the counter is already infinite.
           if (after.b.counter === before.b.counter && after.b.counter < MAX_COUNTER) {
             expect(
               before.b.counter === 0 || compareSequences(after.b.values, before.b.values, compare) === 0,
@@ -149,7 +149,7 @@ describe("a slot, whatever it is told", () => {
     );
   });
 
-  test("takes a message once, and an older one never", () => {
+  test("ignores duplicate and older messages", () => {
     fc.assert(
       fc.property(inputs, fc.array(message, { maxLength: 4 }), (steps, messages) => {
         const slot = new Slot(config);
@@ -168,7 +168,7 @@ describe("a slot, whatever it is told", () => {
     );
   });
 
-  test("does not care in which order a batch of messages lies", () => {
+  test("does not depend on the order of messages in a batch", () => {
     const batch = fc.uniqueArray(message, { maxLength: 4, selector: ({ sender }) => sender.responderId });
     const two = batch.chain((messages) =>
       fc.tuple(fc.constant(messages), fc.shuffledSubarray(messages, { minLength: messages.length })),
@@ -184,7 +184,7 @@ describe("a slot, whatever it is told", () => {
     );
   });
 
-  test("goes on after a restart as if nothing had happened", () => {
+  test("behaves identically after a restart", () => {
     fc.assert(
       fc.property(inputs, inputs, (before, after) => {
         const slot = new Slot(config);

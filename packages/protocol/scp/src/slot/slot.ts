@@ -12,15 +12,15 @@ import { initialSlotState, type Phase, type SlotState } from "./state.ts";
 import { statementOf } from "./statement.ts";
 import { SlotTimers, type TimerChange, type TimerName } from "./timers.ts";
 
-/** What the host has to do after an input: broadcast at most one message, and see to the timers. */
+/** The effects of an input: at most one message for the host to broadcast, and the timer changes to apply. */
 export interface SlotEffects<V> {
   readonly message: Message<V> | undefined;
   readonly timers: readonly TimerChange[];
 }
 
 /**
- * One slot of the protocol (04 section 2.4): inputs are proposed values, messages of others and timeouts; each answers
- * with the effects for the host to carry out. No clock, no network, no randomness.
+ * The state machine for one SCP slot (04 section 2.4). Its inputs are proposed values, messages from other nodes and
+ * timeouts, and each returns the effects for the host to apply. It uses no clock, network or randomness.
  */
 export class Slot<V> {
   readonly slotIndex: bigint;
@@ -30,11 +30,11 @@ export class Slot<V> {
   readonly #nomination: Nomination<V>;
   readonly #ballots: BallotProtocol<V>;
   #lastSent: Topic<V> | undefined;
-  /** Values found valid once. */
+  /** The values that have already passed validation. */
   #valid: ValueSet<V> = [];
 
   /**
-   * @param state what a former run of the slot left, `initialSlotState` when there was none
+   * @param state The state saved by an earlier run of the slot. Defaults to `initialSlotState`.
    * @throws ScpError `InvalidQuorumSet`
    */
   constructor(config: SlotConfig<V>, state: SlotState<V> = initialSlotState(config)) {
@@ -54,14 +54,14 @@ export class Slot<V> {
     return this.#ballots.phase;
   }
 
-  /** The last message broadcast, for peers that ask for it. */
+  /** The last message that the slot broadcast, for peers that request it. */
   get lastMessage(): Message<V> | undefined {
     return this.#lastSent === undefined ? undefined : this.#toMessage(this.#lastSent);
   }
 
-  /** A copy of all that the slot remembers. */
+  /** A copy of the slot's complete state. */
   get state(): SlotState<V> {
-    // Not by spreading, which takes several times as long; hosts ask after every input.
+    // List the fields explicitly. Spreading is several times slower, and hosts read the state after every input.
     const { w, x, y, z, leaders, round } = this.#nomination.state;
     const { phase, b, p, pp, h, c, ballotTimeouts, told } = this.#ballots.state;
     return {
@@ -86,13 +86,13 @@ export class Slot<V> {
     };
   }
 
-  /** The timers a restored slot had running, to be set again in full. */
+  /** Returns the timers that a restored slot had running, with their full delays. */
   resumeTimers(): readonly TimerChange[] {
     const delays = { nomination: this.#nomination.timeoutMs, ballot: this.#ballots.timeoutMs };
     return this.#timers.armed.map((timer) => ({ kind: "set", timer, delayMs: delays[timer] }));
   }
 
-  /** Offers values to nominate (04 section 2.4.3). */
+  /** Proposes values for nomination and returns the effects (04 section 2.4.3). */
   propose(values: Iterable<V>): SlotEffects<V> {
     if (this.phase !== "nominatePrepare" || this.#nomination.isConfirmed) return this.#effects();
     const valid = valueSet(values, this.#config.rules.compare).filter((value) => this.#isValid(value));
@@ -104,8 +104,8 @@ export class Slot<V> {
   }
 
   /**
-   * Takes messages of other nodes (04 section 2.4.3). What is not newer, malformed, or mentions an invalid value is
-   * ignored.
+   * Handles messages from other nodes and returns the effects (04 section 2.4.3). Messages that are outdated, malformed
+   * or refer to an invalid value are ignored.
    */
   handle(messages: readonly Message<V>[]): SlotEffects<V> {
     if (!this.#hear(messages)) return { message: undefined, timers: [] };
@@ -114,7 +114,7 @@ export class Slot<V> {
     return this.#effects();
   }
 
-  /** Tells that timers ran out, both at once where both did (04 section 2.4.2). */
+  /** Handles expired timers and returns the effects. If both timers expired, pass them together (04 section 2.4.2). */
   timeout(timers: ReadonlySet<TimerName>): SlotEffects<V> {
     if (timers.has("nomination")) {
       this.#nomination.timeout();
@@ -127,17 +127,17 @@ export class Slot<V> {
     return this.#effects();
   }
 
-  /** Values accepted as nominated (04 section 2.4.4, step 3). */
+  /** Returns the values accepted as nominated (04 section 2.4.4, step 3). */
   acceptedNominated(): ValueSet<V> {
     return this.#nomination.accepted();
   }
 
-  /** Ballots accepted as prepared, ascending (04 section 2.4.5). */
+  /** Returns the ballots accepted as prepared, in ascending order (04 section 2.4.5). */
   acceptedPrepared(): readonly Ballot<V>[] {
     return this.#ballots.acceptedPrepared();
   }
 
-  /** Whether any of the messages says something new. */
+  /** Stores the messages that are new and valid, and returns whether there were any. */
   #hear(messages: readonly Message<V>[]): boolean {
     const { local, rules } = this.#config;
     const newestFirst = messages
@@ -155,14 +155,14 @@ export class Slot<V> {
     return isAnyNew;
   }
 
-  /** Agrees on values for the first ballot (04 section 2.4.4). */
+  /** Runs nomination, which selects the values for the first ballot (04 section 2.4.4). */
   #nominationStep(): void {
     if (this.phase !== "nominatePrepare") return;
     this.#nomination.step();
     this.#ballots.begin();
   }
 
-  /** Agrees on a ballot (04 sections 2.4.6 to 2.4.8). A phase that ends hands on to the next at once. */
+  /** Runs the ballot protocol (04 sections 2.4.6 to 2.4.8). When a phase completes, the next one runs immediately. */
   #ballotStep(): void {
     this.#ballots.maybeArmTimer();
     if (this.phase === "nominatePrepare" || this.phase === "prepare") this.#ballots.prepare();
@@ -170,7 +170,7 @@ export class Slot<V> {
     if (this.phase === "externalize") this.#ballots.externalize();
   }
 
-  /** What the slot has to say now, if that is new (04 section 2.4.9), and what became of the timers. */
+  /** Returns the slot's current statement if it has changed (04 section 2.4.9), and the timer changes. */
   #effects(): SlotEffects<V> {
     const { compare } = this.#config.rules;
     const timers = this.#timers.takeChanges();

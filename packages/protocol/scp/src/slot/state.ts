@@ -6,53 +6,62 @@ import type { SlotConfig } from "./config.ts";
 import { nextLeader } from "./leader-election.ts";
 import type { TimerName } from "./timers.ts";
 
-// What a slot remembers (04 section 2.4). Single letters are the protocol's, in lower case.
+// The state of a slot (04 section 2.4). Single-letter fields are the protocol's variable names in lowercase.
 
 export type Phase = "nominatePrepare" | "prepare" | "commit" | "externalize";
 
 export interface NominationState<V> {
-  /** Proposed, not voted for. */
+  /** The values proposed locally. */
   readonly w: ValueSet<V>;
-  /** Voted to nominate, not accepted. */
+  /** The values that the node has voted to nominate but has not accepted. */
   readonly x: ValueSet<V>;
-  /** Accepted nominated. */
+  /** The values accepted as nominated. */
   readonly y: ValueSet<V>;
-  /** Confirmed nominated. */
+  /** The values confirmed as nominated. */
   readonly z: ValueSet<V>;
-  /** `nodeKey`s of the leaders so far. */
+  /** The `nodeKey` of each leader so far. */
   readonly leaders: readonly string[];
-  /** Nomination round, from 1. */
+  /** The nomination round, starting at 1. */
   readonly round: number;
 }
 
 export interface BallotState<V> {
   readonly phase: Phase;
-  /** The ballot voted for; the zero ballot until there is one. */
+  /** The current ballot, which is initially the zero ballot. */
   readonly b: Ballot<V>;
   /** The highest ballot accepted as prepared. */
   readonly p: Ballot<V> | undefined;
-  /** The highest one accepted as prepared that is incompatible with `p`. */
+  /** The highest ballot accepted as prepared that is incompatible with `p`. */
   readonly pp: Ballot<V> | undefined;
-  /** The highest ballot confirmed as prepared; accepted as committed from "commit" on, confirmed in "externalize". */
+  /**
+   * The highest ballot confirmed as prepared. In "commit" it is the highest accepted as committed, and in "externalize"
+   * the highest confirmed as committed.
+   */
   readonly h: Ballot<V> | undefined;
-  /** The lowest ballot voted to commit; accepted as committed from "commit" on, confirmed in "externalize". */
+  /**
+   * The lowest ballot that the node has voted to commit. In "commit" it is the lowest accepted as committed, and in
+   * "externalize" the lowest confirmed as committed.
+   */
   readonly c: Ballot<V> | undefined;
-  /** How often the ballot timer ran out. */
+  /** The number of ballot timeouts. */
   readonly ballotTimeouts: number;
-  /** Of each sequence of values the highest ballot that peers were told is accepted as prepared, ascending. */
+  /** The highest ballot announced to peers as accepted prepared for each list of values, in ascending order. */
   readonly told: readonly Ballot<V>[];
 }
 
-/** All that a slot remembers; what a node writes to disk before it sends, so that a restart cannot make it lie. */
+/**
+ * A slot's complete state. A host should persist it before sending, so that the node cannot contradict itself after a
+ * restart.
+ */
 export interface SlotState<V> extends NominationState<V>, BallotState<V> {
   readonly slotIndex: bigint;
-  /** Latest message of each other node. */
+  /** The latest message from each other node. */
   readonly messages: readonly Message<V>[];
   readonly lastSent: Topic<V> | undefined;
   readonly armed: readonly TimerName[];
 }
 
-/** The state of a slot that nothing has happened to, with the leader of round 1. */
+/** Returns the initial state of a slot, with the leader for round 1. */
 export function initialSlotState<V>(config: SlotConfig<V>): SlotState<V> {
   return {
     slotIndex: config.slotIndex,

@@ -17,16 +17,16 @@ test.each([
   ["PP below P", ballot(3, 2), ballot(3, 1), { p: ballot(3, 2), pp: ballot(3, 1) }],
   ["PP above a clamped P", ballot(9, 1), ballot(8, 3), { p: ballot(3, 1), pp: ballot(2, 3) }],
   ["PP of counter 0 above a clamped P", ballot(1, 3), ballot(0, 4), { p: ballot(1, 3), pp: ballot(0, 4) }],
-])("what is sent of %s", (_, p, pp, sent) => {
+])("clamps the statement for %s", (_, p, pp, sent) => {
   expect(clampedPrepared(state({ b: ballot(3, 2), p, pp }), compare)).toEqual(sent);
 });
 
-test("a PP that no counter would bring below P is left out", () => {
+test("omits a PP that cannot be clamped below P", () => {
   const own = state({ b: ballot(0, 2), p: ballot(0, 1), pp: ballot(0, 3) });
   expect(clampedPrepared(own, compare)).toEqual({ p: ballot(0, 1), pp: undefined });
 });
 
-test("every phase has its statement; counters to commit are sent only for the values of B", () => {
+test("each phase has a statement, and commit counters are sent only for the values of B", () => {
   const nominated = { x: [1], y: [2] };
   const voting = { b: ballot(3, 1), p: ballot(3, 1), h: ballot(2, 1), c: ballot(1, 1) };
   const say = (changes: Partial<BallotState<number>>) => statementOf(nominated, state(changes), compare);
@@ -40,7 +40,7 @@ test("every phase has its statement; counters to commit are sent only for the va
   expect(say({ ...voting, phase: "externalize" })).toEqual({ kind: "externalize", c: voting.c, hn: 2 });
 });
 
-test("of what peers were told the highest ballot of each values is remembered, 32 at most", () => {
+test("remembers the highest announced ballot for each list of values, up to 32", () => {
   const prepare = (p: Ballot<number>, pp?: Ballot<number>): Topic<number> => ({
     kind: "prepare",
     b: p,

@@ -3,7 +3,7 @@ import type { NominatePayload, PreparePayload, Topic } from "../topic.ts";
 import { type Compare, compareSequences } from "../value-set.ts";
 import type { BallotState } from "./state.ts";
 
-/** What a slot in this state has to say (04 section 2.4.9); undefined while that is nothing. */
+/** Returns the statement for a slot's state, or undefined if there is nothing to send yet (04 section 2.4.9). */
 export function statementOf<V>(
   { x, y }: NominatePayload<V>,
   own: BallotState<V>,
@@ -26,7 +26,7 @@ export function statementOf<V>(
   }
 }
 
-/** P and PP as they may be sent: P not above B, and PP below P. */
+/** Returns P and PP clamped for sending, so that P is not above B and PP is below P. */
 export function clampedPrepared<V>(
   { b, p, pp }: BallotState<V>,
   compare: Compare<V>,
@@ -39,10 +39,13 @@ export function clampedPrepared<V>(
   return { p: sent, pp: clampedTo(pp, sent, compare) };
 }
 
-/** Ballots told that a slot remembers; the highest. */
+/** The maximum number of announced ballots that a slot remembers. The highest ones are retained. */
 const MAX_TOLD = 32;
 
-/** Ballots that peers were told are accepted as prepared, the highest of each sequence of values, after one more topic. */
+/**
+ * Returns `told` updated with a new statement. It holds the highest ballot announced as accepted prepared for each list
+ * of values.
+ */
 export function toldWith<V>(
   told: readonly Ballot<V>[],
   topic: Topic<V>,
@@ -60,7 +63,7 @@ export function toldWith<V>(
   return all;
 }
 
-/** The highest ballot for the same values that is not above the bound. */
+/** Returns the ballot with its counter lowered as needed so that it does not exceed `bound`. */
 function clampedTo<V>(ballot: Ballot<V>, bound: Ballot<V>, compare: Compare<V>): Ballot<V> {
   if (compareBallots(ballot, bound, compare) <= 0) return ballot;
   const above = compareSequences(ballot.values, bound.values, compare) > 0;

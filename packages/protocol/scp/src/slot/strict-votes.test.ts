@@ -73,7 +73,10 @@ const configOf = (set: QuorumSet) => ({ local: idOf(1), quorumSet: set, slotInde
 const votesOf = ({ quorumSet: set, messages }: Heard) =>
   new StrictVotes(new HeardMessages(configOf(set), messages), compare);
 
-/** By the definition: some nodes say so, the local one among them, and each relies on enough of them. */
+/**
+ * Checks for a quorum by the definition: a set of agreeing nodes, including the local one, that satisfies each member's
+ * quorum set.
+ */
 function isInQuorum(
   { quorumSet: set, messages }: Heard,
   says: (message: Message<number>) => boolean,
@@ -89,7 +92,7 @@ function isInQuorum(
   return sets.has(nodeKey(idOf(1)));
 }
 
-/** By the definition: without those who say so the local node has no quorum. */
+/** Checks for a blocking set by the definition: the local node has no quorum without the agreeing nodes. */
 function isBlocking(
   { quorumSet: set, messages }: Heard,
   says: (message: Message<number>) => boolean,
@@ -103,7 +106,7 @@ const reaches = (ballots: readonly Ballot<number>[], target: Ballot<number>) =>
 const includes = (stated: CounterRange | undefined, point: number) =>
   stated !== undefined && stated.low <= point && point <= stated.high;
 
-test("a ballot is accepted as prepared just when a quorum says so or a blocking set accepts it", () => {
+test("accepts a ballot as prepared if and only if a quorum votes for it or a blocking set accepts it", () => {
   fc.assert(
     fc.property(heard, own, (network, state) => {
       const accepted = votesOf(network).acceptedPrepared(state);
@@ -121,7 +124,7 @@ test("a ballot is accepted as prepared just when a quorum says so or a blocking 
   );
 });
 
-test("a range is accepted or confirmed as committed just when the definition gives a counter, and so are its ends", () => {
+test("accepts or confirms a range as committed if and only if the definition holds for some counter, and it holds at both ends", () => {
   fc.assert(
     fc.property(heard, own, (network, state) => {
       const votes = votesOf(network);
@@ -151,7 +154,7 @@ test("a range is accepted or confirmed as committed just when the definition giv
   );
 });
 
-test("what peers were told stays accepted when nobody speaks of it any more", () => {
+test("a ballot announced to peers stays accepted after other nodes stop stating it", () => {
   const told = [{ counter: 3, values: [1] }];
   const votes = votesOf({ quorumSet: setOf(1, 2), messages: [] });
   expect(votes.acceptedPrepared({ ...initialSlotState(configOf(setOf(1, 2))), told })).toEqual(told);

@@ -19,10 +19,10 @@ type StatedBallots<V> = (message: Message<V>) => readonly Ballot<V>[];
 type StatedCounters<V> = (message: Message<V>, values: readonly V[]) => CounterRange | undefined;
 
 /**
- * Federated voting to the letter, one statement at a time: a quorum or a blocking set counts for a ballot only if every
- * node of it has said that very thing. The reference asks one greedy search that narrows as it goes, and a liar it meets
- * first can narrow it to nothing of use, or pass off a counter as common that nobody else has reached. What is found here
- * is therefore less prone to stall, and no less safe; it is asked of slots that are wedged.
+ * Strict federated voting, one statement at a time. A quorum or blocking set supports a ballot only if each of its
+ * nodes has made that exact statement. The reference uses a single greedy search that narrows at each node, so a
+ * Byzantine node early in the search can narrow it to a useless result, or make a counter that no other node has
+ * reached appear to be shared. Strict voting is equally safe and less prone to stalls, and is used for wedged slots.
  */
 export class StrictVotes<V> implements Votes<V> {
   readonly #heard: HeardMessages<V>;
@@ -37,7 +37,10 @@ export class StrictVotes<V> implements Votes<V> {
     this.#votes = (message, values) => votesOrAcceptsCommit(message, values, compare);
   }
 
-  /** The reference forgets what it accepted once those who made it do so speak of other things; here it counts on. */
+  /**
+   * Includes ballots already announced as accepted. The reference forgets them once the supporting nodes move on to
+   * other statements.
+   */
   acceptedPrepared(own: BallotState<V>): readonly Ballot<V>[] {
     const compare = this.#compare;
     const claimed = ballotSet(this.#heard.all.flatMap(acceptsPrepared<V>), compare);
@@ -84,14 +87,14 @@ export class StrictVotes<V> implements Votes<V> {
   }
 
   /**
-   * A liar who claims an infinite counter, is believed for once, and then claims something else, leaves a P that can never
-   * be reached. What peers were told of it is true and is kept: the clamped one.
+   * Falls back to the clamped P, which is what peers were told and remains true. This recovers from a Byzantine node
+   * that gets an infinite counter accepted and then retracts it, leaving a P that can never be reached.
    */
   afterFall(own: BallotState<V>): Prepared<V> {
     return clampedPrepared(own, this.#compare);
   }
 
-  /** The given ballots, at the highest counters that a quorum states too. */
+  /** Returns the ballots at each counter, up to their own, that a quorum also states. */
   #inQuorum(stated: StatedBallots<V>, ballots: readonly Ballot<V>[]): readonly Ballot<V>[] {
     const compare = this.#compare;
     const theirs = this.#heard.all.flatMap(stated);
@@ -112,7 +115,7 @@ export class StrictVotes<V> implements Votes<V> {
     );
   }
 
-  /** The counters at which what nodes state may change, ascending. */
+  /** Returns the counters at which any node's support can change, in ascending order. */
   #pointsOf(
     stated: StatedCounters<V>,
     within: BallotRange<V>,
@@ -127,7 +130,10 @@ export class StrictVotes<V> implements Votes<V> {
   }
 }
 
-/** What the local node votes to commit: in "commit" every counter from C on, as its messages say. */
+/**
+ * Returns the range that the local node votes to commit. In the "commit" phase, its messages vote for every counter
+ * from C upward.
+ */
 function votedCommit<V>({ phase, b, c, h }: BallotState<V>): BallotRange<V> | undefined {
   if (c === undefined || h === undefined) return undefined;
   return { values: b.values, low: c.counter, high: phase === "commit" ? MAX_COUNTER : h.counter };
@@ -140,7 +146,7 @@ function containing<V>(stated: StatedCounters<V>, values: readonly V[], point: n
   });
 }
 
-/** The highest points in a row that hold. */
+/** Returns the highest run of consecutive points that satisfy `holds`. */
 function highestRun<V>(
   values: readonly V[],
   points: readonly number[],

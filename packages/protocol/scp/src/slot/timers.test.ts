@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SlotTimers } from "./timers.ts";
 
-test("the host is told the last change of each timer, once", () => {
+test("reports only the last change to each timer, once", () => {
   const timers = new SlotTimers(["ballot"]);
   timers.arm("nomination", 1000);
   timers.cancel("ballot");
@@ -14,7 +14,7 @@ test("the host is told the last change of each timer, once", () => {
   expect(timers.armed).toEqual(["nomination", "ballot"]);
 });
 
-test("a timer that does not run is not cancelled, and one that ran out needs no word", () => {
+test("reports nothing for an expired timer or for canceling a timer that is not armed", () => {
   const timers = new SlotTimers(["nomination"]);
   timers.cancel("ballot");
   timers.expire("nomination");

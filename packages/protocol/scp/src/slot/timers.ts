@@ -1,14 +1,20 @@
-/** Both timers count in this interval, milliseconds (04 section 2.4.2). */
+/** The base interval of both timers, in milliseconds (04 section 2.4.2). */
 export const BASE_INTERVAL_MS = 1000;
 
 export type TimerName = "nomination" | "ballot";
 
-/** A timer to set anew or to cancel. Delays are in milliseconds and may exceed what a host's timer can hold. */
+/**
+ * An instruction to set or cancel a timer. Delays are in milliseconds and may exceed the maximum that the host's timers
+ * support.
+ */
 export type TimerChange =
   | { readonly kind: "set"; readonly timer: TimerName; readonly delayMs: number }
   | { readonly kind: "cancel"; readonly timer: TimerName };
 
-/** Which timers of a slot run, and what the host has not been told yet (04 section 2.4.2). The host keeps the time. */
+/**
+ * Tracks a slot's armed timers and the changes not yet reported to the host, which runs the actual timers (04 section
+ * 2.4.2).
+ */
 export class SlotTimers {
   readonly #armed: Set<TimerName>;
   readonly #changes = new Map<TimerName, TimerChange>();
@@ -34,12 +40,12 @@ export class SlotTimers {
     if (this.#armed.delete(timer)) this.#changes.set(timer, { kind: "cancel", timer });
   }
 
-  /** Takes note of a timer that ran out, which the host knows. */
+  /** Marks a timer as expired. No change is reported, because the host fired it. */
   expire(timer: TimerName): void {
     this.#armed.delete(timer);
   }
 
-  /** What the host has to do, of each timer only the last. */
+  /** Returns and clears the pending changes. Only the last change to each timer is included. */
   takeChanges(): readonly TimerChange[] {
     const changes = [...this.#changes.values()];
     this.#changes.clear();

@@ -6,7 +6,7 @@ import { Slot } from "./slot.ts";
 import { initialSlotState } from "./state.ts";
 import { isWedged } from "./votes.ts";
 
-test("a slot is wedged after eight timeouts or from the twentieth counter, but not at infinity", () => {
+test("a slot is wedged after eight timeouts or at counter 20 and above, but not at infinity", () => {
   expect([isWedged(7, 19), isWedged(7, MAX_COUNTER)]).toEqual([false, false]);
   expect([isWedged(8, 1), isWedged(0, 20), isWedged(0, MAX_COUNTER - 1)]).toEqual([true, true, true]);
 });
@@ -16,7 +16,7 @@ describe("a wedged slot", () => {
   const config = { local: idOf(1), quorumSet: setOf(2, 2, 3, 4), slotIndex: 1n, rules: numberRules };
   const one = { counter: 1, values: [1] };
 
-  test("whose nodes accepted different counters as committed finds one that all vote for", () => {
+  test("finds a common counter if nodes accepted different counters as committed", () => {
     const commit = (counter: number, n: number): Topic<number> => ({
       kind: "commit",
       b: { counter, values: [1] },
@@ -44,7 +44,7 @@ describe("a wedged slot", () => {
     expect(wedged.handle(heard).message?.topic).toMatchObject({ kind: "commit", cn: 3, hn: MAX_COUNTER });
   });
 
-  test("that a liar made believe in an infinite counter comes back to what it told its peers", () => {
+  test("reverts to its announced ballot after a Byzantine node retracts an infinite counter", () => {
     const prepared: Topic<number> = {
       kind: "prepare",
       b: { counter: 9, values: [1] },

@@ -6,21 +6,21 @@ import { type Compare, compareSequences } from "../value-set.ts";
 import type { BallotState } from "./state.ts";
 
 /**
- * Federated voting on ballots: what the messages heard and the local node's own state amount to (04 section 2.4.5).
- * `ReferenceVotes` counts as the reference does, `StrictVotes` to the letter.
+ * Federated voting on ballots, based on the received messages and the local state (04 section 2.4.5). `ReferenceVotes`
+ * counts votes as the reference does, and `StrictVotes` follows the definitions exactly.
  */
 export interface Votes<V> {
-  /** Ballots accepted as prepared, ascending (AP). */
+  /** Returns the ballots accepted as prepared, in ascending order (AP). */
   acceptedPrepared(own: BallotState<V>): readonly Ballot<V>[];
-  /** What is confirmed as prepared of ballots accepted so, ascending (CP). */
+  /** Returns the accepted ballots that are confirmed as prepared, in ascending order (CP). */
   confirmedPrepared(accepted: readonly Ballot<V>[]): readonly Ballot<V>[];
-  /** Counters accepted as committed, a range for each sequence of values (AC). */
+  /** Returns the counters accepted as committed, as one range per list of values (AC). */
   acceptedCommitted(own: BallotState<V>): readonly BallotRange<V>[];
-  /** What is confirmed as committed of a range accepted so. */
+  /** Returns the part of an accepted range that is confirmed as committed. */
   confirmedCommitted(accepted: BallotRange<V>): CounterRange | undefined;
   /**
-   * What is left of the ballots accepted as prepared where all that others still support is lower than the highest;
-   * undefined where nothing may follow from that but waiting.
+   * Returns the new P and PP when every ballot that other nodes still support is lower than P. Returns undefined if the
+   * slot must wait instead.
    */
   afterFall(own: BallotState<V>): Prepared<V> | undefined;
 }
@@ -29,31 +29,32 @@ export interface Votes<V> {
 export type Prepared<V> = Pick<PreparePayload<V>, "p" | "pp">;
 
 /**
- * Ballot timeouts of one slot (about 44 seconds of them) after which it counts as wedged. The reference's rules have
- * states that no message and no timer leads out of (README). From here on votes are counted strictly, and a P that cannot
- * be reached any more no longer stops everything, both within what the protocol allows and without contradicting anything
- * said before; until then a slot does exactly what the reference does.
+ * The number of ballot timeouts (about 44 seconds in total) after which a slot is considered wedged. The reference's
+ * rules have states that no message or timer can leave (see the README). A wedged slot counts votes strictly and no
+ * longer stalls on an unreachable P. Both changes stay within the protocol and contradict no earlier statement. Until
+ * then, a slot behaves exactly like the reference.
  */
 const WEDGED_AFTER_TIMEOUTS = 8;
 
 /**
- * A slot whose counter has come this far is wedged too: two ballots that push each other up do so with every message,
- * and the next timeout is then far away. Counters of nodes that catch up with externalised ones are infinite at once.
+ * The ballot counter at which a slot is also considered wedged. Two competing ballots can raise each other's counter
+ * with every message, which pushes the next timeout far into the future. An infinite counter is exempt, because nodes
+ * jump to it when they catch up with externalized peers.
  */
 const WEDGED_FROM_COUNTER = 20;
 
-/** Whether votes have to be counted strictly for the slot to go on. */
+/** Returns whether the slot needs strict vote counting to make progress. */
 export function isWedged(ballotTimeouts: number, counter: number): boolean {
   return ballotTimeouts >= WEDGED_AFTER_TIMEOUTS || (counter >= WEDGED_FROM_COUNTER && counter < MAX_COUNTER);
 }
 
-/** Ballots that the local node votes for or accepts as prepared, ascending. */
+/** Returns the ballots that the local node votes for or accepts as prepared, in ascending order. */
 export function ownPrepared<V>({ b, p, pp }: BallotState<V>, compare: Compare<V>): readonly Ballot<V>[] {
   const accepted = p === undefined ? [] : pp === undefined ? [p] : [p, pp];
   return ballotSet([...accepted, b], compare).filter((ballot) => !isZeroBallot(ballot));
 }
 
-/** The range for a sequence of values. */
+/** Returns the range for a list of values, or undefined if there is none. */
 export function rangeOf<V>(
   ranges: readonly BallotRange<V>[],
   values: readonly V[],

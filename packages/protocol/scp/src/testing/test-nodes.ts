@@ -9,16 +9,16 @@ const ids = Array.from(
   (_, n): NodeId => ({ responderId: `node${n}:8443`, publicKey: new Uint8Array(32).fill(n) }),
 );
 
-/** The node of a number from 0 to 63. */
+/** Returns the id of test node `n`, from 0 to 63. */
 export const idOf = (n: number): NodeId => ids[n] as NodeId;
 
-/** So many of these nodes. */
+/** Returns a quorum set that requires `threshold` of these nodes. */
 export const setOf = (threshold: number, ...ns: readonly number[]): QuorumSet => ({
   threshold,
   members: ns.map((n) => ({ kind: "node", node: idOf(n) })),
 });
 
-/** What a node says about slot 1. */
+/** Returns a node's message for slot 1. */
 export const say = (n: number, quorumSet: QuorumSet, topic: Topic<number>): Message<number> => ({
   sender: idOf(n),
   slotIndex: 1n,
@@ -26,7 +26,7 @@ export const say = (n: number, quorumSet: QuorumSet, topic: Topic<number>): Mess
   topic,
 });
 
-/** Positive numbers are valid, and a ballot has the first three. */
+/** Rules under which positive numbers are valid and a ballot contains the first three. */
 export const numberRules: ValueRules<number> = {
   compare: (a, b) => a - b,
   isValid: (value) => value > 0,

@@ -94,14 +94,14 @@ const scpMessage: fc.Arbitrary<Message<ConsensusValue>> = fc.record({
   topic,
 });
 
-/** With any bytes for a signature. */
+/** Generates consensus messages whose signatures are arbitrary bytes. */
 export const consensusMessage: fc.Arbitrary<ConsensusMessage> = fc.record({
   message: scpMessage,
   previousBlockId: bytes(32),
   signature: bytes(64),
 });
 
-/** A message of one node about two transactions, to be bent by tests. */
+/** Returns a sample message that nominates two transactions, for tests to modify. */
 export function sampleMessage(): { readonly seed: Uint8Array; readonly message: Message<ConsensusValue> } {
   return {
     seed: SEEDS[0]!,

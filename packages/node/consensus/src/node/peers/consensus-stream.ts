@@ -2,16 +2,20 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { GrpcTransport, MessageStream } from "@mobilecoin-ts/service";
 
 /**
- * The stream of messages on which a node sends a peer what it would otherwise send by a call of `SendConsensusMsg` each: their
- * `payload`s. Where one is of another node and new to the peer, a notice comes back, with the public key of that node. Other
- * implementations know of no such stream, and get the calls.
+ * The path of the streaming alternative to `SendConsensusMsg`. Each stream message is the `payload` of one such call.
+ * If a relayed message is new to the peer, the peer replies with a notice that contains the issuer's public key. Other
+ * implementations do not support this stream and receive individual calls instead.
  */
 export const CONSENSUS_STREAM = "/mobilecoin_ts.ConsensusPeerStream/SendConsensusMsgs";
 
-/** Has their `from_responder_id`, percent-encoded. */
+/** The header that carries the percent-encoded `from_responder_id` for all messages on the stream. */
 const FROM_HEADER = "from-responder-id";
 
-/** @param onUnheard told whom the peer does not hear by itself: a public key in hexadecimal */
+/**
+ * Creates the consensus message stream to a peer.
+ *
+ * @param onUnheard Called with the public key (hex) of an issuer whose messages the peer does not receive directly.
+ */
 export function consensusStream(
   transport: GrpcTransport,
   fromResponderId: string,
@@ -23,7 +27,11 @@ export function consensusStream(
   });
 }
 
-/** Who says that he sends on a stream. @throws URIError */
+/**
+ * Returns the responder id that the sender of a stream claims.
+ *
+ * @throws URIError if the header is not valid percent-encoding.
+ */
 export function senderOfStream(header: Headers): string {
   return decodeURIComponent(header.get(FROM_HEADER) ?? "");
 }

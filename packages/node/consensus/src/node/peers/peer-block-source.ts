@@ -3,7 +3,7 @@ import { blockFromApi } from "@mobilecoin-ts/ledger";
 import type { BlockSource } from "@mobilecoin-ts/ledger-sync";
 import type { Peer } from "./peer.ts";
 
-/** The blocks of a peer, asked for over its attested connection as all that peers ask of each other (04 section 2.8). */
+/** A block source backed by a peer. Like all peer requests, it requires an attested connection (04 section 2.8). */
 export class PeerBlockSource implements BlockSource {
   readonly #peer: Peer;
 

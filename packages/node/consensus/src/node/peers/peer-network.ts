@@ -1,15 +1,19 @@
 import type { TxContext } from "../../enclave-api/index.ts";
 import type { ConsensusMessage } from "../../messages/index.ts";
 
-/** The peers of a node, as its worker sees them. */
+/** The worker's interface to the node's peers. */
 export interface PeerNetwork {
-  /** Sends a message to all peers but its issuer and `receivedFrom` (a responder id); once, however often it is asked. */
+  /**
+   * Sends a message to all peers except its issuer and `receivedFrom` (a responder id). Repeated calls for the same
+   * message have no effect.
+   */
   broadcast(message: ConsensusMessage, receivedFrom: string): void;
   /**
-   * Fetches transactions from the peer at `address` (`host:port`), and hands them over in the order asked, as they come.
+   * Fetches transactions from the peer at `address` (`host:port`) and passes them to `onTxs` as they arrive, in request
+   * order.
    *
-   * @throws NodeError `NotInCache` naming what the peer does not have, `Peer` for every other failure. Some may have been
-   * handed over.
+   * @throws NodeError `NotInCache` with the hashes that the peer does not have, or `Peer` for any other failure. Some
+   * transactions may already have been delivered.
    */
   fetchTxs(
     address: string,
@@ -19,5 +23,5 @@ export interface PeerNetwork {
   ): Promise<void>;
 }
 
-/** Takes transactions that were fetched; must not throw. */
+/** A callback that receives fetched transactions. It must not throw. */
 export type OnTxs = (contexts: readonly TxContext[]) => void;

@@ -7,13 +7,13 @@ import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 
-/** How long a peer may take to answer, besides the time that the bytes take on their way. */
+/** The time that a peer has to respond, excluding transfer time, in milliseconds. */
 const ANSWER_MS = 10_000;
 
-/** Bytes a millisecond of the slowest link that peers may have. */
+/** The throughput of the slowest supported link, in bytes per millisecond. */
 const SLOWEST_LINK = 20;
 
-/** Bytes that both messages of a handshake have at most, about; most of them are evidence. */
+/** The approximate maximum size of both handshake messages, which consist mostly of attestation evidence. */
 const HANDSHAKE_BYTES = 64 * 1024;
 
 export interface PeerSessionOptions {
@@ -23,17 +23,17 @@ export interface PeerSessionOptions {
   readonly enclave: Pick<ConsensusEnclave, "peerInit" | "peerConnect" | "peerClose">;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
-  /** Ends every call. */
+  /** A signal that aborts all calls. */
   readonly signal: AbortSignal;
 }
 
-/** The attested connection to a peer, made when a call needs it (04 section 2.8). */
+/** The attested connection to a peer, which is established on demand (04 section 2.8). */
 export class PeerSession {
   readonly #options: PeerSessionOptions;
   /** The id of the enclave's session. */
   readonly #session: RenewedSession<Uint8Array>;
   #blocked = false;
-  /** Bytes of the calls under way: they share the link. */
+  /** The total size of the in-flight calls, which share the link's bandwidth. */
   #bytes = 0;
 
   constructor(options: PeerSessionOptions) {
@@ -44,7 +44,7 @@ export class PeerSession {
     });
   }
 
-  /** Cuts the peer off, as a broken network would, or lets it in again; for tests of partitions. */
+  /** Blocks or unblocks the peer, to simulate a network partition in tests. */
   setBlocked(blocked: boolean): void {
     this.#blocked = blocked;
     if (blocked) this.#session.drop();
@@ -60,15 +60,15 @@ export class PeerSession {
   }
 
   /**
-   * Calls the peer over an attested connection; a call that fails ends the session, so that the next one is fresh.
+   * Calls the peer over an attested connection. A failed call closes the session, so the next call opens a new one.
    *
-   * @param bytes that request and answer have together, about: longer ones may take longer.
+   * @param bytes The approximate combined size of the request and response. Larger calls get a longer timeout.
    */
   async call<T>(
     bytes: number,
     call: (channelId: Uint8Array, options: CallOptions) => Promise<T>,
   ): Promise<T> {
-    if (this.isBlocked) throw new NodeError("Peer", "the peer is cut off");
+    if (this.isBlocked) throw new NodeError("Peer", "the peer is blocked");
     return this.#session.use((channelId) => this.#timed(bytes, (options) => call(channelId, options)), {
       outlives: (error) => error instanceof NodeError && error.code === "NotInCache",
     });

@@ -38,7 +38,7 @@ afterEach(() => remote.peer.close());
 const arrived = (...messages: readonly Uint8Array[]) =>
   until(() => expect(remote.messages).toEqual(messages));
 
-/** Makes the next message's call wait. */
+/** Makes the next `SendConsensusMsg` call block. */
 function holdNextMessage(): { readonly reached: Promise<void>; readonly release: () => void } {
   const reached = Promise.withResolvers<void>();
   const released = Promise.withResolvers<void>();
@@ -52,7 +52,7 @@ function holdNextMessage(): { readonly reached: Promise<void>; readonly release:
 }
 
 describe("consensus messages", () => {
-  test("go out in turn over one session; one that a later one makes needless stays here", async () => {
+  test("are sent in order over one session, skipping any that are superseded", async () => {
     const held = holdNextMessage();
     remote.peer.send("b 1", one);
     await held.reached;
@@ -65,14 +65,14 @@ describe("consensus messages", () => {
     expect(remote.peer.isConnected).toBe(true);
   });
 
-  test("of one turn are not sent where a later one of that turn makes them needless", async () => {
+  test("are skipped if superseded within the same event loop turn", async () => {
     remote.peer.send("b 1", one);
     remote.peer.send("c 1", two);
     remote.peer.send("b 1", three);
     await arrived(two, three);
   });
 
-  test("are tried three times, a second apart and over a new session each, before the next has its turn", async () => {
+  test("are attempted three times, one second apart and in a new session each time, before the next is sent", async () => {
     for (let tried = 0; tried < 3; tried++) {
       remote.api.sendConsensusMsg.mockImplementationOnce(() => Promise.reject(unavailable));
     }
@@ -84,7 +84,7 @@ describe("consensus messages", () => {
     expect(remote.ended).toEqual([1, 2, 3]);
   });
 
-  test("are not sent when they have waited for half a minute", async () => {
+  test("are dropped after waiting 30 seconds", async () => {
     const held = holdNextMessage();
     remote.peer.send("b 1", one);
     await held.reached;
@@ -122,12 +122,12 @@ describe("messages on a stream", () => {
         };
       },
     });
-    // The first makes the session.
+    // The first message opens the session.
     remote.peer.send("a 0", four);
     await arrived(four);
   });
 
-  test("take no call; of those that are lost, the last about each slot does", async () => {
+  test("need no call, except to resend the last lost message for each slot", async () => {
     for (const [about, payload] of [
       ["a 1", one],
       ["a 1", two],
@@ -141,14 +141,14 @@ describe("messages on a stream", () => {
     await arrived(four, three, two);
   });
 
-  test("do not reach a peer that is cut off", async () => {
+  test("do not reach a blocked peer", async () => {
     remote.peer.setBlocked(true);
     remote.peer.send("a 1", one);
     await clock.paused();
     expect(streamed).toEqual([]);
   });
 
-  test("are those of other nodes too, for as long as the peer hears them by itself", async () => {
+  test("include relayed messages as long as the peer hears their issuer directly", async () => {
     const relay = (payload: Uint8Array) =>
       remote.peer.relay({ issuer: "c", about: "c 1", payload: () => payload });
     remote.api.sendConsensusMsg.mockImplementationOnce(({ payload }, { responseHeader }) => {
@@ -157,7 +157,7 @@ describe("messages on a stream", () => {
       return {};
     });
     relay(one);
-    // Goes out when the call before it is answered.
+    // This is sent once the previous call returns.
     remote.peer.send("a 1", four);
     await wereStreamed(four);
     relay(two);
@@ -168,10 +168,10 @@ describe("messages on a stream", () => {
   });
 });
 
-describe("messages of other nodes", () => {
+describe("relayed messages", () => {
   const relay = (issuer: string, payload: Uint8Array) =>
     remote.peer.relay({ issuer, about: `${issuer} 1`, payload: () => payload });
-  /** The peer answers that it had what it is sent, or that it had not. */
+  /** Makes the peer report whether it already had each message. */
   function answerThatKnown(isKnown: boolean): void {
     remote.api.sendConsensusMsg.mockImplementation(({ payload }, { responseHeader }) => {
       if (isKnown) responseHeader.set("consensus-msg-known", "1");
@@ -180,7 +180,7 @@ describe("messages of other nodes", () => {
     });
   }
 
-  test("go out at once to a peer that did not have the last", async () => {
+  test("are sent immediately to a peer that did not have the previous one", async () => {
     answerThatKnown(false);
     relay("c", one);
     await arrived(one);
@@ -188,7 +188,7 @@ describe("messages of other nodes", () => {
     await arrived(one, two);
   });
 
-  test("wait for newer ones where the peer hears who issued them, and go out where none comes", async () => {
+  test("are held if the peer hears their issuer directly, and sent if no newer one arrives", async () => {
     answerThatKnown(true);
     relay("c", one);
     relay("d", one);
@@ -205,7 +205,7 @@ describe("messages of other nodes", () => {
     await arrived(one, one, four, three, two);
   });
 
-  test("go out once a second where newer ones never cease to come", async () => {
+  test("are sent once per second if newer ones keep arriving", async () => {
     answerThatKnown(true);
     relay("c", one);
     relay("d", one);
@@ -220,7 +220,7 @@ describe("messages of other nodes", () => {
 });
 
 describe("transactions", () => {
-  test("go out together where one node had them first, without those that were forgotten", async () => {
+  test("are batched by origin node, omitting those no longer in the cache", async () => {
     const [origin, other] = [testNode("a"), testNode("c")];
     const known = new Set([1, 2, 4].map((number) => hashOf(number).join()));
     const txManager = {
@@ -252,7 +252,7 @@ describe("transactions", () => {
     ]);
   });
 
-  /** Transactions that are 300 000 bytes long each; what a call holds of them are their numbers. */
+  /** Returns a peer whose transactions are 300,000 bytes each. Calls contain only their numbers. */
   function sendLongOnes(count: number): void {
     remote = new TestPeer("b", clock, {
       txManager: {
@@ -269,12 +269,12 @@ describe("transactions", () => {
   }
   const sentTogether = () => remote.api.peerTxPropose.mock.calls.map(([{ data }]) => [...data]);
 
-  test("go out in messages that stay far below what gRPC takes", async () => {
+  test("are sent in messages well below the gRPC size limit", async () => {
     sendLongOnes(7);
     await until(() => expect(sentTogether()).toEqual([[1, 2, 3], [4, 5, 6], [7]]));
   });
 
-  test("have time by their length, and so has what is sent at the same time", async () => {
+  test("get a timeout based on their size, as do concurrent calls", async () => {
     const given: (number | undefined)[] = [];
     remote.api.sendConsensusMsg.mockImplementation((_, context) => {
       given.push(context.timeoutMs());
@@ -297,12 +297,12 @@ describe("transactions", () => {
     remote.peer.send("b 1", one);
     await until(() => expect(given).toHaveLength(3));
     held.resolve();
-    // 900 000 bytes over a link of 20 KB a second.
+    // 900,000 bytes over a link of 20 KB per second.
     const isLong = given.map((ms) => (ms ?? 0) > 30_000);
     expect(isLong).toEqual([false, true, true]);
   });
 
-  test("that are refused together go out by halves, so that one does not keep the others", async () => {
+  test("are resent in halves if the batch is rejected, so that one cannot block the others", async () => {
     const tooLong = new ConnectError("too long", Code.ResourceExhausted);
     sendLongOnes(4);
     remote.api.peerTxPropose.mockImplementation(({ data }) =>
@@ -312,7 +312,7 @@ describe("transactions", () => {
     expect(sentTogether()).toEqual([[1, 2, 3], [1], [2, 3], [2], [2], [2], [3], [4]]);
   });
 
-  test("that cannot be had together are asked for by halves; one that is bad keeps back none but itself", async () => {
+  test("are requested in halves if the batch fails, so that a bad one affects only itself", async () => {
     remote.api.getTxs.mockImplementation(({ channelId, txHashes }) => {
       if (txHashes.some((hash) => hash[3] === 5)) throw new ConnectError("bad", Code.Internal);
       return { payload: { case: "success", value: { channelId, data: concat(...txHashes) } } };
@@ -327,7 +327,7 @@ describe("transactions", () => {
     expect(fetched).toEqual(hashes.filter((_, i) => i !== 5));
   });
 
-  test("are given up when the peer answers nothing for two minutes, however many they are", async () => {
+  test("are abandoned if the peer does not respond for two minutes, regardless of their number", async () => {
     remote.api.getTxs.mockImplementation(() => {
       clock.advance(61_000);
       throw new ConnectError("too late", Code.DeadlineExceeded);
@@ -337,7 +337,7 @@ describe("transactions", () => {
     expect(remote.api.getTxs.mock.calls.map(([{ txHashes }]) => txHashes.length)).toEqual([100, 50]);
   });
 
-  test("may come in several answers, none of which is to be too long", async () => {
+  test("can arrive in several size-limited responses", async () => {
     remote.api.getTxs.mockImplementation(({ channelId, txHashes }, { requestHeader }) => {
       expect(requestHeader.get("max-txs-bytes")).toBe(`${2 ** 20}`);
       return { payload: { case: "success", value: { channelId, data: concat(...txHashes.slice(0, 2)) } } };
@@ -347,14 +347,14 @@ describe("transactions", () => {
     expect(remote.api.getTxs.mock.calls.map(([{ txHashes }]) => txHashes.length)).toEqual([5, 3, 1]);
   });
 
-  test("are fetched in the order asked, a hundred at a time", async () => {
+  test("are fetched in request order, 100 at a time", async () => {
     const hashes = Array.from({ length: 101 }, (_, i) => hashOf(i));
     const contexts = await fetchTxs(hashes);
     expect(contexts.map(({ txHash }) => txHash)).toEqual(hashes);
     expect(remote.api.getTxs.mock.calls.map(([{ txHashes }]) => txHashes.length)).toEqual([100, 1]);
   });
 
-  test("that the peer does not have are named, and not asked for again", async () => {
+  test("that the peer does not have are reported and not requested again", async () => {
     const txHashes = [hashOf(2)];
     remote.api.getTxs.mockReturnValue({ payload: { case: "txHashesNotInCache", value: { txHashes } } });
     const fetched = fetchTxs([hashOf(1), hashOf(2)]);
@@ -363,13 +363,13 @@ describe("transactions", () => {
     expect(remote.ended).toEqual([]);
   });
 
-  test("are asked for again after a failure, after longer and longer pauses, eleven times at most", async () => {
+  test("are requested up to eleven times, with increasing backoff", async () => {
     remote.api.getTxs.mockImplementationOnce(() => Promise.reject(unavailable));
     const second = fetchTxs([hashOf(1)]);
     expect(await clock.skipPauses(second)).toEqual([100]);
     expect(await second).toHaveLength(1);
 
-    // An answer of another number of transactions than asked for is a failure too.
+    // A response with the wrong number of transactions also counts as a failure.
     remote.api.getTxs.mockClear().mockReturnValue({ payload: { case: "success", value: {} } });
     const never = fetchTxs([hashOf(1)]);
     expect(await clock.skipPauses(never)).toEqual([100, 100, 200, 300, 500, 800, 1300, 2100, 3400, 5500]);
@@ -378,7 +378,7 @@ describe("transactions", () => {
   });
 });
 
-test("transactions that nobody wants any more are not asked for when their turn comes", async () => {
+test("does not request queued transactions that are no longer needed", async () => {
   const answer = Promise.withResolvers<void>();
   remote.api.getTxs.mockImplementationOnce(() => answer.promise.then(() => ({})));
   const given = new AbortController();
@@ -390,11 +390,11 @@ test("transactions that nobody wants any more are not asked for when their turn 
   expect(remote.api.getTxs).toHaveBeenCalledTimes(1);
 });
 
-describe("the latest message of a peer", () => {
+describe("a peer's latest message", () => {
   const latest = nomination(testNode("b"), 3n);
   const answerWith = (payload: Uint8Array) => remote.api.getLatestMsg.mockReturnValue({ payload });
 
-  test("is taken where its signature holds", async () => {
+  test("is accepted if its signature is valid", async () => {
     expect(await remote.peer.latestMessage()).toBeUndefined();
     answerWith(encodeConsensusMessage(latest));
     expect(await remote.peer.latestMessage()).toEqual(latest);
@@ -403,7 +403,7 @@ describe("the latest message of a peer", () => {
   });
 });
 
-test("a peer that is cut off is neither called nor connected, until it is let in again", async () => {
+test("does not call or connect to a blocked peer until it is unblocked", async () => {
   await remote.peer.ensureAttested();
   remote.peer.setBlocked(true);
   expect(remote.peer.isConnected).toBe(false);

@@ -21,47 +21,52 @@ import { attemptToSend } from "./send-attempts.ts";
 import { TxFetcher } from "./tx-fetcher.ts";
 import { TxSender } from "./tx-sender.ts";
 
-/** Messages that wait for a peer; beyond it the oldest are dropped, as they would be for their age. */
+/**
+ * The maximum number of messages queued for a peer. Beyond it the oldest are dropped, since they would expire anyway.
+ */
 const MAX_QUEUE = 5_000;
 
-/** Issuers and slots whose last message is sent again where a stream may have lost it; of earlier ones the peer has to ask. */
+/**
+ * The number of issuer and slot pairs whose last message is resent if a stream may have lost it. The peer must request
+ * older ones.
+ */
 const MAX_RESENT = 64;
 
-/** Bytes that the latest message of a peer has at most, about. */
+/** The approximate maximum size of a peer's latest message. */
 const LATEST_MESSAGE_BYTES = 64 * 1024;
 
 export interface PeerOptions {
   readonly uri: ServiceUri;
   readonly transport: Transport;
-  /** As `consensusStream`. */
+  /** Creates the message stream to the peer (see `consensusStream`). */
   readonly makeStream: (onUnheard: (issuer: string) => void) => Pick<MessageStream, "send">;
   readonly localNode: NodeId;
   readonly chainId: string;
   readonly enclave: Pick<ConsensusEnclave, "peerInit" | "peerConnect" | "peerClose" | "peerTxPropose">;
   readonly txManager: Pick<TxManager, "has" | "lengthOf" | "encryptForPeer">;
   readonly clock: Clock;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly jitter: () => number;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
 }
 
 interface QueuedMessage {
-  /** Who issued it, and about which slot: a later message of both makes it needless. */
+  /** A key for the issuer and slot. A later message with the same key supersedes this one. */
   readonly about: string;
   readonly payload: Uint8Array;
   readonly queuedAt: number;
-  /** Who issued it, where that was another node. */
+  /** The issuer of a relayed message, or undefined for this node's own messages. */
   readonly issuer: string | undefined;
 }
 
-/** A peer that this node dials: an attested connection, and the two queues of what it is to be sent (04 section 2.8). */
+/** An outbound peer: an attested connection with send queues for messages and transactions (04 section 2.8). */
 export class Peer {
   readonly uri: ServiceUri;
-  /** `host:port`; how transactions are fetched and messages recognised. */
+  /** The `host:port` that identifies the peer when fetching transactions and receiving messages. */
   readonly address: string;
   readonly responderId: string;
-  /** Whether it is sent consensus messages and transactions. */
+  /** Whether the peer receives broadcasts of consensus messages and transactions. */
   readonly getsBroadcasts: boolean;
   readonly #options: PeerOptions;
   readonly #log: NodeLog;
@@ -70,7 +75,7 @@ export class Peer {
   readonly blockchain: Client<typeof BlockchainAPI>;
   readonly #stopping = new AbortController();
   readonly #messages: QueuedMessage[] = [];
-  /** The last message of each issuer about each slot. */
+  /** The last message from each issuer for each slot. */
   readonly #latest = new LruMap<Uint8Array>(MAX_RESENT);
   readonly #stream: Pick<MessageStream, "send">;
   readonly #relays: Relays;
@@ -80,7 +85,7 @@ export class Peer {
 
   constructor(options: PeerOptions) {
     this.uri = options.uri;
-    // A URI reads its query each time, and these are asked for with every message.
+    // Cache these values: the URI parses its query on each access, and they are needed for every message.
     this.address = options.uri.address;
     this.responderId = options.uri.responderId;
     this.getsBroadcasts = options.uri.broadcastsConsensusMessages;
@@ -98,7 +103,7 @@ export class Peer {
     );
   }
 
-  /** As `PeerSession.setBlocked`. */
+  /** Blocks or unblocks the peer (see `PeerSession.setBlocked`). */
   setBlocked(blocked: boolean): void {
     this.#session.setBlocked(blocked);
   }
@@ -113,23 +118,23 @@ export class Peer {
   }
 
   /**
-   * Queues a message of this node.
+   * Queues one of this node's own messages.
    *
-   * @param about names issuer and slot
-   * @param payload the encoded message
+   * @param about A key for the issuer and slot.
+   * @param payload The encoded message.
    */
   send(about: string, payload: Uint8Array): void {
     this.#queue({ about, payload, issuer: undefined });
   }
 
-  /** Passes on a message of another node, if and when the peer needs it. */
+  /** Relays another node's message if and when the peer needs it. */
   relay(relay: Relay): void {
     this.#relays.add(relay);
   }
 
   /**
-   * A message that still waits, of the same issuer and slot, is left out: receivers keep the highest message of a node
-   * only, and what is queued later is what was issued later.
+   * Queues a message, replacing any queued message from the same issuer for the same slot. Receivers store only a
+   * node's highest message, and messages are queued in the order in which they were issued.
    */
   #queue({ about, payload, issuer }: Omit<QueuedMessage, "queuedAt">): void {
     this.#latest.set(about, payload);
@@ -140,13 +145,13 @@ export class Peer {
     this.#sendingMessages ??= this.#sendMessages();
   }
 
-  /** Queues a transaction of the cache. */
+  /** Queues a cached transaction. */
   sendTx(txHash: Uint8Array, originNode: NodeId): void {
     this.#txSender.add(txHash, originNode);
   }
 
   async #sendMessages(): Promise<void> {
-    // It must not end before `#queue` has noted that it runs: nothing would ever be sent again.
+    // Yield so that `#queue` stores this promise before it is cleared below. Otherwise nothing would be sent again.
     await Promise.resolve();
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
       if (this.#sendByStream(next)) continue;
@@ -159,14 +164,17 @@ export class Peer {
       if (failure !== undefined)
         this.#log.warn(
           { err: failure.error },
-          "a consensus message could not be sent; the peer will have to ask",
+          "failed to send a consensus message; the peer will have to request it",
         );
     }
-    // In the same step as the last look at the queue: what comes next must not find it being emptied.
+    // Clear this synchronously after the last queue check, so that the next message starts a new send loop.
     this.#sendingMessages = undefined;
   }
 
-  /** False where the message takes a call. One of an issuer that the peer is not known to hear does: the answer tells. */
+  /**
+   * Sends a message on the stream, or returns false if it needs a call. A call is used if the peer is not known to hear
+   * the issuer directly, because the response reveals whether it does.
+   */
   #sendByStream(message: QueuedMessage): boolean {
     const { about, payload, issuer } = message;
     if (!this.isConnected || this.isBlocked) return false;
@@ -190,12 +198,16 @@ export class Peer {
     });
   }
 
-  /** As `PeerNetwork.fetchTxs`, from this peer. */
+  /** Fetches transactions from this peer (see `PeerNetwork.fetchTxs`). */
   fetchTxs(txHashes: readonly Uint8Array[], signal: AbortSignal, onTxs: OnTxs): Promise<void> {
     return this.#txFetcher.fetch(txHashes, signal, onTxs);
   }
 
-  /** The last message the peer issued, verified; undefined where it has none. @throws NodeError `Peer` and gRPC errors */
+  /**
+   * Fetches and verifies the last message that the peer issued. Returns undefined if there is none.
+   *
+   * @throws NodeError `Peer`, and gRPC errors
+   */
   async latestMessage(): Promise<ConsensusMessage | undefined> {
     const payload = await this.#session.call(LATEST_MESSAGE_BYTES, async (_channelId, options) => {
       return (await this.#api.getLatestMsg({}, options)).payload;
@@ -203,17 +215,17 @@ export class Peer {
     if (payload.length === 0) return undefined;
     const message = decodeConsensusMessage(payload);
     if (!verifyConsensusMessage(message)) {
-      throw new NodeError("Peer", "the signature of the peer's latest message does not hold");
+      throw new NodeError("Peer", "the peer's latest message has an invalid signature");
     }
     return message;
   }
 
-  /** Makes sure of an attested connection, as every call to a peer does, also those that are not encrypted. */
+  /** Establishes an attested connection if there is none. All peer calls require one, including unencrypted calls. */
   async ensureAttested(): Promise<void> {
     await this.#session.call(0, async () => undefined);
   }
 
-  /** Stops sending. The transport is its owner's to close. */
+  /** Stops sending. The caller is responsible for closing the transport. */
   async close(): Promise<void> {
     this.#stopping.abort();
     this.#messages.length = 0;

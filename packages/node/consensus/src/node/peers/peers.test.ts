@@ -16,7 +16,7 @@ let remotes: readonly TestPeer[];
 let peers: Peers;
 const onMessage = vi.fn<PeersOptions["onMessage"]>();
 
-/** Connects node `a` to these others, each with the parameters of its address. */
+/** Connects node `a` to the specified peers, each with its URI query parameters. */
 function connect(addresses: Readonly<Record<string, string>>): void {
   remotes = Object.entries(addresses).map(([name, query]) => new TestPeer(name, clock, { query }));
   const connections = remotes.map(({ peer }) => peer);
@@ -30,7 +30,7 @@ beforeEach(() => {
 afterEach(() => peers.close());
 
 describe("broadcasting", () => {
-  /** Names of the peers that something is queued for. */
+  /** Returns the names of the peers that have something queued. */
   function receivers(method: "send" | "relay" | "sendTx", broadcast: () => void): string {
     const queued = remotes.map(({ peer }) => ({
       name: peer.responderId[0],
@@ -42,7 +42,7 @@ describe("broadcasting", () => {
     return names.join("");
   }
 
-  test("a message goes to all but who issued it, who delivered it, and who wants none; once", () => {
+  test("sends a message once to every peer except its issuer, its deliverer and peers that opt out", () => {
     connect({ b: "", c: "", d: "", e: "broadcast-consensus-msgs=0" });
     const told = (method: "send" | "relay", ...of: Parameters<Peers["broadcast"]>) =>
       receivers(method, () => peers.broadcast(...of));
@@ -52,7 +52,7 @@ describe("broadcasting", () => {
     expect(told("send", nomination(testNode("a"), 1n), "a.test:8443")).toBe("bcd");
   });
 
-  test("a message does not go on after a later one of the same issuer and slot", () => {
+  test("does not relay a message after a later one from the same issuer for the same slot", () => {
     connect({ c: "" });
     const values: ConsensusValue[] = [{ kind: "txHash", hash: txContext(1).txHash }];
     const told = (slot: bigint, x?: readonly ConsensusValue[]) =>
@@ -60,7 +60,7 @@ describe("broadcasting", () => {
     expect([told(2n, values), told(2n), told(1n), told(1n, values)]).toEqual(["c", "", "c", "c"]);
   });
 
-  test("a transaction goes to all where a client submitted it here, once", () => {
+  test("sends a locally submitted transaction once to every peer", () => {
     connect({ b: "", c: "", d: "broadcast-consensus-msgs=0" });
     const told = () =>
       receivers("sendTx", () => peers.broadcastTx(txContext(1).txHash, undefined, undefined));
@@ -68,7 +68,7 @@ describe("broadcasting", () => {
     expect(told()).toBe("");
   });
 
-  test("a peer's transaction goes on only where this node relays for that peer, and not back", () => {
+  test("relays a peer's transaction only if configured to, and never back to its source", () => {
     connect({ b: "consensus-relay-incoming-txs=1", c: "", d: "" });
     const told = (number: number, ...route: [origin: TestNode, relayedBy: string]) =>
       receivers("sendTx", () => peers.broadcastTx(txContext(number).txHash, ...route));
@@ -78,18 +78,18 @@ describe("broadcasting", () => {
   });
 });
 
-describe("a peer that says nothing", () => {
-  /** What a peer answers when it is asked for its latest message. */
+describe("a silent peer", () => {
+  /** The peer's response to a request for its latest message. */
   const answer = (position: number, latest: () => ReturnType<TestPeer["peer"]["latestMessage"]>) =>
     vi.spyOn(remotes[position]!.peer, "latestMessage").mockImplementation(latest);
-  /** Lets time pass, and the peers be asked that are to be asked then. */
+  /** Advances the clock and lets any due keepalive requests run. */
   async function pass(milliseconds: number): Promise<void> {
     await clock.paused();
     clock.advance(milliseconds);
     await clock.paused();
   }
 
-  test("is asked for its latest message at the start, then after half a minute of silence", async () => {
+  test("is polled for its latest message at startup and after 30 seconds of silence", async () => {
     connect({ b: "", c: "" });
     const messages = [nomination(b, 3n), nomination(c, 4n)] as const;
     for (const [i, message] of messages.entries()) answer(i, async () => message);
@@ -108,7 +108,7 @@ describe("a peer that says nothing", () => {
     await heard(ofB, ofC, ofB, ofC);
   });
 
-  test("is asked again every ten seconds where it does not answer", async () => {
+  test("is polled every ten seconds if it does not respond", async () => {
     connect({ b: "" });
     const asked = answer(0, () => Promise.reject(new Error("down")));
     peers.start();
@@ -120,7 +120,7 @@ describe("a peer that says nothing", () => {
   });
 });
 
-test("transactions cannot be fetched from a node that is no peer", async () => {
+test("cannot fetch transactions from a node that is not a peer", async () => {
   connect({ b: "" });
   const { signal } = new AbortController();
   await expect(peers.fetchTxs(c.responderId, [], signal, () => {})).rejects.toMatchObject({ code: "Peer" });

@@ -12,10 +12,10 @@ import type { NodeLog } from "../node-log.ts";
 import type { Peer } from "./peer.ts";
 import type { OnTxs, PeerNetwork } from "./peer-network.ts";
 
-/** Messages, and transactions, remembered so that none is sent on twice. */
+/** The number of messages, and of transactions, to remember so that none is relayed twice. */
 const REMEMBERED = 10_000;
 
-/** Issuers and slots whose last message is remembered: of a full block each takes 25 KB. */
+/** The number of issuer and slot pairs whose last message is remembered. Each takes 25 KB for a full block. */
 const REMEMBERED_ISSUERS = 200;
 
 const KEEP_ALIVE_POLL_MS = 1_000;
@@ -27,17 +27,20 @@ export interface PeersOptions {
   readonly peers: readonly Peer[];
   readonly clock: Clock;
   readonly log: NodeLog;
-  /** Takes a peer's latest message, verified. */
+  /** Called with a peer's latest message after it has been verified. */
   readonly onMessage: (message: ConsensusMessage, from: string) => void;
 }
 
-/** The peers a node dials: what is sent to whom, once, and asking those that have been silent (04 section 2.8). */
+/**
+ * A node's outbound peers. Broadcasts each message and transaction once, and polls peers that have been silent (04
+ * section 2.8).
+ */
 export class Peers implements PeerNetwork {
   readonly #options: PeersOptions;
   readonly #peers: ReadonlyMap<string, Peer>;
   readonly #seenMessages = new LruSet(REMEMBERED);
   readonly #seenTxs = new LruSet(REMEMBERED);
-  /** What was last passed on of other nodes, by issuer and slot. */
+  /** The last topic relayed for each issuer and slot. */
   readonly #relayed = new LruMap<ConsensusMessage["message"]["topic"]>(REMEMBERED_ISSUERS);
   readonly #heardAt = new Map<string, number>();
   readonly #askedAt = new Map<string, number>();
@@ -49,7 +52,10 @@ export class Peers implements PeerNetwork {
     this.#peers = new Map(options.peers.map((peer) => [peer.address, peer]));
   }
 
-  /** Begins to ask silent peers; all of them at once at first, which tells a node that was away where the network is. */
+  /**
+   * Starts polling silent peers. All peers are polled initially, so that a node that was offline learns the network's
+   * current slot.
+   */
   start(): void {
     this.#keepAlive ??= this.#keepAsking();
   }
@@ -58,7 +64,7 @@ export class Peers implements PeerNetwork {
     return [...this.#peers.keys()];
   }
 
-  /** Whether `host:port` is a peer that this node dials. */
+  /** Returns whether `host:port` is one of this node's outbound peers. */
   has(address: string): boolean {
     return this.#peers.has(address);
   }
@@ -67,35 +73,35 @@ export class Peers implements PeerNetwork {
     return this.#peers.get(address)?.isBlocked ?? false;
   }
 
-  /** How many peers there is an attested connection with. */
+  /** The number of peers with an attested connection. */
   get connectedCount(): number {
     return [...this.#peers.values()].filter(({ isConnected }) => isConnected).length;
   }
 
-  /** Cuts peers off and lets all others in again; for tests of partitions. */
+  /** Blocks the specified peers and unblocks all others, to simulate a partition in tests. */
   block(addresses: ReadonlySet<string>): void {
     for (const [address, peer] of this.#peers) peer.setBlocked(addresses.has(address));
   }
 
-  /** Notes that a peer sent a message. */
+  /** Records that a peer sent a message. */
   heardFrom(address: string): void {
     this.#heardAt.set(address, this.#options.clock.now());
   }
 
-  /** Has a peer asked for its latest message next time that it may be. */
+  /** Schedules a request for the peer's latest message at the next opportunity. */
   askSoon(address: string): void {
     this.#heardAt.delete(address);
   }
 
   broadcast(message: ConsensusMessage, receivedFrom: string): void {
-    // A signature is of one message only, and at hand.
+    // The signature uniquely identifies the message and needs no extra hashing.
     if (!this.#seenMessages.add(bytesToHex(message.signature))) return;
     const { sender, slotIndex, topic } = message.message;
     const isOwn = compareBytes(sender.publicKey, this.#options.localNode.publicKey) === 0;
     const issuer = nodeKey(sender);
     const about = `${issuer} ${slotIndex}`;
     if (!isOwn) {
-      // A message that had to wait for its transactions must not take the place of a later one in the queues of peers.
+      // A message that was delayed by missing transactions must not replace a later one in the peers' queues.
       const last = this.#relayed.get(about);
       if (last !== undefined && compareTopics(topic, last, compareConsensusValues) <= 0) return;
       this.#relayed.set(about, topic);
@@ -116,8 +122,8 @@ export class Peers implements PeerNetwork {
   }
 
   /**
-   * Sends a cached transaction to all peers but where it came from: one that was submitted here, or whose origin is a
-   * peer that this node is configured to relay for.
+   * Sends a cached transaction to all peers except its source. It does so only if the transaction was submitted to this
+   * node, or originated at a peer for which this node is configured to relay.
    */
   broadcastTx(txHash: Uint8Array, originNode: NodeId | undefined, relayedBy: string | undefined): void {
     const { localNode } = this.#options;
@@ -156,7 +162,7 @@ export class Peers implements PeerNetwork {
           now - (this.#heardAt.get(address) ?? Number.NEGATIVE_INFINITY) > KEEP_ALIVE_SILENCE_MS &&
           now - (this.#askedAt.get(address) ?? Number.NEGATIVE_INFINITY) >= KEEP_ALIVE_REPEAT_MS,
       );
-      // Not awaited: one that does not answer must not keep the others from being asked.
+      // Do not await these, so that an unresponsive peer does not delay the others.
       for (const peer of silent) void this.#ask(peer);
       await pause(clock, KEEP_ALIVE_POLL_MS, this.#stopping.signal);
     }
@@ -171,7 +177,7 @@ export class Peers implements PeerNetwork {
       if (message !== undefined) this.#options.onMessage(message, address);
     } catch (error) {
       if (this.#stopping.signal.aborted) return;
-      this.#options.log.info({ err: error, peer: peer.responderId }, "a silent peer does not answer");
+      this.#options.log.info({ err: error, peer: peer.responderId }, "a silent peer is not responding");
     }
   }
 

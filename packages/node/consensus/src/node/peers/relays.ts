@@ -1,41 +1,41 @@
 import { type Clock, LruSet, pause } from "@mobilecoin-ts/runtime";
 
 /**
- * Stands in the answer to a consensus message that had been delivered before, so that a relaying peer can save itself
- * the next ones. Other implementations send none and need not look at it.
+ * The response header that marks a consensus message as already received, so that the relaying peer can skip later
+ * ones. Other implementations do not send it and can ignore it.
  */
 export const KNOWN_MESSAGE_HEADER = "consensus-msg-known";
 
-/** How long a message waits that the peer most likely has, milliseconds. */
+/** The time to hold a message that the peer probably already has, in milliseconds. */
 const HOLD_MS = 250;
-/** How long newer messages of an issuer may go on taking the place of the one that waits, milliseconds. */
+/** The maximum time for which an issuer's newer messages can keep replacing the held one, in milliseconds. */
 const MAX_HOLD_MS = 1_000;
 
-/** Issuers remembered as heard by the peer. */
+/** The maximum number of issuers that the peer is remembered to hear directly. */
 const MAX_ISSUERS = 1_000;
 
-/** A message of another node, on its way to a peer. */
+/** Another node's message, to be relayed to a peer. */
 export interface Relay {
-  /** Public key of who issued it, in hexadecimal. */
+  /** The issuer's public key, in hex. */
   readonly issuer: string;
-  /** Names issuer and slot. */
+  /** A key for the issuer and slot. */
   readonly about: string;
-  /** Encodes it; most are never sent. */
+  /** Encodes the message. Encoding is lazy because most relays are never sent. */
   readonly payload: () => Uint8Array;
 }
 
 /**
- * Other nodes' messages for one peer. Where nodes are all connected with one another each hears every message from its
- * issuer, and relaying, which the protocol asks for, would only multiply them. So a message whose issuer the peer was
- * found to hear waits a moment, and is left out if the issuer has said something newer by then. One a second goes out all
- * the same: the peer may have lost its connection with an issuer that never pauses.
+ * Relays other nodes' messages to one peer. The protocol requires relaying, but in a full mesh every node receives each
+ * message from its issuer, so relays are only duplicates. If the peer is known to hear an issuer directly, that
+ * issuer's message is held briefly and dropped when a newer one arrives. One message per second is still relayed, in
+ * case the peer has lost its connection to an issuer that sends continuously.
  */
 export class Relays {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   readonly #send: (relay: Relay) => void;
   readonly #heard = new LruSet(MAX_ISSUERS);
-  /** By issuer. */
+  /** The held messages, by issuer. */
   readonly #held = new Map<
     string,
     { readonly relay: Relay; readonly since: number; readonly until: number }
@@ -55,18 +55,18 @@ export class Relays {
     }
     const now = this.#clock.now();
     const since = this.#held.get(relay.issuer)?.since ?? now;
-    // Behind the others, so that an issuer that never pauses does not keep them waiting.
+    // Move the entry to the end, so that an issuer that sends continuously does not starve the others.
     this.#held.delete(relay.issuer);
     this.#held.set(relay.issuer, { relay, since, until: Math.min(now + HOLD_MS, since + MAX_HOLD_MS) });
     if (!this.#releasing) void this.#release();
   }
 
-  /** Whether the peer had the last message of that issuer before it was passed on. */
+  /** Returns whether the peer already had the last message that was relayed from this issuer. */
   isHeard(issuer: string): boolean {
     return this.#heard.has(issuer);
   }
 
-  /** Notes what the peer answered to a message of that issuer: whether it had it before. */
+  /** Records whether the peer already had a message that was relayed from this issuer. */
   learn(issuer: string, hadIt: boolean): void {
     if (hadIt) this.#heard.add(issuer);
     else this.#heard.delete(issuer);
@@ -77,7 +77,7 @@ export class Relays {
     for (let [next] = this.#held.values(); next !== undefined; [next] = this.#held.values()) {
       await pause(this.#clock, Math.max(0, next.until - this.#clock.now()), this.#signal);
       if (this.#signal.aborted) break;
-      // It may have been replaced meanwhile.
+      // The entry may have been replaced during the pause.
       if (this.#held.get(next.relay.issuer) !== next) continue;
       this.#held.delete(next.relay.issuer);
       this.#send(next.relay);

@@ -2,19 +2,19 @@ import { type Clock, PEER_RETRY_POLICY, retry } from "@mobilecoin-ts/runtime";
 
 export interface SendAttemptsOptions {
   readonly clock: Clock;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly jitter: () => number;
   readonly signal: AbortSignal;
-  /** When there was something to send, milliseconds. */
+  /** The time at which the item was queued, in milliseconds. */
   readonly queuedAt: number;
-  /** Failures after which trying again is in vain; none unless given. */
+  /** Returns whether an error is permanent. By default, all errors are retried. */
   readonly isFinal?: (error: unknown) => boolean;
 }
 
 /**
- * Tries to send something to a peer, three times at most and never when it has become too old (04 section 2.8).
+ * Makes up to three attempts to send something to a peer, and gives up once the item has expired (04 section 2.8).
  *
- * @returns the last failure; undefined where it was sent, has become too old, or is no longer to be sent.
+ * @returns The last error, or undefined if the item was sent, expired or was canceled.
  */
 export async function attemptToSend(
   { clock, jitter, signal, queuedAt, isFinal }: SendAttemptsOptions,

@@ -11,10 +11,10 @@ import { isRefusalOfTxs, MAX_TXS_BYTES, MAX_TXS_BYTES_HEADER } from "./tx-messag
 
 const DELAYS_MS = [100, 100, 200, 300, 500, 800, 1300, 2100, 3400, 5500];
 
-/** How long nothing may come until the peer is given up, milliseconds. */
+/** The time without progress after which a fetch is abandoned, in milliseconds. */
 const PATIENCE_MS = 120_000;
 
-/** Transactions in one `GetTxs` request. */
+/** The maximum number of transactions in a `GetTxs` request. */
 const MAX_TXS_TOGETHER = 100;
 
 const NO_BYTES = new Uint8Array(0);
@@ -33,7 +33,7 @@ type Answer = { readonly contexts: readonly TxContext[] } | { readonly refusal: 
 /** Fetches transactions from a peer. */
 export class TxFetcher {
   readonly #options: TxFetcherOptions;
-  /** Replies of one session must be decrypted in the order they were encrypted: one fetch after the other. */
+  /** Serializes fetches, because a session's responses must be decrypted in the order in which they were encrypted. */
   readonly #turns = new TaskQueue();
 
   constructor(options: TxFetcherOptions) {
@@ -41,15 +41,15 @@ export class TxFetcher {
   }
 
   /**
-   * Hands over transactions in the order asked, as they come.
+   * Fetches transactions and passes them to `onTxs` as they arrive, in request order.
    *
-   * @throws NodeError `NotInCache`, `Peer`: some could not be had. The others may have been handed over.
+   * @throws NodeError `NotInCache` or `Peer` if some could not be fetched. The others may already have been delivered.
    */
   fetch(txHashes: readonly Uint8Array[], signal: AbortSignal, onTxs: OnTxs): Promise<void> {
     return this.#turns.run(() => this.#fetch(txHashes, signal, onTxs));
   }
 
-  /** Resolves when nothing is being fetched any more, which the signal brings about. */
+  /** Resolves when all fetches have finished. Abort the signal first to cancel them. */
   async ended(): Promise<void> {
     await this.#turns.run(async () => undefined);
   }
@@ -69,20 +69,20 @@ export class TxFetcher {
         const rest = group.slice(answer.contexts.length);
         if (rest.length > 0) groups.unshift(rest);
       } else if (group.length > 1) {
-        // One that is bad, or too long, must not keep the others from coming.
+        // Split the group so that one invalid or oversized transaction does not block the others.
         groups.unshift(group.slice(0, group.length >> 1), group.slice(group.length >> 1));
       } else {
         refusal = answer.refusal;
       }
     }
     if (refusal !== undefined)
-      throw new NodeError("Peer", "the peer did not give all transactions", { cause: refusal });
+      throw new NodeError("Peer", "the peer did not return all requested transactions", { cause: refusal });
   }
 
   async #ask(txHashes: readonly Uint8Array[], until: number, signal: AbortSignal): Promise<Answer> {
     const { clock, jitter, session } = this.#options;
     for (let tried = 0; ; tried++) {
-      if (signal.aborted) throw new NodeError("Peer", "the transactions are no longer wanted");
+      if (signal.aborted) throw new NodeError("Peer", "the transactions are no longer needed");
       try {
         return { contexts: await this.#getTxs(txHashes) };
       } catch (error) {
@@ -90,15 +90,15 @@ export class TxFetcher {
         const delay = DELAYS_MS[tried];
         const isOver = signal.aborted || this.#options.signal.aborted || clock.now() > until;
         if (delay === undefined || isOver || session.isBlocked)
-          throw new NodeError("Peer", "the peer gave no transactions", { cause: error });
-        // A peer that has forgotten the session refuses too; the next attempt has a new one.
+          throw new NodeError("Peer", "the peer returned no transactions", { cause: error });
+        // A peer that has lost the session also rejects the request, so retry once in a new session.
         if (isRefusalOfTxs(error) && (txHashes.length > 1 || tried > 0)) return { refusal: error };
         await pause(clock, delay * jitter(), signal);
       }
     }
   }
 
-  /** Some of these transactions, the first at least. */
+  /** Requests the transactions and returns a nonempty prefix of them. */
   async #getTxs(txHashes: readonly Uint8Array[]): Promise<readonly TxContext[]> {
     const { session, api, enclave } = this.#options;
     return session.call(MAX_TXS_BYTES, async (channelId, options) => {
@@ -110,12 +110,12 @@ export class TxFetcher {
           txHashes: payload.value.txHashes,
         });
       }
-      if (payload.case === undefined) throw new NodeError("Peer", "the peer's answer holds nothing");
+      if (payload.case === undefined) throw new NodeError("Peer", "the peer's response is empty");
       const { aad, channelId: answered, data } = payload.value;
       const { contexts } = await enclave.peerTxPropose({ aad, channelId: answered, data });
       const isAsked = contexts.every(({ txHash }, i) => compareBytes(txHash, txHashes[i] ?? NO_BYTES) === 0);
       if (contexts.length === 0 || !isAsked)
-        throw new NodeError("Peer", "the peer sent other transactions than were asked for");
+        throw new NodeError("Peer", "the peer returned different transactions from those requested");
       return contexts;
     });
   }

@@ -2,18 +2,18 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { isAttestationFailure, remoteRefusalOf } from "@mobilecoin-ts/enclave";
 
 /**
- * Bytes of transactions that one message between peers has, where it has several. gRPC's servers take 4 MiB; less keeps
- * what else is to be said from waiting long on a slow link. The largest transaction that nodes take has 1 MiB.
+ * The maximum total size of the transactions in a multi-transaction peer message. gRPC servers accept 4 MiB, but a
+ * lower limit avoids delaying other messages on a slow link. The largest transaction that nodes accept is 1 MiB.
  */
 export const MAX_TXS_BYTES: number = 1024 * 1024;
 
 /**
- * Stands in a `GetTxs` request with the bytes of transactions that the answer may have: it then holds the first of them,
- * one at least. Other implementations neither send nor read it, and answer with all.
+ * The `GetTxs` request header that limits the size of the response. The response then contains as many leading
+ * transactions as fit, and at least one. Other implementations neither send nor read it, and return all transactions.
  */
 export const MAX_TXS_BYTES_HEADER = "max-txs-bytes";
 
-/** What says nothing of the transactions in a message: the peer or its session are to blame. */
+/** The status codes that indicate a problem with the peer or session rather than with the transactions. */
 const FAILURES_OF_CONNECTIONS: readonly Code[] = [
   Code.Unavailable,
   Code.Canceled,
@@ -22,15 +22,15 @@ const FAILURES_OF_CONNECTIONS: readonly Code[] = [
 ];
 
 /**
- * Whether a message with fewer transactions may succeed where this one failed: it was too long for the peer or the link, or
- * one of them is bad in the eyes of the peer or of this node's enclave.
+ * Returns whether a failed message might succeed with fewer transactions. This is the case if it was too large for the
+ * peer or the link, or if the peer or this node's enclave rejected one of its transactions.
  */
 export function isRefusalOfTxs(error: unknown): boolean {
   if (error instanceof ConnectError) return !FAILURES_OF_CONNECTIONS.includes(error.code);
   return remoteRefusalOf(error) !== undefined && !isAttestationFailure(error);
 }
 
-/** How many of these may go together, the first in any case. */
+/** Returns how many leading items fit in `maxBytes`. The first item always counts. */
 export function countThatFits(lengths: Iterable<number>, maxBytes = MAX_TXS_BYTES): number {
   let count = 0;
   let bytes = 0;

@@ -11,10 +11,13 @@ import type { PeerSession } from "./peer-session.ts";
 import { attemptToSend } from "./send-attempts.ts";
 import { countThatFits, isRefusalOfTxs } from "./tx-messages.ts";
 
-/** Transactions that wait for a peer; beyond it the oldest are dropped, as they would be for their age. */
+/**
+ * The maximum number of transactions queued for a peer. Beyond it the oldest are dropped, since they would expire
+ * anyway.
+ */
 const MAX_QUEUE = 5_000;
 
-/** Transactions in one `PeerTxPropose`. */
+/** The maximum number of transactions in a `PeerTxPropose` request. */
 const MAX_TXS_TOGETHER = 32;
 
 interface QueuedTx {
@@ -34,7 +37,7 @@ export interface TxSenderOptions {
   readonly signal: AbortSignal;
 }
 
-/** Sends a peer the transactions that it is to have, several in one message. */
+/** Sends queued transactions to a peer in batches. */
 export class TxSender {
   readonly #options: TxSenderOptions;
   readonly #queue: QueuedTx[] = [];
@@ -44,27 +47,28 @@ export class TxSender {
     this.#options = options;
   }
 
-  /** Queues a transaction of the cache. */
+  /** Queues a cached transaction. */
   add(txHash: Uint8Array, originNode: NodeId): void {
     if (this.#queue.length >= MAX_QUEUE) this.#queue.shift();
     this.#queue.push({ txHash, originNode, queuedAt: this.#options.clock.now() });
     this.#sending ??= this.#sendAll();
   }
 
-  /** Resolves when nothing is being sent any more, which the signal brings about. */
+  /** Resolves when sending has finished. Abort the signal first to cancel it. */
   async ended(): Promise<void> {
     await this.#sending;
   }
 
   async #sendAll(): Promise<void> {
-    // Transactions that were validated together are queued in one turn, and go out in one call.
+    // Transactions that were validated together are queued in the same event loop turn, so wait to send them in one
+    // call.
     await endOfTurn();
     while (this.#queue.length > 0 && !this.#options.signal.aborted) await this.#send(this.#takeTogether());
-    // In the same step as the last look at the queue: what comes next must not find it being emptied.
+    // Clear this synchronously after the last queue check, so that the next transaction starts a new send loop.
     this.#sending = undefined;
   }
 
-  /** The next transactions that one message can hold: they have one origin, and their length is limited. */
+  /** Dequeues the next batch: transactions with the same origin that fit in one message. */
   #takeTogether(): readonly QueuedTx[] {
     const origin = bytesToHex((this.#queue[0] as QueuedTx).originNode.publicKey);
     const other = this.#queue.findIndex((tx) => bytesToHex(tx.originNode.publicKey) !== origin);
@@ -80,7 +84,7 @@ export class TxSender {
     return txManager.has(txHash) ? txManager.lengthOf(txHash) : 0;
   }
 
-  /** Sends transactions of one origin. Where the peer refuses them together, each half goes by itself. */
+  /** Sends transactions that share an origin. If the peer rejects the batch, each half is sent separately. */
   async #send(txs: readonly QueuedTx[]): Promise<void> {
     const { clock, jitter, signal, log } = this.#options;
     const { queuedAt } = txs[0] as QueuedTx;
@@ -92,7 +96,7 @@ export class TxSender {
     if (!isFinal(failure.error)) {
       log.warn(
         { err: failure.error, txs: txs.length },
-        "transactions could not be sent; the peer will have to ask",
+        "failed to send transactions; the peer will have to request them",
       );
       return;
     }

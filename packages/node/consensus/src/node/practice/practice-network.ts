@@ -1,14 +1,17 @@
 import type { QuorumSet } from "@mobilecoin-ts/scp";
 import { PracticeIdentity, PracticeNode } from "./practice-node.ts";
 
-/** Has the nodes agree on a value, and waits until they have nothing more to say. */
+/** Makes the nodes agree on a random value, and waits until all their messages are delivered. */
 export async function agree(nodes: readonly PracticeNode[]): Promise<void> {
   const value = { kind: "txHash", hash: crypto.getRandomValues(new Uint8Array(32)) } as const;
   for (const node of nodes) node.propose(value);
   while (nodes.some(({ isBusy }) => isBusy)) for (const node of nodes) await node.quiet();
 }
 
-/** Three nodes, each of which relies on one of the others, until the signal aborts. */
+/**
+ * Creates three warm-up nodes, each of which requires one of the other two for a quorum. They run until the signal
+ * aborts.
+ */
 export function practiceNetwork(signal: AbortSignal): readonly PracticeNode[] {
   const identities = ["a", "b", "c"].map((name) => new PracticeIdentity(name));
   const nodes = identities.map((identity) => {

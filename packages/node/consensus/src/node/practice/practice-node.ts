@@ -17,7 +17,7 @@ import { sendConsensusMsg } from "../services/peer/send-consensus-msg.ts";
 
 const BLOCK_ID = new Uint8Array(32);
 
-/** Who a pretended node is. */
+/** The identity of a warm-up node. */
 export class PracticeIdentity implements NodeId {
   readonly responderId: string;
   readonly seed: Uint8Array = crypto.getRandomValues(new Uint8Array(32));
@@ -28,18 +28,18 @@ export class PracticeIdentity implements NodeId {
   }
 }
 
-/** A pretended node, which agrees with others of its kind on values that stand for nothing. Calls to it stay in memory. */
+/** A warm-up node, which agrees on dummy values with other warm-up nodes over an in-memory transport. */
 export class PracticeNode {
   readonly #identity: PracticeIdentity;
   readonly #signal: AbortSignal;
   readonly #scp: ScpNode<ConsensusValue>;
   readonly #transport: GrpcTransport;
   readonly #sending = new Set<Promise<unknown>>();
-  /** How the others reach this one. */
+  /** The client through which the other nodes call this one. */
   readonly api: Client<typeof ConsensusPeerAPI>;
   #others: readonly PracticeNode[] = [];
 
-  /** @param signal makes the node fall silent */
+  /** @param signal Stops the node from sending messages. */
   constructor(identity: PracticeIdentity, quorumSet: QuorumSet, signal: AbortSignal) {
     this.#identity = identity;
     this.#signal = signal;
@@ -82,12 +82,12 @@ export class PracticeNode {
     this.api = createClient(ConsensusPeerAPI, this.#transport);
   }
 
-  /** The slot that it is to agree on next. */
+  /** The index of the node's current slot. */
   get slotIndex(): bigint {
     return this.#scp.currentSlotIndex;
   }
 
-  /** Tells who the other nodes are. */
+  /** Sets the node's peers. */
   meet(nodes: readonly PracticeNode[]): void {
     this.#others = nodes.filter((node) => node !== this);
   }
@@ -96,12 +96,12 @@ export class PracticeNode {
     this.#carryOut(this.#scp.propose([value]));
   }
 
-  /** Whether something it said is still on its way. */
+  /** Whether any of the node's messages are still in flight. */
   get isBusy(): boolean {
     return this.#sending.size > 0;
   }
 
-  /** Resolves when what it has said by now has arrived. */
+  /** Resolves when all messages sent so far have been delivered. */
   async quiet(): Promise<void> {
     await Promise.allSettled(this.#sending);
   }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Practice } from "./practice.ts";
 import { agree, practiceNetwork } from "./practice-network.ts";
 
-test("pretended nodes agree in memory, slot after slot", async () => {
+test("warm-up nodes agree in memory on successive slots", async () => {
   const nodes = practiceNetwork(new AbortController().signal);
   await agree(nodes);
   await agree(nodes);
@@ -11,7 +11,7 @@ test("pretended nodes agree in memory, slot after slot", async () => {
   for (const node of nodes) node.close();
 });
 
-test("practice ends with the first work, also before it began", async () => {
+test("warm-up stops when real work arrives, even if it has not started", async () => {
   const practice = new Practice(silentLogger);
   practice.begin();
   practice.end();

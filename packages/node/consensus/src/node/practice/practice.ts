@@ -2,18 +2,18 @@ import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import type { NodeLog } from "../node-log.ts";
 import { agree, practiceNetwork } from "./practice-network.ts";
 
-/** After how long without work a node begins to practise, milliseconds: others may be starting beside it. */
+/** The idle time before warm-up starts, in milliseconds. Other nodes may still be starting on the same machine. */
 const BEGIN_AFTER_MS = 500;
 
-/** Slots of practice. The platform compiles code when it has run some hundred times. */
+/** The number of warm-up slots. V8 compiles a function after a few hundred calls. */
 const SLOTS = 60;
 
-/** What is compiled is so for the whole process. */
+/** Whether warm-up has already run. Compiled code is shared by the whole process. */
 let hasPractised = false;
 
 /**
- * Has a few pretended nodes agree on values that stand for nothing, in memory, until there is real work. A node's first
- * payments would otherwise run through code that has never run, and take twice as long.
+ * Warms up the JIT compiler by having a few in-memory nodes agree on dummy values until real work arrives. Without it,
+ * a node's first payments would run cold code and take twice as long.
  */
 export class Practice {
   readonly #log: NodeLog;
@@ -25,13 +25,13 @@ export class Practice {
   }
 
   begin(): void {
-    // A node that could not practise works all the same.
+    // The node still works if warm-up fails.
     this.#done ??= this.#practise().catch((error: unknown) => {
-      this.#log.warn({ err: error }, "the node could not practise");
+      this.#log.warn({ err: error }, "consensus warm-up failed");
     });
   }
 
-  /** Ends it for good, now that there is work; may be called any number of times. */
+  /** Stops warm-up permanently because real work has arrived. It is safe to call repeatedly. */
   end(): void {
     if (!this.#ending.signal.aborted) this.#ending.abort("there is work");
   }
@@ -51,7 +51,7 @@ export class Practice {
       for (let slot = 0; slot < SLOTS && !signal.aborted; slot++) {
         const begun = systemClock.now();
         await agree(nodes);
-        // Half of the time is left to others.
+        // Sleep for as long as the slot took, to use at most half of a core.
         await pause(systemClock, systemClock.now() - begun, signal);
       }
     } finally {

@@ -10,7 +10,7 @@ import {
   MintConfigTxSchema,
 } from "@mobilecoin-ts/wire/gen/external_pb";
 
-// Both forms have the same fields, so the bytes of one are bytes of the other.
+// The ledger and API types have the same fields, so their encodings are interchangeable.
 
 export function blockToApi(block: Block) {
   return fromBinary(BlockSchema, blockCodec.encode(block));

@@ -3,7 +3,7 @@ import { consensusStream } from "../peers/consensus-stream.ts";
 import { Peer } from "../peers/peer.ts";
 import type { NodeParts } from "./node-parts.ts";
 
-/** A connection to each node that this one dials. They open when something is to be said, and close with `started`. */
+/** Creates a `Peer` for each broadcast peer. Connections open on first use and close when `started` is disposed. */
 export function connectPeers(parts: NodeParts, started: AsyncDisposableStack): readonly Peer[] {
   const { options, nodeId, txManager, clock, metrics } = parts;
   return options.network.broadcastPeers.map(({ uri }) => {

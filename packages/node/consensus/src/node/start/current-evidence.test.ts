@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
 import { CurrentEvidence } from "./current-evidence.ts";
 
-test("is asked for once, again when it was renewed, and again after a failure", async () => {
+test("fetches evidence once, and again after a renewal or a failure", async () => {
   const answers = ["first", "second"].map((name) => ({ name }));
   const ask = vi.fn();
   ask.mockRejectedValueOnce(new Error("not yet"));

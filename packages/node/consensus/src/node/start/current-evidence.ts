@@ -2,7 +2,10 @@ import type { ConsensusEnclave } from "../consensus-enclave.ts";
 
 type Evidence = Awaited<ReturnType<ConsensusEnclave["evidence"]>>;
 
-/** The enclave's evidence, which stands in the metadata of every block: asked for once, and again when it has new one. */
+/**
+ * A cache of the enclave's attestation evidence, which is included in every block's metadata. It is fetched again after
+ * each renewal.
+ */
 export class CurrentEvidence {
   readonly #enclave: Pick<ConsensusEnclave, "evidence">;
   #evidence: Promise<Evidence> | undefined;
@@ -11,7 +14,7 @@ export class CurrentEvidence {
     this.#enclave = enclave;
   }
 
-  /** Throws as the enclave's call. */
+  /** Returns the current evidence. Errors from the enclave call propagate. */
   async get(): Promise<Evidence> {
     this.#evidence ??= this.#enclave.evidence({});
     const asked = this.#evidence;
@@ -23,7 +26,7 @@ export class CurrentEvidence {
     }
   }
 
-  /** Tells that the enclave has new evidence. */
+  /** Invalidates the cache because the enclave has new evidence. */
   renewed(): void {
     this.#evidence = undefined;
   }

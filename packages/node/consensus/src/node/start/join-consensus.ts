@@ -15,7 +15,7 @@ import { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import { ScpLog } from "../worker/scp-log.ts";
 import type { NodeParts } from "./node-parts.ts";
 
-/** What takes part in consensus. */
+/** The components that participate in consensus. */
 export interface Consensus {
   readonly worker: ByzantineLedger;
   readonly peers: Peers;
@@ -23,7 +23,10 @@ export interface Consensus {
   readonly practice: Practice;
 }
 
-/** Ties the worker, the peers and what comes in to each other; `start` of the first two and `begin` of the last set them going. */
+/**
+ * Creates and connects the worker, peers, value intake and warm-up. Call `worker.start`, `peers.start` and
+ * `practice.begin` to run them.
+ */
 export function joinConsensus(
   parts: NodeParts,
   connections: readonly Peer[],
@@ -36,7 +39,7 @@ export function joinConsensus(
     signerCheck.hear(responderIds.get(from) ?? from, message.message);
     const { length } = encodeConsensusMessage(message);
     if (!worker.receive(message, from, length))
-      log.warn({ from }, "a message is dropped: too many are waiting");
+      log.warn({ from }, "dropped a consensus message: the queue is full");
   };
   const peers = new Peers({ localNode: nodeId, peers: connections, clock, log, onMessage });
   started.defer(() => peers.close());
@@ -82,7 +85,10 @@ export function joinConsensus(
   return { worker, peers, intake, practice };
 }
 
-/** Makes the node's own metadata of blocks: its quorum set as configured, and its enclave's evidence of that moment. */
+/**
+ * Returns a function that signs this node's metadata for a block, with its configured quorum set and current
+ * attestation evidence.
+ */
 function metadataMaker({ options, nodeId, evidence }: NodeParts) {
   const { network, messageSigningSeed } = options;
   return async (block: Block): Promise<BlockMetadata> => {

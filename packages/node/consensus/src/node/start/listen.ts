@@ -20,10 +20,10 @@ import type { Consensus } from "./join-consensus.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { nodeStatus } from "./node-status.ts";
 
-/** What the metrics of the node's calls begin with. */
+/** The prefix of the node's RPC metric names. */
 const SERVICE = "consensus_service";
 
-/** Client sessions that are remembered to tell who sends what cannot be accepted. */
+/** The default number of client sessions to track, in order to identify clients that send invalid transactions. */
 const DEFAULT_TRACKED_SESSIONS = 10_000;
 
 export function listenForPeers(

@@ -11,7 +11,7 @@ import { DEFAULT_BEHIND_GRACE_MS } from "../worker/catching-up.ts";
 import { SignerCheck } from "../worker/signer-check.ts";
 import { CurrentEvidence } from "./current-evidence.ts";
 
-/** What several steps of a node's start need. */
+/** The components that several startup steps share. */
 export interface NodeParts {
   readonly options: ConsensusNodeOptions;
   readonly nodeId: NodeId;
@@ -24,7 +24,7 @@ export interface NodeParts {
   readonly evidence: CurrentEvidence;
 }
 
-/** Makes them; nothing runs yet. */
+/** Creates the shared components without starting them. */
 export function makeNodeParts(options: ConsensusNodeOptions): NodeParts {
   const { store, enclave, config, peerResponderId, messageSigningSeed } = options;
   const { quorumSet, broadcastPeers } = options.network;

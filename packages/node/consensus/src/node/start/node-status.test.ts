@@ -17,7 +17,7 @@ function statusOf(parts: Partial<NodeStatusParts> = {}) {
   });
 }
 
-test("has the reference's fields, the version being the program's", () => {
+test("has the reference's fields and reports this program's version", () => {
   expect(statusOf()).toEqual({
     block_height: 1,
     version: VERSION,
@@ -31,7 +31,7 @@ test("has the reference's fields, the version being the program's", () => {
   });
 });
 
-test("tells how far the network is ahead, of peers with unknown keys too where it hears nobody else", () => {
+test("reports how far the network is ahead, counting peers with unknown keys if it hears no others", () => {
   const worker = { status: { behind: true, highestPeerBlock: 5n } };
   expect(statusOf({ worker })).toMatchObject({ sync_status: "catchup", blocks_behind: 4 });
   const strangePeers = [

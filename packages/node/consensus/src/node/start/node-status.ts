@@ -12,7 +12,7 @@ export interface NodeStatusParts {
   readonly network: Pick<ResolvedNetwork, "broadcastPeers" | "knownPeers">;
 }
 
-/** `status` of the admin service's configuration (04 section 2.9.4). */
+/** Returns the `status` object in the admin service's configuration output (04 section 2.9.4). */
 export function nodeStatus({ store, worker, signerCheck, network }: NodeStatusParts): object {
   const { isDeaf, strangePeers } = signerCheck;
   const blockCount = store.blockCount();

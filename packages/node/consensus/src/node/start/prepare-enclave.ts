@@ -5,7 +5,9 @@ import type { ConsensusNodeOptions } from "../node-options.ts";
 import type { NodeIdentity } from "../services/client/options.ts";
 import type { NodeParts } from "./node-parts.ts";
 
-/** Tells the enclave what it is for, and keeps its signing key for the next start. */
+/**
+ * Initializes the enclave, persists its sealed block signing key for the next start, and returns the node's identity.
+ */
 export async function initialiseEnclave(options: ConsensusNodeOptions): Promise<NodeIdentity> {
   const { enclave, config, sealedKeyFile, peerResponderId, clientResponderId, feeRecipient } = options;
   const mintingTrustRoot = options.mintingTrustRoot ?? DEFAULT_MINTING_TRUST_ROOT;
@@ -27,14 +29,17 @@ export async function initialiseEnclave(options: ConsensusNodeOptions): Promise<
   };
 }
 
-/** Gets evidence of the enclave, which nobody would talk to without, and renews it from then on. */
+/** Obtains the enclave's attestation evidence, which peers and clients require, and keeps renewing it. */
 export function keepEvidence({ options, clock, metrics, evidence }: NodeParts): Promise<ReportCache> {
   const { enclave, quoting, signal, logger } = options;
   return ReportCache.start({
     enclave,
     provider: quoting,
     onFailure: (error, pauseMs) =>
-      logger.warn({ err: error, pauseMs }, "the enclave got no new evidence; trying again after a pause"),
+      logger.warn(
+        { err: error, pauseMs },
+        "failed to obtain new attestation evidence; retrying after a delay",
+      ),
     ...(signal === undefined ? {} : { signal }),
     onEvidence: () => {
       evidence.renewed();

@@ -9,7 +9,7 @@ const FEES = new Map([
   [1n, 1024n],
 ]);
 
-/** The blockchain service of a node whose blocks differ in their index alone. */
+/** Returns a client for a blockchain service whose blocks differ only in their index. */
 export function testBlockchainService(
   blockCount: bigint,
   authenticate: BlockchainServiceOptions["authenticate"] = () => undefined,

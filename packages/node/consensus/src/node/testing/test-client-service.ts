@@ -11,12 +11,12 @@ import { txContext } from "./tx-context.ts";
 
 const { blockVersion: _, ...tokens } = TEST_RULES;
 
-/** What every answer says of the test node's ledger. */
+/** The ledger status that every response from the test node includes. */
 export const STANDING = { blockCount: 7n, blockVersion: 3 };
 
 export const refused = (code: Code, rawMessage: string) => expect.objectContaining({ code, rawMessage });
 
-/** The client service of a node that accepts everything, but for what is given. */
+/** Returns a client service that accepts everything, unless `parts` overrides that behavior. */
 export function testClientService(parts: Partial<ClientServiceOptions> = {}) {
   const submit = vi.fn<ClientServiceOptions["submit"]>();
   const enclave = {

@@ -5,7 +5,7 @@ interface Pause {
   readonly end: () => void;
 }
 
-/** Time that stands still until a test moves it. */
+/** A clock that advances only when a test moves it. */
 export class TestClock implements Clock {
   #now = 1_700_000_000_000;
   readonly #pauses = new Set<Pause>();
@@ -32,18 +32,18 @@ export class TestClock implements Clock {
     signal?.throwIfAborted();
   }
 
-  /** Resolves when somebody pauses, at once where somebody does. */
+  /** Resolves when something is sleeping on this clock, immediately if that is already the case. */
   paused(): Promise<void> {
     return this.#paused.promise;
   }
 
-  /** Moves on, and ends the pauses that are over then. */
+  /** Advances the time and wakes any sleeps that are due. */
   advance(milliseconds: number): void {
     this.#now += milliseconds;
     for (const pause of [...this.#pauses]) if (pause.until <= this.#now) pause.end();
   }
 
-  /** Ends one pause after the other until the work is done or has failed. Returns how long they were, milliseconds each. */
+  /** Skips successive sleeps until the work settles, and returns their durations in milliseconds. */
   async skipPauses(work: Promise<unknown>): Promise<number[]> {
     const skipped: number[] = [];
     const done = work.then(

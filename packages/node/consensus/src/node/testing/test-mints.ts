@@ -23,7 +23,7 @@ const signerSet: SignerSet = {
   threshold: 1,
 };
 
-/** One key governs the token, and may mint 100 of it at a time that is configured. */
+/** Rules under which a single key governs the token. Its test configuration allows it to mint up to 100. */
 export const TEST_RULES = {
   blockVersion: blockVersion(2),
   fees: DEFAULT_FEE_MAP,
@@ -33,7 +33,7 @@ export const TEST_RULES = {
 
 const nonceOf = (nonce: number): Uint8Array => new Uint8Array(64).fill(nonce);
 
-/** Signed by the governor unless another key is given. */
+/** Returns a mint configuration transaction, signed by the governor by default. */
 export function mintConfigTx(
   nonce: number,
   change: Partial<MintConfigTxPrefix> = {},
@@ -51,7 +51,7 @@ export function mintConfigTx(
   return { prefix, signature: signed.tx.signature };
 }
 
-/** Signed by the governor, who also mints, unless another key is given. */
+/** Returns a mint transaction, signed by default by the governor, who is also the minter. */
 export function mintTx(nonce: number, change: Partial<MintTxPrefix> = {}, seed = GOVERNOR): MintTx {
   const prefix: MintTxPrefix = {
     tokenId: TOKEN,
@@ -67,7 +67,7 @@ export function mintTx(nonce: number, change: Partial<MintTxPrefix> = {}, seed =
   return { prefix, signature: signed.tx.signature };
 }
 
-/** Puts mints and mint configurations into the next block. */
+/** Appends a block with the specified mints and mint configurations. */
 export function appendMints(store: LedgerStore, mints: Partial<FormBlockInputs>): void {
   const inputs = { transactions: [], mintConfigTxs: [], mintTxs: [], ...mints };
   const formed = formBlock(store.latestBlock(), inputs, store.rootElement(), TEST_RULES);

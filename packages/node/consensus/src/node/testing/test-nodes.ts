@@ -3,7 +3,7 @@ import type { QuorumSet, Topic } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { type ConsensusMessage, type ConsensusValue, signConsensusMessage } from "../../messages/index.ts";
 
-/** A node with its key; known by one letter. */
+/** A test node with its signing key, identified by a single letter. */
 export interface TestNode extends NodeId {
   readonly seed: Uint8Array;
 }
@@ -13,7 +13,7 @@ export function testNode(name: string): TestNode {
   return { responderId: `${name}.test:8443`, publicKey: ed25519PublicKey(seed), seed };
 }
 
-/** Relies on all of them together. */
+/** Returns a quorum set that requires all of the nodes. */
 export function reliesOn(...nodes: readonly TestNode[]): QuorumSet {
   return {
     threshold: nodes.length,
@@ -21,7 +21,7 @@ export function reliesOn(...nodes: readonly TestNode[]): QuorumSet {
   };
 }
 
-/** What a node, which relies on node `a`, says about a slot. */
+/** Returns a signed statement about a slot from a node whose quorum set is node `a`. */
 export function statement(
   { seed, responderId, publicKey }: TestNode,
   slotIndex: bigint,
@@ -33,7 +33,7 @@ export function statement(
   return signConsensusMessage(message, previousBlockId, seed);
 }
 
-/** A node's vote for values. */
+/** Returns a node's signed vote to nominate values. */
 export function nomination(
   node: TestNode,
   slotIndex: bigint,

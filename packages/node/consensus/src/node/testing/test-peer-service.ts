@@ -9,7 +9,7 @@ import { txContext } from "./tx-context.ts";
 
 const NO_BYTES = new Uint8Array(0);
 
-/** The peer service of a node with the peers `b` and `c`, which knows every transaction but number 9. */
+/** Returns the peer service of a node that has peers `b` and `c` and knows every transaction except number 9. */
 export function testPeerService(parts: Partial<PeerServiceOptions> = {}) {
   const worker = {
     receive: vi.fn<PeerServiceOptions["worker"]["receive"]>(() => true),

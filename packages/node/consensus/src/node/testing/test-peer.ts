@@ -14,16 +14,16 @@ import { txContext } from "./tx-context.ts";
 const NO_BYTES = new Uint8Array(0);
 
 /**
- * Node `a`'s connection to another node without a socket between them, and what that node answers. Enclaves encrypt
- * nothing: what is sent can be looked at.
+ * An in-memory connection from node `a` to a mock peer. The mock enclave does not encrypt, so tests can inspect what is
+ * sent.
  */
 export class TestPeer {
   readonly peer: Peer;
-  /** Payloads of the consensus messages that arrived. */
+  /** The payloads of the consensus messages that the peer received. */
   readonly messages: Uint8Array[] = [];
-  /** Handshakes so far; the number of the last is its session's id. */
+  /** The number of handshakes so far, which is also the id of the latest session. */
   sessions = 0;
-  /** Sessions that node `a` has ended. */
+  /** The sessions that node `a` has closed. */
   readonly ended: number[] = [];
   readonly api = {
     sendConsensusMsg: vi.fn<ServiceImpl<typeof ConsensusPeerAPI>["sendConsensusMsg"]>(({ payload }) => {
@@ -32,7 +32,7 @@ export class TestPeer {
     }),
     peerTxPropose: vi.fn<ServiceImpl<typeof ConsensusPeerAPI>["peerTxPropose"]>(() => ({})),
     getLatestMsg: vi.fn<ServiceImpl<typeof ConsensusPeerAPI>["getLatestMsg"]>(() => ({ payload: NO_BYTES })),
-    /** Has everything. */
+    /** Returns every requested transaction. */
     getTxs: vi.fn<ServiceImpl<typeof ConsensusPeerAPI>["getTxs"]>(({ channelId, txHashes }) => ({
       payload: { case: "success", value: { aad: NO_BYTES, channelId, data: concat(...txHashes) } },
     })),

@@ -5,13 +5,13 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { type BlockData, sampleLedger } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 
-/** The same chain each time, origin block first. */
+/** Returns a deterministic chain, starting with the origin block. */
 export function sampleChain(blockCount: number): BlockData[] {
   const recipients = [AccountKey.fromRootEntropy(new Uint8Array(32)).defaultSubaddress];
   return [...sampleLedger({ recipients, outputsPerRecipient: 16, blockCount })];
 }
 
-/** A ledger in a folder of its own, with these blocks. */
+/** A ledger in a temporary directory, preloaded with the specified blocks. */
 export class TestStore implements AsyncDisposable {
   readonly store: LedgerStore;
   readonly #folder = mkdtempSync(join(tmpdir(), "consensus-store-"));

@@ -16,10 +16,10 @@ import { reliesOn, testNode } from "./test-nodes.ts";
 import { TestStore } from "./test-store.ts";
 import { findAllWellFormed } from "./tx-context.ts";
 
-/** Length that messages are said to have, bytes. */
+/** The size reported for every test message, in bytes. */
 const LENGTH = 300;
 
-/** The worker of node `a`, which relies on node `b` alone unless told otherwise. All around it is the test's to play. */
+/** The worker of node `a`, with its surroundings mocked. Its quorum set defaults to node `b`. */
 export class TestWorker implements AsyncDisposable {
   readonly clock = new TestClock();
   readonly ledger: TestStore;
@@ -27,7 +27,7 @@ export class TestWorker implements AsyncDisposable {
   readonly signerCheck: SignerCheck;
   readonly worker: ByzantineLedger;
   readonly broadcast = vi.fn<PeerNetwork["broadcast"]>();
-  /** No peer ever answers. */
+  /** A mock that never resolves, as if no peer responded. */
   readonly fetchTxs = vi.fn<PeerNetwork["fetchTxs"]>(() => new Promise(() => {}));
   readonly catchUp = vi.fn<ByzantineLedgerOptions["ledgerSync"]["attempt"]>();
   readonly onBlock = vi.fn<NonNullable<ByzantineLedgerOptions["onBlock"]>>();
@@ -44,7 +44,10 @@ export class TestWorker implements AsyncDisposable {
     this.ledger = new TestStore(blocks);
     const { store } = this.ledger;
     this.txManager = new TxManager(
-      { txsAreWellFormed: findAllWellFormed, txsForPeer: () => Promise.reject(new Error("no peer asks")) },
+      {
+        txsAreWellFormed: findAllWellFormed,
+        txsForPeer: () => Promise.reject(new Error("no peer should request transactions")),
+      },
       store,
     );
     const localNode = testNode("a");
@@ -79,22 +82,22 @@ export class TestWorker implements AsyncDisposable {
     });
   }
 
-  /** Delivers a message, from a node known by its letter. */
+  /** Delivers a message from the node with the specified letter. */
   receive(message: ConsensusMessage, from = "b"): void {
     this.worker.receive(message, testNode(from).responderId, LENGTH);
   }
 
-  /** Delivers it once more. */
+  /** Delivers a duplicate of an earlier message. */
   receiveAgain(message: ConsensusMessage, from: string): void {
     this.worker.receiveAgain(message, testNode(from).responderId, LENGTH);
   }
 
-  /** Waits until the worker has nothing to do; what it asked of others may still be under way. */
+  /** Waits until the worker is idle. Its requests to other components may still be pending. */
   async idle(): Promise<void> {
     await this.clock.paused();
   }
 
-  /** Whether a message was passed on, as all are that the worker takes into account. */
+  /** Returns whether a message was relayed, which the worker does for every message that it processes. */
   hasTaken(message: ConsensusMessage): boolean {
     return this.broadcast.mock.calls.some(([sent]) => sent === message);
   }

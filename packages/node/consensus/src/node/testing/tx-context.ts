@@ -5,7 +5,7 @@ import type {
   WellFormedTxContext,
 } from "../../enclave-api/index.ts";
 
-/** What a host knows of a transaction that it was sent; different numbers are of transactions that share nothing. */
+/** Returns the context of a fake proposed transaction. Transactions with different numbers do not conflict. */
 export function txContext(number: number): TxContext {
   const bytes = (kind: number): Uint8Array => {
     const value = new Uint8Array(32);
@@ -22,12 +22,12 @@ export function txContext(number: number): TxContext {
   };
 }
 
-/** The number of a transaction, from any bytes of its context. */
+/** Recovers a transaction's number from any byte field of its context. */
 function numberOf(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
 }
 
-/** The same of one that is well-formed. */
+/** Returns the context of a fake well-formed transaction. */
 export function wellFormedContext(
   number: number,
   change: Partial<WellFormedTxContext> = {},
@@ -36,7 +36,7 @@ export function wellFormedContext(
   return { ...context, priority: 128n, tombstoneBlock: 100n, ...change };
 }
 
-/** The enclave's answer about transactions of `txContext`. */
+/** Mocks the enclave by reporting every `txContext` transaction as well-formed. */
 export async function findAllWellFormed({ txs }: WellFormedBatch): Promise<readonly WellFormedOutcome[]> {
   return txs.map(({ locallyEncryptedTx }) => ({
     kind: "wellFormed",

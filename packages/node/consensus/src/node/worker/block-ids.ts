@@ -1,9 +1,9 @@
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 
-/** Blocks whose ids are kept: messages are about the last few. */
+/** The number of block ids to cache. Messages refer only to the last few blocks. */
 const MAX_KEPT = 8;
 
-/** Ids of the ledger's blocks, which every message names. They never change. */
+/** A cache of block ids, which every message refers to and which never change. */
 export class BlockIds {
   readonly #store: Pick<LedgerStore, "block">;
   readonly #ids = new Map<bigint, Uint8Array>();
@@ -12,7 +12,7 @@ export class BlockIds {
     this.#store = store;
   }
 
-  /** 32 bytes. Throws as `LedgerStore.block`. */
+  /** Returns a block's id (32 bytes). Errors from `LedgerStore.block` propagate. */
   of(blockIndex: bigint): Uint8Array {
     let id = this.#ids.get(blockIndex);
     if (id === undefined) {

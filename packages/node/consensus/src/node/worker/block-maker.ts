@@ -12,12 +12,15 @@ export interface BlockMakerOptions {
   readonly enclave: Pick<ConsensusEnclave, "formBlock">;
   readonly txManager: Pick<TxManager, "provenTxs" | "settle">;
   readonly mintManager: Pick<MintManager, "configured">;
-  /** The node's own metadata of a block, signed. */
+  /** Returns this node's signed metadata for a block. */
   readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
   readonly clock: Clock;
 }
 
-/** Makes blocks of what was agreed on: the enclave forms and signs them, and the ledger gets them (04 section 2.11, "Complete slot"). */
+/**
+ * Turns externalized values into blocks, which the enclave forms and signs, and appends them to the ledger (04 section
+ * 2.11, "Complete slot").
+ */
 export class BlockMaker {
   readonly #options: BlockMakerOptions;
 
@@ -26,14 +29,15 @@ export class BlockMaker {
   }
 
   /**
-   * Appends the block of these values, which are in the order of the ballot.
+   * Forms a block from values in ballot order, appends it and returns it.
    *
-   * @throws NodeError `Ledger`, `NotInCache`; whatever the enclave or the ledger refuses. The node must not go on then.
+   * @throws NodeError `Ledger`, `NotInCache`, and any error from the enclave or the ledger. The node must stop if this
+   * throws.
    */
   async append(values: readonly ConsensusValue[]): Promise<Block> {
     const { store, txManager, metadataOf, clock } = this.#options;
     const { block, contents, signature } = await this.#form(values);
-    // The enclave has no clock; its signature says nothing of the time.
+    // The enclave has no clock, so the host adds the timestamp, which the signature does not cover.
     const signedAt = BigInt(Math.floor(clock.now() / 1000));
     const metadata = await metadataOf(block);
     store.appendBlock({ block, contents, signature: { ...signature, signedAt }, metadata });
@@ -52,7 +56,7 @@ export class BlockMaker {
         if (value.kind !== "mintTx") return [];
         const configured = mintManager.configured(value.tx);
         if (configured === undefined)
-          throw new NodeError("Ledger", "a mint that was agreed on has no configuration");
+          throw new NodeError("Ledger", "an externalized mint has no active configuration");
         return [configured];
       }),
       rootElement: store.rootElement(),

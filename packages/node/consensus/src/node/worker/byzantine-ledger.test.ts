@@ -11,12 +11,12 @@ const b = testNode("b");
 const chain = sampleChain(8);
 const idOf = (index: number) => chain[index]!.block.id;
 
-/** Node `b`'s vote in a slot of the chain. */
+/** Returns node `b`'s vote in a slot of the chain. */
 const vote = (slot: number, ...values: readonly ConsensusValue[]) =>
   nomination(b, BigInt(slot), values, idOf(slot - 1));
 
 let node: TestWorker;
-/** Node `a` with this many blocks, at work. */
+/** Starts node `a` with the specified number of blocks. */
 function begin(blockCount: number): void {
   node = new TestWorker(chain.slice(0, blockCount));
   node.worker.start();
@@ -28,7 +28,7 @@ const taken = (message: ConsensusMessage) => until(() => expect(node.hasTaken(me
 describe("messages", () => {
   beforeEach(() => begin(4));
 
-  test("count in the slot under way and the one before it, on this chain", async () => {
+  test("are processed only for the current and previous slots of this chain", async () => {
     const late = vote(3);
     const tooLate = vote(2);
     const elsewhere = nomination(b, 4n, [], idOf(2));
@@ -37,7 +37,7 @@ describe("messages", () => {
     expect([tooLate, elsewhere].map((message) => node.hasTaken(message))).toEqual([false, false]);
   });
 
-  test("about the next slot wait for it", async () => {
+  test("for the next slot are held until it starts", async () => {
     const early = vote(5);
     const present = vote(4);
     node.receive(early);
@@ -48,12 +48,12 @@ describe("messages", () => {
     await node.clock.skipPauses(taken(early));
   });
 
-  test("are taken until the bytes of their issuer are too many, and again when the worker has seen them", async () => {
+  test("are accepted up to a per-issuer size limit, and again once the worker has processed them", async () => {
     const takeFrom = (issuer: TestNode) => () =>
       node.worker.receive(nomination(issuer, 5n), b.responderId, 4 * MIB);
     await node.idle();
     const eight = [...new Array(8).fill(true), false];
-    // Nodes that this one does not rely on share what they may have waiting.
+    // Nodes outside the quorum set share a single quota.
     expect(Array.from({ length: 9 }, takeFrom(testNode("x")))).toEqual(eight);
     expect(takeFrom(testNode("y"))()).toBe(false);
     expect(Array.from({ length: 9 }, takeFrom(b))).toEqual(eight);
@@ -61,7 +61,7 @@ describe("messages", () => {
   });
 });
 
-describe("a value that is agreed on", () => {
+describe("an externalized value", () => {
   const value: ConsensusValue = { kind: "mintConfigTx", tx: mintConfigTx(1) };
   const decided = statement(
     b,
@@ -71,7 +71,7 @@ describe("a value that is agreed on", () => {
   );
   beforeEach(() => begin(1));
 
-  test("is in the next block, signed at that time, and no longer pending", async () => {
+  test("is in the next block, which is timestamped, and is no longer pending", async () => {
     node.worker.submit([value]);
     await until(() => expect(node.worker.pendingValues).toBe(1));
     node.receive(decided);
@@ -85,7 +85,7 @@ describe("a value that is agreed on", () => {
     expect(node.worker.highestIssuedMessage?.message.topic.kind).toBe("externalize");
   });
 
-  test("ends the node where no block can be formed of it", async () => {
+  test("stops the node if its block cannot be formed", async () => {
     const failure = new Error("the enclave fails");
     node.formBlock.mockRejectedValue(failure);
     node.receive(decided);
@@ -94,19 +94,19 @@ describe("a value that is agreed on", () => {
   });
 });
 
-describe("a node that decides alone", () => {
+describe("a node with an empty quorum set", () => {
   const value: ConsensusValue = { kind: "mintConfigTx", tx: mintConfigTx(1) };
   beforeEach(() => {
     node = new TestWorker(chain.slice(0, 1), reliesOn());
     node.worker.start();
   });
 
-  test("makes a block of a value at once where nothing else is being checked", async () => {
+  test("forms a block immediately if no other transactions are being validated", async () => {
     node.worker.submit([value]);
     await until(() => expect(node.onBlock).toHaveBeenCalled());
   });
 
-  test("waits for what is being checked, but not for long", async () => {
+  test("waits briefly for transactions that are being validated", async () => {
     vi.spyOn(node.txManager, "checking", "get").mockReturnValue(1);
     node.worker.submit([value]);
     await until(() => expect(node.worker.pendingValues).toBe(1));
@@ -115,7 +115,7 @@ describe("a node that decides alone", () => {
   });
 });
 
-test("a node left behind gives itself ten seconds, fetches blocks, and then takes part again", async () => {
+test("a node that falls behind waits ten seconds, catches up, and rejoins consensus", async () => {
   begin(4);
   const value: ConsensusValue = { kind: "mintConfigTx", tx: mintConfigTx(1) };
   const externalize = { kind: "externalize" as const, c: { counter: 1, values: [value] }, hn: 1 };
@@ -124,7 +124,7 @@ test("a node left behind gives itself ten seconds, fetches blocks, and then take
   node.catchUp.mockImplementation(async () => {
     expect(node.worker.isBehind).toBe(true);
     attempts.push(node.clock.now() - start);
-    if (attempts.length < 3) throw new Error("no archive answers");
+    if (attempts.length < 3) throw new Error("no archive is responding");
     for (const block of chain.slice(4, 7)) node.ledger.store.appendBlock(block);
     return { appended: 3, targetBlockIndex: 6n };
   });

@@ -27,28 +27,31 @@ import { SlotTimers } from "./slot-timers.ts";
 import { type ReceivedMessage, WaitingShares } from "./waiting-messages.ts";
 import { WorkLoop } from "./work-loop.ts";
 
-/** Pending values that a node proposes for a slot at most. */
+/** The maximum number of pending values that a node proposes per slot. */
 const MAX_PROPOSED_VALUES = 100;
 
 /**
- * Bytes of these in a message. Ballots name their values up to three times, and those of other nodes with them; all has to
- * stay under the 4 MiB that gRPC's servers take.
+ * The maximum encoded size of the proposed values. A ballot message can repeat its values three times and also includes
+ * other nodes' values, and it must stay under the 4 MiB limit of gRPC servers.
  */
 const MAX_PROPOSED_BYTES = 256 * 1024;
 
-/** How long a node that decides alone proposes late at most, for transactions that are being checked, milliseconds. */
+/**
+ * The maximum time that a node with an empty quorum set delays a proposal to wait for transactions being validated, in
+ * milliseconds.
+ */
 const MAX_GATHERING_MS = 100;
 
-/** Messages that are given to SCP together. */
+/** The number of messages passed to SCP per batch. */
 const SCP_BATCH_SIZE = 5;
 
-/** Externalised slots kept to answer late messages. */
+/** The number of externalized slots retained in order to respond to late messages. */
 const MAX_EXTERNALIZED_SLOTS = 1n;
 
 export interface ByzantineLedgerOptions {
   readonly localNode: NodeId;
   readonly quorumSet: QuorumSet;
-  /** Ed25519 seed, 32 bytes. */
+  /** The Ed25519 seed (32 bytes) of the message-signing key. */
   readonly messageSigningSeed: Uint8Array;
   readonly store: LedgerStore;
   readonly enclave: Pick<ConsensusEnclave, "formBlock">;
@@ -58,39 +61,42 @@ export interface ByzantineLedgerOptions {
   readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isDeaf">;
   readonly ledgerSync: Pick<LedgerSync, "attempt">;
   readonly peers: PeerNetwork;
-  /** The node's own metadata of a block, signed. */
+  /** Returns this node's signed metadata for a block. */
   readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
   readonly clock: Clock;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
   readonly behindGraceMs?: number;
-  /** Writes down all that SCP is given and gives. */
+  /** A debug log of all SCP inputs and outputs. */
   readonly scpLog?: ScpLog;
-  /** Called when there is something to agree on: a value, or a message about the slot under way or a later one. */
+  /** Called when there is consensus work: a new value, or a message for the current slot or a later one. */
   readonly onWork?: () => void;
   /** Called after each block that is appended. */
   readonly onBlock?: (block: Block) => void;
-  /** Called when the node cannot go on: a block that was agreed on could not be formed or appended. */
+  /** Called when the node cannot continue because an externalized block could not be formed or appended. */
   readonly onFatal: (error: unknown) => void;
 }
 
-/** What can be told of a node's part in consensus now. */
+/** A node's current consensus status. */
 export interface ConsensusStatus {
-  /** Index of the slot under way: the number of blocks. */
+  /** The index of the current slot, which equals the block count. */
   readonly slotIndex: bigint;
   readonly phase: Topic<ConsensusValue>["kind"] | "idle";
-  /** The last slot that was externalised here since the start. */
+  /** The last slot that this node externalized since it started. */
   readonly lastExternalizedSlot: bigint | undefined;
   readonly pendingValues: number;
   readonly behind: boolean;
-  /** False where it is behind, or does not hear the network because its nodes sign with other keys than configured. */
+  /**
+   * False if the node is behind, or cannot follow the network because its peers sign with keys other than the
+   * configured ones.
+   */
   readonly serving: boolean;
   readonly highestPeerBlock: bigint | undefined;
 }
 
 /**
- * The worker of a node (04 section 2.11). Each turn of its loop gives SCP what has come, and carries out what SCP says:
- * messages to peers, timers, and blocks.
+ * A node's consensus worker (04 section 2.11). Each iteration of its loop feeds new input to SCP and applies the
+ * resulting effects: it broadcasts messages, sets timers and appends blocks.
  */
 export class ByzantineLedger {
   readonly #options: ByzantineLedgerOptions;
@@ -110,7 +116,7 @@ export class ByzantineLedger {
   readonly #loop: WorkLoop;
   #newValues: { readonly value: ConsensusValue; readonly receivedAt: number | undefined }[] = [];
   #needNominate = false;
-  /** Until when what is to be proposed waits for more; undefined where nothing has to wait yet. */
+  /** The deadline for gathering more values before proposing, or undefined if no wait has started. */
   #gathersUntil: number | undefined;
   #lastExternalizedSlot: bigint | undefined;
   #publishedPending = 0;
@@ -153,12 +159,12 @@ export class ByzantineLedger {
     });
   }
 
-  /** Begins to work. */
+  /** Starts the worker loop. */
   start(): void {
     this.#loop.start();
   }
 
-  /** Finishes the step under way and stops. */
+  /** Finishes the current step and stops. */
   async close(): Promise<void> {
     this.#stopping.abort();
     await this.#loop.close();
@@ -169,22 +175,22 @@ export class ByzantineLedger {
     await this.close();
   }
 
-  /** Whether the node fetches blocks instead of taking part. */
+  /** Whether the node is catching up instead of participating in consensus. */
   get isBehind(): boolean {
     return this.#catchingUp.isBehind;
   }
 
-  /** Whether clients can be served: the node takes part and hears the network. */
+  /** Whether the node can serve clients, which requires that it is synced and recognizes its peers' keys. */
   get isServing(): boolean {
     return !this.isBehind && !this.#options.signerCheck.isDeaf;
   }
 
-  /** Number of pending values as the worker last told; what client requests are limited by. */
+  /** The number of pending values as last published by the worker. It is used to limit client requests. */
   get pendingValues(): number {
     return this.#publishedPending;
   }
 
-  /** The highest message this node issued, for peers that ask. */
+  /** The highest message that this node has issued, which peers can request. */
   get highestIssuedMessage(): ConsensusMessage | undefined {
     return this.#issued.highest;
   }
@@ -202,14 +208,17 @@ export class ByzantineLedger {
     };
   }
 
-  /** Hands in values to be externalised. `receivedAt` (milliseconds) is of values that a client of this node submitted. */
+  /** Submits values for consensus. Pass `receivedAt` (milliseconds) only for values from this node's own clients. */
   submit(values: readonly ConsensusValue[], receivedAt?: number): void {
     this.#options.onWork?.();
     for (const value of values) this.#newValues.push({ value, receivedAt });
     this.#loop.wake();
   }
 
-  /** Hands in a message whose signature was verified. False where too many of its issuer, or too many bytes, are waiting. */
+  /**
+   * Queues a message whose signature has been verified. Returns false if its issuer's message or size quota is
+   * exhausted.
+   */
   receive(message: ConsensusMessage, from: string, length: number): boolean {
     if (!this.#inbox.put({ message, from, length })) return false;
     if (message.message.slotIndex >= this.#scp.currentSlotIndex) this.#options.onWork?.();
@@ -217,19 +226,21 @@ export class ByzantineLedger {
     return true;
   }
 
-  /** Tells that another peer delivered a message, the same object, that was received before: it may have what is missing. */
+  /**
+   * Records that another peer delivered the same message object. That peer may have the message's missing transactions.
+   */
   receiveAgain(message: ConsensusMessage, from: string, length: number): void {
     this.#mentionedTxs.deliveredAgain({ message, from, length });
   }
 
   #deadlines(): readonly number[] {
-    // A node that is behind neither nominates nor looks at the timers of its slot.
+    // A node that is behind does not nominate or process slot timers.
     const { nextAttemptAt } = this.#catchingUp;
     if (nextAttemptAt !== undefined) return [nextAttemptAt];
     return this.#needNominate ? [this.#gathersUntil ?? 0, ...this.#timers.deadlines] : this.#timers.deadlines;
   }
 
-  /** The steps are those of 04 section 2.11. */
+  /** Runs one iteration, following the steps in 04 section 2.11. */
   async #tick(): Promise<void> {
     this.#takeNewValues();
     const received = this.#inbox.take(this.#store.blockCount());
@@ -249,7 +260,7 @@ export class ByzantineLedger {
     }
   }
 
-  /** Step 2: true where the node takes part in consensus now. */
+  /** Step 2: catches up if necessary. Returns true if the node can participate in consensus. */
   async #keepUp(): Promise<boolean> {
     const { clock, signerCheck } = this.#options;
     signerCheck.look(this.#store.blockCount() - 1n, clock.now());
@@ -259,7 +270,7 @@ export class ByzantineLedger {
     return participation !== "behind";
   }
 
-  /** Takes part again, in the slot after the blocks that were fetched. */
+  /** Rejoins consensus at the slot after the fetched blocks. */
   #rejoin(): void {
     if (this.#store.blockCount() > this.#scp.currentSlotIndex) {
       this.#timers.cancelAll();
@@ -275,8 +286,9 @@ export class ByzantineLedger {
   }
 
   /**
-   * Whether more is about to come, and worth waiting for: fuller blocks cost less. Nothing is where a payment is alone. Where
-   * others take part in the decision, blocks fill meanwhile.
+   * Returns whether to delay proposing because more transactions are being validated, since fuller blocks cost less per
+   * transaction. A single payment is never delayed. Nodes with a nonempty quorum set do not wait, because their blocks
+   * fill up while consensus runs.
    */
   #isGathering(): boolean {
     const { txManager, clock, quorumSet } = this.#options;
@@ -304,7 +316,7 @@ export class ByzantineLedger {
     for (const received of messages) if (this.#isRelevant(received)) this.#mentionedTxs.resolve(received);
     const resolved = this.#mentionedTxs.take(this.#store.blockCount() - MAX_EXTERNALIZED_SLOTS);
     for (let at = 0; at < resolved.length; at += SCP_BATCH_SIZE) {
-      // A slot may have ended with the batch before.
+      // The previous batch may have completed a slot.
       const batch = resolved.slice(at, at + SCP_BATCH_SIZE).filter((received) => this.#isRelevant(received));
       for (const { message, from } of batch) {
         this.#options.peers.broadcast(message, from);
@@ -315,7 +327,7 @@ export class ByzantineLedger {
     }
   }
 
-  /** Whether a message is about a slot that is still held, and about our chain. */
+  /** Returns whether a message is for a retained slot and builds on this node's chain. */
   #isRelevant({ message }: ReceivedMessage): boolean {
     const { slotIndex } = message.message;
     const current = this.#store.blockCount();
@@ -324,7 +336,7 @@ export class ByzantineLedger {
     this.#metrics.count("scp_messages_dropped_due_to_invalid_prev_block_id");
     this.#log.warn(
       { slotIndex, sender: message.message.sender.responderId },
-      "a message builds on another block than ours",
+      "dropped a consensus message: its previous block id does not match this node's ledger",
     );
     return false;
   }
@@ -343,12 +355,15 @@ export class ByzantineLedger {
     for (const { slotIndex, values } of externalized) await this.#complete(slotIndex, values);
   }
 
-  /** Step 6: the values that were agreed on become a block, and the next slot begins. */
+  /** Step 6: appends the block for the externalized values and starts the next slot. */
   async #complete(slotIndex: bigint, values: readonly ConsensusValue[]): Promise<void> {
     const { clock, txManager, scpLog, onBlock } = this.#options;
     const count = this.#store.blockCount();
     if (slotIndex !== count) {
-      throw new NodeError("Ledger", `slot ${slotIndex} was externalised while block ${count} is the next`);
+      throw new NodeError(
+        "Ledger",
+        `slot ${slotIndex} was externalized, but the ledger's next block is ${count}`,
+      );
     }
     scpLog?.write(slotIndex, { kind: "externalized", values: values.map(consensusValueKey) });
     for (const receivedAt of this.#pending.remove(values)) {
@@ -361,7 +376,7 @@ export class ByzantineLedger {
     this.#lastExternalizedSlot = slotIndex;
     this.#publishBlock(block, values);
     onBlock?.(block);
-    // Messages of the slot that begins may be waiting.
+    // Messages for the new slot may already be queued.
     this.#loop.wake();
   }
 

@@ -7,10 +7,10 @@ import type { NodeMetrics } from "../node-metrics.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { afterSyncAttempt, nextSyncState, type SyncState } from "./sync-state.ts";
 
-/** Blocks that one attempt to catch up asks for. */
+/** The number of blocks requested per catch-up attempt. */
 const SYNC_CHUNK = 100;
 
-/** How long a node may be behind before it stops taking part and fetches blocks, milliseconds. */
+/** The time that a node can be behind before it leaves consensus to catch up, in milliseconds. */
 export const DEFAULT_BEHIND_GRACE_MS = 10_000;
 
 export interface CatchingUpOptions {
@@ -22,16 +22,16 @@ export interface CatchingUpOptions {
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
   readonly graceMs?: number;
-  /** Ends an attempt. */
+  /** A signal that aborts the current attempt. */
   readonly signal: AbortSignal;
   /** Called after each block that was fetched. */
   readonly onBlock?: (block: Block) => void;
 }
 
-/** Whether a node takes part in consensus now; `rejoins` where it did not before. */
+/** Whether a node currently participates in consensus. `rejoins` means that it has just caught up. */
 export type Participation = "takesPart" | "rejoins" | "behind";
 
-/** Keeps a node's ledger with the network's: one that is left behind fetches blocks (04 section 2.11, step 2). */
+/** Keeps a node's ledger synced by fetching blocks when it falls behind the network (04 section 2.11, step 2). */
 export class CatchingUp {
   readonly #options: CatchingUpOptions;
   #state: SyncState = { kind: "inSync" };
@@ -40,17 +40,19 @@ export class CatchingUp {
     this.#options = options;
   }
 
-  /** Whether the node fetches blocks instead of taking part. */
+  /** Whether the node is catching up instead of participating in consensus. */
   get isBehind(): boolean {
     return this.#state.kind === "behind";
   }
 
-  /** When a node that is behind has something to do next, milliseconds. */
+  /** The time of the next catch-up attempt in milliseconds, or undefined if the node is not behind. */
   get nextAttemptAt(): number | undefined {
     return this.#state.kind === "behind" ? this.#state.attemptAt : undefined;
   }
 
-  /** Looks where the network is, and fetches blocks when that is due. */
+  /**
+   * Compares the ledger with the network, fetches blocks if an attempt is due, and returns the node's participation.
+   */
   async step(): Promise<Participation> {
     const { store, network, clock, log, metrics, graceMs = DEFAULT_BEHIND_GRACE_MS } = this.#options;
     const count = store.blockCount();
@@ -65,7 +67,7 @@ export class CatchingUp {
     if (before.kind !== "behind") {
       log.warn(
         { blockCount: count, networkBlock: network.highestBlockIndex() },
-        "behind the network: fetching blocks",
+        "behind the network; fetching blocks to catch up",
       );
       metrics.count("catchup_initiated");
     }
@@ -73,12 +75,12 @@ export class CatchingUp {
     return "behind";
   }
 
-  /** Tells of a block that the node agreed on with others: it cannot be behind. */
+  /** Marks the node as synced because it has just externalized a block. */
   tookPart(): void {
     this.#state = { kind: "inSync" };
   }
 
-  /** One attempt (04 section 2.11.1). */
+  /** Makes one catch-up attempt (04 section 2.11.1). */
   async #fetchBlocks(failures: number): Promise<void> {
     const { store, ledgerSync, clock, txManager, log, metrics, signal, onBlock } = this.#options;
     const before = store.blockCount();
@@ -87,7 +89,7 @@ export class CatchingUp {
       this.#state = afterSyncAttempt(failures, true, clock.now());
     } catch (error) {
       if (signal.aborted) return;
-      log.warn({ err: error, failures: failures + 1 }, "could not catch up; trying again");
+      log.warn({ err: error, failures: failures + 1 }, "failed to catch up; retrying");
       this.#state = afterSyncAttempt(failures, false, clock.now());
     }
     const after = store.blockCount();

@@ -5,13 +5,13 @@ import { keptForLater, type ReceivedMessage, type WaitingShares } from "./waitin
 
 export interface InboxOptions {
   readonly quorumSet: QuorumSet;
-  /** Who has how much waiting, here and for transactions. */
+  /** The per-issuer quotas, which also cover messages that are waiting for transactions. */
   readonly shares: WaitingShares;
   readonly network: Pick<NetworkStateTracker, "observe">;
   readonly signerCheck: Pick<SignerCheck, "overhear">;
 }
 
-/** Messages that have come and were not looked at, and those whose slot has not begun (04 section 2.11, steps 1 and 4). */
+/** Holds unprocessed messages and messages for future slots (04 section 2.11, steps 1 and 4). */
 export class Inbox {
   readonly #options: InboxOptions;
   #received: ReceivedMessage[] = [];
@@ -21,24 +21,27 @@ export class Inbox {
     this.#options = options;
   }
 
-  /** Messages that came since they were last taken. */
+  /** The number of messages received since the last `take`. */
   get newCount(): number {
     return this.#received.length;
   }
 
-  /** Messages that wait here, for whatever reason. */
+  /** The total number of queued messages. */
   get count(): number {
     return this.#received.length + this.#later.length;
   }
 
-  /** Puts a message in. False where too many of its issuer, or too many bytes, are waiting. */
+  /** Queues a message. Returns false if its issuer's message or size quota is exhausted. */
   put(received: ReceivedMessage): boolean {
     if (!this.#options.shares.take(received)) return false;
     this.#received.push(received);
     return true;
   }
 
-  /** Takes out what is about the slot under way or an earlier one; all that is new is first heard as news of its sender. */
+  /**
+   * Removes and returns the messages for the current slot or earlier. Every new message first updates the state tracked
+   * for its sender.
+   */
   take(currentSlot: bigint): ReceivedMessage[] {
     const received = this.#received;
     this.#received = [];
@@ -54,7 +57,7 @@ export class Inbox {
     return waiting.filter(({ message }) => message.message.slotIndex <= currentSlot);
   }
 
-  /** What any message tells: how far its sender is (04 section 2.10), and under which key it speaks. */
+  /** Records the sender's progress (04 section 2.10) and the key that it signs with. */
   #hear({ message: { message } }: ReceivedMessage): void {
     const { sender, slotIndex, topic } = message;
     if (slotIndex > 0n) this.#options.network.observe(sender, slotIndex, topic.kind === "externalize");

@@ -35,7 +35,7 @@ function issuing(hasNews = () => false) {
   };
 }
 
-test("peers are sent a slot's outcome once, and get the last word when they ask", async () => {
+test("broadcasts a slot's externalize message once, and returns the latest one on request", async () => {
   const { issued, say, sent } = issuing();
   say(3n, outcome(1));
   say(3n, outcome(0xffffffff));
@@ -53,14 +53,14 @@ test("peers are sent a slot's outcome once, and get the last word when they ask"
   expect(verifyConsensusMessage(issued.highest!)).toBe(true);
 });
 
-test("a statement goes out at the end of its turn where nothing has arrived", async () => {
+test("sends a statement at the end of the event loop turn if no messages have arrived", async () => {
   const { say, sent } = issuing();
   say(3n, VOTE);
   await endOfTurn();
   expect(sent()).toEqual([[3n, VOTE]]);
 });
 
-test("a statement is left out where what has arrived leads to a higher one", async () => {
+test("skips a statement if incoming messages lead to a higher one", async () => {
   let hasNews = true;
   const { issued, say, sent } = issuing(() => hasNews);
   say(3n, VOTE);
@@ -71,7 +71,7 @@ test("a statement is left out where what has arrived leads to a higher one", asy
   expect(sent()).toEqual([[3n, ACCEPT]]);
 });
 
-test("messages that never stop coming do not silence a node", async () => {
+test("still sends statements if messages arrive continuously", async () => {
   const { say, sent } = issuing(() => true);
   say(3n, VOTE);
   for (let turn = 0; turn < 4; turn++) await endOfTurn();

@@ -12,46 +12,47 @@ import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { BlockIds } from "./block-ids.ts";
 import type { ScpLog } from "./scp-log.ts";
 
-/** Turns of the event loop that a statement waits at most, while each brings messages that may make it needless. */
+/** The maximum number of event loop turns for which a statement is held while incoming messages might supersede it. */
 const MAX_HELD_TURNS = 4;
 
 export interface IssuedMessagesOptions {
   readonly localNode: NodeId;
-  /** Ed25519 seed, 32 bytes. */
+  /** The Ed25519 seed (32 bytes) of the message-signing key. */
   readonly messageSigningSeed: Uint8Array;
   readonly blockIds: BlockIds;
   readonly peers: Pick<PeerNetwork, "broadcast">;
-  /** Whether messages have come that the worker has not looked at. */
+  /** Returns whether there are messages that the worker has not processed yet. */
   readonly hasNews: () => boolean;
   readonly log: NodeLog;
   readonly scpLog?: ScpLog;
 }
 
-/** A statement, which is signed when that is first asked for. */
+/** A statement that is signed lazily. */
 interface Statement {
   readonly message: Message<ConsensusValue>;
   readonly signed: () => ConsensusMessage;
 }
 
 /**
- * What this node says in consensus: signed, and sent to all peers (04 section 2.11, "Issue a message"). It first hears out
- * what has arrived. That often takes it a step further, and as peers keep only the highest statement of a node about a slot,
- * the one before need not be signed, sent or verified. Nothing is waited for that has not arrived.
+ * Signs this node's statements and broadcasts them (04 section 2.11, "Issue a message"). A statement is held until the
+ * messages already received have been processed, since they often lead to a higher statement. Peers store only a node's
+ * highest statement per slot, so the earlier one then never needs to be signed, sent or verified. The node does not
+ * wait for messages that have not arrived yet.
  */
 export class IssuedMessages {
   readonly #options: IssuedMessagesOptions;
   #highest: Statement | undefined;
-  /** The last statement about each slot, until it is sent. */
+  /** The latest unsent statement for each slot. */
   readonly #unsent = new Map<bigint, Statement>();
   #sending: Promise<void> | undefined;
-  /** The last slot whose outcome was told; none has the number 0. */
+  /** The last slot for which an externalize message was broadcast, or 0 if there is none. */
   #toldSlot = 0n;
 
   constructor(options: IssuedMessagesOptions) {
     this.#options = options;
   }
 
-  /** The highest message, for peers that ask (04 section 2.9.3, `GetLatestMsg`). */
+  /** The highest message issued, which peers can request (04 section 2.9.3, `GetLatestMsg`). */
   get highest(): ConsensusMessage | undefined {
     return this.#highest?.signed();
   }
@@ -74,7 +75,7 @@ export class IssuedMessages {
       this.#sending ??= this.#send();
     }
     const highest = this.#highest?.message;
-    // "Or": a higher topic counts, be its slot lower (04 section 4, item 18).
+    // The "or" is deliberate: a higher topic wins even if its slot is lower (04 section 4, item 18).
     if (
       highest === undefined ||
       message.slotIndex > highest.slotIndex ||
@@ -84,7 +85,7 @@ export class IssuedMessages {
     }
   }
 
-  /** Resolves when the peers were given all that was issued. */
+  /** Resolves when all issued messages have been queued for the peers. */
   async sent(): Promise<void> {
     await this.#sending;
   }
@@ -99,8 +100,9 @@ export class IssuedMessages {
   }
 
   /**
-   * Whether the peers know what a message says. A node tells the outcome of a slot twice, the second time with a higher
-   * ballot up to which it holds; nobody looks at that (04 section 2.3, "What a message states"). It is there for who asks.
+   * Returns whether a message repeats an externalize statement that was already broadcast. A node externalizes each
+   * slot twice, the second time with a higher ballot counter that receivers ignore (04 section 2.3, "What a message
+   * states"). The second message is available only on request.
    */
   #isTold({ slotIndex, topic }: Message<ConsensusValue>): boolean {
     if (topic.kind !== "externalize") return false;

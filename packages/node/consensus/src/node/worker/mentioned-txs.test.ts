@@ -12,7 +12,7 @@ import { until } from "../testing/until.ts";
 
 const chain = sampleChain(3);
 
-/** Node `b`'s vote in the first slot. */
+/** Returns node `b`'s vote in the first slot. */
 const vote = (...values: readonly ConsensusValue[]) =>
   nomination(testNode("b"), 1n, values, chain[0]!.block.id);
 const txValue = (number: number): ConsensusValue => ({ kind: "txHash", hash: txContext(number).txHash });
@@ -28,7 +28,7 @@ const giving =
   async (_from, _hashes, _signal, onTxs) =>
     onTxs(contexts);
 const asked = () => node.fetchTxs.mock.calls.map(([address]) => address[0]).join("");
-/** Lets time pass until it is so: they may come by themselves, and nobody is asked for them before. */
+/** Advances the clock until the expectations pass. Transactions are requested only after a wait for their broadcast. */
 const inTime = (condition: Promise<void>) => node.clock.skipPauses(condition);
 
 beforeEach(() => {
@@ -38,7 +38,7 @@ beforeEach(() => {
 afterEach(() => node[Symbol.asyncDispose]());
 
 describe("transactions that a message mentions", () => {
-  test("that come by themselves are asked of nobody", async () => {
+  test("are not requested if they arrive by broadcast", async () => {
     node.receive(message);
     await node.idle();
     await Promise.all([1, 2].map((number) => node.txManager.insert(txContext(number))));
@@ -46,7 +46,7 @@ describe("transactions that a message mentions", () => {
     expect(asked()).toBe("");
   });
 
-  test("that the enclave is reading are asked of nobody, however long that takes", async () => {
+  test("are not requested while the enclave is decrypting them, however long that takes", async () => {
     const reading = Promise.withResolvers<void>();
     void node.txManager.arriving(
       reading.promise.then(() => {
@@ -62,7 +62,7 @@ describe("transactions that a message mentions", () => {
     expect(asked()).toBe("");
   });
 
-  test("are waited for as long as others keep coming, but no more than a second", async () => {
+  test("are awaited while other transactions keep arriving, for up to one second", async () => {
     node.receive(message);
     await node.idle();
     const begun = node.clock.now();
@@ -74,7 +74,7 @@ describe("transactions that a message mentions", () => {
     expect(node.clock.now() - begun).toBe(1000);
   });
 
-  test("are fetched from whoever delivered it, those that are missing", async () => {
+  test("are fetched from the delivering peer if they are missing", async () => {
     await node.txManager.insert(txContext(1));
     node.fetchTxs.mockImplementationOnce(giving(txContext(2)));
     node.receive(message, "c");
@@ -85,7 +85,7 @@ describe("transactions that a message mentions", () => {
     expect(node.txManager.has(txContext(2).txHash)).toBe(true);
   });
 
-  test("that came count, also where the peer did not give all", async () => {
+  test("are used even if the peer returned only some of them", async () => {
     node.fetchTxs.mockImplementationOnce(async (...asked) => {
       await giving(txContext(1))(...asked);
       throw new NodeError("Peer", "down");
@@ -97,7 +97,7 @@ describe("transactions that a message mentions", () => {
     expect(node.fetchTxs.mock.calls.map(([, hashes]) => hashes.length)).toEqual([2, 1]);
   });
 
-  test("may come by another way while the peer that was asked does not answer", async () => {
+  test("can arrive from another source while the queried peer is unresponsive", async () => {
     node.receive(message);
     await inTime(until(() => expect(asked()).toBe("b")));
     await Promise.all([1, 2].map((number) => node.txManager.insert(txContext(number))));
@@ -105,7 +105,7 @@ describe("transactions that a message mentions", () => {
     await inTime(taken(message));
   });
 
-  test("are no longer wanted when the slot is over", async () => {
+  test("are no longer fetched once the slot is over", async () => {
     node.receive(message);
     await inTime(until(() => expect(asked()).toBe("b")));
     const signal = node.fetchTxs.mock.calls[0]![2];
@@ -115,7 +115,7 @@ describe("transactions that a message mentions", () => {
     expect(node.hasTaken(message)).toBe(false);
   });
 
-  test("are asked of all who delivered it, one after the other, until one has them", async () => {
+  test("are requested from each delivering peer in turn until one has them", async () => {
     node.fetchTxs.mockRejectedValueOnce(unknown(1)).mockRejectedValueOnce(new NodeError("Peer", "down"));
     node.fetchTxs.mockImplementationOnce(giving(txContext(1), txContext(2)));
     node.receive(message, "b");
@@ -124,7 +124,7 @@ describe("transactions that a message mentions", () => {
     expect(asked()).toBe("bcd");
   });
 
-  test("are asked of who delivers it later where nobody had them, and never again of who did not", async () => {
+  test("are requested from a later deliverer if no peer had them, but never again from a peer that lacked them", async () => {
     node.fetchTxs.mockRejectedValueOnce(unknown(2));
     node.receive(message, "b");
     await inTime(until(() => expect(asked()).toBe("b")));

@@ -9,30 +9,30 @@ import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { TxManager } from "../tx-manager.ts";
 import type { ReceivedMessage, WaitingShares } from "./waiting-messages.ts";
 
-/** Peers remembered as having delivered a message besides the first. */
+/** The maximum number of additional peers remembered as having delivered a message. */
 const MAX_OTHER_DELIVERERS = 16;
 
-/** Transactions remembered as not to be had from a peer. */
+/** The maximum number of transactions remembered as unavailable from a peer. */
 const MAX_UNAVAILABLE = 100_000;
 
-/** How much later than a message the transactions it mentions may come by themselves, milliseconds. */
+/** The time to wait for a message's transactions to arrive by broadcast, in milliseconds. */
 const BROADCAST_MS = 100;
 
-/** The same for as long as others keep coming: nodes under load are late with all of them. */
+/** The limit on that wait while other transactions keep arriving, since all broadcasts are delayed under load. */
 const MAX_BROADCAST_MS = 1000;
 
 export interface MentionedTxsOptions {
   readonly txManager: Pick<TxManager, "has" | "missing" | "inserted" | "checked" | "insert">;
   readonly peers: Pick<PeerNetwork, "fetchTxs">;
-  /** Who has how much waiting, here and in the inbox. */
+  /** The per-issuer quotas, which are shared with the inbox. */
   readonly shares: WaitingShares;
   readonly clock: Clock;
   readonly log: NodeLog;
-  /** Ends all fetching. */
+  /** A signal that aborts all fetches. */
   readonly signal: AbortSignal;
-  /** Takes a message that is to be looked at once more, as if it had come now; false where there is no room for it. */
+  /** Requeues a message as if it had just arrived. Returns false if the queue is full. */
   readonly receive: (received: ReceivedMessage) => boolean;
-  /** Called when there is something to take, or a message was given up. */
+  /** Called when a message becomes ready or is dropped. */
   readonly onProgress: () => void;
 }
 
@@ -40,31 +40,31 @@ export interface MentionedTxsOptions {
 interface AwaitedMessage {
   readonly received: ReceivedMessage;
   readonly missing: readonly Uint8Array[];
-  /** Aborted when they are no longer wanted. */
+  /** Aborted when the transactions are no longer needed. */
   readonly fetching: AbortController;
 }
 
 /**
- * The transactions that messages mention: a message goes to SCP when this node has them (04 section 2.11, "Resolve"). They
- * are fetched beside the worker and not in its own time as in the reference: a peer that does not answer must not hold up
- * the others.
+ * Holds each message until the node has the transactions that it refers to (04 section 2.11, "Resolve"). Unlike in the
+ * reference, transactions are fetched concurrently with the worker loop, so an unresponsive peer cannot block messages
+ * from others.
  */
 export class MentionedTxs {
   readonly #options: MentionedTxsOptions;
   readonly #awaited = new Map<ConsensusMessage, AwaitedMessage>();
   #resolved: ReceivedMessage[] = [];
-  /** Peers that delivered a message besides the one its transactions are asked of, and were not asked yet. */
+  /** The other peers that delivered each message and have not been queried for its transactions yet. */
   readonly #otherDeliverers = new WeakMap<ConsensusMessage, readonly string[]>();
-  /** Messages that were dropped because whoever delivered them did not have their transactions. */
+  /** The messages that were dropped because no delivering peer had their transactions. */
   readonly #unresolvable = new WeakSet<ConsensusMessage>();
-  /** `from hash` pairs that a peer did not have in this slot. */
+  /** The `from hash` pairs of transactions that a peer did not have during this slot. */
   #unavailable = new LruSet(MAX_UNAVAILABLE);
 
   constructor(options: MentionedTxsOptions) {
     this.#options = options;
   }
 
-  /** Makes sure that this node has the transactions of a message, which can then be taken. */
+  /** Fetches any transactions that a message is missing. Once they arrive, `take` returns the message. */
   resolve(received: ReceivedMessage): void {
     const { message, from } = received;
     const { txManager, shares, signal } = this.#options;
@@ -98,8 +98,8 @@ export class MentionedTxs {
   }
 
   /**
-   * Takes out the messages whose transactions are here. That may be by another way, however long the peer that was asked
-   * takes. Those of slots before `oldestSlot` come too, whatever is missing: they are no longer waited for.
+   * Removes and returns the messages whose transactions have arrived from any source, even if the queried peer has not
+   * responded. Messages for slots before `oldestSlot` are also returned, and their fetches are canceled.
    */
   take(oldestSlot: bigint): readonly ReceivedMessage[] {
     const { txManager } = this.#options;
@@ -114,7 +114,9 @@ export class MentionedTxs {
     return resolved;
   }
 
-  /** Tells that another peer delivered a message, the same object, that was received before: it may have what is missing. */
+  /**
+   * Records that another peer delivered the same message object. That peer may have the message's missing transactions.
+   */
   deliveredAgain({ message, from, length }: ReceivedMessage): void {
     if (this.#unresolvable.delete(message)) {
       this.#options.receive({ message, from, length });
@@ -125,19 +127,19 @@ export class MentionedTxs {
     this.#otherDeliverers.set(message, [...others, from]);
   }
 
-  /** A new slot: peers may be asked again for what they did not have. */
+  /** Starts a new slot, allowing peers to be queried again for transactions that they did not have. */
   beginSlot(): void {
     this.#unavailable = new LruSet(MAX_UNAVAILABLE);
   }
 
-  /** False where it had ended before. */
+  /** Stops waiting for a message's transactions. Returns false if the wait had already ended. */
   #endWaiting(received: ReceivedMessage): boolean {
     const awaited = this.#awaited.get(received.message);
     if (awaited === undefined) return false;
     this.#awaited.delete(received.message);
     this.#options.shares.giveBack(received);
-    // Without a reason one would be made, with a stack trace.
-    awaited.fetching.abort("they are not wanted any more");
+    // Pass a reason, because the default one is an error that captures a stack trace.
+    awaited.fetching.abort("the transactions are no longer needed");
     return true;
   }
 
@@ -152,11 +154,11 @@ export class MentionedTxs {
     }
     this.#options.log.warn(
       { err: error, from, slotIndex: message.message.slotIndex },
-      "a message is dropped: its transactions could not be had from the peer that delivered it",
+      "dropped a consensus message: could not fetch its transactions from the peer that delivered it",
     );
   }
 
-  /** Waits for what the broadcast of transactions brings, which need not be fetched, and tells what is missing then. */
+  /** Waits for the transactions to arrive by broadcast, and returns those that still need to be fetched. */
   async #stillMissing(missing: readonly Uint8Array[], signal: AbortSignal): Promise<readonly Uint8Array[]> {
     const { clock, txManager } = this.#options;
     const latest = clock.now() + MAX_BROADCAST_MS;
@@ -175,9 +177,9 @@ export class MentionedTxs {
     if (wanted.length === 0) return;
     const inserting: Promise<void>[] = [];
     const insert = (context: TxContext): Promise<void> =>
-      // The message counts all the same; SCP will find its value invalid.
+      // The message is still processed, and SCP will treat this value as invalid.
       txManager.insert(context).catch((error: unknown) => {
-        log.info({ err: error, from }, "a fetched transaction is refused");
+        log.info({ err: error, from }, "rejected a fetched transaction");
       });
     await peers.fetchTxs(from, wanted, signal, (contexts) => inserting.push(...contexts.map(insert)));
     await Promise.all(inserting);

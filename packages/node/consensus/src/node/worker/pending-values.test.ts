@@ -7,12 +7,12 @@ const [a, b, c] = [1, 2, 3].map(
   (fill): ConsensusValue => ({ kind: "txHash", hash: new Uint8Array(32).fill(fill) }),
 ) as [ConsensusValue, ConsensusValue, ConsensusValue];
 
-/** Values that are valid as long as they are not named here. */
+/** Returns pending values for which everything is valid unless it is listed as invalid. */
 function pending(invalid = new Set<string>()): PendingValues {
   return new PendingValues((value) => !invalid.has(consensusValueKey(value)));
 }
 
-test("keeps valid values once, in the order they came", () => {
+test("stores valid values once, in arrival order", () => {
   const values = pending(new Set([consensusValueKey(c)]));
   expect([b, a, { ...b }, c].map((value) => values.add(value))).toEqual([true, true, false, false]);
   expect(values.size).toBe(2);
@@ -20,7 +20,7 @@ test("keeps valid values once, in the order they came", () => {
   expect(values.first(1, 1e6)).toEqual([b]);
 });
 
-test("gives no more together than a message is to hold, one at least", () => {
+test("returns as many values as fit in a message, and at least one", () => {
   const values = pending();
   const small = mintConfigTx(1);
   const configs = new Array(100).fill(small.prefix.configs[0]);
@@ -32,7 +32,7 @@ test("gives no more together than a message is to hold, one at least", () => {
   expect(values.first(5, 100_000)).toEqual([long, c]);
 });
 
-test("tells of what is removed when it was submitted here", () => {
+test("returns the submission times of removed values that were submitted locally", () => {
   const values = pending();
   values.add(a, 7);
   values.add(b);
@@ -40,7 +40,7 @@ test("tells of what is removed when it was submitted here", () => {
   expect(values.size).toBe(0);
 });
 
-test("drops what has become invalid", () => {
+test("drops values that have become invalid", () => {
   const invalid = new Set<string>();
   const values = pending(invalid);
   for (const value of [a, b, c]) values.add(value);

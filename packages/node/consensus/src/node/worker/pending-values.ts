@@ -3,16 +3,19 @@ import { countThatFits } from "../peers/tx-messages.ts";
 
 interface PendingValue {
   readonly value: ConsensusValue;
-  /** Milliseconds of the host's clock; only of values that a client of this node submitted. */
+  /** The submission time in milliseconds. It is set only for values from this node's own clients. */
   readonly receivedAt: number | undefined;
 }
 
-/** About how many bytes a value has in a consensus message: bytes mostly stand there as numbers, of two bytes each. */
+/**
+ * Returns the approximate size of a value in a consensus message. Most bytes are encoded as CBOR integers, which take
+ * two bytes each.
+ */
 export function encodedLength(value: ConsensusValue): number {
   return consensusValueKey(value).length;
 }
 
-/** Values that wait to be externalised, in order of arrival, each once (04 section 2.11). */
+/** The values waiting to be externalized, deduplicated and in arrival order (04 section 2.11). */
 export class PendingValues {
   readonly #isValid: (value: ConsensusValue) => boolean;
   readonly #values = new Map<string, PendingValue>();
@@ -25,7 +28,7 @@ export class PendingValues {
     return this.#values.size;
   }
 
-  /** Adds a value that is new and valid now; tells whether it was. */
+  /** Adds a value if it is new and currently valid. Returns whether it was added. */
   add(value: ConsensusValue, receivedAt?: number): boolean {
     const key = consensusValueKey(value);
     if (this.#values.has(key) || !this.#isValid(value)) return false;
@@ -34,16 +37,17 @@ export class PendingValues {
   }
 
   /**
-   * The oldest values, as many as fit, one at least.
+   * Returns as many of the oldest values as fit, and at least one.
    *
-   * @param maxBytes of all together in a message, about; mint transactions stand in messages whole.
+   * @param maxBytes The approximate limit on their total encoded size. Mint transactions are included in messages in
+   * full.
    */
   first(limit: number, maxBytes: number): ConsensusValue[] {
     const oldest = [...this.#values.values()].slice(0, limit).map(({ value }) => value);
     return oldest.slice(0, countThatFits(oldest.map(encodedLength), maxBytes));
   }
 
-  /** Removes values; returns when those submitted here were received. */
+  /** Removes values, and returns the submission times of those that were submitted locally. */
   remove(values: readonly ConsensusValue[]): number[] {
     const receivedAt: number[] = [];
     for (const value of values) {
@@ -55,7 +59,7 @@ export class PendingValues {
     return receivedAt;
   }
 
-  /** Drops what is no longer valid. */
+  /** Drops the values that are no longer valid. */
   dropInvalid(): void {
     for (const [key, { value }] of this.#values) if (!this.#isValid(value)) this.#values.delete(key);
   }

@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-test("what is written is read again, slot by slot; a line that was cut off is not", () => {
+test("reads back events slot by slot, skipping a truncated line", () => {
   const [message] = fc.sample(consensusMessage, { numRuns: 1, seed: 7 });
   const events: ScpEvent[] = [
     { kind: "proposed", values: ["txHash:ab"] },
@@ -37,19 +37,19 @@ test("what is written is read again, slot by slot; a line that was cut off is no
   expect([...readScpLog(folder, 9n)]).toHaveLength(1);
 });
 
-test("old slots make room for new ones, and no slot takes more than its share", () => {
+test("deletes the oldest slots and limits the size of each slot's file", () => {
   const written = new ScpLog(folder, log);
   for (let slot = 1n; slot <= 510n; slot++) written.write(slot, timeout);
   expect(readdirSync(folder)).toHaveLength(500);
   expect([...readScpLog(folder)][0]?.slotIndex).toBe(11n);
 
   const long: ScpEvent = { kind: "proposed", values: ["x".repeat(1_000_000)] };
-  // Also by a node that starts again in the same slot.
+  // The limit also applies after a restart in the same slot.
   for (let i = 0; i < 4; i++) new ScpLog(folder, log).write(510n, long);
   expect(statSync(join(folder, readdirSync(folder).at(-1)!)).size).toBeLessThanOrEqual(2 * 1024 * 1024);
 });
 
-test("a disk that fails is told of once, and ends nothing", () => {
+test("logs a disk failure once and keeps running", () => {
   const written = new ScpLog(folder, log);
   rmSync(folder, { recursive: true });
   for (let i = 0; i < 3; i++) written.write(1n, timeout);

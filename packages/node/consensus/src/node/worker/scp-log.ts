@@ -7,14 +7,14 @@ import {
 } from "../../messages/index.ts";
 import type { NodeLog } from "../node-log.ts";
 
-/** Slots whose files are kept, the newest. */
+/** The number of most recent slots whose files are retained. */
 const KEPT_SLOTS = 500;
-/** Most bytes of a slot's file; what would come after is left out. */
+/** The maximum size of a slot's file. Events beyond it are dropped. */
 const MAX_SLOT_BYTES = 2 * 1024 * 1024;
 
 const FILE = /^(\d{20})\.jsonl$/;
 
-/** What went into a node's state machine, or came out of it. Values are `consensusValueKey`s. */
+/** An input to or output from a node's SCP state machine. Values are represented by their `consensusValueKey`. */
 export type ScpEvent =
   | { readonly kind: "received" | "issued"; readonly message: ConsensusMessage }
   | { readonly kind: "proposed" | "externalized"; readonly values: readonly string[] }
@@ -27,18 +27,18 @@ export interface LoggedScpEvent {
 }
 
 /**
- * Writes down all that a node hears and says in consensus (`--scp-debug-dump`, 04 section 2.15): a file for each slot,
- * a line of JSON for each event. Messages are base64 of their CBOR, as nodes send them. At most 500 slots are kept, with 2
- * MiB each.
+ * A debug log of everything that a node sends and receives in consensus (`--scp-debug-dump`, 04 section 2.15). It
+ * writes one file per slot and one JSON line per event. Messages are stored as base64 of their CBOR wire encoding. It
+ * retains at most 500 slots of 2 MiB each.
  */
 export class ScpLog {
   readonly #folder: string;
   readonly #log: NodeLog;
-  /** Length of the files that are being written. */
+  /** The current size of each slot's file. */
   readonly #lengths = new Map<bigint, number>();
   #failed = false;
 
-  /** Throws the system's error where the folder cannot be made. */
+  /** Creates the directory if necessary. File system errors propagate. */
   constructor(folder: string, log: NodeLog) {
     mkdirSync(folder, { recursive: true });
     this.#folder = folder;
@@ -54,13 +54,13 @@ export class ScpLog {
       this.#lengths.set(slotIndex, length);
       appendFileSync(fileOf(this.#folder, slotIndex), line);
     } catch (error) {
-      // A full disk must not end the node, nor fill its log.
+      // A full disk must not stop the node or flood its log.
       this.#failed = true;
-      this.#log.warn({ err: error }, "consensus messages are no longer written down");
+      this.#log.warn({ err: error }, "failed to write the SCP debug log; it is now disabled");
     }
   }
 
-  /** Makes room for another slot. Gives the length of what an earlier run wrote about it. */
+  /** Deletes old files to make room for a new slot. Returns the size of the slot's file from an earlier run, or 0. */
   #begin(slotIndex: bigint): number {
     for (const old of slotsIn(this.#folder).slice(0, 1 - KEPT_SLOTS)) {
       rmSync(fileOf(this.#folder, old));
@@ -79,7 +79,7 @@ function fileOf(folder: string, slotIndex: bigint): string {
   return join(folder, `${slotIndex.toString().padStart(20, "0")}.jsonl`);
 }
 
-/** Slots that a log tells of, ascending. Throws the system's error where there is no such folder. */
+/** Returns the logged slots in ascending order. Throws a file system error if the directory does not exist. */
 function slotsIn(folder: string): bigint[] {
   return readdirSync(folder)
     .flatMap((name) => FILE.exec(name)?.[1] ?? [])
@@ -88,9 +88,9 @@ function slotsIn(folder: string): bigint[] {
 }
 
 /**
- * Reads what `ScpLog` wrote, in its order; a line that a crash cut off is left out.
+ * Yields the events that `ScpLog` wrote, in order. Lines truncated by a crash are skipped.
  *
- * @param slotIndex of one slot; all unless given
+ * @param slotIndex The slot to read. Defaults to all slots.
  */
 export function* readScpLog(folder: string, slotIndex?: bigint): Generator<LoggedScpEvent> {
   for (const slot of slotIndex === undefined ? slotsIn(folder) : [slotIndex]) {

@@ -6,7 +6,7 @@ import { nomination, reliesOn, type TestNode, testNode } from "../testing/test-n
 import { SignerCheck } from "./signer-check.ts";
 
 const [b, c] = [testNode("b"), testNode("c")];
-/** The same node with a key that nobody was told. */
+/** Returns the same node with a key that is not in any configuration. */
 const withOtherKey = (node: TestNode): TestNode => {
   const { seed, publicKey } = testNode(node.responderId[0]!.toUpperCase());
   return { responderId: node.responderId, publicKey, seed };
@@ -17,7 +17,7 @@ let check: SignerCheck;
 let lines: string[];
 let registry: MetricsRegistry;
 
-/** Node `a` relies on `b` and `c` together, and dials `b`. */
+/** Node `a` requires both `b` and `c` for a quorum, and connects only to `b`. */
 beforeEach(() => {
   const quorumSet = reliesOn(b, c);
   lines = [];
@@ -43,7 +43,7 @@ const isDeafAfter = (blockIndex: bigint, ...times: readonly number[]) => {
   return check.isDeaf;
 };
 
-test("a quorum that is ahead under unknown keys is noticed after the grace period, and said once", async () => {
+test("detects a quorum that is ahead under unknown keys after the grace period, and logs it once", async () => {
   says(b, 9n, withOtherKey(b));
   says(c, 9n, withOtherKey(c));
   says(c, 10n, withOtherKey(c));
@@ -55,7 +55,7 @@ test("a quorum that is ahead under unknown keys is noticed after the grace perio
   expect(isDeafAfter(9n, 2000)).toBe(false);
 });
 
-test("one node under an unknown key suffices where the quorum needs it", () => {
+test("a single node with an unknown key is enough if the quorum requires it", () => {
   says(b, 9n);
   says(c, 9n, withOtherKey(c));
   expect(network.isBehind(5n)).toBe(false);
@@ -65,7 +65,7 @@ test("one node under an unknown key suffices where the quorum needs it", () => {
   expect([check.strangePeers, isDeafAfter(5n, 1002)]).toEqual([[], false]);
 });
 
-test("what is delivered counts of nodes that cannot be asked, until they are heard under the right key", () => {
+test("trusts relayed messages about nodes that it cannot query, until they use the configured key", () => {
   check.overhear(nomination(withOtherKey(b), 9n).message);
   check.overhear(nomination(withOtherKey(c), 9n).message);
   expect(check.strangePeers).toMatchObject([{ configured: { responderId: c.responderId } }]);
@@ -78,13 +78,13 @@ test("what is delivered counts of nodes that cannot be asked, until they are hea
   expect(check.strangePeers).toEqual([]);
 });
 
-test("a node under another name is a stranger too", () => {
+test("treats a node with a different responder id as unknown too", () => {
   says(b, 9n);
   says(c, 9n, testNode("x"));
   expect(isDeafAfter(5n, 0, 1001)).toBe(true);
 });
 
-test("who is merely ahead, or no peer that this node relies on, is none", () => {
+test("ignores nodes that are merely ahead or are outside the quorum set", () => {
   says(b, 9n);
   says(c, 9n);
   says(testNode("x"), 9n);

@@ -7,32 +7,32 @@ import type { ConsensusValue } from "../../messages/index.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 
-/** A peer that speaks in consensus as somebody else than the configuration says. */
+/** A peer that signs consensus messages with an identity other than the configured one. */
 export interface StrangePeer {
-  /** What it is configured as. */
+  /** The peer's identity in the network file. */
   readonly configured: NodeId;
-  /** Who it says it is, under a signature that holds. */
+  /** The identity in the peer's validly signed messages. */
   readonly signer: NodeId;
-  /** The newest block that it has by its own words. */
+  /** The index of the latest block that the peer claims to have. */
   readonly blockIndex: BlockIndex;
 }
 
 export interface SignerCheckOptions {
-  /** Responder ids of the peers that this node dials, and can ask. */
+  /** The responder ids of the peers that this node connects to and can query directly. */
   readonly dialled: ReadonlySet<string>;
   readonly quorumSet: QuorumSet;
   readonly network: Pick<NetworkStateTracker, "highestBlockIndexByPeer" | "isBehind" | "isBlockingAndQuorum">;
-  /** How long the network may be ahead, milliseconds. */
+  /** The time that the network can be ahead before the problem is reported, in milliseconds. */
   readonly graceMs: number;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
 }
 
 /**
- * Finds out when the network goes on without this node because nodes it relies on sign with keys that it was not told:
- * their messages do not count, so that it hears nobody and believes that nothing happens. Whoever likes can send messages in
- * their names: what counts is what peers answer when they are asked, and what is heard of others until they are heard
- * under the right key.
+ * Detects when the network is advancing without this node because quorum set members sign with keys other than the
+ * configured ones. Their messages are ignored, so the network would otherwise appear idle. Anyone can send messages
+ * under a member's responder id, so a key mismatch is taken only from a peer's response to a direct query. For members
+ * that cannot be queried, relayed messages are used until one arrives with the configured key.
  */
 export class SignerCheck {
   readonly #options: SignerCheckOptions;
@@ -46,7 +46,7 @@ export class SignerCheck {
     this.#members = new Map(membersOf(options.quorumSet).map((node) => [node.responderId, node]));
   }
 
-  /** Whether the network goes on under keys that this node does not know. */
+  /** Whether the network is advancing under keys that this node does not know. */
   get isDeaf(): boolean {
     return this.#isDeaf;
   }
@@ -55,13 +55,13 @@ export class SignerCheck {
     return [...this.#strange.values()];
   }
 
-  /** Whether somebody uses the name of a node that this one relies on, and another key. */
+  /** Returns whether a node id has the responder id of a quorum set member but a different key. */
   isStrange({ responderId, publicKey }: NodeId): boolean {
     const member = this.#members.get(responderId);
     return member !== undefined && compareBytes(member.publicKey, publicKey) !== 0;
   }
 
-  /** Takes note of a message that somebody delivered. */
+  /** Records a message that any peer delivered. */
   overhear(message: Message<ConsensusValue>): void {
     const { responderId } = message.sender;
     if (this.#options.dialled.has(responderId) && this.isStrange(message.sender)) return;
@@ -69,9 +69,9 @@ export class SignerCheck {
   }
 
   /**
-   * Takes note of the latest message of a peer, which it was asked for.
+   * Records the latest message that a peer returned when queried directly.
    *
-   * @param responderId of the peer, as it is configured.
+   * @param responderId The peer's configured responder id.
    */
   hear(responderId: string, { sender, slotIndex, topic }: Message<ConsensusValue>): void {
     const configured = this.#members.get(responderId);
@@ -97,11 +97,11 @@ export class SignerCheck {
         key: bytesToHex(signer.publicKey),
         configuredKey: bytesToHex(configured.publicKey),
       },
-      "a peer signs its consensus messages as somebody else than configured, so they do not count; if the key is its new one, set it as consensus-msg-key of the peer in the network file and start again",
+      "a peer signs consensus messages with an unexpected identity, so they are ignored; if it has a new key, update its consensus-msg-key in the network file and restart",
     );
   }
 
-  /** Looks where the network is, for a ledger whose newest block has this index. `now` in milliseconds. */
+  /** Updates `isDeaf`, given the index of the ledger's last block and the current time in milliseconds. */
   look(blockIndex: BlockIndex, now: number): void {
     if (!this.#isNetworkAhead(blockIndex)) {
       if (this.#isDeaf) this.#options.log.info({}, "the network is no longer ahead under unknown keys");
@@ -114,11 +114,11 @@ export class SignerCheck {
     this.#isDeaf = true;
     this.#options.log.error(
       { blockIndex, peers: this.strangePeers.map(({ configured }) => configured.responderId) },
-      "the network goes on under keys that this node does not know: it takes no part and serves no clients until the consensus-msg-key of these peers is right in the network file",
+      "the network is advancing under keys that this node does not know; it cannot participate or serve clients until you correct the consensus-msg-key of these peers in the network file",
     );
   }
 
-  /** Whether a quorum is ahead that would not be one without those whose keys are unknown. */
+  /** Returns whether a quorum is ahead only when the peers with unknown keys are counted. */
   #isNetworkAhead(blockIndex: BlockIndex): boolean {
     const { network } = this.#options;
     const strangers = this.strangePeers.filter((peer) => peer.blockIndex > blockIndex);
@@ -131,7 +131,7 @@ export class SignerCheck {
   }
 }
 
-/** All nodes in a quorum set, also where several were given one key. */
+/** Returns all nodes in a quorum set, including nodes that share a key. */
 function membersOf({ members }: QuorumSet): readonly NodeId[] {
   return members.flatMap((member) => {
     if (member.kind === "node") return [member.node];

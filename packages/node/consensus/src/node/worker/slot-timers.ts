@@ -1,6 +1,6 @@
 import type { TimerChange, TimerName } from "@mobilecoin-ts/scp";
 
-/** The timers of the slot under way (04 section 2.4.2). Times are in milliseconds. */
+/** The timers of the current slot (04 section 2.4.2). Times are in milliseconds. */
 export class SlotTimers {
   readonly #deadlines = new Map<TimerName, number>();
 
@@ -19,7 +19,7 @@ export class SlotTimers {
     this.#deadlines.clear();
   }
 
-  /** Takes out the timers that have run out. */
+  /** Removes and returns the timers that have expired. */
   takeFired(now: number): ReadonlySet<TimerName> {
     const fired = [...this.#deadlines].flatMap(([timer, deadline]) => (now > deadline ? [timer] : []));
     for (const timer of fired) this.#deadlines.delete(timer);

@@ -3,7 +3,7 @@ import { afterSyncAttempt, nextSyncState, type SyncState } from "./sync-state.ts
 
 describe("nextSyncState", () => {
   const grace = 10_000;
-  it("waits out the grace period before it counts a node as behind", () => {
+  it("waits for the grace period before treating a node as behind", () => {
     let state: SyncState = { kind: "inSync" };
     state = nextSyncState(state, true, 1000, grace);
     expect(state).toEqual({ kind: "maybeBehind", since: 1000 });
@@ -13,7 +13,7 @@ describe("nextSyncState", () => {
     expect(state).toEqual({ kind: "behind", attemptAt: 11_001, failures: 0 });
   });
 
-  it("is in sync as soon as the network is not ahead, and begins anew", () => {
+  it("is synced as soon as the network is no longer ahead, and resets the grace period", () => {
     expect(nextSyncState({ kind: "behind", attemptAt: 5, failures: 3 }, false, 9, grace)).toEqual({
       kind: "inSync",
     });
@@ -22,7 +22,7 @@ describe("nextSyncState", () => {
 });
 
 describe("afterSyncAttempt", () => {
-  it("backs off a second more for each failure, up to a minute", () => {
+  it("backs off by one more second per failure, up to a minute", () => {
     expect(afterSyncAttempt(0, false, 0)).toEqual({ kind: "behind", attemptAt: 1000, failures: 1 });
     expect(afterSyncAttempt(4, false, 100)).toEqual({ kind: "behind", attemptAt: 5100, failures: 5 });
     expect(afterSyncAttempt(99, false, 0)).toEqual({ kind: "behind", attemptAt: 60_000, failures: 100 });

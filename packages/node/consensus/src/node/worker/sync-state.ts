@@ -1,15 +1,15 @@
-/** Whether a node keeps up with the network, as it sees it itself (04 section 2.11, step 2). */
+/** A node's own view of whether it is synced with the network (04 section 2.11, step 2). */
 export type SyncState =
   | { readonly kind: "inSync" }
-  /** Behind for less than the grace period: it may be about to externalise the slot itself. */
+  /** The node has been behind for less than the grace period, and may be about to externalize the slot itself. */
   | { readonly kind: "maybeBehind"; readonly since: number }
-  /** Fetches blocks instead of taking part; the next attempt is due at `attemptAt`. */
+  /** The node is catching up instead of participating. The next attempt is due at `attemptAt`. */
   | { readonly kind: "behind"; readonly attemptAt: number; readonly failures: number };
 
-/** Longest wait between attempts to catch up, milliseconds. */
+/** The maximum backoff between catch-up attempts, in milliseconds. */
 const MAX_BACK_OFF_MS = 60_000;
 
-/** The state after looking at the network at `now` (milliseconds). */
+/** Returns the next state, given whether the node is behind the network at `now` (milliseconds). */
 export function nextSyncState(state: SyncState, behind: boolean, now: number, graceMs: number): SyncState {
   if (!behind) return { kind: "inSync" };
   switch (state.kind) {
@@ -22,7 +22,7 @@ export function nextSyncState(state: SyncState, behind: boolean, now: number, gr
   }
 }
 
-/** The state after an attempt to catch up at `now`. */
+/** Returns the state after a catch-up attempt that finished at `now`. */
 export function afterSyncAttempt(failures: number, succeeded: boolean, now: number): SyncState {
   if (succeeded) return { kind: "behind", attemptAt: now, failures: 0 };
   const delay = Math.min((failures + 1) * 1000, MAX_BACK_OFF_MS);

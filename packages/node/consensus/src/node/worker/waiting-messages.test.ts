@@ -5,7 +5,7 @@ import { keptForLater, type ReceivedMessage } from "./waiting-messages.ts";
 const MIB = 2 ** 20;
 const b = testNode("b");
 
-test("of an issuer's messages about later slots those of the slots that come first are kept", () => {
+test("retains the earliest slots if an issuer has too many messages for future slots", () => {
   const of = (issuer: string, slot: bigint, length: number) => ({
     message: nomination(testNode(issuer), slot),
     from: "a:1",

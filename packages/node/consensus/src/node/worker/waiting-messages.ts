@@ -3,20 +3,23 @@ import type { ConsensusMessage } from "../../messages/index.ts";
 
 export interface ReceivedMessage {
   readonly message: ConsensusMessage;
-  /** `host:port` of the peer that delivered it. */
+  /** The `host:port` of the peer that delivered the message. */
   readonly from: string;
-  /** Its length as it was sent, bytes. */
+  /** The encoded size of the message, in bytes. */
   readonly length: number;
 }
 
-/** Messages that one issuer may have waiting. */
+/** The maximum number of queued messages per issuer. */
 const MAX_MESSAGES = 4_000;
-/** Bytes of the same. An honest message has some thousands; one from a hostile node may have 4 MiB. */
+/**
+ * The maximum total size of the queued messages per issuer. An honest message is a few kilobytes, but a Byzantine node
+ * can send 4 MiB.
+ */
 const MAX_BYTES = 32 * 1024 * 1024;
 
 /**
- * Who has how much waiting. Each node of the quorum set has a share of its own, and all others have one together: anybody
- * can sign messages, with as many keys as he likes, and must not keep those out that count here.
+ * Tracks per-issuer quotas for queued messages. Each quorum set member has its own quota, and all other issuers share
+ * one. Anyone can sign messages with any number of keys, and must not be able to crowd out the members' messages.
  */
 export class WaitingShares {
   readonly #members: ReadonlySet<string>;
@@ -26,7 +29,7 @@ export class WaitingShares {
     this.#members = new Set(nodesOf(quorumSet).keys());
   }
 
-  /** Counts a message as waiting; false, and not counted, where its issuer's share is used up. */
+  /** Charges a message to its issuer's quota. Returns false, without charging it, if the quota is exhausted. */
   take(received: ReceivedMessage): boolean {
     const taken = this.#takenBy(received);
     if (taken.messages >= MAX_MESSAGES || taken.bytes + received.length > MAX_BYTES) return false;
@@ -35,7 +38,7 @@ export class WaitingShares {
     return true;
   }
 
-  /** Tells that a message which was counted waits no longer. */
+  /** Releases the quota of a message that is no longer queued. */
   giveBack(received: ReceivedMessage): void {
     const taken = this.#takenBy(received);
     taken.messages -= 1;
@@ -52,14 +55,14 @@ export class WaitingShares {
 }
 
 /**
- * Those of messages about later slots that are kept: of the slots that come first, if an issuer has too many. A message
- * about a slot that never comes must not take the place of one about the next.
+ * Returns the future-slot messages to retain. If an issuer exceeds its quota, the earliest slots take priority, so that
+ * a message for a distant slot cannot displace one for the next slot.
  */
 export function keptForLater(
   messages: readonly ReceivedMessage[],
   quorumSet: QuorumSet,
 ): readonly ReceivedMessage[] {
-  // Asked with every step of the worker, nearly always about none.
+  // This runs on every worker iteration, and the list is almost always empty.
   if (messages.length === 0) return messages;
   const shares = new WaitingShares(quorumSet);
   return messages

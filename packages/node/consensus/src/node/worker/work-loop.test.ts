@@ -3,7 +3,7 @@ import { endOfTurn } from "../end-of-turn.ts";
 import { TestClock } from "../testing/test-clock.ts";
 import { WorkLoop } from "./work-loop.ts";
 
-test("works once for all that comes in a turn, when something is due, and once a second", async () => {
+test("runs once per event loop turn with input, at each deadline, and once per second", async () => {
   const clock = new TestClock();
   const start = clock.now();
   const turns: number[] = [];
@@ -19,7 +19,7 @@ test("works once for all that comes in a turn, when something is due, and once a
   deadlines = [start + 100];
   for (let i = 0; i < 3; i++) {
     loop.wake();
-    // As between the callbacks of two sockets.
+    // Simulate the gap between two socket callbacks.
     for (let k = 0; k < 20; k++) await Promise.resolve();
   }
   await after(0);

@@ -1,28 +1,33 @@
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { endOfTurn } from "../end-of-turn.ts";
 
-/** Longest pause; everything that has a time of its own ends it earlier. */
+/** The maximum idle time between iterations. Any deadline ends the wait earlier. */
 const MAX_PAUSE_MS = 1000;
 
 const NOT_NEEDED = "the alarm is not needed";
 
 export interface WorkLoopOptions {
   readonly clock: Clock;
-  /** One turn of the loop. */
+  /** Runs one iteration of the loop. */
   readonly work: () => Promise<void>;
-  /** When there is something to do though nothing happens: the earliest of these times, milliseconds. */
+  /**
+   * Returns the times, in milliseconds, at which work is due even without new input. The loop wakes at the earliest.
+   */
   readonly deadlines: () => readonly number[];
-  /** Called when the work fails, which ends the loop. */
+  /** Called if `work` throws, which stops the loop. */
   readonly onFatal: (error: unknown) => void;
 }
 
-/** Works in turns: whenever something has come, or is due. */
+/** Runs a function whenever new input arrives or a deadline passes. */
 export class WorkLoop {
   readonly #options: WorkLoopOptions;
   #isStopped = false;
   #isWoken = false;
   #endPause: () => void = () => undefined;
-  /** Stays set while other things end pauses, which is nearly all of them: a turn for nothing costs less than to set it each time. */
+  /**
+   * The wake-up timer. Most pauses end early, but the timer is left running, because a spurious iteration is cheaper
+   * than resetting it each time.
+   */
   #alarm: { readonly at: number; readonly ending: AbortController } | undefined;
   #finished: Promise<void> | undefined;
 
@@ -34,13 +39,13 @@ export class WorkLoop {
     this.#finished ??= this.#run();
   }
 
-  /** Tells that there is something to do. */
+  /** Signals that there is work to do. */
   wake(): void {
     this.#isWoken = true;
     this.#endPause();
   }
 
-  /** Finishes the turn under way and stops. */
+  /** Finishes the current iteration and stops. */
   async close(): Promise<void> {
     this.#isStopped = true;
     this.wake();
@@ -70,14 +75,14 @@ export class WorkLoop {
         this.#endPause = resolve;
       });
     }
-    // Sockets come first, and what they bring is handled together.
+    // Let pending socket events run first, so that their input is handled in one batch.
     await endOfTurn();
   }
 
-  /** Sees to it that the loop is woken at this time or earlier. */
+  /** Ensures that the loop wakes no later than `at`. */
   #wakeBy(at: number, now: number): void {
     if (this.#alarm !== undefined && this.#alarm.at <= at) return;
-    // Without a reason one would be made, with a stack trace.
+    // Pass a reason, because the default one is an error that captures a stack trace.
     this.#alarm?.ending.abort(NOT_NEEDED);
     const ending = new AbortController();
     this.#alarm = { at, ending };

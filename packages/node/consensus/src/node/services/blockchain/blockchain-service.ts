@@ -4,7 +4,7 @@ import { getBlocks } from "./get-blocks.ts";
 import { getLastBlockInfo } from "./get-last-block-info.ts";
 import type { BlockchainServiceOptions } from "./options.ts";
 
-/** `consensus_common.BlockchainAPI`: what anybody may know of the chain (04 section 2.9.2). */
+/** Registers `consensus_common.BlockchainAPI`, which serves public information about the chain (04 section 2.9.2). */
 export function addBlockchainService(router: ConnectRouter, options: BlockchainServiceOptions): void {
   router.service(BlockchainAPI, {
     getLastBlockInfo: getLastBlockInfo(options),

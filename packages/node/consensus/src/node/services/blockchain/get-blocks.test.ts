@@ -3,21 +3,21 @@ import { expect, test } from "vitest";
 import { testBlockchainService } from "../../testing/test-blockchain-service.ts";
 
 test.each([
-  ["as many as are asked for", 10n, 3n, 2, [3n, 4n]],
-  ["those that there are", 10n, 8n, 5, [8n, 9n]],
-  ["none from the end on", 10n, 10n, 5, []],
-  ["none far beyond it", 10n, 2n ** 64n - 1n, 2 ** 32 - 1, []],
-])("gives headers: %s", async (_, blockCount, offset, limit, expected) => {
+  ["the requested number", 10n, 3n, 2, [3n, 4n]],
+  ["only those that exist", 10n, 8n, 5, [8n, 9n]],
+  ["none at the end of the chain", 10n, 10n, 5, []],
+  ["none far beyond the end", 10n, 2n ** 64n - 1n, 2 ** 32 - 1, []],
+])("returns headers: %s", async (_, blockCount, offset, limit, expected) => {
   const { blocks } = await testBlockchainService(blockCount).getBlocks({ offset, limit });
   expect(blocks.map(({ index }) => index)).toEqual(expected);
 });
 
-test("gives 2000 at most", async () => {
+test("returns at most 2000 headers", async () => {
   const { blocks } = await testBlockchainService(5000n).getBlocks({ offset: 1n, limit: 4000 });
   expect([blocks.length, blocks.at(-1)?.index]).toEqual([2000, 2000n]);
 });
 
-test("gives nothing to who may not call", async () => {
+test("rejects an unauthenticated caller", async () => {
   const client = testBlockchainService(1n, () => {
     throw new ConnectError("no", Code.Unauthenticated);
   });

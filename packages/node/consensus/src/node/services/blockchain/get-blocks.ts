@@ -1,10 +1,10 @@
 import { blockToApi } from "../to-api.ts";
 import type { BlockchainRpc, BlockchainServiceOptions } from "./options.ts";
 
-/** Blocks in one answer. */
+/** The maximum number of blocks in a response. */
 const MAX_BLOCKS = 2000;
 
-/** `GetBlocks`: headers of blocks from an index on, as many as there are, are asked for and fit an answer. */
+/** Handles `GetBlocks`, which returns up to `limit` block headers starting at `offset`, capped at `MAX_BLOCKS`. */
 export function getBlocks({
   store,
   authenticate,

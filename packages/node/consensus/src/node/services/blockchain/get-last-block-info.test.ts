@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { expect, test } from "vitest";
 import { testBlockchainService } from "../../testing/test-blockchain-service.ts";
 
-test("tells the last block's index, the fees of all tokens, MOB's by itself too, and the block version", async () => {
+test("returns the last block index, all minimum fees, the legacy MOB fee field and the block version", async () => {
   expect(await testBlockchainService(10n).getLastBlockInfo({})).toMatchObject({
     index: 9n,
     mobMinimumFee: 400n,
@@ -11,7 +11,7 @@ test("tells the last block's index, the fees of all tokens, MOB's by itself too,
   });
 });
 
-test("tells nothing to who may not call", async () => {
+test("rejects an unauthenticated caller", async () => {
   const client = testBlockchainService(1n, () => {
     throw new ConnectError("no", Code.Unauthenticated);
   });

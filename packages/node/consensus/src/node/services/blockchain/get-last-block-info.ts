@@ -1,7 +1,7 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { BlockchainRpc, BlockchainServiceOptions } from "./options.ts";
 
-/** `GetLastBlockInfo`: how far the chain is, and what a transaction costs at least. */
+/** Handles `GetLastBlockInfo`, which returns the last block index, the minimum fees and the block version. */
 export function getLastBlockInfo({
   store,
   fees,

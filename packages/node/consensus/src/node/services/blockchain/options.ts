@@ -7,11 +7,11 @@ export interface BlockchainServiceOptions {
   readonly store: Pick<LedgerStore, "blockCount" | "block">;
   readonly fees: FeeMap;
   readonly blockVersion: number;
-  /** Throws where the caller must not be answered. */
+  /** Throws if the caller is not authorized. */
   readonly authenticate: (call: HandlerContext) => unknown;
 }
 
-/** What answers an RPC of the service. */
+/** The handler type for one of the service's RPCs. */
 export type BlockchainRpc<Name extends keyof ServiceImpl<typeof BlockchainAPI>> = ServiceImpl<
   typeof BlockchainAPI
 >[Name];

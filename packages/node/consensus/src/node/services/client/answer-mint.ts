@@ -7,10 +7,16 @@ import { encodedLength } from "../../worker/pending-values.ts";
 import { type ClientServiceOptions, standing } from "./options.ts";
 import { statusOf } from "./status-of.ts";
 
-/** Bytes that a mint transaction may have in consensus messages, which name it up to three times and have 4 MiB at most. */
+/**
+ * The maximum encoded size of a mint transaction. A consensus message can contain it three times and is limited to 4
+ * MiB.
+ */
 const MAX_MINT_BYTES = 1024 * 1024;
 
-/** Hands on a mint or mint configuration that nothing speaks against, and answers; `accepted` is told of those alone. */
+/**
+ * Validates a mint or mint configuration and returns the response. If it is valid, this submits it and calls
+ * `accepted`.
+ */
 export function answerMint(
   options: Pick<ClientServiceOptions, "store" | "config" | "submit">,
   value: ConsensusValue,
@@ -28,14 +34,21 @@ export function answerMint(
     return { ...standing(options), result: { code: MintValidationResultCode[code], ...detail } };
   }
   if (encodedLength(value) > MAX_MINT_BYTES)
-    throw new ConnectError("the transaction is too long for nodes to agree on", Code.ResourceExhausted);
+    throw new ConnectError(
+      "the transaction is too large to fit in consensus messages",
+      Code.ResourceExhausted,
+    );
   options.submit(value);
   accepted();
-  // No result at all stands for success.
+  // An absent result means success.
   return standing(options);
 }
 
-/** A record from a request. @throws ConnectError where it is none */
+/**
+ * Runs a function that converts a request, and returns its result.
+ *
+ * @throws ConnectError if the request is malformed.
+ */
 export function converted<T>(convert: () => T): T {
   try {
     return convert();

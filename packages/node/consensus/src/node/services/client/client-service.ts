@@ -6,7 +6,7 @@ import type { ClientServiceOptions } from "./options.ts";
 import { proposeMintConfigTx } from "./propose-mint-config-tx.ts";
 import { proposeMintTx } from "./propose-mint-tx.ts";
 
-/** `consensus_client.ConsensusClientAPI` (04 section 2.9.2). */
+/** Registers `consensus_client.ConsensusClientAPI` (04 section 2.9.2). */
 export function addClientService(router: ConnectRouter, options: ClientServiceOptions): void {
   router.service(ConsensusClientAPI, {
     clientTxPropose: clientTxPropose(options),

@@ -11,7 +11,7 @@ import type { ClientServiceOptions } from "./options.ts";
 const message = { aad: new Uint8Array(0), channelId: new Uint8Array(64).fill(1), data: Uint8Array.of(2) };
 
 describe("a proposed transaction", () => {
-  test("is handed on once it was found valid", async () => {
+  test("is submitted to consensus after validation", async () => {
     const { client, submit } = testClientService();
     expect(await client.clientTxPropose(message)).toMatchObject({ ...STANDING, result: ProposeTxResult.Ok });
     expect(submit.mock.calls).toEqual([[{ kind: "txHash", hash: txContext(1).txHash }]]);
@@ -27,11 +27,11 @@ describe("a proposed transaction", () => {
       ProposeTxResult.TxFeeError,
     ],
     [
-      "not valid now",
+      "currently invalid",
       { refusalOf: () => "ContainsSpentKeyImage" as const },
       ProposeTxResult.ContainsSpentKeyImage,
     ],
-  ])("that is %s is answered with the reason, and goes no further", async (_, part, result) => {
+  ])("that is %s is rejected with the reason and not submitted", async (_, part, result) => {
     const txManager = { insert: async () => undefined, refusalOf: () => undefined, ...part };
     const { client, submit } = testClientService({ txManager });
     const answer = await client.clientTxPropose(message);
@@ -50,9 +50,14 @@ describe("a proposed transaction", () => {
       "Permission Denied (attestation)",
     ],
     ["the ledger fails", new NodeError("Ledger", "no proofs"), Code.Internal, "Ledger error: no proofs"],
-    ["too many wait", new NodeError("OverCapacity", "full"), Code.Unavailable, "Temporarily over capacity"],
+    [
+      "the queue is full",
+      new NodeError("OverCapacity", "full"),
+      Code.Unavailable,
+      "Temporarily over capacity",
+    ],
     ["anything else fails", new Error("oh"), Code.Internal, "Internal error: oh"],
-  ])("has no result where %s", async (_, error, code, text) => {
+  ])("fails with a gRPC error if %s", async (_, error, code, text) => {
     const { client, enclave } = testClientService();
     enclave.clientTxPropose.mockRejectedValue(error);
     await expect(client.clientTxPropose(message)).rejects.toEqual(refused(code, text));
@@ -61,22 +66,25 @@ describe("a proposed transaction", () => {
   test.each([
     ["full", { pendingValues: 500, isServing: false }, "Temporarily over capacity"],
     ["behind", { pendingValues: 0, isServing: false }, "Temporarily not serving requests"],
-  ])("is consumed, since it was encrypted for it, by a node that is %s", async (_, worker, text) => {
-    const { client, enclave, submit } = testClientService({ worker });
-    await expect(client.clientTxPropose(message)).rejects.toEqual(refused(Code.Unavailable, text));
-    expect(enclave.clientDiscard.mock.calls).toEqual([[message]]);
-    expect(enclave.clientTxPropose).not.toHaveBeenCalled();
-    expect(submit).not.toHaveBeenCalled();
-  });
+  ])(
+    "is decrypted and discarded to keep the session synchronized if the node is %s",
+    async (_, worker, text) => {
+      const { client, enclave, submit } = testClientService({ worker });
+      await expect(client.clientTxPropose(message)).rejects.toEqual(refused(Code.Unavailable, text));
+      expect(enclave.clientDiscard.mock.calls).toEqual([[message]]);
+      expect(enclave.clientTxPropose).not.toHaveBeenCalled();
+      expect(submit).not.toHaveBeenCalled();
+    },
+  );
 
-  test("tells such a node's clients of a session that it does not know", async () => {
+  test("is rejected for an unknown session even if the node is not serving", async () => {
     const { client, enclave } = testClientService({ worker: { pendingValues: 500, isServing: false } });
     const remote = { code: "Attest", message: "", data: {} };
     enclave.clientDiscard.mockRejectedValue(new EnclaveError("CallFailed", "", { remote }));
     await expect(client.clientTxPropose(message)).rejects.toMatchObject({ code: Code.PermissionDenied });
   });
 
-  test("is not decrypted where it is for another chain or of somebody who may not call", async () => {
+  test("is not decrypted if the chain id is wrong or the caller is unauthenticated", async () => {
     const authenticator = { authenticate: () => ({ ok: false, failure: "Unauthenticated" }) as const };
     const { client, enclave } = testClientService(requestChecks({ chainId: "local", authenticator }));
     await expect(client.clientTxPropose(message, { headers: { "chain-id": "main" } })).rejects.toEqual(

@@ -9,12 +9,12 @@ import { statusOf } from "./status-of.ts";
 
 const CHANNEL_ID_LENGTH = 64;
 
-/** `ClientTxPropose`: an encrypted transaction, which goes on to consensus once it was found valid. */
+/** Handles `ClientTxPropose`, which validates an encrypted transaction and submits it to consensus. */
 export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clientTxPropose"> {
   const { enclave, txManager, metrics, log } = options;
   const sessions = new LruSet(options.trackedSessions);
   return async ({ aad, channelId, data }, context) => {
-    // Only what can be a channel id: nobody may fill the memory with others, before anything else is checked.
+    // Nothing has been checked yet, so track only ids of the right length to keep callers from exhausting memory.
     if (channelId.length === CHANNEL_ID_LENGTH) sessions.add(bytesToHex(channelId));
     metrics.count("add_tx_initiated");
     options.checkChainId(context);
@@ -22,7 +22,7 @@ export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clien
     const message = { aad, channelId, data };
     const unavailable = refusalToServe(options);
     if (unavailable !== undefined) {
-      // The cipher's counter has to keep step with the client's all the same.
+      // The cipher's counter must still stay synchronized with the client's.
       await enclave.clientDiscard(message).catch((error: unknown) => {
         throw statusOf(error);
       });
@@ -40,7 +40,7 @@ export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clien
       const refusal = proposeRefusalOf(error);
       if (refusal === undefined) throw statusOf(error);
       metrics.countRefusal(refusal.result);
-      log.debug({ result: refusal.result }, "a proposed transaction is refused");
+      log.debug({ result: refusal.result }, "rejected a proposed transaction");
       return { ...standing(options), result: ProposeTxResult[refusal.result], errMsg: refusal.message };
     }
   };

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { testClientService } from "../../testing/test-client-service.ts";
 import { mintConfigTx, TEST_RULES, TOKEN } from "../../testing/test-mints.ts";
 
-test("tells everybody the node's keys and ids, whatever chain they ask for", async () => {
+test("returns the node's keys and ids to any caller, regardless of chain id", async () => {
   const authenticator = { authenticate: () => ({ ok: false, failure: "Unauthenticated" }) as const };
   const { client } = testClientService(requestChecks({ chainId: "local", authenticator }));
   expect(await client.getNodeConfig({}, { headers: { "chain-id": "main" } })).toMatchObject({
@@ -17,7 +17,7 @@ test("tells everybody the node's keys and ids, whatever chain they ask for", asy
   });
 });
 
-test("tells of each token who governs it and who may mint how much of it", async () => {
+test("returns each token's governors, minters and mint limits", async () => {
   const { prefix } = mintConfigTx(1);
   const configs = prefix.configs.map((mintConfig) => ({ mintConfig, totalMinted: 7n }));
   const activeMintConfigs = (tokenId: bigint) =>

@@ -1,7 +1,10 @@
 import { activeMintConfigsToApi, signerSetToApi } from "../to-api.ts";
 import type { ClientRpc, ClientServiceOptions } from "./options.ts";
 
-/** `GetNodeConfig`: the node's keys and ids, and the fees, governors and mint configurations of each token. */
+/**
+ * Handles `GetNodeConfig`, which returns the node's keys and ids, and each token's fee, governors and mint
+ * configurations.
+ */
 export function getNodeConfig({
   config,
   identity,

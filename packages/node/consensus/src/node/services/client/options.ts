@@ -10,7 +10,7 @@ import type { NodeMetrics } from "../../node-metrics.ts";
 import type { TxManager } from "../../tx-manager.ts";
 import type { ByzantineLedger } from "../../worker/byzantine-ledger.ts";
 
-/** What `GetNodeConfig` tells besides the tokens. */
+/** The keys and ids that `GetNodeConfig` returns. */
 export interface NodeIdentity {
   readonly mintingTrustRoot: Uint8Array;
   readonly blockSigningKey: Uint8Array;
@@ -29,19 +29,19 @@ export interface ClientServiceOptions {
   readonly identity: NodeIdentity;
   readonly checkChainId: (call: HandlerContext) => void;
   readonly authenticate: (call: HandlerContext) => unknown;
-  /** Takes a value that was found valid: to the worker, and to the peers where it is a transaction. */
+  /** Submits a validated value to the worker, and broadcasts it to peers if it is a transaction. */
   readonly submit: (value: ConsensusValue) => void;
   readonly trackedSessions: number;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
 }
 
-/** What answers an RPC of the service. */
+/** The handler type for one of the service's RPCs. */
 export type ClientRpc<Name extends keyof ServiceImpl<typeof ConsensusClientAPI>> = ServiceImpl<
   typeof ConsensusClientAPI
 >[Name];
 
-/** What answers say of the ledger. */
+/** Returns the block count and block version to include in a response. */
 export function standing({ store, config }: Pick<ClientServiceOptions, "store" | "config">) {
   return { blockCount: store.blockCount(), blockVersion: config.blockVersion };
 }

@@ -10,7 +10,7 @@ import { mintConfigTx, TOKEN } from "../../testing/test-mints.ts";
 const request = fromBinary(MintConfigTxSchema, mintConfigTxCodec.encode(mintConfigTx(1)));
 
 describe("a proposed mint configuration", () => {
-  test("is handed on, and answered without a result", async () => {
+  test("is submitted, and the response has no result", async () => {
     const { client, submit } = testClientService();
     const answer = await client.proposeMintConfigTx(request);
     expect(answer).toMatchObject(STANDING);
@@ -18,7 +18,7 @@ describe("a proposed mint configuration", () => {
     expect(submit.mock.calls).toEqual([[{ kind: "mintConfigTx", tx: mintConfigTx(1) }]]);
   });
 
-  test("is refused with what the reason is about", async () => {
+  test("is rejected with the details of the error", async () => {
     const refusalOfMintConfigTx = () => ({ code: "NoGovernors", detail: { tokenId: TOKEN } }) as const;
     const mintManager = { refusalOfMintConfigTx, refusalOfMintTx: () => undefined };
     const { client, submit } = testClientService({ mintManager });
@@ -27,7 +27,7 @@ describe("a proposed mint configuration", () => {
     expect(submit).not.toHaveBeenCalled();
   });
 
-  test("waits for a node that serves", async () => {
+  test("is rejected if the node is not serving", async () => {
     const { client, submit } = testClientService({ worker: { pendingValues: 0, isServing: false } });
     await expect(client.proposeMintConfigTx(request)).rejects.toEqual(
       refused(Code.Unavailable, "Temporarily not serving requests"),

@@ -3,7 +3,7 @@ import { answerMint, converted } from "./answer-mint.ts";
 import type { ClientRpc, ClientServiceOptions } from "./options.ts";
 import { requireServing } from "./serving.ts";
 
-/** `ProposeMintConfigTx`: who may mint a token from now on. */
+/** Handles `ProposeMintConfigTx`, which proposes a change to who can mint a token. */
 export function proposeMintConfigTx(options: ClientServiceOptions): ClientRpc<"proposeMintConfigTx"> {
   const { metrics, mintManager } = options;
   return (request, context) => {

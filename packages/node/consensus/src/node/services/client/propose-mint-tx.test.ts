@@ -11,7 +11,7 @@ import { mintTx, TOKEN } from "../../testing/test-mints.ts";
 const request = fromBinary(MintTxSchema, mintTxCodec.encode(mintTx(1)));
 
 describe("a proposed mint", () => {
-  test("is handed on, and answered without a result", async () => {
+  test("is submitted, and the response has no result", async () => {
     const { client, submit } = testClientService();
     const answer = await client.proposeMintTx(request);
     expect(answer).toMatchObject(STANDING);
@@ -19,7 +19,7 @@ describe("a proposed mint", () => {
     expect(submit.mock.calls).toEqual([[{ kind: "mintTx", tx: mintTx(1) }]]);
   });
 
-  test("is refused with what the reason is about", async () => {
+  test("is rejected with the details of the error", async () => {
     const refusalOfMintTx = () => ({ code: "InvalidTokenId", detail: { tokenId: TOKEN } }) as const;
     const mintManager = { refusalOfMintConfigTx: () => undefined, refusalOfMintTx };
     const { client, submit } = testClientService({ mintManager });
@@ -28,7 +28,7 @@ describe("a proposed mint", () => {
     expect(submit).not.toHaveBeenCalled();
   });
 
-  test("is refused where it is too long for the messages of consensus", async () => {
+  test("is rejected if it is too large for consensus messages", async () => {
     const { client, submit } = testClientService();
     const signature = new Array(10_000).fill(new Uint8Array(64).fill(200));
     const long = fromBinary(MintTxSchema, mintTxCodec.encode({ ...mintTx(1), signature }));
@@ -36,7 +36,7 @@ describe("a proposed mint", () => {
     expect(submit).not.toHaveBeenCalled();
   });
 
-  test("that is no such thing is an error", async () => {
+  test("fails with a gRPC error if it is malformed", async () => {
     const { client } = testClientService();
     await expect(client.proposeMintTx({})).rejects.toMatchObject({
       code: Code.Internal,
@@ -44,7 +44,7 @@ describe("a proposed mint", () => {
     });
   });
 
-  test("goes no further where the node does not serve, the chain is another or the caller may not call", async () => {
+  test("is not submitted if the node is not serving, the chain id is wrong or the caller is unauthenticated", async () => {
     const authenticator = { authenticate: () => ({ ok: false, failure: "Unauthenticated" }) as const };
     const busy = testClientService({ worker: { pendingValues: 500, isServing: true } });
     const closed = testClientService(requestChecks({ chainId: "local", authenticator }));

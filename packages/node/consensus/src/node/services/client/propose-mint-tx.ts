@@ -3,7 +3,7 @@ import { answerMint, converted } from "./answer-mint.ts";
 import type { ClientRpc, ClientServiceOptions } from "./options.ts";
 import { requireServing } from "./serving.ts";
 
-/** `ProposeMintTx`: an amount of a token for a recipient. */
+/** Handles `ProposeMintTx`, which proposes minting an amount of a token to a recipient. */
 export function proposeMintTx(options: ClientServiceOptions): ClientRpc<"proposeMintTx"> {
   const { metrics, mintManager } = options;
   return (request, context) => {

@@ -1,10 +1,10 @@
 import { Code, ConnectError, type HandlerContext } from "@connectrpc/connect";
 import type { ClientServiceOptions } from "./options.ts";
 
-/** Pending values from which on clients are turned away. */
+/** The number of pending values at which the node starts rejecting client requests. */
 const MAX_PENDING_VALUES = 500;
 
-/** Why the node takes nothing from clients now; undefined where it does. */
+/** Returns the error to send if the node cannot currently serve clients, or undefined if it can. */
 export function refusalToServe({ worker }: Pick<ClientServiceOptions, "worker">): ConnectError | undefined {
   if (worker.pendingValues >= MAX_PENDING_VALUES) {
     return new ConnectError("Temporarily over capacity", Code.Unavailable);
@@ -14,7 +14,11 @@ export function refusalToServe({ worker }: Pick<ClientServiceOptions, "worker">)
     : new ConnectError("Temporarily not serving requests", Code.Unavailable);
 }
 
-/** @throws ConnectError where the caller is of another chain, may not call, or the node does not serve */
+/**
+ * Checks that a client request can be served.
+ *
+ * @throws ConnectError if the chain id is wrong, the caller is not authorized, or the node is not serving.
+ */
 export function requireServing(
   options: Pick<ClientServiceOptions, "checkChainId" | "authenticate" | "worker">,
   context: HandlerContext,

@@ -3,7 +3,7 @@ import { attestationRefusal } from "@mobilecoin-ts/enclave/grpc";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { NodeError } from "../../error.ts";
 
-/** The gRPC status of a failure that is not about the transaction. */
+/** Converts an error that the transaction did not cause to a gRPC status. */
 export function statusOf(error: unknown): ConnectError {
   if (error instanceof ConnectError) return error;
   const refusal = attestationRefusal(error);

@@ -3,7 +3,7 @@ import { encodeConsensusMessage } from "../../../messages/index.ts";
 import { nomination, testNode } from "../../testing/test-nodes.ts";
 import { testPeerService } from "../../testing/test-peer-service.ts";
 
-test("what this node issued last is told to who asks", async () => {
+test("returns the last message that this node issued", async () => {
   const { client, worker } = testPeerService();
   expect((await client.getLatestMsg({})).payload).toHaveLength(0);
   const message = nomination(testNode("b"), 3n);

@@ -1,7 +1,9 @@
 import { encodeConsensusMessage } from "../../../messages/index.ts";
 import type { PeerRpc, PeerServiceOptions } from "./options.ts";
 
-/** `GetLatestMsg`: what this node issued last; no bytes where there is nothing. */
+/**
+ * Handles `GetLatestMsg`, which returns the last message that this node issued, or an empty payload if there is none.
+ */
 export function getLatestMsg({ worker }: Pick<PeerServiceOptions, "worker">): PeerRpc<"getLatestMsg"> {
   return () => {
     const message = worker.highestIssuedMessage;

@@ -3,11 +3,11 @@ import { describe, expect, test } from "vitest";
 import { testPeerService } from "../../testing/test-peer-service.ts";
 import { txContext } from "../../testing/tx-context.ts";
 
-describe("transactions that a peer asks for", () => {
+describe("transactions that a peer requests", () => {
   const channelId = Uint8Array.of(1);
   const hashOf = (number: number) => txContext(number).txHash;
 
-  test("are encrypted for it together, or those that are missing are named", async () => {
+  test("are encrypted for it in one message, or the missing ones are listed", async () => {
     const { client } = testPeerService();
     const { payload } = await client.getTxs({ channelId, txHashes: [hashOf(1), hashOf(2)] });
     expect(payload).toMatchObject({ case: "success", value: { channelId, data: Uint8Array.of(2) } });
@@ -15,7 +15,7 @@ describe("transactions that a peer asks for", () => {
     expect(missing.payload).toMatchObject({ case: "txHashesNotInCache", value: { txHashes: [hashOf(9)] } });
   });
 
-  test("are as many of the first as the peer wants bytes, one at least; all where it does not say", async () => {
+  test("are limited to the requested size, if any, but always include the first", async () => {
     const { client } = testPeerService();
     const request = { channelId, txHashes: [1, 2, 3].map(hashOf) };
     const given = async (headers: Record<string, string> = {}) => {
@@ -26,7 +26,7 @@ describe("transactions that a peer asks for", () => {
     expect(await Promise.all([...limits, given()])).toEqual([1, 1, 2, 3, 3]);
   });
 
-  test("have hashes of 32 bytes", async () => {
+  test("must have 32-byte hashes", async () => {
     const { client } = testPeerService();
     const asked = client.getTxs({ channelId, txHashes: [hashOf(1), new Uint8Array(31)] });
     await expect(asked).rejects.toMatchObject({ code: Code.InvalidArgument, rawMessage: "tx_hash: " });

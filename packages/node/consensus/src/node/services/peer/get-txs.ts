@@ -5,10 +5,13 @@ import type { PeerRpc, PeerServiceOptions } from "./options.ts";
 
 const TX_HASH_LENGTH = 32;
 
-/** Hashes in one request; the reference asks for 100 together. */
+/** The maximum number of hashes in a request. The reference requests 100 at a time. */
 const MAX_TX_HASHES = 1000;
 
-/** `GetTxs`: transactions by their hashes, encrypted for the peer's enclave, or which of them are not here. */
+/**
+ * Handles `GetTxs`, which returns the requested transactions encrypted for the peer's enclave, or the hashes of any
+ * that are missing.
+ */
 export function getTxs({ txManager }: Pick<PeerServiceOptions, "txManager">): PeerRpc<"getTxs"> {
   return async ({ channelId, txHashes }, { requestHeader }) => {
     if (txHashes.length > MAX_TX_HASHES || txHashes.some(({ length }) => length !== TX_HASH_LENGTH)) {

@@ -9,28 +9,31 @@ import {
 } from "../../../messages/index.ts";
 import type { PeerServiceOptions } from "./options.ts";
 
-/** Messages remembered as good, by the digest of their bytes. */
+/** The number of verified messages to remember, by the digest of their bytes. */
 const MAX_VERIFIED = 2_000;
 
-/** The last of them, which are kept decoded: that takes four times their length. Those of an honest network are no longer. */
+/**
+ * The number and maximum size of recent messages that are cached in decoded form, which takes four times their encoded
+ * size. Messages in an honest network stay within this size.
+ */
 const MAX_DECODED = 64;
 const MAX_DECODED_LENGTH = 64 * 1024;
 
 interface TakenMessage {
   readonly issuer: NodeId;
-  /** Whether it had been delivered before. */
+  /** Whether the message had already been received. */
   readonly wasKnown: boolean;
 }
 
 /**
- * Takes what a peer issued, or heard of another node and hands on.
+ * Accepts a message that a peer issued or relayed.
  *
- * @returns undefined where it is from no peer of this node
- * @throws ConnectError with the status and words of `SendConsensusMsg` (04 section 2.9.3)
+ * @returns undefined if the sender is not a peer of this node.
+ * @throws ConnectError with the status and message that `SendConsensusMsg` specifies (04 section 2.9.3).
  */
 export type MessageIntake = (fromResponderId: string, payload: Uint8Array) => TakenMessage | undefined;
 
-/** The way of consensus messages to the worker, whether they come by a call or on a stream. */
+/** Returns the function that verifies consensus messages and passes them to the worker, for both calls and streams. */
 export function messageIntake({
   worker,
   peers,
@@ -40,13 +43,13 @@ export function messageIntake({
   const decoded = new LruMap<ConsensusMessage>(MAX_DECODED);
   return (fromResponderId, payload) => {
     const from = parsed("from_responder_id", () => parseResponderId(fromResponderId));
-    // In a mesh every message comes from every peer: what was found good once need not be read and verified again.
+    // In a mesh, every peer delivers every message, so avoid decoding and verifying it more than once.
     const digest = hash("sha256", payload, "base64");
     const wasKnown = verified.has(digest);
     const known = decoded.get(digest);
     const message = known ?? parsed("consensus_msg", () => decodeConsensusMessage(payload));
     if (!peers.has(from)) return undefined;
-    if (peers.isBlocked(from)) throw new ConnectError("the peer is cut off", Code.Unavailable);
+    if (peers.isBlocked(from)) throw new ConnectError("the peer is blocked", Code.Unavailable);
     if (known !== undefined) {
       worker.receiveAgain(known, from, payload.length);
     } else {
@@ -57,14 +60,18 @@ export function messageIntake({
       verified.add(digest);
       if (payload.length <= MAX_DECODED_LENGTH) decoded.set(digest, message);
     }
-    // Who uses a member's name with another key may be anybody: the peer itself will tell whose key it has.
+    // Anyone can use a member's responder id with a different key, so query the peer directly to learn its real key.
     if (signerCheck.isStrange(message.message.sender)) peers.askSoon(from);
     else peers.heardFrom(from);
     return { issuer: message.message.sender, wasKnown };
   };
 }
 
-/** What `parse` gives. @throws ConnectError INVALID_ARGUMENT, which names `what`, where that fails */
+/**
+ * Returns the result of `parse`.
+ *
+ * @throws ConnectError INVALID_ARGUMENT, naming `what`, if parsing fails.
+ */
 export function parsed<T>(what: string, parse: () => T): T {
   try {
     return parse();

@@ -16,11 +16,11 @@ export interface PeerServiceOptions {
   readonly worker: Pick<ByzantineLedger, "receive" | "receiveAgain" | "highestIssuedMessage">;
   readonly peers: Pick<Peers, "has" | "isBlocked" | "heardFrom" | "askSoon">;
   readonly signerCheck: Pick<SignerCheck, "isStrange">;
-  /** Takes a transaction that a peer sent; never throws. */
+  /** Accepts a transaction from a peer. It never throws. */
   readonly accept: (context: TxContext, route: TxProposeAad | undefined) => Promise<void>;
 }
 
-/** What answers an RPC of the service. */
+/** The handler type for one of the service's RPCs. */
 export type PeerRpc<Name extends keyof ServiceImpl<typeof ConsensusPeerAPI>> = ServiceImpl<
   typeof ConsensusPeerAPI
 >[Name];

@@ -7,7 +7,7 @@ import type { PeerServiceOptions } from "./options.ts";
 import { peerTxPropose } from "./peer-tx-propose.ts";
 import { sendConsensusMsg } from "./send-consensus-msg.ts";
 
-/** `consensus_peer.ConsensusPeerAPI` (04 section 2.9.3). */
+/** Registers `consensus_peer.ConsensusPeerAPI` (04 section 2.9.3). */
 export function addPeerService(
   router: ConnectRouter,
   options: PeerServiceOptions,

@@ -10,10 +10,10 @@ import { until } from "../../testing/until.ts";
 const b = testNode("b");
 const c = testNode("c");
 
-describe("transactions of a peer", () => {
+describe("transactions from a peer", () => {
   const request = { aad: new Uint8Array(0), channelId: Uint8Array.of(1), data: Uint8Array.of(2) };
 
-  test("are taken with the way they came; as if submitted here where that is not told", async () => {
+  test("are accepted with their route, or as local submissions if the route is missing", async () => {
     const { client, accept } = testPeerService();
     const originNode = { responderId: b.responderId, publicKey: b.publicKey };
     const route = { originNode, relayedBy: c.responderId };
@@ -28,7 +28,7 @@ describe("transactions of a peer", () => {
     ]);
   });
 
-  test("are checked after the answer, which waits where many others are not checked yet", async () => {
+  test("are validated after the response, which is delayed if the validation backlog is large", async () => {
     const { client, accept } = testPeerService();
     const check = Promise.withResolvers<void>();
     accept.mockReturnValue(check.promise);
@@ -43,7 +43,7 @@ describe("transactions of a peer", () => {
     await answer;
   });
 
-  test("need a session", async () => {
+  test("require a session", async () => {
     const { client, enclave } = testPeerService();
     const remote = { code: "Attest", message: "no such session", data: {} };
     enclave.peerTxPropose.mockRejectedValue(new EnclaveError("CallFailed", "", { remote }));

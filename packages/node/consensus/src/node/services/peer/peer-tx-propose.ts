@@ -3,10 +3,10 @@ import { decodeTxProposeAad, type TxProposeAad } from "../../../messages/index.t
 import { internalError } from "./internal-error.ts";
 import type { PeerRpc, PeerServiceOptions } from "./options.ts";
 
-/** Messages of peers that are answered and whose transactions are not checked yet. */
+/** The maximum number of acknowledged peer messages whose transactions have not been validated yet. */
 const MAX_AHEAD = 64;
 
-/** `PeerTxPropose`: transactions that a peer found valid, encrypted for this enclave. */
+/** Handles `PeerTxPropose`, which receives transactions that a peer validated and encrypted for this enclave. */
 export function peerTxPropose({
   enclave,
   store,
@@ -22,13 +22,13 @@ export function peerTxPropose({
     const { checked } = await txManager.arriving(reading).catch((error: unknown) => {
       throw attestationRefusal(error) ?? internalError(error);
     });
-    // Answered before they are checked, so that the next are on their way meanwhile; but nobody gets far ahead.
+    // Respond before validation so that the peer can send its next batch, but apply backpressure if the backlog grows.
     if (unchecked.push(checked) > MAX_AHEAD) await unchecked.shift();
     return { blockCount: store.blockCount() };
   };
 }
 
-/** Where a transaction came from; undefined counts as if it had been submitted here. */
+/** Decodes a transaction's route. Returns undefined if it is malformed, which is treated as a local submission. */
 function routeOf(aad: Uint8Array): TxProposeAad | undefined {
   try {
     return decodeTxProposeAad(aad);

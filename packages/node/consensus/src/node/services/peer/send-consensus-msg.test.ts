@@ -15,7 +15,7 @@ describe("a consensus message", () => {
   const forged = encodeConsensusMessage({ ...message, signature: new Uint8Array(64) });
   const from = (fromResponderId: string, bytes = payload) => ({ fromResponderId, payload: bytes });
 
-  test("is handed to the worker, the same one again as what it is", async () => {
+  test("is passed to the worker, and a repeat is marked as a duplicate", async () => {
     const { client, worker, heardFrom } = testPeerService();
     expect((await client.sendConsensusMsg(from(b.responderId))).result).toBe(ConsensusMsgResult.Ok);
     expect((await client.sendConsensusMsg(from(c.responderId))).result).toBe(ConsensusMsgResult.Ok);
@@ -27,10 +27,10 @@ describe("a consensus message", () => {
   });
 
   test.each([
-    ["from no address", from("nowhere"), "from_responder_id"],
-    ["that is none, whoever sends it", from("x.test:1", Uint8Array.of(1)), "consensus_msg"],
-    ["whose signature does not hold", from(b.responderId, forged), "InvalidConsensusMsgSignature"],
-  ])("%s is refused", async (_, request, reason) => {
+    ["from an invalid address", from("nowhere"), "from_responder_id"],
+    ["that is malformed, from any sender", from("x.test:1", Uint8Array.of(1)), "consensus_msg"],
+    ["with an invalid signature", from(b.responderId, forged), "InvalidConsensusMsgSignature"],
+  ])("%s is rejected", async (_, request, reason) => {
     const { client, worker, heardFrom } = testPeerService();
     await expect(client.sendConsensusMsg(request)).rejects.toMatchObject({
       code: Code.InvalidArgument,
@@ -40,7 +40,7 @@ describe("a consensus message", () => {
     expect(heardFrom).not.toHaveBeenCalled();
   });
 
-  test("under another key than the issuer's has the peer asked who it is", async () => {
+  test("signed with an unexpected key triggers a direct query to the peer", async () => {
     const { client, worker, heardFrom, askSoon } = testPeerService();
     const strange = encodeConsensusMessage(nomination(testNode("strange"), 3n));
     await client.sendConsensusMsg(from(b.responderId, strange));
@@ -49,14 +49,14 @@ describe("a consensus message", () => {
     expect(askSoon.mock.calls).toEqual([[b.responderId]]);
   });
 
-  test("of who is no peer is not looked at any further", async () => {
+  test("from a node that is not a peer is ignored", async () => {
     const { client, worker } = testPeerService();
     const { result } = await client.sendConsensusMsg(from("x.test:1", forged));
     expect(result).toBe(ConsensusMsgResult.UnknownPeer);
     expect(worker.receive).not.toHaveBeenCalled();
   });
 
-  test("that the worker has no room for counts as new the next time", async () => {
+  test("that did not fit in the worker's queue is treated as new the next time", async () => {
     const { client, worker } = testPeerService();
     worker.receive.mockReturnValueOnce(false);
     await expect(client.sendConsensusMsg(from(b.responderId))).rejects.toMatchObject({ code: Code.Internal });
@@ -75,7 +75,7 @@ describe("a consensus message on a stream", () => {
     return { ...service, from };
   }
 
-  test("is handed to the worker, and known to calls from then on", async () => {
+  test("is passed to the worker, and is recognized in later calls", async () => {
     const { from, client, worker } = streams();
     expect(from(b.responderId)(payload)).toBeUndefined();
     await client.sendConsensusMsg({ fromResponderId: c.responderId, payload });
@@ -83,12 +83,12 @@ describe("a consensus message on a stream", () => {
     expect(worker.receiveAgain).toHaveBeenCalledOnce();
   });
 
-  test("that is of another node brings a notice where it was new", () => {
+  test("that was relayed triggers a notice if it was new", () => {
     const fromC = streams().from(c.responderId);
     expect([fromC(payload), fromC(payload)]).toEqual([b.publicKey, undefined]);
   });
 
-  test("is known for longer than it is kept, and handed to the worker anew then", () => {
+  test("is still recognized after its decoded form is evicted, and is passed to the worker again", () => {
     const { from, worker } = streams();
     const fromC = from(c.responderId);
     fromC(payload);
@@ -98,9 +98,9 @@ describe("a consensus message on a stream", () => {
   });
 
   test.each([
-    ["of who is no peer", "x.test:1", payload, Code.PermissionDenied],
-    ["from no address", "", payload, Code.InvalidArgument],
-    ["that is none", b.responderId, Uint8Array.of(1), Code.InvalidArgument],
+    ["from a node that is not a peer", "x.test:1", payload, Code.PermissionDenied],
+    ["from an invalid address", "", payload, Code.InvalidArgument],
+    ["that is malformed", b.responderId, Uint8Array.of(1), Code.InvalidArgument],
   ])("%s ends the stream", (_, sender, bytes, code) => {
     const { from, worker } = streams();
     expect(() => from(sender)(bytes)).toThrow(expect.objectContaining({ code }));

@@ -7,7 +7,7 @@ import { KNOWN_MESSAGE_HEADER } from "../../peers/relays.ts";
 import { type MessageIntake, parsed } from "./message-intake.ts";
 import type { PeerRpc } from "./options.ts";
 
-/** `SendConsensusMsg`: what a peer issued, or heard of another node and hands on. */
+/** Handles `SendConsensusMsg`, which receives a message that a peer issued or relayed. */
 export function sendConsensusMsg(intake: MessageIntake): PeerRpc<"sendConsensusMsg"> {
   return ({ fromResponderId, payload }, context) => {
     const taken = intake(fromResponderId, payload);
@@ -16,7 +16,7 @@ export function sendConsensusMsg(intake: MessageIntake): PeerRpc<"sendConsensusM
   };
 }
 
-/** The same on the `CONSENSUS_STREAM`, which ends where a call would be refused. */
+/** Handles messages on the `CONSENSUS_STREAM`. Any message that `SendConsensusMsg` would reject closes the stream. */
 export function streamedConsensusMsg(
   intake: MessageIntake,
   metrics: Pick<NodeMetrics, "count">,
