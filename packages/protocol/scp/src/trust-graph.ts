@@ -195,7 +195,7 @@ class QuorumSearch {
    * For each faction, the number of found nodes that are not in `#holding`. While it is zero, `#holding` does not need
    * to be recomputed.
    */
-  readonly #strangers: number[];
+  readonly #outsiders: number[];
   #stepsLeft = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -208,7 +208,7 @@ class QuorumSearch {
     this.#factions = factions;
     this.#found = new Uint8Array(factions[0]?.length ?? 1);
     this.#found[LOCAL] = 1;
-    this.#strangers = factions.map(() => 0);
+    this.#outsiders = factions.map(() => 0);
     this.#holding = factions.map((faction) => this.#largestHolding(faction));
   }
 
@@ -255,7 +255,7 @@ class QuorumSearch {
       state = next;
     }
     if (needed === 0) return state;
-    this.#forgetFrom(mark);
+    this.#backtrackTo(mark);
     return undefined;
   }
 
@@ -289,32 +289,32 @@ class QuorumSearch {
     const mark = this.#order.length;
     this.#add(member);
     const next = this.#satisfy(set, state, viable);
-    if (next === undefined) this.#forgetFrom(mark);
+    if (next === undefined) this.#backtrackTo(mark);
     return next;
   }
 
   #add(number: number): void {
     this.#found[number] = 1;
     this.#order.push(number);
-    this.#countStranger(number, 1);
+    this.#countOutsider(number, 1);
   }
 
-  #forgetFrom(mark: number): void {
+  #backtrackTo(mark: number): void {
     for (const number of this.#order.splice(mark)) {
       this.#found[number] = 0;
-      this.#countStranger(number, -1);
+      this.#countOutsider(number, -1);
     }
   }
 
-  #countStranger(number: number, change: number): void {
+  #countOutsider(number: number, change: number): void {
     for (let faction = 0; faction < this.#holding.length; faction++) {
       if (this.#holding[faction]?.[number] === 1) continue;
-      this.#strangers[faction] = (this.#strangers[faction] as number) + change;
+      this.#outsiders[faction] = (this.#outsiders[faction] as number) + change;
     }
   }
 
   #holdingOf(faction: number): Uint8Array {
-    return this.#strangers[faction] === 0
+    return this.#outsiders[faction] === 0
       ? (this.#holding[faction] as Uint8Array)
       : this.#largestHolding(this.#factions[faction] as Uint8Array);
   }

@@ -19,7 +19,7 @@ import {
 } from "@mobilecoin-ts/documents";
 import type { QuorumSet, QuorumSetMember } from "@mobilecoin-ts/scp";
 import { type NodeId, parseResponderId, ServiceUri, WireError } from "@mobilecoin-ts/wire";
-import { judging, withOwnRefusals } from "../document/refusals.ts";
+import { withConsensusErrors, withFileName } from "../document/refusals.ts";
 import { ConsensusError } from "../error.ts";
 
 /** A quorum set as it appears in a network file, with nodes identified by responder id. */
@@ -143,8 +143,8 @@ export function parseNetworkConfig(
   options: ParseOptions = {},
 ): NetworkConfig {
   const read = format === "toml" ? readToml : readJson;
-  const config = withOwnRefusals(() => read(content, networkConfigShape, options));
-  judging(options.name, () => requireUsable(config));
+  const config = withConsensusErrors(() => read(content, networkConfigShape, options));
+  withFileName(options.name, () => requireUsable(config));
   return config;
 }
 
@@ -224,7 +224,7 @@ export function resolveNetworkConfig(config: NetworkConfig, responderId: string)
       `the node's own responder id ${responderId} is listed as a peer; remove it from the network file`,
     );
   }
-  requireMeetable(config.quorumSet);
+  requireReachableThresholds(config.quorumSet);
   const broadcastPeers = peersOf(config.broadcastPeers);
   const knownPeers = peersOf(config.knownPeers);
   const nodes = new Map(
@@ -233,14 +233,14 @@ export function resolveNetworkConfig(config: NetworkConfig, responderId: string)
   return { broadcastPeers, knownPeers, quorumSet: resolveQuorumSet(config.quorumSet, nodes) };
 }
 
-function requireMeetable({ threshold, members }: QuorumSetConfig): void {
+function requireReachableThresholds({ threshold, members }: QuorumSetConfig): void {
   if (threshold > members.length) {
     throw new ConsensusError(
       "InvalidQuorumSet",
       "a quorum set threshold exceeds the number of members, so it can never be met; lower the threshold",
     );
   }
-  for (const member of members) if (member.kind === "innerSet") requireMeetable(member.set);
+  for (const member of members) if (member.kind === "innerSet") requireReachableThresholds(member.set);
 }
 
 function resolveQuorumSet(

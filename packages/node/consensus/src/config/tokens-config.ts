@@ -22,7 +22,7 @@ import {
   type GovernorsMap,
   MOB_TOKEN_ID,
 } from "@mobilecoin-ts/transaction";
-import { judging, withOwnRefusals } from "../document/refusals.ts";
+import { withConsensusErrors, withFileName } from "../document/refusals.ts";
 import { ConsensusError } from "../error.ts";
 import {
   identityOfSignerSet,
@@ -96,8 +96,8 @@ const MOB_FEE_BOUNDS = { from: 10_000n, below: 1_000_000_000_000n } as const;
  * `cause` for the reason)
  */
 export function parseTokensConfig(json: string, options: ParseOptions = {}): TokensConfig {
-  const file = withOwnRefusals(() => readJson(json, tokensFileShape, options));
-  return judging(options.name, () => tokensConfigOf(file));
+  const file = withConsensusErrors(() => readJson(json, tokensFileShape, options));
+  return withFileName(options.name, () => tokensConfigOf(file));
 }
 
 function tokensConfigOf({ tokens, governorsSignature }: TokensFile): TokensConfig {
@@ -135,7 +135,7 @@ export function formatTokensConfig({ fees, governors, governorsSignature }: Toke
  * @throws ConsensusError `Malformed`, `InvalidField`
  */
 export function withGovernorsSignature(json: string, signature: Uint8Array): string {
-  return withOwnRefusals(() => {
+  return withConsensusErrors(() => {
     const file = new Map(mapOf(parseJson(json)));
     file.set(SIGNATURE_FIELD, bytesToHex(signature));
     return formatJson(file);

@@ -2,7 +2,7 @@ import { DocumentError } from "@mobilecoin-ts/documents";
 import { ConsensusError } from "../error.ts";
 
 /** Runs a function that reads or writes a document, and converts any `DocumentError` to a `ConsensusError`. */
-export function withOwnRefusals<T>(run: () => T): T {
+export function withConsensusErrors<T>(run: () => T): T {
   try {
     return run();
   } catch (error) {
@@ -15,7 +15,7 @@ export function withOwnRefusals<T>(run: () => T): T {
  * Runs a function that validates a file's content, and prefixes any `ConsensusError` with the file name, if there is
  * one.
  */
-export function judging<T>(name: string | undefined, run: () => T): T {
+export function withFileName<T>(name: string | undefined, run: () => T): T {
   try {
     return run();
   } catch (error) {

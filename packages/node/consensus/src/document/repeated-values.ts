@@ -36,7 +36,7 @@ export class RepeatedValues {
    * match.
    */
   find(name: string, depth: number, bytes: Uint8Array, start: number): ReadValue | undefined {
-    return this.#known(name, depth)?.findLast(({ encoding }) => standsAt(encoding, bytes, start));
+    return this.#known(name, depth)?.findLast(({ encoding }) => matchesAt(encoding, bytes, start));
   }
 
   /** Caches a value that was decoded from the bytes between `start` and `end`, if its key and depth are tracked. */
@@ -70,7 +70,7 @@ export class RepeatedValues {
   }
 }
 
-function standsAt(part: Uint8Array, bytes: Uint8Array, start: number): boolean {
+function matchesAt(part: Uint8Array, bytes: Uint8Array, start: number): boolean {
   if (start + part.length > bytes.length) return false;
   for (let i = 0; i < part.length; i++) if (part[i] !== bytes[start + i]) return false;
   return true;

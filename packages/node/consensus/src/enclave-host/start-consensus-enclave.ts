@@ -22,8 +22,8 @@ export const consensusProgram = enclaveProgram(
  *
  * @throws EnclaveError `Bundle`
  */
-export function consensusEnclaveBundle(folder?: string): Promise<EnclaveBundle> {
-  return consensusProgram.bundle(folder);
+export function consensusEnclaveBundle(directory?: string): Promise<EnclaveBundle> {
+  return consensusProgram.bundle(directory);
 }
 
 /**

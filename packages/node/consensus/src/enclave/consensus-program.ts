@@ -199,13 +199,15 @@ export class ConsensusProgram {
    */
   async txsAreWellFormed({ blockIndex, txs }: WellFormedBatch): Promise<WellFormedOutcome[]> {
     const { blockVersion } = this.#required.config.rules;
-    const candidates = txs.map((tx) => refusedOr(() => this.#candidate(tx, blockIndex, blockVersion)));
+    const candidates = txs.map((tx) =>
+      candidateOrRejection(() => this.#candidate(tx, blockIndex, blockVersion)),
+    );
     const checks = candidates.filter((candidate) => "check" in candidate);
     const refusals = await this.#validate(checks.map(({ check }) => check));
-    const refusalOfCandidate = new Map(checks.map((candidate, i) => [candidate, refusals[i]]));
+    const rejectionByCandidate = new Map(checks.map((candidate, i) => [candidate, refusals[i]]));
     return candidates.map((candidate): WellFormedOutcome => {
       if (!("check" in candidate)) return { kind: "refused", refusal: candidate };
-      const refusal = refusalOfCandidate.get(candidate);
+      const refusal = rejectionByCandidate.get(candidate);
       if (refusal !== undefined) return { kind: "refused", refusal };
       const { check, context } = candidate;
       const provenRoots = memberRoots(check.context.rootProofs);
@@ -253,7 +255,7 @@ interface Candidate {
   readonly context: WellFormedTxContext;
 }
 
-function refusedOr(attempt: () => Candidate): Candidate | Refusal {
+function candidateOrRejection(attempt: () => Candidate): Candidate | Refusal {
   try {
     return attempt();
   } catch (error) {

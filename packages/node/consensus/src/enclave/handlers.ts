@@ -6,7 +6,7 @@ import { EnclaveRefusal, refusalOf } from "./refusal-of.ts";
 type Handlers = EnclaveHandlers<typeof consensusEnclave>;
 
 /** Wraps a handler so that its errors reveal only information that the host is allowed to see. */
-function refusing(answer: (input: unknown) => unknown): (input: unknown) => Promise<unknown> {
+function withSafeErrors(answer: (input: unknown) => unknown): (input: unknown) => Promise<unknown> {
   return async (input) => {
     try {
       return await answer(input);
@@ -38,7 +38,7 @@ export function handlersOf(program: ConsensusProgram): Handlers {
   return Object.fromEntries(
     Object.entries<(input: never) => unknown>(handlers).map(([name, answer]) => [
       name,
-      refusing(answer as (input: unknown) => unknown),
+      withSafeErrors(answer as (input: unknown) => unknown),
     ]),
   ) as unknown as Handlers;
 }

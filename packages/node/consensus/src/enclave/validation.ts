@@ -27,12 +27,12 @@ export const VALIDATION_TASK = "validate";
 /** The minimum number of transactions per worker. Smaller chunks lose the savings of batch verification. */
 const MIN_CHUNK = 8;
 
-function refusalsOf(results: readonly (TransactionError | undefined)[]): (Refusal | undefined)[] {
+function toRejections(results: readonly (TransactionError | undefined)[]): (Refusal | undefined)[] {
   return results.map((rejection) => (rejection === undefined ? undefined : refusalOf(rejection)));
 }
 
 export const validateHere: Validate = async (checks) =>
-  refusalsOf(
+  toRejections(
     validateTransactions(checks.map(({ bytes, context }) => ({ tx: receiveTx(bytes).tx, context }))),
   );
 

@@ -29,7 +29,7 @@ import {
   valueSet,
 } from "@mobilecoin-ts/scp";
 import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH, nameOf } from "../document/cbor.ts";
-import { withOwnRefusals } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/refusals.ts";
 import { RepeatedValues } from "../document/repeated-values.ts";
 import type { ConsensusMessage } from "./consensus-message.ts";
 import { type ConsensusValue, compareConsensusValues } from "./consensus-value.ts";
@@ -184,7 +184,7 @@ const topicShape: Shape<ValueTopic> = externallyTagged<ValueTopic>([
 const REPEATED = new RepeatedValues(2, ["sender_id", "quorum_set", "topic"]);
 
 /** Wraps a schema so that both reading and writing are memoized by object identity. */
-function remembering<T extends object>(shape: Shape<T>): Shape<T> {
+function memoized<T extends object>(shape: Shape<T>): Shape<T> {
   const values = new WeakMap<object, T>();
   const documents = new WeakMap<T, Document>();
   return {
@@ -206,12 +206,12 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
   message: [
     "scp_msg",
     struct<Message<ConsensusValue>>({
-      sender: ["sender_id", remembering(nodeIdShape)],
+      sender: ["sender_id", memoized(nodeIdShape)],
       slotIndex: ["slot_index", u64],
-      quorumSet: ["quorum_set", remembering(quorumSetShape)],
+      quorumSet: ["quorum_set", memoized(quorumSetShape)],
       // Do not memoize writes. A topic is encoded only once, and its document, which is several times larger, would
       // live as long as the topic.
-      topic: ["topic", { read: remembering(topicShape).read, write: topicShape.write }],
+      topic: ["topic", { read: memoized(topicShape).read, write: topicShape.write }],
     }),
   ],
   previousBlockId: ["prev_block_id", byteArray(32)],
@@ -231,5 +231,5 @@ export function encodeConsensusMessage(message: ConsensusMessage): Uint8Array {
  */
 export function decodeConsensusMessage(bytes: Uint8Array): ConsensusMessage {
   const document = decodeCbor(bytes, MAX_CBOR_LENGTH, REPEATED);
-  return withOwnRefusals(() => withKeyLimit(() => consensusMessageShape.read(document)));
+  return withConsensusErrors(() => withKeyLimit(() => consensusMessageShape.read(document)));
 }

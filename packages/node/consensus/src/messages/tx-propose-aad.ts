@@ -1,7 +1,7 @@
 import { type Shape, struct, text } from "@mobilecoin-ts/documents";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { decodeCbor, encodeCbor } from "../document/cbor.ts";
-import { withOwnRefusals } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/refusals.ts";
 import { nodeIdShape } from "./key-shapes.ts";
 
 /** The authenticated, unencrypted data that accompanies transactions sent between enclaves (04 section 2.8). */
@@ -25,5 +25,5 @@ export function encodeTxProposeAad(aad: TxProposeAad): Uint8Array {
 /** @throws ConsensusError `Malformed`, `InvalidField`, `LimitExceeded` */
 export function decodeTxProposeAad(bytes: Uint8Array): TxProposeAad {
   const document = decodeCbor(bytes);
-  return withOwnRefusals(() => txProposeAadShape.read(document));
+  return withConsensusErrors(() => txProposeAadShape.read(document));
 }

@@ -16,7 +16,7 @@ import {
   signerIdentitiesShape,
   signerIdentityShape,
 } from "../config/signer-identity.ts";
-import { withOwnRefusals } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/refusals.ts";
 
 /** A mint configuration for governors to approve. It specifies who can mint a token and how much. */
 export interface MintConfigRequest {
@@ -75,7 +75,7 @@ const mintConfigFileShape: Shape<MintConfigFile> = struct<MintConfigFile>({
  * `SignerSetValidationFailed`
  */
 export function parseMintConfigFile(json: string, options: ParseOptions = {}): MintConfigRequest {
-  const { configs, signerIdentities, ...rest } = withOwnRefusals(() =>
+  const { configs, signerIdentities, ...rest } = withConsensusErrors(() =>
     readJson(json, mintConfigFileShape, options),
   );
   return {

@@ -17,7 +17,7 @@ import {
   withoutBlanks,
 } from "@mobilecoin-ts/documents";
 import { mintConfigTxPrefixHash, mintTxPrefixHash } from "@mobilecoin-ts/transaction";
-import { withOwnRefusals } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/refusals.ts";
 import { ConsensusError } from "../error.ts";
 import type { ConsensusValue } from "../messages/consensus-value.ts";
 import { mintConfigTxShape, mintTxShape } from "../messages/mint-shapes.ts";
@@ -44,7 +44,7 @@ const mintTransactionShape: Shape<MintTransaction> = externallyTagged<MintTransa
  * @throws ConsensusError `Malformed`, `InvalidField`, `LimitExceeded`
  */
 export function parseMintTransaction(json: string, options: ParseOptions = {}): MintTransaction {
-  return withOwnRefusals(() => readJson(json, mintTransactionShape, options));
+  return withConsensusErrors(() => readJson(json, mintTransactionShape, options));
 }
 
 /** Serializes a transaction as a JSON transaction file, with bytes and keys as arrays of numbers. */
@@ -105,7 +105,7 @@ export function mergeMintTransactions(
   );
 }
 
-const NO_SIGNATURE = "invalid signature: expected 128 hex digits or PEM";
+const INVALID_SIGNATURE_MESSAGE = "invalid signature: expected 128 hex digits or PEM";
 
 /**
  * Parses a 64-byte signature from 128 hex digits or from PEM. The PEM may contain DER under the label SIGNATURE, or the
@@ -123,7 +123,7 @@ export function parseSignature(text: string): Uint8Array {
     if (isLabelled) return decodeEd25519SignatureDer(bytes);
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;
-    throw new ConsensusError("InvalidField", NO_SIGNATURE, cause);
+    throw new ConsensusError("InvalidField", INVALID_SIGNATURE_MESSAGE, cause);
   }
-  throw new ConsensusError("InvalidField", NO_SIGNATURE);
+  throw new ConsensusError("InvalidField", INVALID_SIGNATURE_MESSAGE);
 }

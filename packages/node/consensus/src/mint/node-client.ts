@@ -120,7 +120,7 @@ function detailOf({ code, tokenId, nonceLength, blockVersion }: MintValidationRe
 }
 
 /** The status codes of calls that may succeed if retried. */
-const PASSING: ReadonlySet<Code> = new Set([
+const RETRYABLE_CODES: ReadonlySet<Code> = new Set([
   Code.Unavailable,
   Code.DeadlineExceeded,
   Code.Aborted,
@@ -134,7 +134,7 @@ async function answered<T>(call: Promise<T>, signal: AbortSignal | undefined): P
     // If the caller aborted the call, throw its abort reason.
     signal?.throwIfAborted();
     const error = ConnectError.from(cause);
-    if (PASSING.has(error.code)) {
+    if (RETRYABLE_CODES.has(error.code)) {
       throw new ConsensusError(
         "NodeUnavailable",
         `the node is not responding: ${error.rawMessage}; check its address or retry later`,

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { AdaptiveBatcher } from "./adaptive-batcher.ts";
 import { endOfTurn } from "./end-of-turn.ts";
 
-const impatient = (most: number) => ({ most, enough: most, patience: 0, patienceMs: 0 });
+const impatient = (most: number) => ({ most, enough: most, patience: 0, maxWaitMs: 0 });
 
 describe("AdaptiveBatcher", () => {
   it("runs a single item immediately and batches those that arrive in the meantime", async () => {
@@ -24,7 +24,7 @@ describe("AdaptiveBatcher", () => {
       sizes.push(items.length);
       return items;
     };
-    const options = { most: 64, enough: 2, patience: 0, patienceMs: 0 };
+    const options = { most: 64, enough: 2, patience: 0, maxWaitMs: 0 };
     const batcher = new AdaptiveBatcher<number, number>(process, options);
     const items = Array.from({ length: 20 }, (_, i) => i);
     expect(await Promise.all(items.map((item) => batcher.run(item)))).toEqual(items);
@@ -32,7 +32,7 @@ describe("AdaptiveBatcher", () => {
   });
 
   /** Returns a batcher that has just run a batch of two, and a record of its batch sizes. */
-  async function underLoad(patienceMs: number) {
+  async function underLoad(maxWaitMs: number) {
     const sizes: number[] = [];
     const process = async (items: readonly number[]) => {
       sizes.push(items.length);
@@ -42,7 +42,7 @@ describe("AdaptiveBatcher", () => {
       most: 10,
       enough: 3,
       patience: 1e9,
-      patienceMs,
+      maxWaitMs,
     });
     await Promise.all([1, 2].map((item) => batcher.run(item)));
     return { batcher, sizes };
@@ -73,7 +73,7 @@ describe("AdaptiveBatcher", () => {
       await new Promise<void>((resolve) => ends.push(resolve));
       return items;
     };
-    const batcher = new AdaptiveBatcher<number, number>(process, { ...impatient(2), atOnce: 2 });
+    const batcher = new AdaptiveBatcher<number, number>(process, { ...impatient(2), concurrency: 2 });
     const results: Promise<number>[] = [];
     const run = async (...items: number[]) => {
       results.push(...items.map((item) => batcher.run(item)));

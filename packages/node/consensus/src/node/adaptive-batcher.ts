@@ -14,12 +14,12 @@ export interface BatcherOptions {
   /** The time to wait for more items, as a fraction of the previous batch's duration. */
   readonly patience: number;
   /** The upper limit on that wait, in milliseconds. */
-  readonly patienceMs: number;
+  readonly maxWaitMs: number;
   /**
    * The maximum number of concurrent batches. Defaults to 1. With 2, the processor always has the next batch ready
    * while the previous results are being delivered.
    */
-  readonly atOnce?: number;
+  readonly concurrency?: number;
 }
 
 /**
@@ -32,8 +32,8 @@ export class AdaptiveBatcher<Item, Result> {
   readonly #process: (items: readonly Item[]) => Promise<readonly Result[]>;
   readonly #options: BatcherOptions;
   #waiting: Waiting<Item, Result>[] = [];
-  #isHandingOut = false;
-  #underWay = 0;
+  #isDraining = false;
+  #inFlight = 0;
   #lastSize = 0;
   /** The time until which the batcher considers itself under load. */
   #busyUntil = 0;
@@ -55,13 +55,13 @@ export class AdaptiveBatcher<Item, Result> {
   }
 
   async #drain(): Promise<void> {
-    if (this.#isHandingOut) return;
-    this.#isHandingOut = true;
+    if (this.#isDraining) return;
+    this.#isDraining = true;
     // Wait so that items that arrive in the same event loop turn share a batch.
     await endOfTurn();
-    while (this.#waiting.length > 0 || this.#underWay > 0) {
-      if (this.#underWay === 0) await this.#gather();
-      else if (!this.#mayGoAhead()) {
+    while (this.#waiting.length > 0 || this.#inFlight > 0) {
+      if (this.#inFlight === 0) await this.#gather();
+      else if (!this.#canStartAnother()) {
         await this.#change();
         continue;
       }
@@ -69,27 +69,27 @@ export class AdaptiveBatcher<Item, Result> {
       this.#lastSize = batch.length;
       void this.#run(batch);
     }
-    this.#isHandingOut = false;
+    this.#isDraining = false;
   }
 
   /**
    * Returns whether another batch can start concurrently. It must be at least as large as the running one, because
    * small batches cost more per item.
    */
-  #mayGoAhead(): boolean {
-    const { atOnce = 1, enough } = this.#options;
-    return this.#underWay < atOnce && this.#waiting.length >= Math.max(enough, this.#lastSize);
+  #canStartAnother(): boolean {
+    const { concurrency = 1, enough } = this.#options;
+    return this.#inFlight < concurrency && this.#waiting.length >= Math.max(enough, this.#lastSize);
   }
 
   #nextSize(): number {
     const { most, enough } = this.#options;
     const { length } = this.#waiting;
-    return Math.min(most, this.#underWay > 0 ? length : Math.max(enough, Math.ceil(length / 2)));
+    return Math.min(most, this.#inFlight > 0 ? length : Math.max(enough, Math.ceil(length / 2)));
   }
 
   async #run(batch: readonly Waiting<Item, Result>[]): Promise<void> {
-    const { patience, patienceMs } = this.#options;
-    this.#underWay++;
+    const { patience, maxWaitMs } = this.#options;
+    this.#inFlight++;
     const started = performance.now();
     try {
       const results = await this.#process(batch.map(({ item }) => item));
@@ -102,16 +102,16 @@ export class AdaptiveBatcher<Item, Result> {
       for (const { reject } of batch) reject(error);
     }
     const now = performance.now();
-    if (batch.length > 1) this.#busyUntil = now + Math.min(patienceMs, patience * (now - started));
-    this.#underWay--;
+    if (batch.length > 1) this.#busyUntil = now + Math.min(maxWaitMs, patience * (now - started));
+    this.#inFlight--;
     this.#onChange();
   }
 
   async #gather(): Promise<void> {
-    const patienceMs = this.#busyUntil - performance.now();
-    if (patienceMs <= 0 || this.#waiting.length >= this.#options.enough) return;
+    const maxWaitMs = this.#busyUntil - performance.now();
+    if (maxWaitMs <= 0 || this.#waiting.length >= this.#options.enough) return;
     const enough = this.#change();
-    const timer = setTimeout(this.#onChange, patienceMs);
+    const timer = setTimeout(this.#onChange, maxWaitMs);
     await enough;
     clearTimeout(timer);
   }

@@ -4,8 +4,8 @@ import type { ConsensusNodeOptions } from "./node-options.ts";
 import { connectPeers } from "./start/connect-peers.ts";
 import { type Consensus, joinConsensus } from "./start/join-consensus.ts";
 import { listenForClients, listenForOperators, listenForPeers } from "./start/listen.ts";
-import { makeNodeParts, type NodeParts } from "./start/node-parts.ts";
-import { initialiseEnclave, keepEvidence } from "./start/prepare-enclave.ts";
+import { createNodeParts, type NodeParts } from "./start/node-parts.ts";
+import { initializeEnclave, startEvidenceRenewal } from "./start/prepare-enclave.ts";
 import { requireUsableLedger } from "./start/require-usable-ledger.ts";
 import type { ConsensusStatus } from "./worker/byzantine-ledger.ts";
 
@@ -48,9 +48,9 @@ export class ConsensusNode implements AsyncDisposable {
     };
 
     requireUsableLedger(options);
-    const identity = await initialiseEnclave(options);
-    const parts = makeNodeParts(options);
-    started.use(await keepEvidence(parts));
+    const identity = await initializeEnclave(options);
+    const parts = createNodeParts(options);
+    started.use(await startEvidenceRenewal(parts));
     const consensus = joinConsensus(parts, connectPeers(parts, started), started);
     await listening(listenForPeers(parts, consensus));
     await listening(listenForClients(parts, consensus, identity));

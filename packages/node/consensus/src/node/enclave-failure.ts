@@ -4,14 +4,14 @@ import type { ProposeTxResult } from "../propose-tx-result.ts";
 import { NodeError } from "./error.ts";
 
 /** The rejection that is reported to a transaction's sender. */
-export interface ProposeRefusal {
+export interface ProposeRejection {
   readonly result: ProposeTxResult;
   /** A human-readable message. Clients should not parse it. */
   readonly message: string;
 }
 
 /** Returns the rejection to report for a proposal, or undefined if the transaction did not cause the error. */
-export function proposeRefusalOf(error: unknown): ProposeRefusal | undefined {
+export function toProposeRejection(error: unknown): ProposeRejection | undefined {
   if (error instanceof NodeError && error.result !== undefined) {
     return { result: error.result, message: error.message };
   }

@@ -12,7 +12,7 @@ import {
 import type { ConfiguredMintTx } from "../form-block.ts";
 
 /** The names in `MintValidationResultCode` other than `Ok` (04 section 2.9). */
-type MintRefusalCode =
+type MintRejectionCode =
   | "InvalidBlockVersion"
   | "InvalidTokenId"
   | "InvalidNonceLength"
@@ -27,8 +27,8 @@ type MintRefusalCode =
   | "MintingToFogNotSupported";
 
 /** The reason that a mint or mint configuration transaction cannot currently be appended. */
-export interface MintRefusal {
-  readonly code: MintRefusalCode;
+export interface MintRejection {
+  readonly code: MintRejectionCode;
   /** The token id, nonce length or block version that the code refers to, keyed by its protobuf field name. */
   readonly detail?:
     | { readonly tokenId: bigint }
@@ -49,19 +49,19 @@ export class MintManager {
   }
 
   /** Returns the reason that the mint configuration cannot currently be appended, or undefined if it is valid. */
-  refusalOfMintConfigTx(tx: MintConfigTx): MintRefusal | undefined {
+  refusalOfMintConfigTx(tx: MintConfigTx): MintRejection | undefined {
     const { tokenId, nonce } = tx.prefix;
     if (this.#store.mintConfigNonceBlock(nonce, tokenId) !== undefined) return { code: "NonceAlreadyUsed" };
     const governors = this.#governors.get(tokenId);
     if (governors === undefined) return { code: "NoGovernors", detail: { tokenId } };
-    return refusalIn(() => validateMintConfigTx(tx, governors, this.#context()));
+    return catchRejection(() => validateMintConfigTx(tx, governors, this.#context()));
   }
 
   /** Returns the reason that the mint cannot currently be appended, or undefined if it is valid. */
-  refusalOfMintTx(tx: MintTx): MintRefusal | undefined {
+  refusalOfMintTx(tx: MintTx): MintRejection | undefined {
     const { tokenId, nonce } = tx.prefix;
     if (this.#store.mintNonceBlock(nonce, tokenId) !== undefined) return { code: "NonceAlreadyUsed" };
-    return refusalIn(() => {
+    return catchRejection(() => {
       const { mintConfig } = this.#store.activeMintConfigForMintTx(tx);
       validateMintTx(tx, mintConfig, this.#context());
     });
@@ -87,7 +87,7 @@ export class MintManager {
   }
 }
 
-function refusalIn(validate: () => void): MintRefusal | undefined {
+function catchRejection(validate: () => void): MintRejection | undefined {
   try {
     validate();
     return undefined;
@@ -97,11 +97,11 @@ function refusalIn(validate: () => void): MintRefusal | undefined {
       if (error.code === "NotFound") return { code: "NoMatchingMintConfig" };
     }
     if (!(error instanceof TransactionError) || error.area !== "mint") throw error;
-    return mintRefusalOf(error as TransactionError<"mint">);
+    return toMintRejection(error as TransactionError<"mint">);
   }
 }
 
-function mintRefusalOf(error: TransactionError<"mint">): MintRefusal {
+function toMintRejection(error: TransactionError<"mint">): MintRejection {
   const { tokenId, nonceLength, blockVersion } = error.data;
   switch (error.code) {
     case "InvalidTokenId":

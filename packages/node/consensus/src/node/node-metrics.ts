@@ -41,7 +41,7 @@ export type NodeCounter =
 export type NodeDuration = "well_formed_check_time" | "validate_tx_time";
 
 /** The parts of a slot's state that dashboards display. */
-type SlotFigures = Pick<SlotState<unknown>, "slotIndex" | "phase" | "x" | "y" | "z" | "round" | "b">;
+type SlotMetrics = Pick<SlotState<unknown>, "slotIndex" | "phase" | "x" | "y" | "z" | "round" | "b">;
 
 const PHASE_CODES: Readonly<Record<Phase, number>> = {
   nominatePrepare: 2,
@@ -57,10 +57,10 @@ export class NodeMetrics {
   readonly #counters: Counter<"op">;
   readonly #durations: Histogram<"op">;
   readonly #pendingTime: Histogram;
-  readonly #refusals: Counter<"err">;
-  #slot: SlotFigures | undefined;
+  readonly #rejections: Counter<"err">;
+  #slot: SlotMetrics | undefined;
   /** The latest gauge values. The worker updates them on every iteration, but they are rarely scraped. */
-  readonly #told = new Map<NodeGauge, number>();
+  readonly #gauges = new Map<NodeGauge, number>();
 
   constructor(registry: MetricsRegistry) {
     registry.gauge({
@@ -68,7 +68,7 @@ export class NodeMetrics {
       help: "Current consensus state, by op",
       labels: ["op"],
       collect: (gauge) => {
-        for (const [op, value] of this.#told) gauge.set({ op }, value);
+        for (const [op, value] of this.#gauges) gauge.set({ op }, value);
       },
     });
     this.#counters = registry.counter({
@@ -86,7 +86,7 @@ export class NodeMetrics {
       help: "Time from a value's submission to this node until it is in a block, in seconds",
       buckets: PENDING_TIME_BUCKETS,
     });
-    this.#refusals = registry.counter({
+    this.#rejections = registry.counter({
       name: "consensus_service_tx_validation_errors",
       help: "Number of rejected transactions, by result",
       labels: ["err"],
@@ -94,7 +94,7 @@ export class NodeMetrics {
   }
 
   gauge(op: NodeGauge, value: number): void {
-    this.#told.set(op, value);
+    this.#gauges.set(op, value);
   }
 
   count(op: NodeCounter, by = 1): void {
@@ -110,15 +110,15 @@ export class NodeMetrics {
     this.#pendingTime.observe(seconds);
   }
 
-  countRefusal(result: string): void {
-    this.#refusals.inc({ err: result });
+  countRejection(result: string): void {
+    this.#rejections.inc({ err: result });
   }
 
   /**
    * Publishes the current slot's metrics. When the slot changes, the final values of the old slot become the
    * `prev_slot` metrics.
    */
-  publishSlot(slot: SlotFigures): void {
+  publishSlot(slot: SlotMetrics): void {
     const before = this.#slot;
     if (before !== undefined && before.slotIndex !== slot.slotIndex) {
       this.gauge("prev_slot_num_voted_nominated", before.x.length);

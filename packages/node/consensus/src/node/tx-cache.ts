@@ -110,9 +110,9 @@ export class TxCache {
   }
 
   /** Evicts the bytes of settled transactions, oldest first, while the predicate is true. */
-  #dropSettled(isToDrop: (oldest: SettledTx) => boolean): void {
+  #dropSettled(shouldEvict: (oldest: SettledTx) => boolean): void {
     for (const [key, tx] of this.#settled) {
-      if (!isToDrop(tx)) break;
+      if (!shouldEvict(tx)) break;
       this.#forgetSettled(key, tx);
       this.remember(key, tx.context);
     }

@@ -22,7 +22,7 @@ const WELL_FORMED_BATCH: BatcherOptions = {
   most: 64,
   enough: 8,
   patience: 0.25,
-  patienceMs: 200,
+  maxWaitMs: 200,
 };
 
 /** The maximum number of cached transactions waiting for a block. New ones are rejected beyond this limit. */
@@ -65,7 +65,7 @@ export class TxManager {
     this.#batcher = new AdaptiveBatcher((contexts) => this.#checkWellFormed(contexts), {
       ...WELL_FORMED_BATCH,
       // Without a validation thread, a queued batch would block all other enclave calls.
-      atOnce: validationThreads > 0 ? 2 : 1,
+      concurrency: validationThreads > 0 ? 2 : 1,
     });
   }
 
@@ -143,7 +143,7 @@ export class TxManager {
     });
     if (result instanceof NodeError) throw result;
     this.#inserted++;
-    const refusal = this.#refusalOf(result.context);
+    const refusal = this.#rejectionReason(result.context);
     const isSettled = refusal === "ContainsSpentKeyImage" || refusal === "ContainsExistingOutputPublicKey";
     if (isSettled) this.#cache.remember(key, result.context);
     else this.#cache.add(key, result);
@@ -208,12 +208,16 @@ export class TxManager {
   refusalOf(txHash: Uint8Array): ProposeTxResult | undefined {
     const context = this.contextOf(txHash);
     const started = performance.now();
-    const refusal = this.#refusalOf(context);
+    const refusal = this.#rejectionReason(context);
     this.#metrics?.duration("validate_tx_time", (performance.now() - started) / 1000);
     return refusal;
   }
 
-  #refusalOf({ tombstoneBlock, keyImages, outputPublicKeys }: RememberedTx): ProposeTxResult | undefined {
+  #rejectionReason({
+    tombstoneBlock,
+    keyImages,
+    outputPublicKeys,
+  }: RememberedTx): ProposeTxResult | undefined {
     const blockIndex = nextBlockIndex(this.#store.blockCount());
     const breach = tombstoneBreach(tombstoneBlock, blockIndex);
     if (breach !== undefined) return breach.code;

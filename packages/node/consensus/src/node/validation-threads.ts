@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
  * The maximum useful number of validation threads. Beyond it, the main threads of the node and enclave become the
  * bottleneck.
  */
-const MOST_THREADS = 8;
+const MAX_THREADS = 8;
 
 /**
  * Returns the number of validation threads that a node can use in addition to the enclave's main thread. This is one
@@ -13,5 +13,5 @@ const MOST_THREADS = 8;
  * @param nodes The number of nodes that share the machine.
  */
 export function usefulValidationThreads(nodes = 1, processors = availableParallelism()): number {
-  return Math.min(MOST_THREADS, Math.max(0, Math.floor(processors / nodes) - 1));
+  return Math.min(MAX_THREADS, Math.max(0, Math.floor(processors / nodes) - 1));
 }

@@ -14,7 +14,7 @@ function intakeWith(insert: ValueIntakeOptions["txManager"]["insert"] = async ()
   const worker = { submit: vi.fn<ValueIntakeOptions["worker"]["submit"]>() };
   const peers = { broadcastTx: vi.fn<ValueIntakeOptions["peers"]["broadcastTx"]>() };
   const clock = new TestClock();
-  const metrics = { countRefusal: vi.fn<ValueIntakeOptions["metrics"]["countRefusal"]>() };
+  const metrics = { countRejection: vi.fn<ValueIntakeOptions["metrics"]["countRejection"]>() };
   const txManager = { insert };
   const intake = new ValueIntake({ txManager, worker, peers, clock, log: silentLogger, metrics });
   return { intake, worker, peers, clock, metrics };
@@ -56,7 +56,7 @@ test("retries a transaction that is ahead of the ledger after the next block, bu
   await intake.acceptFromPeer(txContext(1), undefined);
   await intake.acceptFromPeer(txContext(2), undefined);
   expect(worker.submit).not.toHaveBeenCalled();
-  expect(metrics.countRefusal.mock.calls).toEqual([["TxFeeError"]]);
+  expect(metrics.countRejection.mock.calls).toEqual([["TxFeeError"]]);
   intake.retryEarly();
   intake.retryEarly();
   await vi.waitFor(() => expect(worker.submit).toHaveBeenCalledOnce());

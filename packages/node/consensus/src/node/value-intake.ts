@@ -16,7 +16,7 @@ export interface ValueIntakeOptions {
   readonly peers: Pick<Peers, "broadcastTx">;
   readonly clock: Clock;
   readonly log: NodeLog;
-  readonly metrics: Pick<NodeMetrics, "countRefusal">;
+  readonly metrics: Pick<NodeMetrics, "countRejection">;
 }
 
 /** Routes values from clients and peers into consensus. */
@@ -67,7 +67,7 @@ export class ValueIntake {
         this.#early.keep(context, route);
       } else {
         if (error instanceof NodeError && error.result !== undefined) {
-          this.#options.metrics.countRefusal(error.result);
+          this.#options.metrics.countRejection(error.result);
         }
         this.#options.log.info({ err: error }, "rejected a transaction from a peer");
       }

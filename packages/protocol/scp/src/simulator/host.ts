@@ -42,7 +42,7 @@ const FIRST_SLOT = 1n;
 const REPEAT_MS = 1000;
 const SOON_MS = 200;
 const SLOW_TO_PROPOSE_MS = 8000;
-const MAX_TOLD = 10;
+const MAX_SLOTS_PER_RESPONSE = 10;
 /** The number of relayed statements to remember. */
 const MAX_RELAYED = 10_000;
 /** The maximum number of statements buffered for future slots. */
@@ -61,12 +61,12 @@ export class Host {
   readonly #ledger: (readonly number[])[] = [];
   #up = true;
   /** A generation counter that invalidates events scheduled before a crash. */
-  #life = 0;
+  #generation = 0;
   readonly #timers = new Map<TimerName, object>();
   #inbox: Message<number>[] = [];
   #highestSeen = 0n;
   /** The peers' catch-up responses for the current slot, represented as statements. */
-  #told = new Map<string, Message<number>>();
+  #catchUpResponses = new Map<string, Message<number>>();
   #early: Message<number>[] = [];
   readonly #relayed = new Set<string>();
   /** The latest statement from each other node for each retained slot. It is used only in networks that relay. */
@@ -90,10 +90,10 @@ export class Host {
 
   crash(): void {
     this.#up = false;
-    this.#life += 1;
+    this.#generation += 1;
     this.#timers.clear();
     this.#inbox = [];
-    this.#told = new Map();
+    this.#catchUpResponses = new Map();
     this.#early = [];
     this.#relayed.clear();
     this.#heard.clear();
@@ -114,7 +114,7 @@ export class Host {
         this.#hear(packet.from, packet.message);
         break;
       case "ask":
-        this.#tell(packet.from, packet.slotIndex);
+        this.#sendPastSlots(packet.from, packet.slotIndex);
         break;
       case "tell":
         this.#learn(packet.from, packet.slotIndex, packet.values);
@@ -177,7 +177,7 @@ export class Host {
   #readInbox(): void {
     const messages = this.#inbox;
     this.#inbox = [];
-    this.#carryOut(this.#node.handle(messages));
+    this.#applyEffects(this.#node.handle(messages));
   }
 
   #repeat(): void {
@@ -196,11 +196,11 @@ export class Host {
     const { random } = this.#options;
     this.#later((random.chance(0.1) ? SLOW_TO_PROPOSE_MS : SOON_MS) * random.unit(), () => {
       if (this.#node.currentSlotIndex !== slotIndex) return;
-      this.#carryOut(this.#node.propose(this.#options.valuesFor(slotIndex)));
+      this.#applyEffects(this.#node.propose(this.#options.valuesFor(slotIndex)));
     });
   }
 
-  #carryOut(effects: NodeEffects<number>): void {
+  #applyEffects(effects: NodeEffects<number>): void {
     this.#saved = this.#node.state;
     for (const { slotIndex, values } of effects.externalized) this.#append(slotIndex, values);
     this.#setTimers(effects.timers);
@@ -210,7 +210,7 @@ export class Host {
 
   #append(slotIndex: bigint, values: readonly number[]): void {
     this.#ledger.push(values);
-    this.#told = new Map();
+    this.#catchUpResponses = new Map();
     this.#options.onExternalized(slotIndex, values);
   }
 
@@ -225,14 +225,14 @@ export class Host {
       this.#later(change.delayMs, () => {
         if (this.#timers.get(change.timer) !== ticket) return;
         this.#timers.delete(change.timer);
-        this.#carryOut(this.#node.timeout(new Set([change.timer])));
+        this.#applyEffects(this.#node.timeout(new Set([change.timer])));
       });
     }
   }
 
-  #tell(to: number, slotIndex: bigint): void {
+  #sendPastSlots(to: number, slotIndex: bigint): void {
     const first = Number(slotIndex - FIRST_SLOT);
-    for (const [i, values] of this.#ledger.slice(first, first + MAX_TOLD).entries()) {
+    for (const [i, values] of this.#ledger.slice(first, first + MAX_SLOTS_PER_RESPONSE).entries()) {
       const told = slotIndex + BigInt(i);
       this.#options.send(to, { kind: "tell", from: this.#options.index, slotIndex: told, values });
     }
@@ -246,9 +246,9 @@ export class Host {
     if (slotIndex !== this.#node.currentSlotIndex) return;
     const sender = this.#options.nodeIdOf(from);
     const topic = { kind: "externalize", c: { counter: 1, values }, hn: 1 } as const;
-    this.#told.set(nodeKey(sender), { sender, slotIndex, quorumSet, topic });
+    this.#catchUpResponses.set(nodeKey(sender), { sender, slotIndex, quorumSet, topic });
     const agrees = externalizing(values, rules.compare);
-    if (findBlockingSet(quorumSet, this.#told, agrees, true) === undefined) return;
+    if (findBlockingSet(quorumSet, this.#catchUpResponses, agrees, true) === undefined) return;
     this.#node.resetSlotIndex(slotIndex + 1n);
     this.#timers.clear();
     this.#saved = this.#node.state;
@@ -272,9 +272,9 @@ export class Host {
   }
 
   #later(delayMs: number, run: () => void): void {
-    const life = this.#life;
+    const life = this.#generation;
     this.#options.clock.after(delayMs, () => {
-      if (this.#life === life) run();
+      if (this.#generation === life) run();
     });
   }
 }

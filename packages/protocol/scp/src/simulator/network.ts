@@ -1,7 +1,7 @@
 import type { SeededRandom } from "./random.ts";
 import type { VirtualClock } from "./virtual-clock.ts";
 
-export interface Weather {
+export interface NetworkConditions {
   readonly maxDelayMs: number;
   readonly dropped: number;
   readonly duplicated: number;
@@ -9,7 +9,7 @@ export interface Weather {
 
 /** A simulated network that delays, reorders, duplicates and drops packets. No packet crosses a partition. */
 export class Network<Packet> {
-  weather: Weather = { maxDelayMs: 100, dropped: 0, duplicated: 0 };
+  conditions: NetworkConditions = { maxDelayMs: 100, dropped: 0, duplicated: 0 };
   /** The number of packets delivered, including duplicates. */
   delivered = 0;
   readonly #clock: VirtualClock;
@@ -24,10 +24,10 @@ export class Network<Packet> {
   }
 
   send(from: number, to: number, packet: Packet): void {
-    if (this.#random.chance(this.weather.dropped)) return;
-    const copies = this.#random.chance(this.weather.duplicated) ? 2 : 1;
+    if (this.#random.chance(this.conditions.dropped)) return;
+    const copies = this.#random.chance(this.conditions.duplicated) ? 2 : 1;
     for (let copy = 0; copy < copies; copy++) {
-      const delay = 1 + this.#random.unit() * this.weather.maxDelayMs;
+      const delay = 1 + this.#random.unit() * this.conditions.maxDelayMs;
       this.#clock.after(delay, () => {
         if (this.#islandOf !== undefined && this.#islandOf(from) !== this.#islandOf(to)) return;
         this.delivered += 1;

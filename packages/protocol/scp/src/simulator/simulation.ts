@@ -31,9 +31,9 @@ export interface SimulationOptions {
 }
 
 /** The duration of fault injection. Afterwards, partitions heal, crashed nodes restart and no messages are lost. */
-const STORM_MS = 20_000;
+const FAULT_INJECTION_MS = 20_000;
 /** The virtual time after fault injection within which every live node must reach the last slot. */
-const PATIENCE_MS = 600_000;
+const LIVENESS_TIMEOUT_MS = 600_000;
 /** The time to keep checking safety after fault injection in a network that has no live nodes. */
 const WATCH_MS = 30_000;
 const SLOTS = 4;
@@ -116,39 +116,39 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
     }
   }
 
-  network.weather = {
+  network.conditions = {
     maxDelayMs: random.pick([20, 100, 500, 3000]),
     dropped: random.pick([0, 0.05, 0.2]),
     duplicated: random.pick([0, 0.1, 0.3]),
   };
   for (let i = random.integer(0, 3); i > 0; i--) {
-    const start = random.integer(0, STORM_MS - 1);
+    const start = random.integer(0, FAULT_INJECTION_MS - 1);
     const islands = random.integer(2, 3);
     const island = topology.nodes.map(() => random.integer(1, islands));
     clock.after(start, () => network.partition((node) => island[node] ?? 0));
-    clock.after(random.integer(start, STORM_MS), () => network.heal());
+    clock.after(random.integer(start, FAULT_INJECTION_MS), () => network.heal());
   }
   for (let i = random.integer(0, 4); i > 0 && honest.length > 0; i--) {
     const host = random.pick(honest);
-    const start = random.integer(0, STORM_MS - 1);
+    const start = random.integer(0, FAULT_INJECTION_MS - 1);
     clock.after(start, () => host.crash());
-    clock.after(random.integer(start, STORM_MS), () => host.restart());
+    clock.after(random.integer(start, FAULT_INJECTION_MS), () => host.restart());
   }
-  clock.after(STORM_MS, () => {
+  clock.after(FAULT_INJECTION_MS, () => {
     network.heal();
-    network.weather = { maxDelayMs: 100, dropped: 0, duplicated: 0 };
+    network.conditions = { maxDelayMs: 100, dropped: 0, duplicated: 0 };
     for (const host of honest) host.restart();
   });
 
   // Slots completed during fault injection prove little about liveness, so require more slots after it ends.
   let goal = SLOTS;
   let calm = false;
-  clock.after(STORM_MS + 1, () => {
+  clock.after(FAULT_INJECTION_MS + 1, () => {
     calm = true;
     goal = Math.max(0, ...honest.map((host) => host.height)) + SLOTS;
   });
   const arrived = () => calm && owed.length > 0 && owed.every((host) => host.height >= goal);
-  const end = STORM_MS + (owed.length > 0 ? PATIENCE_MS : WATCH_MS);
+  const end = FAULT_INJECTION_MS + (owed.length > 0 ? LIVENESS_TIMEOUT_MS : WATCH_MS);
   while (!arrived() && clock.now < end && clock.step());
 
   return {

@@ -16,7 +16,7 @@ import type { HeardMessages } from "./heard-messages.ts";
 import type { Nomination } from "./nomination.ts";
 import { ReferenceVotes } from "./reference-votes.ts";
 import type { BallotState, Phase } from "./state.ts";
-import { toldWith } from "./statement.ts";
+import { updateAnnounced } from "./statement.ts";
 import { StrictVotes } from "./strict-votes.ts";
 import { BASE_INTERVAL_MS, type SlotTimers } from "./timers.ts";
 import { isWedged, rangeOf, type Votes } from "./votes.ts";
@@ -39,7 +39,7 @@ export class BallotProtocol<V> {
   #h: Ballot<V> | undefined;
   #c: Ballot<V> | undefined;
   #ballotTimeouts: number;
-  #told: readonly Ballot<V>[];
+  #announced: readonly Ballot<V>[];
 
   constructor(
     { rules: { compare } }: SlotConfig<V>,
@@ -61,7 +61,7 @@ export class BallotProtocol<V> {
     this.#h = h;
     this.#c = c;
     this.#ballotTimeouts = ballotTimeouts;
-    this.#told = told;
+    this.#announced = told;
   }
 
   get state(): BallotState<V> {
@@ -73,7 +73,7 @@ export class BallotProtocol<V> {
       h: this.#h,
       c: this.#c,
       ballotTimeouts: this.#ballotTimeouts,
-      told: this.#told,
+      told: this.#announced,
     };
   }
 
@@ -143,7 +143,7 @@ export class BallotProtocol<V> {
 
   /** Records a statement that was sent to peers. */
   remember(topic: Topic<V>): void {
-    this.#told = toldWith(this.#told, topic, this.#compare);
+    this.#announced = updateAnnounced(this.#announced, topic, this.#compare);
   }
 
   /** Returns the ballots accepted as prepared, in ascending order (04 section 2.4.5). */
@@ -164,7 +164,7 @@ export class BallotProtocol<V> {
     const highest = accepted.at(-1);
     if (highest === undefined) return true;
     if (this.#p !== undefined && compareBallots(highest, this.#p, compare) < 0) {
-      const left = this.#votes.afterFall(this.state);
+      const left = this.#votes.fallbackPrepared(this.state);
       if (left === undefined) return false;
       this.#p = left.p;
       this.#pp = left.pp;

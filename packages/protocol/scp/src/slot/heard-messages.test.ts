@@ -18,11 +18,11 @@ test("uses each node's latest message, and lists peers in quorum set order", () 
   const [second, third, stranger] = [2, 3, 5].map((n) => say(n, setOf(0), prepare(1)));
   const heard = new HeardMessages(config, [second!, third!, stranger!]);
   expect(heard.ofPeers).toEqual([third, second]);
-  expect(heard.isNews(second!)).toBe(false);
+  expect(heard.isNewer(second!)).toBe(false);
   const later = say(2, setOf(0), prepare(2));
-  expect(heard.isNews(later)).toBe(true);
+  expect(heard.isNewer(later)).toBe(true);
   heard.hear(later);
-  expect(heard.isNews(second!)).toBe(false);
+  expect(heard.isNewer(second!)).toBe(false);
   expect(heard.ofPeers).toEqual([third, later]);
   expect(heard.all).toEqual([later, third, stranger]);
 });

@@ -43,7 +43,7 @@ export class HeardMessages<V> {
   }
 
   /** Returns whether a message is newer than the sender's previous one. */
-  isNews(message: Message<V>): boolean {
+  isNewer(message: Message<V>): boolean {
     const known = this.#latest.get(nodeKey(message.sender));
     return known === undefined || compareTopics(message.topic, known.topic, this.#compare) > 0;
   }

@@ -69,7 +69,7 @@ export class ReferenceVotes<V> implements Votes<V> {
   }
 
   /** Returns undefined, so the slot waits until other nodes support the highest ballot again. */
-  afterFall(): undefined {
+  fallbackPrepared(): undefined {
     return undefined;
   }
 

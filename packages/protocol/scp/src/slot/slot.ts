@@ -145,7 +145,7 @@ export class Slot<V> {
       .sort((a, b) => compareTopics(b.topic, a.topic, rules.compare));
     let isAnyNew = false;
     for (const message of newestFirst) {
-      if (!this.#heard.isNews(message) || !isValidMessage(message, rules.compare)) continue;
+      if (!this.#heard.isNewer(message) || !isValidMessage(message, rules.compare)) continue;
       if (this.phase !== "externalize" && !mentionedValues(message).every((value) => this.#isValid(value))) {
         continue;
       }

@@ -3,7 +3,7 @@ import type { Ballot } from "../ballot.ts";
 import { idOf, numberRules, setOf } from "../testing/test-nodes.ts";
 import type { Topic } from "../topic.ts";
 import { type BallotState, initialSlotState } from "./state.ts";
-import { clampedPrepared, statementOf, toldWith } from "./statement.ts";
+import { clampedPrepared, statementOf, updateAnnounced } from "./statement.ts";
 
 const { compare } = numberRules;
 const fresh = initialSlotState({ local: idOf(1), quorumSet: setOf(0), slotIndex: 1n, rules: numberRules });
@@ -49,10 +49,10 @@ test("remembers the highest announced ballot for each list of values, up to 32",
     cn: 0,
     hn: 0,
   });
-  let told = toldWith([], prepare(ballot(4, 2), ballot(3, 1)), compare);
-  told = toldWith(told, prepare(ballot(5, 1), ballot(2, 2)), compare);
+  let told = updateAnnounced([], prepare(ballot(4, 2), ballot(3, 1)), compare);
+  told = updateAnnounced(told, prepare(ballot(5, 1), ballot(2, 2)), compare);
   expect(told).toEqual([ballot(4, 2), ballot(5, 1)]);
-  expect(toldWith(told, { kind: "nominate", x: [1], y: [] }, compare)).toBe(told);
-  for (let n = 1; n <= 40; n++) told = toldWith(told, prepare(ballot(10 + n, 10 + n)), compare);
+  expect(updateAnnounced(told, { kind: "nominate", x: [1], y: [] }, compare)).toBe(told);
+  for (let n = 1; n <= 40; n++) told = updateAnnounced(told, prepare(ballot(10 + n, 10 + n)), compare);
   expect(told.map(({ counter }) => counter)).toEqual(Array.from({ length: 32 }, (_, i) => i + 19));
 });

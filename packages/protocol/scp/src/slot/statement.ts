@@ -40,13 +40,13 @@ export function clampedPrepared<V>(
 }
 
 /** The maximum number of announced ballots that a slot remembers. The highest ones are retained. */
-const MAX_TOLD = 32;
+const MAX_ANNOUNCED = 32;
 
 /**
  * Returns `told` updated with a new statement. It holds the highest ballot announced as accepted prepared for each list
  * of values.
  */
-export function toldWith<V>(
+export function updateAnnounced<V>(
   told: readonly Ballot<V>[],
   topic: Topic<V>,
   compare: Compare<V>,
@@ -58,7 +58,7 @@ export function toldWith<V>(
     const known = all.find((other) => compatible(other, ballot, compare));
     if (known !== undefined && known.counter >= ballot.counter) continue;
     const others = all.filter((other) => other !== known);
-    all = ballotSet([...others, ballot], compare).slice(-MAX_TOLD);
+    all = ballotSet([...others, ballot], compare).slice(-MAX_ANNOUNCED);
   }
   return all;
 }

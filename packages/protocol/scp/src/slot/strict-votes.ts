@@ -90,7 +90,7 @@ export class StrictVotes<V> implements Votes<V> {
    * Falls back to the clamped P, which is what peers were told and remains true. This recovers from a Byzantine node
    * that gets an infinite counter accepted and then retracts it, leaving a P that can never be reached.
    */
-  afterFall(own: BallotState<V>): Prepared<V> {
+  fallbackPrepared(own: BallotState<V>): Prepared<V> {
     return clampedPrepared(own, this.#compare);
   }
 

@@ -22,7 +22,7 @@ export interface Votes<V> {
    * Returns the new P and PP when every ballot that other nodes still support is lower than P. Returns undefined if the
    * slot must wait instead.
    */
-  afterFall(own: BallotState<V>): Prepared<V> | undefined;
+  fallbackPrepared(own: BallotState<V>): Prepared<V> | undefined;
 }
 
 /** The two highest incompatible ballots accepted as prepared. */

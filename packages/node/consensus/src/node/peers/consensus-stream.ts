@@ -14,16 +14,16 @@ const FROM_HEADER = "from-responder-id";
 /**
  * Creates the consensus message stream to a peer.
  *
- * @param onUnheard Called with the public key (hex) of an issuer whose messages the peer does not receive directly.
+ * @param onMissedIssuer Called with the public key (hex) of an issuer whose messages the peer does not receive directly.
  */
 export function consensusStream(
   transport: GrpcTransport,
   fromResponderId: string,
-  onUnheard: (issuer: string) => void,
+  onMissedIssuer: (issuer: string) => void,
 ): MessageStream {
   return transport.messageStream(CONSENSUS_STREAM, {
     header: { [FROM_HEADER]: encodeURIComponent(fromResponderId) },
-    onNotice: (publicKey) => onUnheard(bytesToHex(publicKey)),
+    onNotice: (publicKey) => onMissedIssuer(bytesToHex(publicKey)),
   });
 }
 

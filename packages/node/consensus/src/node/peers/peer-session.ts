@@ -8,7 +8,7 @@ import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 
 /** The time that a peer has to respond, excluding transfer time, in milliseconds. */
-const ANSWER_MS = 10_000;
+const RESPONSE_TIMEOUT_MS = 10_000;
 
 /** The throughput of the slowest supported link, in bytes per millisecond. */
 const SLOWEST_LINK = 20;
@@ -77,7 +77,7 @@ export class PeerSession {
   async #timed<T>(bytes: number, call: (options: CallOptions) => Promise<T>): Promise<T> {
     this.#bytes += bytes;
     try {
-      const timeoutMs = ANSWER_MS + Math.ceil(this.#bytes / SLOWEST_LINK);
+      const timeoutMs = RESPONSE_TIMEOUT_MS + Math.ceil(this.#bytes / SLOWEST_LINK);
       return await call({ signal: this.#options.signal, timeoutMs });
     } finally {
       this.#bytes -= bytes;

@@ -108,8 +108,8 @@ describe("messages on a stream", () => {
     streamed = [];
     let isOpen = true;
     remote = new TestPeer("b", clock, {
-      makeStream(onUnheard) {
-        tellUnheard = onUnheard;
+      makeStream(onMissedIssuer) {
+        tellUnheard = onMissedIssuer;
         return {
           send(payload, onLost) {
             const lose = (): void => {

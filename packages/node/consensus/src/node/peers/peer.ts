@@ -39,7 +39,7 @@ export interface PeerOptions {
   readonly uri: ServiceUri;
   readonly transport: Transport;
   /** Creates the message stream to the peer (see `consensusStream`). */
-  readonly makeStream: (onUnheard: (issuer: string) => void) => Pick<MessageStream, "send">;
+  readonly makeStream: (onMissedIssuer: (issuer: string) => void) => Pick<MessageStream, "send">;
   readonly localNode: NodeId;
   readonly chainId: string;
   readonly enclave: Pick<ConsensusEnclave, "peerInit" | "peerConnect" | "peerClose" | "peerTxPropose">;
@@ -186,7 +186,7 @@ export class Peer {
 
   async #send(payload: Uint8Array, issuer: string | undefined): Promise<void> {
     const request = { fromResponderId: this.#options.localNode.responderId, payload };
-    const told =
+    const headerOptions =
       issuer === undefined
         ? undefined
         : {
@@ -194,7 +194,7 @@ export class Peer {
               this.#relays.learn(issuer, headers.has(KNOWN_MESSAGE_HEADER)),
           };
     await this.#session.call(payload.length, async (_channelId, options) => {
-      await this.#api.sendConsensusMsg(request, { ...options, ...told });
+      await this.#api.sendConsensusMsg(request, { ...options, ...headerOptions });
     });
   }
 

@@ -43,7 +43,7 @@ export class Peers implements PeerNetwork {
   /** The last topic relayed for each issuer and slot. */
   readonly #relayed = new LruMap<ConsensusMessage["message"]["topic"]>(REMEMBERED_ISSUERS);
   readonly #heardAt = new Map<string, number>();
-  readonly #askedAt = new Map<string, number>();
+  readonly #polledAt = new Map<string, number>();
   readonly #stopping = new AbortController();
   #keepAlive: Promise<void> | undefined;
 
@@ -57,7 +57,7 @@ export class Peers implements PeerNetwork {
    * current slot.
    */
   start(): void {
-    this.#keepAlive ??= this.#keepAsking();
+    this.#keepAlive ??= this.#pollSilentPeers();
   }
 
   get addresses(): readonly string[] {
@@ -89,7 +89,7 @@ export class Peers implements PeerNetwork {
   }
 
   /** Schedules a request for the peer's latest message at the next opportunity. */
-  askSoon(address: string): void {
+  pollSoon(address: string): void {
     this.#heardAt.delete(address);
   }
 
@@ -153,24 +153,24 @@ export class Peers implements PeerNetwork {
     return peer.fetchTxs(txHashes, signal, onTxs);
   }
 
-  async #keepAsking(): Promise<void> {
+  async #pollSilentPeers(): Promise<void> {
     const { clock } = this.#options;
     while (!this.#stopping.signal.aborted) {
       const now = clock.now();
       const silent = [...this.#peers.values()].filter(
         ({ address }) =>
           now - (this.#heardAt.get(address) ?? Number.NEGATIVE_INFINITY) > KEEP_ALIVE_SILENCE_MS &&
-          now - (this.#askedAt.get(address) ?? Number.NEGATIVE_INFINITY) >= KEEP_ALIVE_REPEAT_MS,
+          now - (this.#polledAt.get(address) ?? Number.NEGATIVE_INFINITY) >= KEEP_ALIVE_REPEAT_MS,
       );
       // Do not await these, so that an unresponsive peer does not delay the others.
-      for (const peer of silent) void this.#ask(peer);
+      for (const peer of silent) void this.#request(peer);
       await pause(clock, KEEP_ALIVE_POLL_MS, this.#stopping.signal);
     }
   }
 
-  async #ask(peer: Peer): Promise<void> {
+  async #request(peer: Peer): Promise<void> {
     const { address } = peer;
-    this.#askedAt.set(address, this.#options.clock.now());
+    this.#polledAt.set(address, this.#options.clock.now());
     try {
       const message = await peer.latestMessage();
       this.heardFrom(address);

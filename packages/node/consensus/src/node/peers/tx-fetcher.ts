@@ -7,15 +7,15 @@ import type { ConsensusEnclave } from "../consensus-enclave.ts";
 import { NodeError } from "../error.ts";
 import type { OnTxs } from "./peer-network.ts";
 import type { PeerSession } from "./peer-session.ts";
-import { isRefusalOfTxs, MAX_TXS_BYTES, MAX_TXS_BYTES_HEADER } from "./tx-messages.ts";
+import { isTxBatchError, MAX_TXS_BYTES, MAX_TXS_BYTES_HEADER } from "./tx-messages.ts";
 
 const DELAYS_MS = [100, 100, 200, 300, 500, 800, 1300, 2100, 3400, 5500];
 
 /** The time without progress after which a fetch is abandoned, in milliseconds. */
-const PATIENCE_MS = 120_000;
+const STALL_TIMEOUT_MS = 120_000;
 
 /** The maximum number of transactions in a `GetTxs` request. */
-const MAX_TXS_TOGETHER = 100;
+const MAX_TXS_PER_BATCH = 100;
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -34,7 +34,7 @@ type Answer = { readonly contexts: readonly TxContext[] } | { readonly refusal: 
 export class TxFetcher {
   readonly #options: TxFetcherOptions;
   /** Serializes fetches, because a session's responses must be decrypted in the order in which they were encrypted. */
-  readonly #turns = new TaskQueue();
+  readonly #fetchQueue = new TaskQueue();
 
   constructor(options: TxFetcherOptions) {
     this.#options = options;
@@ -46,23 +46,23 @@ export class TxFetcher {
    * @throws NodeError `NotInCache` or `Peer` if some could not be fetched. The others may already have been delivered.
    */
   fetch(txHashes: readonly Uint8Array[], signal: AbortSignal, onTxs: OnTxs): Promise<void> {
-    return this.#turns.run(() => this.#fetch(txHashes, signal, onTxs));
+    return this.#fetchQueue.run(() => this.#fetch(txHashes, signal, onTxs));
   }
 
   /** Resolves when all fetches have finished. Abort the signal first to cancel them. */
   async ended(): Promise<void> {
-    await this.#turns.run(async () => undefined);
+    await this.#fetchQueue.run(async () => undefined);
   }
 
   async #fetch(txHashes: readonly Uint8Array[], signal: AbortSignal, onTxs: OnTxs): Promise<void> {
     const { clock } = this.#options;
     const groups: (readonly Uint8Array[])[] = [];
-    for (let at = 0; at < txHashes.length; at += MAX_TXS_TOGETHER)
-      groups.push(txHashes.slice(at, at + MAX_TXS_TOGETHER));
+    for (let at = 0; at < txHashes.length; at += MAX_TXS_PER_BATCH)
+      groups.push(txHashes.slice(at, at + MAX_TXS_PER_BATCH));
     let heardAt = clock.now();
     let refusal: unknown;
     for (let group = groups.shift(); group !== undefined; group = groups.shift()) {
-      const answer = await this.#ask(group, heardAt + PATIENCE_MS, signal);
+      const answer = await this.#request(group, heardAt + STALL_TIMEOUT_MS, signal);
       if ("contexts" in answer) {
         heardAt = clock.now();
         onTxs(answer.contexts);
@@ -79,7 +79,7 @@ export class TxFetcher {
       throw new NodeError("Peer", "the peer did not return all requested transactions", { cause: refusal });
   }
 
-  async #ask(txHashes: readonly Uint8Array[], until: number, signal: AbortSignal): Promise<Answer> {
+  async #request(txHashes: readonly Uint8Array[], until: number, signal: AbortSignal): Promise<Answer> {
     const { clock, jitter, session } = this.#options;
     for (let tried = 0; ; tried++) {
       if (signal.aborted) throw new NodeError("Peer", "the transactions are no longer needed");
@@ -92,7 +92,7 @@ export class TxFetcher {
         if (delay === undefined || isOver || session.isBlocked)
           throw new NodeError("Peer", "the peer returned no transactions", { cause: error });
         // A peer that has lost the session also rejects the request, so retry once in a new session.
-        if (isRefusalOfTxs(error) && (txHashes.length > 1 || tried > 0)) return { refusal: error };
+        if (isTxBatchError(error) && (txHashes.length > 1 || tried > 0)) return { refusal: error };
         await pause(clock, delay * jitter(), signal);
       }
     }

@@ -14,7 +14,7 @@ export const MAX_TXS_BYTES: number = 1024 * 1024;
 export const MAX_TXS_BYTES_HEADER = "max-txs-bytes";
 
 /** The status codes that indicate a problem with the peer or session rather than with the transactions. */
-const FAILURES_OF_CONNECTIONS: readonly Code[] = [
+const CONNECTION_ERROR_CODES: readonly Code[] = [
   Code.Unavailable,
   Code.Canceled,
   Code.PermissionDenied,
@@ -25,8 +25,8 @@ const FAILURES_OF_CONNECTIONS: readonly Code[] = [
  * Returns whether a failed message might succeed with fewer transactions. This is the case if it was too large for the
  * peer or the link, or if the peer or this node's enclave rejected one of its transactions.
  */
-export function isRefusalOfTxs(error: unknown): boolean {
-  if (error instanceof ConnectError) return !FAILURES_OF_CONNECTIONS.includes(error.code);
+export function isTxBatchError(error: unknown): boolean {
+  if (error instanceof ConnectError) return !CONNECTION_ERROR_CODES.includes(error.code);
   return remoteRefusalOf(error) !== undefined && !isAttestationFailure(error);
 }
 

@@ -9,7 +9,7 @@ import type { NodeLog } from "../node-log.ts";
 import type { TxManager } from "../tx-manager.ts";
 import type { PeerSession } from "./peer-session.ts";
 import { attemptToSend } from "./send-attempts.ts";
-import { countThatFits, isRefusalOfTxs } from "./tx-messages.ts";
+import { countThatFits, isTxBatchError } from "./tx-messages.ts";
 
 /**
  * The maximum number of transactions queued for a peer. Beyond it the oldest are dropped, since they would expire
@@ -18,7 +18,7 @@ import { countThatFits, isRefusalOfTxs } from "./tx-messages.ts";
 const MAX_QUEUE = 5_000;
 
 /** The maximum number of transactions in a `PeerTxPropose` request. */
-const MAX_TXS_TOGETHER = 32;
+const MAX_TXS_PER_BATCH = 32;
 
 interface QueuedTx {
   readonly txHash: Uint8Array;
@@ -63,18 +63,18 @@ export class TxSender {
     // Transactions that were validated together are queued in the same event loop turn, so wait to send them in one
     // call.
     await endOfTurn();
-    while (this.#queue.length > 0 && !this.#options.signal.aborted) await this.#send(this.#takeTogether());
+    while (this.#queue.length > 0 && !this.#options.signal.aborted) await this.#send(this.#takeBatch());
     // Clear this synchronously after the last queue check, so that the next transaction starts a new send loop.
     this.#sending = undefined;
   }
 
   /** Dequeues the next batch: transactions with the same origin that fit in one message. */
-  #takeTogether(): readonly QueuedTx[] {
+  #takeBatch(): readonly QueuedTx[] {
     const origin = bytesToHex((this.#queue[0] as QueuedTx).originNode.publicKey);
     const other = this.#queue.findIndex((tx) => bytesToHex(tx.originNode.publicKey) !== origin);
     const together = this.#queue.slice(
       0,
-      Math.min(other === -1 ? this.#queue.length : other, MAX_TXS_TOGETHER),
+      Math.min(other === -1 ? this.#queue.length : other, MAX_TXS_PER_BATCH),
     );
     return this.#queue.splice(0, countThatFits(together.map(({ txHash }) => this.#lengthOf(txHash))));
   }
@@ -88,7 +88,7 @@ export class TxSender {
   async #send(txs: readonly QueuedTx[]): Promise<void> {
     const { clock, jitter, signal, log } = this.#options;
     const { queuedAt } = txs[0] as QueuedTx;
-    const isFinal = (error: unknown): boolean => txs.length > 1 && isRefusalOfTxs(error);
+    const isFinal = (error: unknown): boolean => txs.length > 1 && isTxBatchError(error);
     const failure = await attemptToSend({ clock, jitter, signal, queuedAt, isFinal }, () =>
       this.#propose(txs),
     );

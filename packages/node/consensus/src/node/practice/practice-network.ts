@@ -1,8 +1,8 @@
 import type { QuorumSet } from "@mobilecoin-ts/scp";
-import { PracticeIdentity, PracticeNode } from "./practice-node.ts";
+import { WarmUpIdentity, WarmUpNode } from "./practice-node.ts";
 
 /** Makes the nodes agree on a random value, and waits until all their messages are delivered. */
-export async function agree(nodes: readonly PracticeNode[]): Promise<void> {
+export async function agree(nodes: readonly WarmUpNode[]): Promise<void> {
   const value = { kind: "txHash", hash: crypto.getRandomValues(new Uint8Array(32)) } as const;
   for (const node of nodes) node.propose(value);
   while (nodes.some(({ isBusy }) => isBusy)) for (const node of nodes) await node.quiet();
@@ -12,14 +12,14 @@ export async function agree(nodes: readonly PracticeNode[]): Promise<void> {
  * Creates three warm-up nodes, each of which requires one of the other two for a quorum. They run until the signal
  * aborts.
  */
-export function practiceNetwork(signal: AbortSignal): readonly PracticeNode[] {
-  const identities = ["a", "b", "c"].map((name) => new PracticeIdentity(name));
+export function warmUpNetwork(signal: AbortSignal): readonly WarmUpNode[] {
+  const identities = ["a", "b", "c"].map((name) => new WarmUpIdentity(name));
   const nodes = identities.map((identity) => {
     const members = identities
       .filter((other) => other !== identity)
       .map(({ responderId, publicKey }) => ({ kind: "node", node: { responderId, publicKey } }) as const);
     const quorumSet: QuorumSet = { threshold: 1, members };
-    return new PracticeNode(identity, quorumSet, signal);
+    return new WarmUpNode(identity, quorumSet, signal);
   });
   for (const node of nodes) node.meet(nodes);
   return nodes;

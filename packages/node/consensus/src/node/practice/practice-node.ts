@@ -18,7 +18,7 @@ import { sendConsensusMsg } from "../services/peer/send-consensus-msg.ts";
 const BLOCK_ID = new Uint8Array(32);
 
 /** The identity of a warm-up node. */
-export class PracticeIdentity implements NodeId {
+export class WarmUpIdentity implements NodeId {
   readonly responderId: string;
   readonly seed: Uint8Array = crypto.getRandomValues(new Uint8Array(32));
   readonly publicKey: Uint8Array = ed25519PublicKey(this.seed);
@@ -29,18 +29,18 @@ export class PracticeIdentity implements NodeId {
 }
 
 /** A warm-up node, which agrees on dummy values with other warm-up nodes over an in-memory transport. */
-export class PracticeNode {
-  readonly #identity: PracticeIdentity;
+export class WarmUpNode {
+  readonly #identity: WarmUpIdentity;
   readonly #signal: AbortSignal;
   readonly #scp: ScpNode<ConsensusValue>;
   readonly #transport: GrpcTransport;
   readonly #sending = new Set<Promise<unknown>>();
   /** The client through which the other nodes call this one. */
   readonly api: Client<typeof ConsensusPeerAPI>;
-  #others: readonly PracticeNode[] = [];
+  #others: readonly WarmUpNode[] = [];
 
   /** @param signal Stops the node from sending messages. */
-  constructor(identity: PracticeIdentity, quorumSet: QuorumSet, signal: AbortSignal) {
+  constructor(identity: WarmUpIdentity, quorumSet: QuorumSet, signal: AbortSignal) {
     this.#identity = identity;
     this.#signal = signal;
     const { responderId, publicKey } = identity;
@@ -70,9 +70,9 @@ export class PracticeNode {
         has: () => true,
         isBlocked: () => false,
         heardFrom: () => undefined,
-        askSoon: () => undefined,
+        pollSoon: () => undefined,
       },
-      signerCheck: { isStrange: () => false },
+      signerCheck: { hasUnknownKey: () => false },
     });
     this.#transport = memoryTransport(new ServiceUri("consensusPeer", `insecure-mcp://${responderId}/`), {
       routes: (router) =>
@@ -88,12 +88,12 @@ export class PracticeNode {
   }
 
   /** Sets the node's peers. */
-  meet(nodes: readonly PracticeNode[]): void {
+  meet(nodes: readonly WarmUpNode[]): void {
     this.#others = nodes.filter((node) => node !== this);
   }
 
   propose(value: ConsensusValue): void {
-    this.#carryOut(this.#scp.propose([value]));
+    this.#applyEffects(this.#scp.propose([value]));
   }
 
   /** Whether any of the node's messages are still in flight. */
@@ -111,11 +111,11 @@ export class PracticeNode {
   }
 
   #receive({ message }: ConsensusMessage): boolean {
-    this.#carryOut(this.#scp.handle([message]));
+    this.#applyEffects(this.#scp.handle([message]));
     return true;
   }
 
-  #carryOut({ messages }: NodeEffects<ConsensusValue>): void {
+  #applyEffects({ messages }: NodeEffects<ConsensusValue>): void {
     if (this.#signal.aborted) return;
     const { seed, responderId: fromResponderId } = this.#identity;
     for (const message of messages) {

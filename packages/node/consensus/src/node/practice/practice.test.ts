@@ -1,10 +1,10 @@
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
-import { Practice } from "./practice.ts";
-import { agree, practiceNetwork } from "./practice-network.ts";
+import { WarmUp } from "./practice.ts";
+import { agree, warmUpNetwork } from "./practice-network.ts";
 
 test("warm-up nodes agree in memory on successive slots", async () => {
-  const nodes = practiceNetwork(new AbortController().signal);
+  const nodes = warmUpNetwork(new AbortController().signal);
   await agree(nodes);
   await agree(nodes);
   expect(nodes.map(({ slotIndex }) => slotIndex)).toEqual([3n, 3n, 3n]);
@@ -12,7 +12,7 @@ test("warm-up nodes agree in memory on successive slots", async () => {
 });
 
 test("warm-up stops when real work arrives, even if it has not started", async () => {
-  const practice = new Practice(silentLogger);
+  const practice = new WarmUp(silentLogger);
   practice.begin();
   practice.end();
   practice.end();

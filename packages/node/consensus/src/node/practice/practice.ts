@@ -1,6 +1,6 @@
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import type { NodeLog } from "../node-log.ts";
-import { agree, practiceNetwork } from "./practice-network.ts";
+import { agree, warmUpNetwork } from "./practice-network.ts";
 
 /** The idle time before warm-up starts, in milliseconds. Other nodes may still be starting on the same machine. */
 const BEGIN_AFTER_MS = 500;
@@ -9,13 +9,13 @@ const BEGIN_AFTER_MS = 500;
 const SLOTS = 60;
 
 /** Whether warm-up has already run. Compiled code is shared by the whole process. */
-let hasPractised = false;
+let hasWarmedUp = false;
 
 /**
  * Warms up the JIT compiler by having a few in-memory nodes agree on dummy values until real work arrives. Without it,
  * a node's first payments would run cold code and take twice as long.
  */
-export class Practice {
+export class WarmUp {
   readonly #log: NodeLog;
   readonly #ending = new AbortController();
   #done: Promise<void> | undefined;
@@ -26,7 +26,7 @@ export class Practice {
 
   begin(): void {
     // The node still works if warm-up fails.
-    this.#done ??= this.#practise().catch((error: unknown) => {
+    this.#done ??= this.#run().catch((error: unknown) => {
       this.#log.warn({ err: error }, "consensus warm-up failed");
     });
   }
@@ -41,12 +41,12 @@ export class Practice {
     await this.#done;
   }
 
-  async #practise(): Promise<void> {
+  async #run(): Promise<void> {
     const { signal } = this.#ending;
     await pause(systemClock, BEGIN_AFTER_MS, signal);
-    if (signal.aborted || hasPractised) return;
-    hasPractised = true;
-    const nodes = practiceNetwork(signal);
+    if (signal.aborted || hasWarmedUp) return;
+    hasWarmedUp = true;
+    const nodes = warmUpNetwork(signal);
     try {
       for (let slot = 0; slot < SLOTS && !signal.aborted; slot++) {
         const begun = systemClock.now();

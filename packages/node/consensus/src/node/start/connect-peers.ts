@@ -12,7 +12,7 @@ export function connectPeers(parts: NodeParts, started: AsyncDisposableStack): r
     return new Peer({
       uri,
       transport,
-      makeStream: (onUnheard) => consensusStream(transport, nodeId.responderId, onUnheard),
+      makeStream: (onMissedIssuer) => consensusStream(transport, nodeId.responderId, onMissedIssuer),
       localNode: nodeId,
       chainId: options.chainId,
       enclave: options.enclave,

@@ -9,7 +9,7 @@ import { type ConsensusMessage, encodeConsensusMessage } from "../../messages/in
 import type { Peer } from "../peers/peer.ts";
 import { PeerBlockSource } from "../peers/peer-block-source.ts";
 import { Peers } from "../peers/peers.ts";
-import { Practice } from "../practice/practice.ts";
+import { WarmUp } from "../practice/practice.ts";
 import { ValueIntake } from "../value-intake.ts";
 import { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import { ScpLog } from "../worker/scp-log.ts";
@@ -20,7 +20,7 @@ export interface Consensus {
   readonly worker: ByzantineLedger;
   readonly peers: Peers;
   readonly intake: ValueIntake;
-  readonly practice: Practice;
+  readonly practice: WarmUp;
 }
 
 /**
@@ -53,7 +53,7 @@ export function joinConsensus(
     metadataFor: metadataOf,
     log,
   });
-  const practice = new Practice(log);
+  const practice = new WarmUp(log);
   started.defer(() => practice.close());
   const worker = new ByzantineLedger({
     localNode: nodeId,

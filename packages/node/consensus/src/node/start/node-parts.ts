@@ -25,7 +25,7 @@ export interface NodeParts {
 }
 
 /** Creates the shared components without starting them. */
-export function makeNodeParts(options: ConsensusNodeOptions): NodeParts {
+export function createNodeParts(options: ConsensusNodeOptions): NodeParts {
   const { store, enclave, config, peerResponderId, messageSigningSeed } = options;
   const { quorumSet, broadcastPeers } = options.network;
   const nodeId = { responderId: peerResponderId, publicKey: ed25519PublicKey(messageSigningSeed) };

@@ -11,7 +11,7 @@ function statusOf(parts: Partial<NodeStatusParts> = {}) {
   return nodeStatus({
     store: { blockCount: () => 1n, latestBlock: () => block, blockSignature: () => undefined },
     worker: { status: { behind: false, highestPeerBlock: undefined } },
-    signerCheck: { isDeaf: false, strangePeers: [] },
+    signerCheck: { isIsolated: false, unknownKeyPeers: [] },
     network: { broadcastPeers: [], knownPeers: [] },
     ...parts,
   });
@@ -34,10 +34,10 @@ test("has the reference's fields and reports this program's version", () => {
 test("reports how far the network is ahead, counting peers with unknown keys if it hears no others", () => {
   const worker = { status: { behind: true, highestPeerBlock: 5n } };
   expect(statusOf({ worker })).toMatchObject({ sync_status: "catchup", blocks_behind: 4 });
-  const strangePeers = [
+  const unknownKeyPeers = [
     { configured: b, signer: { ...stranger, responderId: b.responderId }, blockIndex: 9n },
   ];
-  expect(statusOf({ signerCheck: { isDeaf: true, strangePeers } })).toMatchObject({
+  expect(statusOf({ signerCheck: { isIsolated: true, unknownKeyPeers } })).toMatchObject({
     sync_status: "unknown_keys",
     blocks_behind: 8,
     peers_with_unknown_keys: [{ responder_id: b.responderId }],

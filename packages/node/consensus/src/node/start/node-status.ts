@@ -8,19 +8,19 @@ import type { SignerCheck } from "../worker/signer-check.ts";
 export interface NodeStatusParts {
   readonly store: Pick<LedgerStore, "blockCount" | "latestBlock" | "blockSignature">;
   readonly worker: { readonly status: Pick<ByzantineLedger["status"], "behind" | "highestPeerBlock"> };
-  readonly signerCheck: Pick<SignerCheck, "isDeaf" | "strangePeers">;
+  readonly signerCheck: Pick<SignerCheck, "isIsolated" | "unknownKeyPeers">;
   readonly network: Pick<ResolvedNetwork, "broadcastPeers" | "knownPeers">;
 }
 
 /** Returns the `status` object in the admin service's configuration output (04 section 2.9.4). */
 export function nodeStatus({ store, worker, signerCheck, network }: NodeStatusParts): object {
-  const { isDeaf, strangePeers } = signerCheck;
+  const { isIsolated, unknownKeyPeers } = signerCheck;
   const blockCount = store.blockCount();
   const latest = store.latestBlock();
   const { behind, highestPeerBlock = 0n } = worker.status;
   const networkBlocks = [
     highestPeerBlock,
-    ...(isDeaf ? strangePeers.map(({ blockIndex }) => blockIndex) : []),
+    ...(isIsolated ? unknownKeyPeers.map(({ blockIndex }) => blockIndex) : []),
   ];
   const ahead = networkBlocks.map((index) => Number(index - blockCount));
   return {
@@ -28,10 +28,10 @@ export function nodeStatus({ store, worker, signerCheck, network }: NodeStatusPa
     version: VERSION,
     broadcast_peer_count: network.broadcastPeers.length,
     known_peer_count: network.knownPeers.length,
-    sync_status: behind ? "catchup" : isDeaf ? "unknown_keys" : "synced",
+    sync_status: behind ? "catchup" : isIsolated ? "unknown_keys" : "synced",
     blocks_behind: Math.max(0, ...ahead),
     latest_block_hash: bytesToHex(latest.id),
-    peers_with_unknown_keys: strangePeers.map(({ configured, signer }) => ({
+    peers_with_unknown_keys: unknownKeyPeers.map(({ configured, signer }) => ({
       responder_id: configured.responderId,
       configured_key: bytesToHex(configured.publicKey),
       key: bytesToHex(signer.publicKey),

@@ -8,7 +8,7 @@ import type { NodeParts } from "./node-parts.ts";
 /**
  * Initializes the enclave, persists its sealed block signing key for the next start, and returns the node's identity.
  */
-export async function initialiseEnclave(options: ConsensusNodeOptions): Promise<NodeIdentity> {
+export async function initializeEnclave(options: ConsensusNodeOptions): Promise<NodeIdentity> {
   const { enclave, config, sealedKeyFile, peerResponderId, clientResponderId, feeRecipient } = options;
   const mintingTrustRoot = options.mintingTrustRoot ?? DEFAULT_MINTING_TRUST_ROOT;
   const { sealedBlockSigningKey, blockSigningKey } = await enclave.init({
@@ -30,7 +30,7 @@ export async function initialiseEnclave(options: ConsensusNodeOptions): Promise<
 }
 
 /** Obtains the enclave's attestation evidence, which peers and clients require, and keeps renewing it. */
-export function keepEvidence({ options, clock, metrics, evidence }: NodeParts): Promise<ReportCache> {
+export function startEvidenceRenewal({ options, clock, metrics, evidence }: NodeParts): Promise<ReportCache> {
   const { enclave, quoting, signal, logger } = options;
   return ReportCache.start({
     enclave,

@@ -21,7 +21,7 @@ export function testPeerService(parts: Partial<PeerServiceOptions> = {}) {
   };
   const accept = vi.fn<PeerServiceOptions["accept"]>(async () => undefined);
   const heardFrom = vi.fn();
-  const askSoon = vi.fn();
+  const pollSoon = vi.fn();
   const txManager = {
     arriving: <T>(reading: Promise<T>) => reading,
     lengthOf: () => 1000,
@@ -38,8 +38,8 @@ export function testPeerService(parts: Partial<PeerServiceOptions> = {}) {
     store: { blockCount: () => 7n },
     txManager,
     worker,
-    peers: { has: (address) => /^[bc]\./.test(address), isBlocked: () => false, heardFrom, askSoon },
-    signerCheck: { isStrange: ({ responderId }) => responderId === "strange.test:8443" },
+    peers: { has: (address) => /^[bc]\./.test(address), isBlocked: () => false, heardFrom, pollSoon },
+    signerCheck: { hasUnknownKey: ({ responderId }) => responderId === "strange.test:8443" },
     accept,
     ...parts,
   };
@@ -52,6 +52,6 @@ export function testPeerService(parts: Partial<PeerServiceOptions> = {}) {
     enclave,
     accept,
     heardFrom,
-    askSoon,
+    pollSoon,
   };
 }

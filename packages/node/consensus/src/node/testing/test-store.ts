@@ -14,15 +14,15 @@ export function sampleChain(blockCount: number): BlockData[] {
 /** A ledger in a temporary directory, preloaded with the specified blocks. */
 export class TestStore implements AsyncDisposable {
   readonly store: LedgerStore;
-  readonly #folder = mkdtempSync(join(tmpdir(), "consensus-store-"));
+  readonly #directory = mkdtempSync(join(tmpdir(), "consensus-store-"));
 
   constructor(blocks: readonly BlockData[]) {
-    this.store = LedgerStore.open(this.#folder, { create: true });
+    this.store = LedgerStore.open(this.#directory, { create: true });
     for (const block of blocks) this.store.appendBlock(block);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.store.close();
-    rmSync(this.#folder, { recursive: true, force: true });
+    rmSync(this.#directory, { recursive: true, force: true });
   }
 }

@@ -1,7 +1,7 @@
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 
 /** The number of block ids to cache. Messages refer only to the last few blocks. */
-const MAX_KEPT = 8;
+const MAX_CACHED = 8;
 
 /** A cache of block ids, which every message refers to and which never change. */
 export class BlockIds {
@@ -17,7 +17,7 @@ export class BlockIds {
     let id = this.#ids.get(blockIndex);
     if (id === undefined) {
       id = this.#store.block(blockIndex).id;
-      if (this.#ids.size >= MAX_KEPT) this.#ids.clear();
+      if (this.#ids.size >= MAX_CACHED) this.#ids.clear();
       this.#ids.set(blockIndex, id);
     }
     return id;

@@ -24,7 +24,7 @@ import { PendingValues } from "./pending-values.ts";
 import type { ScpLog } from "./scp-log.ts";
 import type { SignerCheck } from "./signer-check.ts";
 import { SlotTimers } from "./slot-timers.ts";
-import { type ReceivedMessage, WaitingShares } from "./waiting-messages.ts";
+import { MessageQuotas, type ReceivedMessage } from "./waiting-messages.ts";
 import { WorkLoop } from "./work-loop.ts";
 
 /** The maximum number of pending values that a node proposes per slot. */
@@ -58,7 +58,7 @@ export interface ByzantineLedgerOptions {
   readonly txManager: TxManager;
   readonly mintManager: MintManager;
   readonly network: NetworkStateTracker;
-  readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isDeaf">;
+  readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isIsolated">;
   readonly ledgerSync: Pick<LedgerSync, "attempt">;
   readonly peers: PeerNetwork;
   /** Returns this node's signed metadata for a block. */
@@ -130,7 +130,7 @@ export class ByzantineLedger {
     this.#metrics = options.metrics;
     const rules = nodeValueRules(txManager, mintManager);
     this.#pending = new PendingValues(rules.isValid);
-    const shares = new WaitingShares(quorumSet);
+    const shares = new MessageQuotas(quorumSet);
     const { signal } = this.#stopping;
     this.#inbox = new Inbox({ ...options, shares });
     this.#mentionedTxs = new MentionedTxs({
@@ -145,7 +145,7 @@ export class ByzantineLedger {
     this.#issued = new IssuedMessages({
       ...options,
       blockIds: this.#blockIds,
-      hasNews: () => this.#inbox.newCount > 0,
+      hasUnprocessedMessages: () => this.#inbox.newCount > 0,
     });
     this.#scp = ScpNode.start(
       { local: localNode, quorumSet, rules, maxExternalizedSlots: Number(MAX_EXTERNALIZED_SLOTS) },
@@ -182,7 +182,7 @@ export class ByzantineLedger {
 
   /** Whether the node can serve clients, which requires that it is synced and recognizes its peers' keys. */
   get isServing(): boolean {
-    return !this.isBehind && !this.#options.signerCheck.isDeaf;
+    return !this.isBehind && !this.#options.signerCheck.isIsolated;
   }
 
   /** The number of pending values as last published by the worker. It is used to limit client requests. */
@@ -308,7 +308,7 @@ export class ByzantineLedger {
       kind: "proposed",
       values: values.map(consensusValueKey),
     });
-    await this.#carryOut(this.#scp.propose(values));
+    await this.#applyEffects(this.#scp.propose(values));
   }
 
   /** Step 4. */
@@ -323,7 +323,7 @@ export class ByzantineLedger {
         this.#options.scpLog?.write(message.message.slotIndex, { kind: "received", message });
       }
       if (batch.length > 0)
-        await this.#carryOut(this.#scp.handle(batch.map(({ message }) => message.message)));
+        await this.#applyEffects(this.#scp.handle(batch.map(({ message }) => message.message)));
     }
   }
 
@@ -346,10 +346,10 @@ export class ByzantineLedger {
     const fired = this.#timers.takeFired(this.#options.clock.now());
     if (fired.size === 0) return;
     this.#options.scpLog?.write(this.#scp.currentSlotIndex, { kind: "timeout", timers: [...fired] });
-    await this.#carryOut(this.#scp.timeout(fired));
+    await this.#applyEffects(this.#scp.timeout(fired));
   }
 
-  async #carryOut({ messages, timers, externalized }: NodeEffects<ConsensusValue>): Promise<void> {
+  async #applyEffects({ messages, timers, externalized }: NodeEffects<ConsensusValue>): Promise<void> {
     this.#timers.change(timers, this.#options.clock.now());
     for (const message of messages) this.#issued.issue(message);
     for (const { slotIndex, values } of externalized) await this.#complete(slotIndex, values);
@@ -372,7 +372,7 @@ export class ByzantineLedger {
     const block = await this.#blockMaker.append(values);
     txManager.removeExpired(count + 1n - MAX_EXTERNALIZED_SLOTS);
     this.#beginSlot();
-    this.#catchingUp.tookPart();
+    this.#catchingUp.markSynced();
     this.#lastExternalizedSlot = slotIndex;
     this.#publishBlock(block, values);
     onBlock?.(block);

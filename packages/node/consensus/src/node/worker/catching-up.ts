@@ -76,7 +76,7 @@ export class CatchingUp {
   }
 
   /** Marks the node as synced because it has just externalized a block. */
-  tookPart(): void {
+  markSynced(): void {
     this.#state = { kind: "inSync" };
   }
 

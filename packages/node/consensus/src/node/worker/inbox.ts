@@ -1,12 +1,12 @@
 import type { NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import type { QuorumSet } from "@mobilecoin-ts/scp";
 import type { SignerCheck } from "./signer-check.ts";
-import { keptForLater, type ReceivedMessage, type WaitingShares } from "./waiting-messages.ts";
+import { type MessageQuotas, type ReceivedMessage, retainFutureMessages } from "./waiting-messages.ts";
 
 export interface InboxOptions {
   readonly quorumSet: QuorumSet;
   /** The per-issuer quotas, which also cover messages that are waiting for transactions. */
-  readonly shares: WaitingShares;
+  readonly shares: MessageQuotas;
   readonly network: Pick<NetworkStateTracker, "observe">;
   readonly signerCheck: Pick<SignerCheck, "overhear">;
 }
@@ -46,11 +46,11 @@ export class Inbox {
     const received = this.#received;
     this.#received = [];
     for (const one of received) {
-      this.#options.shares.giveBack(one);
+      this.#options.shares.release(one);
       this.#hear(one);
     }
     const waiting = [...this.#later, ...received];
-    this.#later = keptForLater(
+    this.#later = retainFutureMessages(
       waiting.filter(({ message }) => message.message.slotIndex > currentSlot),
       this.#options.quorumSet,
     );

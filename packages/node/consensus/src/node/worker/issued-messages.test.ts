@@ -14,7 +14,7 @@ const VOTE = { kind: "nominate", x: values, y: [] } as const;
 const ACCEPT = { kind: "nominate", x: [], y: values } as const;
 const outcome = (hn: number) => ({ kind: "externalize", c: ballot, hn }) as const;
 
-function issuing(hasNews = () => false) {
+function issuing(hasUnprocessedMessages = () => false) {
   const broadcast = vi.fn<PeerNetwork["broadcast"]>();
   const node = testNode("a");
   const issued = new IssuedMessages({
@@ -22,7 +22,7 @@ function issuing(hasNews = () => false) {
     messageSigningSeed: node.seed,
     blockIds: new BlockIds({ block: () => ({ id: new Uint8Array(32) }) as never }),
     peers: { broadcast },
-    hasNews,
+    hasUnprocessedMessages,
     log: silentLogger,
   });
   const sender = { responderId: node.responderId, publicKey: node.publicKey };
@@ -61,11 +61,11 @@ test("sends a statement at the end of the event loop turn if no messages have ar
 });
 
 test("skips a statement if incoming messages lead to a higher one", async () => {
-  let hasNews = true;
-  const { issued, say, sent } = issuing(() => hasNews);
+  let hasUnprocessedMessages = true;
+  const { issued, say, sent } = issuing(() => hasUnprocessedMessages);
   say(3n, VOTE);
   await endOfTurn();
-  hasNews = false;
+  hasUnprocessedMessages = false;
   say(3n, ACCEPT);
   await issued.sent();
   expect(sent()).toEqual([[3n, ACCEPT]]);

@@ -22,7 +22,7 @@ export interface IssuedMessagesOptions {
   readonly blockIds: BlockIds;
   readonly peers: Pick<PeerNetwork, "broadcast">;
   /** Returns whether there are messages that the worker has not processed yet. */
-  readonly hasNews: () => boolean;
+  readonly hasUnprocessedMessages: () => boolean;
   readonly log: NodeLog;
   readonly scpLog?: ScpLog;
 }
@@ -46,7 +46,7 @@ export class IssuedMessages {
   readonly #unsent = new Map<bigint, Statement>();
   #sending: Promise<void> | undefined;
   /** The last slot for which an externalize message was broadcast, or 0 if there is none. */
-  #toldSlot = 0n;
+  #lastBroadcastSlot = 0n;
 
   constructor(options: IssuedMessagesOptions) {
     this.#options = options;
@@ -70,7 +70,7 @@ export class IssuedMessages {
     };
     log.debug({ slotIndex: message.slotIndex, topic: message.topic.kind }, "message issued");
     scpLog?.write(message.slotIndex, { kind: "issued", message: statement.signed() });
-    if (!this.#isTold(message)) {
+    if (!this.#isAlreadyExternalized(message)) {
       this.#unsent.set(message.slotIndex, statement);
       this.#sending ??= this.#send();
     }
@@ -91,9 +91,9 @@ export class IssuedMessages {
   }
 
   async #send(): Promise<void> {
-    const { peers, localNode, hasNews } = this.#options;
+    const { peers, localNode, hasUnprocessedMessages } = this.#options;
     await endOfTurn();
-    for (let turn = 1; turn < MAX_HELD_TURNS && hasNews(); turn++) await endOfTurn();
+    for (let turn = 1; turn < MAX_HELD_TURNS && hasUnprocessedMessages(); turn++) await endOfTurn();
     for (const { signed } of this.#unsent.values()) peers.broadcast(signed(), localNode.responderId);
     this.#unsent.clear();
     this.#sending = undefined;
@@ -104,10 +104,10 @@ export class IssuedMessages {
    * slot twice, the second time with a higher ballot counter that receivers ignore (04 section 2.3, "What a message
    * states"). The second message is available only on request.
    */
-  #isTold({ slotIndex, topic }: Message<ConsensusValue>): boolean {
+  #isAlreadyExternalized({ slotIndex, topic }: Message<ConsensusValue>): boolean {
     if (topic.kind !== "externalize") return false;
-    if (slotIndex <= this.#toldSlot) return true;
-    this.#toldSlot = slotIndex;
+    if (slotIndex <= this.#lastBroadcastSlot) return true;
+    this.#lastBroadcastSlot = slotIndex;
     return false;
   }
 }

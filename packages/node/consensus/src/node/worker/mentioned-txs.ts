@@ -7,7 +7,7 @@ import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { TxManager } from "../tx-manager.ts";
-import type { ReceivedMessage, WaitingShares } from "./waiting-messages.ts";
+import type { MessageQuotas, ReceivedMessage } from "./waiting-messages.ts";
 
 /** The maximum number of additional peers remembered as having delivered a message. */
 const MAX_OTHER_DELIVERERS = 16;
@@ -25,7 +25,7 @@ export interface MentionedTxsOptions {
   readonly txManager: Pick<TxManager, "has" | "missing" | "inserted" | "checked" | "insert">;
   readonly peers: Pick<PeerNetwork, "fetchTxs">;
   /** The per-issuer quotas, which are shared with the inbox. */
-  readonly shares: WaitingShares;
+  readonly shares: MessageQuotas;
   readonly clock: Clock;
   readonly log: NodeLog;
   /** A signal that aborts all fetches. */
@@ -76,8 +76,8 @@ export class MentionedTxs {
       this.#resolved.push(received);
       return;
     }
-    const isInVain = missing.some((hash) => this.#unavailable.has(unavailableKey(from, hash)));
-    if (isInVain || !shares.take(received)) {
+    const isKnownUnavailable = missing.some((hash) => this.#unavailable.has(unavailableKey(from, hash)));
+    if (isKnownUnavailable || !shares.take(received)) {
       this.#unresolvable.add(message);
       return;
     }
@@ -137,7 +137,7 @@ export class MentionedTxs {
     const awaited = this.#awaited.get(received.message);
     if (awaited === undefined) return false;
     this.#awaited.delete(received.message);
-    this.#options.shares.giveBack(received);
+    this.#options.shares.release(received);
     // Pass a reason, because the default one is an error that captures a stack trace.
     awaited.fetching.abort("the transactions are no longer needed");
     return true;

@@ -7,16 +7,16 @@ import { consensusMessage } from "../../messages/testing/arbitrary-message.ts";
 import type { NodeLog } from "../node-log.ts";
 import { readScpLog, type ScpEvent, ScpLog } from "./scp-log.ts";
 
-let folder: string;
+let directory: string;
 const warn = vi.fn();
 const log: NodeLog = { debug: vi.fn(), info: vi.fn(), warn, error: vi.fn(), child: () => log };
 const timeout: ScpEvent = { kind: "timeout", timers: ["nominate"] };
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "scp-log-"));
+  directory = mkdtempSync(join(tmpdir(), "scp-log-"));
   warn.mockClear();
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 test("reads back events slot by slot, skipping a truncated line", () => {
   const [message] = fc.sample(consensusMessage, { numRuns: 1, seed: 7 });
@@ -26,32 +26,32 @@ test("reads back events slot by slot, skipping a truncated line", () => {
     timeout,
     { kind: "externalized", values: [] },
   ];
-  const written = new ScpLog(folder, log);
+  const written = new ScpLog(directory, log);
   for (const event of events) written.write(10n, event);
   written.write(9n, timeout);
-  writeFileSync(join(folder, readdirSync(folder)[0]!), '{"time":"2026', { flag: "a" });
+  writeFileSync(join(directory, readdirSync(directory)[0]!), '{"time":"2026', { flag: "a" });
 
-  const read = [...readScpLog(folder)];
+  const read = [...readScpLog(directory)];
   expect(read.map(({ slotIndex }) => slotIndex)).toEqual([9n, 10n, 10n, 10n, 10n]);
   expect(read.slice(1).map(({ event }) => event)).toEqual(events);
-  expect([...readScpLog(folder, 9n)]).toHaveLength(1);
+  expect([...readScpLog(directory, 9n)]).toHaveLength(1);
 });
 
 test("deletes the oldest slots and limits the size of each slot's file", () => {
-  const written = new ScpLog(folder, log);
+  const written = new ScpLog(directory, log);
   for (let slot = 1n; slot <= 510n; slot++) written.write(slot, timeout);
-  expect(readdirSync(folder)).toHaveLength(500);
-  expect([...readScpLog(folder)][0]?.slotIndex).toBe(11n);
+  expect(readdirSync(directory)).toHaveLength(500);
+  expect([...readScpLog(directory)][0]?.slotIndex).toBe(11n);
 
   const long: ScpEvent = { kind: "proposed", values: ["x".repeat(1_000_000)] };
   // The limit also applies after a restart in the same slot.
-  for (let i = 0; i < 4; i++) new ScpLog(folder, log).write(510n, long);
-  expect(statSync(join(folder, readdirSync(folder).at(-1)!)).size).toBeLessThanOrEqual(2 * 1024 * 1024);
+  for (let i = 0; i < 4; i++) new ScpLog(directory, log).write(510n, long);
+  expect(statSync(join(directory, readdirSync(directory).at(-1)!)).size).toBeLessThanOrEqual(2 * 1024 * 1024);
 });
 
 test("logs a disk failure once and keeps running", () => {
-  const written = new ScpLog(folder, log);
-  rmSync(folder, { recursive: true });
+  const written = new ScpLog(directory, log);
+  rmSync(directory, { recursive: true });
   for (let i = 0; i < 3; i++) written.write(1n, timeout);
   expect(warn).toHaveBeenCalledTimes(1);
 });

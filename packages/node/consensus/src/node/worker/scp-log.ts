@@ -8,7 +8,7 @@ import {
 import type { NodeLog } from "../node-log.ts";
 
 /** The number of most recent slots whose files are retained. */
-const KEPT_SLOTS = 500;
+const RETAINED_SLOTS = 500;
 /** The maximum size of a slot's file. Events beyond it are dropped. */
 const MAX_SLOT_BYTES = 2 * 1024 * 1024;
 
@@ -32,16 +32,16 @@ export interface LoggedScpEvent {
  * retains at most 500 slots of 2 MiB each.
  */
 export class ScpLog {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #log: NodeLog;
   /** The current size of each slot's file. */
   readonly #lengths = new Map<bigint, number>();
   #failed = false;
 
   /** Creates the directory if necessary. File system errors propagate. */
-  constructor(folder: string, log: NodeLog) {
-    mkdirSync(folder, { recursive: true });
-    this.#folder = folder;
+  constructor(directory: string, log: NodeLog) {
+    mkdirSync(directory, { recursive: true });
+    this.#directory = directory;
     this.#log = log;
   }
 
@@ -52,7 +52,7 @@ export class ScpLog {
       const length = (this.#lengths.get(slotIndex) ?? this.#begin(slotIndex)) + line.length;
       if (length > MAX_SLOT_BYTES) return;
       this.#lengths.set(slotIndex, length);
-      appendFileSync(fileOf(this.#folder, slotIndex), line);
+      appendFileSync(fileOf(this.#directory, slotIndex), line);
     } catch (error) {
       // A full disk must not stop the node or flood its log.
       this.#failed = true;
@@ -62,11 +62,11 @@ export class ScpLog {
 
   /** Deletes old files to make room for a new slot. Returns the size of the slot's file from an earlier run, or 0. */
   #begin(slotIndex: bigint): number {
-    for (const old of slotsIn(this.#folder).slice(0, 1 - KEPT_SLOTS)) {
-      rmSync(fileOf(this.#folder, old));
+    for (const old of slotsIn(this.#directory).slice(0, 1 - RETAINED_SLOTS)) {
+      rmSync(fileOf(this.#directory, old));
       this.#lengths.delete(old);
     }
-    return statSync(fileOf(this.#folder, slotIndex), { throwIfNoEntry: false })?.size ?? 0;
+    return statSync(fileOf(this.#directory, slotIndex), { throwIfNoEntry: false })?.size ?? 0;
   }
 }
 
@@ -75,13 +75,13 @@ function stored(event: ScpEvent): object {
   return { kind: event.kind, message: Buffer.from(encodeConsensusMessage(event.message)).toString("base64") };
 }
 
-function fileOf(folder: string, slotIndex: bigint): string {
-  return join(folder, `${slotIndex.toString().padStart(20, "0")}.jsonl`);
+function fileOf(directory: string, slotIndex: bigint): string {
+  return join(directory, `${slotIndex.toString().padStart(20, "0")}.jsonl`);
 }
 
 /** Returns the logged slots in ascending order. Throws a file system error if the directory does not exist. */
-function slotsIn(folder: string): bigint[] {
-  return readdirSync(folder)
+function slotsIn(directory: string): bigint[] {
+  return readdirSync(directory)
     .flatMap((name) => FILE.exec(name)?.[1] ?? [])
     .sort()
     .map(BigInt);
@@ -92,9 +92,9 @@ function slotsIn(folder: string): bigint[] {
  *
  * @param slotIndex The slot to read. Defaults to all slots.
  */
-export function* readScpLog(folder: string, slotIndex?: bigint): Generator<LoggedScpEvent> {
-  for (const slot of slotIndex === undefined ? slotsIn(folder) : [slotIndex]) {
-    for (const line of readFileSync(fileOf(folder, slot), "utf8").split("\n")) {
+export function* readScpLog(directory: string, slotIndex?: bigint): Generator<LoggedScpEvent> {
+  for (const slot of slotIndex === undefined ? slotsIn(directory) : [slotIndex]) {
+    for (const line of readFileSync(fileOf(directory, slot), "utf8").split("\n")) {
       const event = parsed(line);
       if (event !== undefined) yield { slotIndex: slot, ...event };
     }

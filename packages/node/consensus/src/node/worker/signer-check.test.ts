@@ -40,7 +40,7 @@ const says = (node: TestNode, slot: bigint, as = node) => {
 };
 const isDeafAfter = (blockIndex: bigint, ...times: readonly number[]) => {
   for (const now of times) check.look(blockIndex, now);
-  return check.isDeaf;
+  return check.isIsolated;
 };
 
 test("detects a quorum that is ahead under unknown keys after the grace period, and logs it once", async () => {
@@ -60,22 +60,24 @@ test("a single node with an unknown key is enough if the quorum requires it", ()
   says(c, 9n, withOtherKey(c));
   expect(network.isBehind(5n)).toBe(false);
   expect(isDeafAfter(5n, 0, 1001)).toBe(true);
-  expect(check.strangePeers).toMatchObject([{ configured: { responderId: c.responderId }, blockIndex: 8n }]);
+  expect(check.unknownKeyPeers).toMatchObject([
+    { configured: { responderId: c.responderId }, blockIndex: 8n },
+  ]);
   says(c, 9n);
-  expect([check.strangePeers, isDeafAfter(5n, 1002)]).toEqual([[], false]);
+  expect([check.unknownKeyPeers, isDeafAfter(5n, 1002)]).toEqual([[], false]);
 });
 
 test("trusts relayed messages about nodes that it cannot query, until they use the configured key", () => {
   check.overhear(nomination(withOtherKey(b), 9n).message);
   check.overhear(nomination(withOtherKey(c), 9n).message);
-  expect(check.strangePeers).toMatchObject([{ configured: { responderId: c.responderId } }]);
+  expect(check.unknownKeyPeers).toMatchObject([{ configured: { responderId: c.responderId } }]);
   says(b, 9n);
   expect(isDeafAfter(5n, 0, 1001)).toBe(true);
   check.overhear(nomination(c, 5n).message);
-  expect([check.strangePeers, isDeafAfter(5n, 1002)]).toEqual([[], false]);
+  expect([check.unknownKeyPeers, isDeafAfter(5n, 1002)]).toEqual([[], false]);
   says(b, 9n, withOtherKey(b));
   check.overhear(nomination(b, 5n).message);
-  expect(check.strangePeers).toEqual([]);
+  expect(check.unknownKeyPeers).toEqual([]);
 });
 
 test("treats a node with a different responder id as unknown too", () => {
@@ -88,8 +90,8 @@ test("ignores nodes that are merely ahead or are outside the quorum set", () => 
   says(b, 9n);
   says(c, 9n);
   says(testNode("x"), 9n);
-  expect([check.strangePeers, isDeafAfter(5n, 0, 1001)]).toEqual([[], false]);
-  expect([b, withOtherKey(b), testNode("x")].map((node) => check.isStrange(node))).toEqual([
+  expect([check.unknownKeyPeers, isDeafAfter(5n, 0, 1001)]).toEqual([[], false]);
+  expect([b, withOtherKey(b), testNode("x")].map((node) => check.hasUnknownKey(node))).toEqual([
     false,
     true,
     false,

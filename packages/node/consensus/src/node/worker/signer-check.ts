@@ -8,7 +8,7 @@ import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 
 /** A peer that signs consensus messages with an identity other than the configured one. */
-export interface StrangePeer {
+export interface UnknownKeyPeer {
   /** The peer's identity in the network file. */
   readonly configured: NodeId;
   /** The identity in the peer's validly signed messages. */
@@ -37,9 +37,9 @@ export interface SignerCheckOptions {
 export class SignerCheck {
   readonly #options: SignerCheckOptions;
   readonly #members: ReadonlyMap<string, NodeId>;
-  readonly #strange = new Map<string, StrangePeer>();
+  readonly #unknownKeyPeers = new Map<string, UnknownKeyPeer>();
   #aheadSince: number | undefined;
-  #isDeaf = false;
+  #isIsolated = false;
 
   constructor(options: SignerCheckOptions) {
     this.#options = options;
@@ -47,16 +47,16 @@ export class SignerCheck {
   }
 
   /** Whether the network is advancing under keys that this node does not know. */
-  get isDeaf(): boolean {
-    return this.#isDeaf;
+  get isIsolated(): boolean {
+    return this.#isIsolated;
   }
 
-  get strangePeers(): readonly StrangePeer[] {
-    return [...this.#strange.values()];
+  get unknownKeyPeers(): readonly UnknownKeyPeer[] {
+    return [...this.#unknownKeyPeers.values()];
   }
 
   /** Returns whether a node id has the responder id of a quorum set member but a different key. */
-  isStrange({ responderId, publicKey }: NodeId): boolean {
+  hasUnknownKey({ responderId, publicKey }: NodeId): boolean {
     const member = this.#members.get(responderId);
     return member !== undefined && compareBytes(member.publicKey, publicKey) !== 0;
   }
@@ -64,7 +64,7 @@ export class SignerCheck {
   /** Records a message that any peer delivered. */
   overhear(message: Message<ConsensusValue>): void {
     const { responderId } = message.sender;
-    if (this.#options.dialled.has(responderId) && this.isStrange(message.sender)) return;
+    if (this.#options.dialled.has(responderId) && this.hasUnknownKey(message.sender)) return;
     this.hear(responderId, message);
   }
 
@@ -76,17 +76,17 @@ export class SignerCheck {
   hear(responderId: string, { sender, slotIndex, topic }: Message<ConsensusValue>): void {
     const configured = this.#members.get(responderId);
     if (configured === undefined) return;
-    const known = this.#strange.get(responderId);
-    if (sender.responderId === responderId && !this.isStrange(sender)) {
+    const known = this.#unknownKeyPeers.get(responderId);
+    if (sender.responderId === responderId && !this.hasUnknownKey(sender)) {
       if (known === undefined) return;
-      this.#strange.delete(responderId);
+      this.#unknownKeyPeers.delete(responderId);
     } else {
       const blockIndex = topic.kind === "externalize" ? slotIndex : slotIndex - 1n;
-      this.#strange.set(responderId, { configured, signer: sender, blockIndex });
+      this.#unknownKeyPeers.set(responderId, { configured, signer: sender, blockIndex });
       if (known === undefined || compareBytes(known.signer.publicKey, sender.publicKey) !== 0)
         this.#warn(configured, sender);
     }
-    this.#options.metrics.gauge("peers_with_unknown_keys", this.#strange.size);
+    this.#options.metrics.gauge("peers_with_unknown_keys", this.#unknownKeyPeers.size);
   }
 
   #warn(configured: NodeId, signer: NodeId): void {
@@ -101,19 +101,19 @@ export class SignerCheck {
     );
   }
 
-  /** Updates `isDeaf`, given the index of the ledger's last block and the current time in milliseconds. */
+  /** Updates `isIsolated`, given the index of the ledger's last block and the current time in milliseconds. */
   look(blockIndex: BlockIndex, now: number): void {
     if (!this.#isNetworkAhead(blockIndex)) {
-      if (this.#isDeaf) this.#options.log.info({}, "the network is no longer ahead under unknown keys");
+      if (this.#isIsolated) this.#options.log.info({}, "the network is no longer ahead under unknown keys");
       this.#aheadSince = undefined;
-      this.#isDeaf = false;
+      this.#isIsolated = false;
       return;
     }
     this.#aheadSince ??= now;
-    if (this.#isDeaf || now - this.#aheadSince <= this.#options.graceMs) return;
-    this.#isDeaf = true;
+    if (this.#isIsolated || now - this.#aheadSince <= this.#options.graceMs) return;
+    this.#isIsolated = true;
     this.#options.log.error(
-      { blockIndex, peers: this.strangePeers.map(({ configured }) => configured.responderId) },
+      { blockIndex, peers: this.unknownKeyPeers.map(({ configured }) => configured.responderId) },
       "the network is advancing under keys that this node does not know; it cannot participate or serve clients until you correct the consensus-msg-key of these peers in the network file",
     );
   }
@@ -121,7 +121,7 @@ export class SignerCheck {
   /** Returns whether a quorum is ahead only when the peers with unknown keys are counted. */
   #isNetworkAhead(blockIndex: BlockIndex): boolean {
     const { network } = this.#options;
-    const strangers = this.strangePeers.filter((peer) => peer.blockIndex > blockIndex);
+    const strangers = this.unknownKeyPeers.filter((peer) => peer.blockIndex > blockIndex);
     if (strangers.length === 0 || network.isBehind(blockIndex)) return false;
     const known = [...network.highestBlockIndexByPeer].filter(([, index]) => index > blockIndex);
     return network.isBlockingAndQuorum([

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { nomination, reliesOn, testNode } from "../testing/test-nodes.ts";
-import { keptForLater, type ReceivedMessage } from "./waiting-messages.ts";
+import { type ReceivedMessage, retainFutureMessages } from "./waiting-messages.ts";
 
 const MIB = 2 ** 20;
 const b = testNode("b");
@@ -11,7 +11,7 @@ test("retains the earliest slots if an issuer has too many messages for future s
     from: "a:1",
     length,
   });
-  const kept = (...messages: readonly ReceivedMessage[]) => keptForLater(messages, reliesOn(b));
+  const kept = (...messages: readonly ReceivedMessage[]) => retainFutureMessages(messages, reliesOn(b));
   const [far, next, nearer] = [of("b", 2n ** 64n - 1n, 20 * MIB), of("b", 7n, 1000), of("b", 8n, 20 * MIB)];
   expect(kept(far, next)).toEqual([next, far]);
   expect(kept(far, nearer, next)).toEqual([next, nearer]);

@@ -21,7 +21,7 @@ const MAX_BYTES = 32 * 1024 * 1024;
  * Tracks per-issuer quotas for queued messages. Each quorum set member has its own quota, and all other issuers share
  * one. Anyone can sign messages with any number of keys, and must not be able to crowd out the members' messages.
  */
-export class WaitingShares {
+export class MessageQuotas {
   readonly #members: ReadonlySet<string>;
   readonly #taken = new Map<string, { messages: number; bytes: number }>();
 
@@ -39,7 +39,7 @@ export class WaitingShares {
   }
 
   /** Releases the quota of a message that is no longer queued. */
-  giveBack(received: ReceivedMessage): void {
+  release(received: ReceivedMessage): void {
     const taken = this.#takenBy(received);
     taken.messages -= 1;
     taken.bytes -= received.length;
@@ -58,13 +58,13 @@ export class WaitingShares {
  * Returns the future-slot messages to retain. If an issuer exceeds its quota, the earliest slots take priority, so that
  * a message for a distant slot cannot displace one for the next slot.
  */
-export function keptForLater(
+export function retainFutureMessages(
   messages: readonly ReceivedMessage[],
   quorumSet: QuorumSet,
 ): readonly ReceivedMessage[] {
   // This runs on every worker iteration, and the list is almost always empty.
   if (messages.length === 0) return messages;
-  const shares = new WaitingShares(quorumSet);
+  const shares = new MessageQuotas(quorumSet);
   return messages
     .toSorted((a, b) => Number(a.message.message.slotIndex - b.message.message.slotIndex))
     .filter((received) => shares.take(received));

@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { TransactionError } from "@mobilecoin-ts/transaction";
 import { MintValidationResultCode } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import type { ConsensusValue } from "../../../messages/index.ts";
-import type { MintRefusal } from "../../mint-manager.ts";
+import type { MintRejection } from "../../mint-manager.ts";
 import { encodedLength } from "../../worker/pending-values.ts";
 import { type ClientServiceOptions, standing } from "./options.ts";
 import { statusOf } from "./status-of.ts";
@@ -17,13 +17,13 @@ const MAX_MINT_BYTES = 1024 * 1024;
  * Validates a mint or mint configuration and returns the response. If it is valid, this submits it and calls
  * `accepted`.
  */
-export function answerMint(
+export function handleMintProposal(
   options: Pick<ClientServiceOptions, "store" | "config" | "submit">,
   value: ConsensusValue,
-  refusalOf: () => MintRefusal | undefined,
+  refusalOf: () => MintRejection | undefined,
   accepted: () => void,
 ) {
-  let refusal: MintRefusal | undefined;
+  let refusal: MintRejection | undefined;
   try {
     refusal = refusalOf();
   } catch (error) {

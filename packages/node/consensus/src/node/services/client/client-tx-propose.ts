@@ -1,10 +1,10 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruSet } from "@mobilecoin-ts/runtime";
 import { ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import { proposeRefusalOf } from "../../enclave-failure.ts";
+import { toProposeRejection } from "../../enclave-failure.ts";
 import { NodeError } from "../../error.ts";
 import { type ClientRpc, type ClientServiceOptions, standing } from "./options.ts";
-import { refusalToServe } from "./serving.ts";
+import { unavailableError } from "./serving.ts";
 import { statusOf } from "./status-of.ts";
 
 const CHANNEL_ID_LENGTH = 64;
@@ -20,7 +20,7 @@ export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clien
     options.checkChainId(context);
     options.authenticate(context);
     const message = { aad, channelId, data };
-    const unavailable = refusalToServe(options);
+    const unavailable = unavailableError(options);
     if (unavailable !== undefined) {
       // The cipher's counter must still stay synchronized with the client's.
       await enclave.clientDiscard(message).catch((error: unknown) => {
@@ -37,9 +37,9 @@ export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clien
       metrics.count("add_tx");
       return standing(options);
     } catch (error) {
-      const refusal = proposeRefusalOf(error);
+      const refusal = toProposeRejection(error);
       if (refusal === undefined) throw statusOf(error);
-      metrics.countRefusal(refusal.result);
+      metrics.countRejection(refusal.result);
       log.debug({ result: refusal.result }, "rejected a proposed transaction");
       return { ...standing(options), result: ProposeTxResult[refusal.result], errMsg: refusal.message };
     }

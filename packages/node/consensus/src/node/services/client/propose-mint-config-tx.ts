@@ -1,5 +1,5 @@
 import { mintConfigTxFromApi } from "@mobilecoin-ts/transaction/mint";
-import { answerMint, converted } from "./answer-mint.ts";
+import { converted, handleMintProposal } from "./answer-mint.ts";
 import type { ClientRpc, ClientServiceOptions } from "./options.ts";
 import { requireServing } from "./serving.ts";
 
@@ -10,7 +10,7 @@ export function proposeMintConfigTx(options: ClientServiceOptions): ClientRpc<"p
     metrics.count("propose_mint_config_tx_initiated");
     requireServing(options, context);
     const tx = converted(() => mintConfigTxFromApi(request));
-    return answerMint(
+    return handleMintProposal(
       options,
       { kind: "mintConfigTx", tx },
       () => mintManager.refusalOfMintConfigTx(tx),

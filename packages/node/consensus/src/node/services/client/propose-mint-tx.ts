@@ -1,5 +1,5 @@
 import { mintTxFromApi } from "@mobilecoin-ts/transaction/mint";
-import { answerMint, converted } from "./answer-mint.ts";
+import { converted, handleMintProposal } from "./answer-mint.ts";
 import type { ClientRpc, ClientServiceOptions } from "./options.ts";
 import { requireServing } from "./serving.ts";
 
@@ -10,7 +10,7 @@ export function proposeMintTx(options: ClientServiceOptions): ClientRpc<"propose
     metrics.count("propose_mint_tx_initiated");
     requireServing(options, context);
     const tx = converted(() => mintTxFromApi(request));
-    return answerMint(
+    return handleMintProposal(
       options,
       { kind: "mintTx", tx },
       () => mintManager.refusalOfMintTx(tx),

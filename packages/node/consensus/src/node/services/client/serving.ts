@@ -5,7 +5,7 @@ import type { ClientServiceOptions } from "./options.ts";
 const MAX_PENDING_VALUES = 500;
 
 /** Returns the error to send if the node cannot currently serve clients, or undefined if it can. */
-export function refusalToServe({ worker }: Pick<ClientServiceOptions, "worker">): ConnectError | undefined {
+export function unavailableError({ worker }: Pick<ClientServiceOptions, "worker">): ConnectError | undefined {
   if (worker.pendingValues >= MAX_PENDING_VALUES) {
     return new ConnectError("Temporarily over capacity", Code.Unavailable);
   }
@@ -25,6 +25,6 @@ export function requireServing(
 ): void {
   options.checkChainId(context);
   options.authenticate(context);
-  const unavailable = refusalToServe(options);
+  const unavailable = unavailableError(options);
   if (unavailable !== undefined) throw unavailable;
 }

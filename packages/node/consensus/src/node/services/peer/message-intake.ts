@@ -61,7 +61,7 @@ export function messageIntake({
       if (payload.length <= MAX_DECODED_LENGTH) decoded.set(digest, message);
     }
     // Anyone can use a member's responder id with a different key, so query the peer directly to learn its real key.
-    if (signerCheck.isStrange(message.message.sender)) peers.askSoon(from);
+    if (signerCheck.hasUnknownKey(message.message.sender)) peers.pollSoon(from);
     else peers.heardFrom(from);
     return { issuer: message.message.sender, wasKnown };
   };

@@ -14,8 +14,8 @@ export interface PeerServiceOptions {
   readonly store: Pick<LedgerStore, "blockCount">;
   readonly txManager: Pick<TxManager, "arriving" | "missing" | "lengthOf" | "encryptForPeer">;
   readonly worker: Pick<ByzantineLedger, "receive" | "receiveAgain" | "highestIssuedMessage">;
-  readonly peers: Pick<Peers, "has" | "isBlocked" | "heardFrom" | "askSoon">;
-  readonly signerCheck: Pick<SignerCheck, "isStrange">;
+  readonly peers: Pick<Peers, "has" | "isBlocked" | "heardFrom" | "pollSoon">;
+  readonly signerCheck: Pick<SignerCheck, "hasUnknownKey">;
   /** Accepts a transaction from a peer. It never throws. */
   readonly accept: (context: TxContext, route: TxProposeAad | undefined) => Promise<void>;
 }

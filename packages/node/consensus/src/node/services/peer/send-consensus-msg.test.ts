@@ -41,12 +41,12 @@ describe("a consensus message", () => {
   });
 
   test("signed with an unexpected key triggers a direct query to the peer", async () => {
-    const { client, worker, heardFrom, askSoon } = testPeerService();
+    const { client, worker, heardFrom, pollSoon } = testPeerService();
     const strange = encodeConsensusMessage(nomination(testNode("strange"), 3n));
     await client.sendConsensusMsg(from(b.responderId, strange));
     expect(worker.receive).toHaveBeenCalled();
     expect(heardFrom).not.toHaveBeenCalled();
-    expect(askSoon.mock.calls).toEqual([[b.responderId]]);
+    expect(pollSoon.mock.calls).toEqual([[b.responderId]]);
   });
 
   test("from a node that is not a peer is ignored", async () => {
