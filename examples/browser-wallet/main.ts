@@ -1,5 +1,8 @@
 /// <reference types="vite/client" />
-/** A wallet in a page: balance, pay, receive. Its keys and all cryptography are in a worker, what it knows in IndexedDB. */
+/**
+ * A browser wallet that shows its balance, and sends and receives payments. The keys and all cryptography stay in a web
+ * worker, and the state is stored in IndexedDB.
+ */
 import {
   formatTokenAmount,
   LOCAL_NETWORK,
@@ -9,7 +12,7 @@ import {
   parseTokenAmount,
 } from "mobilecoin-ts/sdk/worker";
 
-/** For real money, import `mainnet` and give that. */
+/** To use real funds, import `mainnet` and pass it as the network instead. */
 const NETWORK: string = import.meta.env.VITE_NETWORK ?? LOCAL_NETWORK;
 const DATABASE = "wallet";
 
@@ -22,7 +25,10 @@ function find<Kind extends HTMLElement = HTMLElement>(id: string): Kind {
 const inputs = { words: find<HTMLInputElement>("words"), to: find<HTMLInputElement>("to") };
 const amountInput = find<HTMLInputElement>("amount");
 
-/** Does what a button or form is for, once at a time, and tells what went wrong. */
+/**
+ * Runs `work` when a button is clicked or a form is submitted. Disables the buttons meanwhile, and shows the result or
+ * the error.
+ */
 function on(id: string, type: "click" | "submit", work: () => Promise<string>): void {
   const element = find(id);
   element.addEventListener(type, async (event) => {
@@ -40,13 +46,13 @@ function on(id: string, type: "click" | "submit", work: () => Promise<string>): 
 }
 
 on("new", "click", async () => {
-  // Brings cryptography into the page, which only who is new here needs.
+  // This import loads cryptography into the page, so it is deferred until the user creates an account.
   const { generateMnemonic } = await import("mobilecoin-ts/account");
   const words = generateMnemonic();
   inputs.words.value = words;
   find("new-words").textContent = words;
   find("new-words").hidden = false;
-  return "Write these words down: whoever has them has the money, and without them it is lost.";
+  return "Write down this recovery phrase. Anyone who has it can spend your funds, and you cannot recover them without it.";
 });
 
 on("open", "submit", async () => {
@@ -68,7 +74,7 @@ async function use(wallet: PageWallet): Promise<void> {
     return "Copied.";
   });
 
-  // One key for each payment that is meant: whoever presses twice, or again after an error, pays once.
+  // Use one key per intended payment, so that a double click or a retry after an error pays only once.
   let idempotencyKey = crypto.randomUUID();
   const meanAnother = () => {
     idempotencyKey = crypto.randomUUID();
@@ -80,10 +86,10 @@ async function use(wallet: PageWallet): Promise<void> {
     meanAnother();
     inputs.to.value = "";
     amountInput.value = "";
-    return `${formatTokenAmount(payment.amount)} are on their way.`;
+    return `Sent ${formatTokenAmount(payment.amount)}.`;
   });
 
-  // Only local networks give money away.
+  // Only local networks have a faucet.
   find("faucet").hidden = !NETWORK.startsWith("http:");
   on("faucet", "click", async () => {
     const answer = await fetch(new URL("/faucet", NETWORK), {
@@ -91,7 +97,7 @@ async function use(wallet: PageWallet): Promise<void> {
       body: JSON.stringify({ address: code }),
     });
     const { error } = await answer.json();
-    return error ?? "Here you are.";
+    return error ?? "Test MOB sent.";
   });
 
   void follow(wallet);
@@ -101,8 +107,7 @@ async function follow(wallet: PageWallet): Promise<void> {
   await show(wallet.snapshot);
   for await (const event of wallet.events()) {
     if (event.type === "snapshot") await show(event.snapshot);
-    if (event.type === "unreachable")
-      find("state").textContent = "The network does not answer; trying again.";
+    if (event.type === "unreachable") find("state").textContent = "Cannot reach the network. Retrying.";
   }
 }
 
@@ -110,7 +115,8 @@ async function show(snapshot: PageSnapshot): Promise<void> {
   const { total, spendable } = snapshot.balance();
   const waiting = total - spendable;
   find("balance").textContent = formatTokenAmount(total);
-  find("state").textContent = waiting > 0n ? `${formatTokenAmount(waiting)} of it wait for a payment` : "";
+  find("state").textContent =
+    waiting > 0n ? `${formatTokenAmount(waiting)} reserved for pending payments` : "";
   const lines = (await snapshot.activity()).toReversed().map(({ kind, amount, tokenId, time }) => {
     const line = document.createElement("li");
     const when = document.createElement("small");

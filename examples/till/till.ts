@@ -1,4 +1,4 @@
-/** A shop's till on the command line: asks to be paid, waits for it, tells what came in, and pays wages. */
+/** A command-line till for a shop. It requests payments and waits for them, lists transactions, and pays wages. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { AccountError, generateMnemonic } from "mobilecoin-ts/account";
 import {
@@ -16,11 +16,11 @@ import { fileStore } from "mobilecoin-ts/sdk/files";
 
 const USAGE = `usage: node till.ts COMMAND
 
-  charge AMOUNT NOTE   shows a request to be paid, and waits until it is
-  takings              what came in, and what there is
-  pay-wages FILE.csv   pays each line "month/name,address,amount" once, however often it is run
+  charge AMOUNT NOTE   print a payment request and wait until it is paid
+  takings              list the transactions and the balance
+  pay-wages FILE.csv   pay each "month/name,address,amount" line exactly once (safe to rerun)
 
-TILL_NETWORK is mainnet, testnet, or where a local network tells of itself (http://localhost:3100/network.json unless set).
+Set TILL_NETWORK to mainnet, testnet, or the URL of a devnet (default: http://localhost:3100/network.json).
 `;
 
 const FOLDER = "till-data";
@@ -31,23 +31,26 @@ async function networkOf(name = "http://localhost:3100/network.json"): Promise<N
   return name === "testnet" ? testnet : localNetwork({ url: name });
 }
 
-/** The shop's words. Whoever can read the file has the money. */
+/**
+ * Returns the shop's recovery phrase, and creates one on the first run. Anyone who can read the file can spend the
+ * funds.
+ */
 function accountWords(): string {
   if (!existsSync(WORDS_FILE)) {
     mkdirSync(FOLDER, { recursive: true, mode: 0o700 });
     writeFileSync(WORDS_FILE, generateMnemonic(), { mode: 0o600, flag: "wx" });
-    console.error(`This till has a new account. Keep a copy of ${WORDS_FILE}: without it the money is lost.`);
+    console.error(`Created a new account. Back up ${WORDS_FILE}: you cannot recover the funds without it.`);
   }
   return readFileSync(WORDS_FILE, "utf8").trim();
 }
 
 async function charge(till: OpenWallet, amount: bigint, note: string): Promise<void> {
   const request = till.paymentRequest({ amount, note });
-  console.log(`${formatTokenAmount(amount)} for ${note}, to be paid to\n${request.uri}`);
+  console.log(`Pay ${formatTokenAmount(amount)} for ${note} to:\n${request.uri}`);
   for await (const event of till.events({ pollInterval: 1_000 })) {
-    if (event.type === "unreachable") console.error("The network does not answer; trying again.");
+    if (event.type === "unreachable") console.error("Cannot reach the network. Retrying.");
     if (event.type !== "snapshot") continue;
-    // Customers may pay in parts, or in another token.
+    // A customer may pay in several installments, or in a different token.
     const payments = event.snapshot.paidRequests().get(request.id) ?? [];
     const paid = payments
       .filter((entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === 0n)
@@ -63,7 +66,7 @@ async function showTakings(till: OpenWallet): Promise<void> {
     const day = time === undefined ? "" : new Date(Number(time) * 1000).toLocaleDateString();
     console.log(`${day}  ${kind === "received" ? "in " : "out"}  ${formatTokenAmount(amount, tokenId)}`);
   }
-  console.log(`There are ${formatTokenAmount(snapshot.balance().total)}.`);
+  console.log(`Balance: ${formatTokenAmount(snapshot.balance().total)}`);
 }
 
 async function payWages(till: OpenWallet, csv: string): Promise<void> {

@@ -13,7 +13,7 @@ describe("token amounts", () => {
     ["1\u202f250\u00a0000 eusd\n", 1n, 1_250_000_000_000n],
     ["5MOB", 0n, 5_000_000_000_000n],
     ["\u200b１２.5", 0n, 12_500_000_000_000n],
-  ])("reads %s of token %s", (text, tokenId, value) => {
+  ])("parses %s of token %s", (text, tokenId, value) => {
     expect(parseTokenAmount(text, tokenId)).toBe(value);
   });
 
@@ -25,28 +25,28 @@ describe("token amounts", () => {
   );
 
   test.each([
-    ["1,5", /more than one way.*1500 or 1\.5/],
-    ["1,500", /more than one way/],
-    ["1.500,25 MOB", /more than one way/],
-    ["1'500", /more than one way/],
-    ["1 50", /odd places/],
-    ["1.500.000", /odd places/],
+    ["1,5", /ambiguous.*1500 or 1\.5/],
+    ["1,500", /ambiguous/],
+    ["1.500,25 MOB", /ambiguous/],
+    ["1'500", /ambiguous/],
+    ["1 50", /misplaced/],
+    ["1.500.000", /misplaced/],
     ["5 eUSD", /not in MOB/],
     ["5 picoMOB", /not in MOB/],
-  ])("does not guess what %j means", (text, reason) => {
+  ])("rejects %j instead of guessing", (text, reason) => {
     expect(() => parseTokenAmount(text)).toThrow(
       expect.objectContaining({ code: "AmountFormat", message: expect.stringMatching(reason) }),
     );
   });
 
-  test("refuses more than 2^64 - 1 smallest units", () => {
+  test("rejects more than 2^64 - 1 smallest units", () => {
     expect(parseTokenAmount("18446744.073709551615")).toBe(2n ** 64n - 1n);
     expect(() => parseTokenAmount("18446744.073709551616")).toThrow(
       expect.objectContaining({ code: "AmountTooLarge" }),
     );
   });
 
-  test("reads what it writes", () => {
+  test("parses the output of formatTokenAmount", () => {
     fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 64n - 1n), fc.constantFrom(0n, 1n, 5n), (value, tokenId) => {
         expect(parseTokenAmount(formatTokenAmount(value, tokenId), tokenId)).toBe(value);

@@ -1,39 +1,39 @@
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 
-/** The server that a failure is about. It cannot have acted on a proposal. */
+/** Identifies the server that caused an error. That server cannot have acted on a proposed transaction. */
 export interface ServiceFailure extends ErrorData {
   readonly service: string;
-  /** Without credentials. */
+  /** The server's URI, without credentials. */
   readonly uri: string;
   readonly taken: "no";
 }
 
 /**
- * Why the SDK fails, with what `data` holds. `@remedy` says what to do, `@retryable` when the error's `retryable` is true; the reference of
- * errors is made from these.
+ * Maps each SDK error code to the type of its `data`. The `@remedy` tag describes how to handle the error, and the
+ * `@retryable` tag describes when `retryable` is true. The error reference is generated from these comments.
  */
 export interface SdkErrorData {
   /**
-   * A text is no amount of the token.
-   * @remedy Show the message, which says how to write it.
+   * The string is not a valid amount of the token.
+   * @remedy Show the message, which explains the expected format.
    * @retryable no
    */
   readonly AmountFormat: ErrorData;
   /**
-   * An amount exceeds what an output can hold.
-   * @remedy Ask for less.
+   * The amount exceeds the maximum value of an output.
+   * @remedy Use a smaller amount.
    * @retryable no
    */
   readonly AmountTooLarge: ErrorData;
   /**
-   * What is to be paid, or to whom, makes no sense.
+   * The payment's amount, recipient or options are invalid.
    * @remedy Show the message.
    * @retryable no
    */
   readonly InvalidPayment: ErrorData;
   /**
-   * The network has no such token.
-   * @remedy Take one of `network.tokens`.
+   * The network does not support this token.
+   * @remedy Use one of `network.tokens`.
    * @retryable no
    */
   readonly UnknownToken: ErrorData;
@@ -51,9 +51,9 @@ export interface SdkErrorData {
     readonly available: bigint;
   };
   /**
-   * The account holds enough, in more outputs than one payment can spend: `merges` payments to oneself have to come first, the
-   * first of `mergeAmount`, each for `mergeFee`.
-   * @remedy Call `merge`, then pay again.
+   * The account has enough funds, but they are spread over more outputs than one transaction can spend. It first needs
+   * `merges` payments to itself, each of which costs `mergeFee`. The amount of the first one is `mergeAmount`.
+   * @remedy Call `merge`, then retry the payment.
    * @retryable no
    */
   readonly WouldNeedDefragmentation: {
@@ -62,8 +62,8 @@ export interface SdkErrorData {
     readonly mergeFee: bigint;
   };
   /**
-   * The network asks for more than `maxFee`.
-   * @remedy Ask the user, and pay with a higher `maxFee` or without.
+   * The network's fee is higher than `maxFee`.
+   * @remedy Confirm the fee with the user, then retry with a higher `maxFee` or without one.
    * @retryable no
    */
   readonly FeeTooHigh: ErrorData;
@@ -81,189 +81,196 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyContested: ErrorData;
   /**
-   * No payment is stored under this id, or it was discarded.
-   * @remedy Look whether the wallet has the store that it had.
-   * @retryable where it was discarded, and can be made again
+   * The store has no payment with this id, or the payment was discarded.
+   * @remedy Check that the wallet was opened with the store that contains the payment.
+   * @retryable if the payment was discarded and can be sent again
    */
   readonly UnknownPayment: ErrorData;
   /**
-   * A node refused the payment by the name in `result`.
-   * @remedy Pay again where `retryable` is true; otherwise show the message.
-   * @retryable where a payment that is built anew may be taken
+   * A node rejected the payment. `result` is the name of the node's result code.
+   * @remedy If `retryable` is true, retry the payment. Otherwise, show the message.
+   * @retryable if the node may accept a rebuilt transaction
    */
   readonly Rejected: { readonly result: string };
   /**
-   * Another payment used this money, from another device perhaps. This one was not made and never will be.
-   * @remedy Pay again.
+   * Another payment, possibly from another device, spent the same inputs. This payment was not made and never will be.
+   * @remedy Retry the payment.
    * @retryable yes
    */
   readonly SpentByAnotherPayment: ErrorData;
   /**
-   * The payment expired without entering the ledger, and never will.
-   * @remedy Pay again.
+   * The payment expired before it was included in a block, and can no longer be included.
+   * @remedy Retry the payment.
    * @retryable yes
    */
   readonly TombstonePassed: ErrorData;
   /**
-   * The ledger could not be read for long, or the wallet was closed, so the payment may have been made.
-   * @remedy Pay again only with the same idempotency key; `payment.confirmed()` goes on asking.
+   * The payment may or may not have been made, because the ledger was unreachable for too long or the wallet was
+   * closed.
+   * @remedy Retry only with the same idempotency key, or call `payment.confirmed()` to keep waiting.
    * @retryable no
    */
   readonly OutcomeUnknown: ErrorData;
   /**
-   * The ledger has too few outputs to hide a payment among.
-   * @remedy Wait until it has more: only new networks are so small.
+   * The ledger has too few outputs to fill a transaction's rings with mixins (decoys).
+   * @remedy Wait until the ledger has more outputs. This happens only on new networks.
    * @retryable no
    */
   readonly NotEnoughMixins: ErrorData;
   /**
-   * No consensus node was reached, or its answer was lost. `taken` is `no` where it cannot have acted on the request.
-   * @remedy Try again later.
-   * @retryable unless the node turned the wallet away, or may have acted
+   * No consensus node could be reached, or its response was lost. `taken` is `no` if the node cannot have acted on the
+   * request.
+   * @remedy Retry later.
+   * @retryable unless the node denied access or may have acted on the request
    */
   readonly NodeUnavailable: { readonly code: string; readonly taken: "no" | "unknown" };
   /**
-   * Fog does not answer, or what it says makes no sense.
-   * @remedy Try again later; the wallet goes on telling what it knew.
-   * @retryable unless it turned the wallet away
+   * Fog is unreachable or returned an invalid response.
+   * @remedy Retry later. Until then, the wallet reports its last synced state.
+   * @retryable unless Fog denied access
    */
   readonly FogUnavailable: ErrorData;
   /**
-   * The recipient's Fog, or one's own, tells no key that hints can be encrypted to, or none that lasts.
-   * @remedy Try again later, or ask the recipient for another address.
-   * @retryable where it may tell one later
+   * The recipient's or the sender's Fog service has not published a valid, unexpired key for encrypting Fog hints.
+   * @remedy Retry later, or ask the recipient for a different address.
+   * @retryable if the service may publish a key later
    */
   readonly FogKeyUnavailable: ErrorData;
   /**
-   * No server of a service responds, the servers belong to another network, or they block this client's address or country.
-   * @remedy Check the internet connection and retry later. If access is blocked, use other servers or another network connection.
-   * @retryable unless the servers turned the wallet away
+   * No server of a service responds, the servers belong to another network, or they block this client's address or
+   * country.
+   * @remedy Check the internet connection and retry later. If access is blocked, use other servers or another network
+   * connection.
+   * @retryable unless the servers denied access
    */
   readonly ServiceUnavailable: ServiceFailure;
   /**
-   * A service does not take the app's credentials, new ones neither.
-   * @remedy Sign in anew.
+   * A service rejected the app's credentials, even after they were refreshed.
+   * @remedy Sign in again.
    * @retryable no
    */
   readonly Unauthenticated: ServiceFailure;
   /**
-   * A service has had too many requests, and is to be left alone for `retryAfterMs`.
-   * @remedy Wait so long.
+   * A service is rate limiting the client, and accepts requests again after `retryAfterMs`.
+   * @remedy Wait for `retryAfterMs` milliseconds, then retry.
    * @retryable yes
    */
   readonly RateLimited: ServiceFailure & { readonly retryAfterMs: number };
   /**
-   * A service does not know a call of this version.
+   * A service does not support a method that this version of the SDK calls.
    * @remedy Update the app.
    * @retryable no
    */
   readonly OutdatedClient: ServiceFailure;
   /**
-   * What a service answers cannot be read.
-   * @remedy Try again later.
+   * A service returned a malformed response.
+   * @remedy Retry later.
    * @retryable yes
    */
   readonly BadAnswer: ServiceFailure;
   /**
-   * A service does not run a program that the network's description trusts. `found` and `expected` are measurements in hex.
-   * @remedy Update the network's description (`updatedNetwork`) or the app.
+   * A service runs an enclave that the network description does not trust. `found` and `expected` are hex-encoded
+   * measurements.
+   * @remedy Update the network description (see `updatedNetwork`) or the app.
    * @retryable no
    */
   readonly AttestationRefused: ServiceFailure & { readonly found: string; readonly expected: string };
   /**
-   * A file that describes a network does not say what it must.
-   * @remedy The message names the place.
+   * A network description is malformed or incomplete.
+   * @remedy Correct the field that the message identifies.
    * @retryable no
    */
   readonly InvalidNetwork: ErrorData;
   /**
-   * A signed replacement of a network is not to be taken: no pinned key has signed it, it is of another chain, or its time is
-   * over.
-   * @remedy Go on with the network that the app has.
+   * A signed network update was rejected because no pinned key signed it, it is for a different chain, or it has
+   * expired.
+   * @remedy Continue with the app's current network description.
    * @retryable no
    */
   readonly NetworkNotTrusted: { readonly reason: "signature" | "chain" | "expired" };
   /**
    * A store cannot be opened, read or written.
-   * @remedy Do what the message says: it knows the usual reasons.
-   * @retryable where it may work later
+   * @remedy Follow the advice in the message, which covers the common causes.
+   * @retryable if the failure may be temporary
    */
   readonly StoreUnavailable: ErrorData;
   /**
-   * There is no room left for what a wallet has to keep.
-   * @remedy Free space, and try again.
+   * The store has run out of space.
+   * @remedy Free some space, then retry.
    * @retryable yes
    */
   readonly StoreFull: ErrorData;
   /**
-   * A later version of the program wrote the store. Nothing was written over.
+   * The store was written by a newer version of the SDK. No data was overwritten.
    * @remedy Update the app.
    * @retryable no
    */
   readonly StoreTooNew: ErrorData;
   /**
-   * A store, or what it keeps of something that the network cannot give back, is damaged. Nothing was written over.
-   * @remedy Bring back a copy of the store, or open the wallet with a new one.
+   * The store is corrupt, or it contains a corrupt record that cannot be rebuilt from the network. No data was
+   * overwritten.
+   * @remedy Restore the store from a backup, or open the wallet with a new store.
    * @retryable no
    */
   readonly StoreDamaged: ErrorData;
   /**
-   * What was stored of an account cannot be used: it is damaged, or of another account, ledger or later program.
-   * @remedy Open the wallet without it.
+   * The stored account state is corrupt, belongs to a different account or ledger, or was written by a newer version.
+   * @remedy Open the wallet without the stored state.
    * @retryable no
    */
   readonly StoredState: ErrorData;
   /**
-   * The wallet has view keys only, and what was asked of it takes the spend key.
-   * @remedy Do what the message says: give a signer, take a file to it, or open the wallet where the spend key is.
+   * The operation requires the spend key, but the wallet is view-only.
+   * @remedy Follow the advice in the message: pass a `signer`, sign offline, or use a wallet that has the spend key.
    * @retryable no
    */
   readonly SpendKeyNeeded: ErrorData;
   /**
-   * What a signer answered does not belong to what it was asked.
-   * @remedy Ask the account's own signer, with the file that this wallet made.
+   * The signer's response does not match the request.
+   * @remedy Send the request file that this wallet created to the signer of the same account.
    * @retryable no
    */
   readonly ForeignAnswer: ErrorData;
   /**
-   * A file is no request of a watching wallet to its signer, or is one to the signer of another account.
-   * @remedy Open the account that the watching wallet shows, and take the file that it has written last.
+   * The file is not a signer request from a view-only wallet, or it is for a different account.
+   * @remedy Open the same account as the view-only wallet, and use the latest file that it exported.
    * @retryable no
    */
   readonly ForeignRequest: ErrorData;
   /**
-   * The signer that has the spend key does not answer.
-   * @remedy Connect or unlock it, and `sync` again.
+   * The signer that holds the spend key is not responding.
+   * @remedy Connect or unlock the signer, then call `sync` again.
    * @retryable yes
    */
   readonly SignerUnavailable: ErrorData;
   /**
-   * The worker of a page's wallet does not start, or has ended with the wallet.
-   * @remedy Open the wallet again; the message names what a page has to allow.
+   * The wallet's web worker failed to start, or it stopped because the wallet was closed.
+   * @remedy Open the wallet again. If the worker failed to start, the message describes the Content Security Policy
+   * that it needs.
    * @retryable no
    */
   readonly WorkerUnavailable: ErrorData;
   /**
-   * A code is no gift code, or does not open the output that it names.
-   * @remedy Ask for the code again.
+   * The code is not a gift code, or it does not match the output that it refers to.
+   * @remedy Ask the sender for the code again.
    * @retryable no
    */
   readonly InvalidGift: ErrorData;
   /**
-   * Nobody can take the gift, or not yet.
-   * @remedy Where `state` is `pending`, try again in a minute.
-   * @retryable while it is pending
+   * The gift cannot be claimed because it is still pending, or was already claimed or cancelled.
+   * @remedy If `state` is `pending`, retry in a minute.
+   * @retryable while the gift is pending
    */
   readonly GiftUnavailable: { readonly state: "pending" | "claimed" | "cancelled" };
   /**
-   * What is said to be an offer to swap is none that can be taken.
-   * @remedy Ask for another offer.
+   * The swap offer is malformed or cannot be accepted.
+   * @remedy Request a new offer.
    * @retryable no
    */
   readonly InvalidOffer: ErrorData;
   /**
-   * Nobody can take the offer any more.
-   * @remedy Ask for another offer.
+   * The swap offer was already accepted, was cancelled, or has expired.
+   * @remedy Request a new offer.
    * @retryable no
    */
   readonly OfferUnavailable: { readonly state: "taken" | "cancelled" | "expired" };
@@ -279,8 +286,21 @@ export interface SdkErrorData {
 export type SdkErrorCode = keyof SdkErrorData;
 
 /**
- * A failure of the wallet: what happened (`message`), which kind (`code`), and whether trying again can help
- * (`retryable`: a retry cannot pay twice). `data` never contains an address, and contains amounts only if the caller needs them.
+ * An error thrown by the SDK. `message` describes the failure, `code` identifies its kind, and `retryable` is true if a
+ * retry may succeed and cannot pay twice. `data` never contains an address, and contains amounts only if the caller
+ * needs them.
+ *
+ * @example
+ * ```ts
+ * import { formatTokenAmount, parseTokenAmount, SdkError } from "mobilecoin-ts/sdk";
+ *
+ * try {
+ *   await wallet.pay({ to: recipient, amount: parseTokenAmount("500") }, { idempotencyKey: "order-42" });
+ * } catch (error) {
+ *   if (!(error instanceof SdkError && error.is("InsufficientFunds"))) throw error;
+ *   console.log(`Only ${formatTokenAmount(error.data.available)} is available`);
+ * }
+ * ```
  */
 export class SdkError extends CodedError<SdkErrorCode, SdkErrorData> {
   constructor(code: SdkErrorCode, message: string, options?: CodedErrorOptions) {

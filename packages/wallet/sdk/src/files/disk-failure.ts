@@ -1,7 +1,7 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 
-/** Why a store in a folder failed, and what to do about it. */
+/** Converts a file system error to an `SdkError` that explains how to fix it. */
 export function diskFailure(folder: string, cause: unknown): SdkError {
   if (cause instanceof SdkError) return cause;
   const options = { cause, data: { folder } };
@@ -9,13 +9,13 @@ export function diskFailure(folder: string, cause: unknown): SdkError {
   if (/\b(ENOSPC|EDQUOT)\b|no space left|disk quota/i.test(reason)) {
     return new SdkError(
       "StoreFull",
-      `there is no room left for the wallet's store in ${folder}: free some on that disk and try again`,
+      `no space left for the wallet store in ${folder}: free some disk space and retry`,
       { ...options, retryable: true },
     );
   }
   return new SdkError(
     "StoreUnavailable",
-    `the wallet's store in ${folder} cannot be used (${reason}): check that the folder is on a disk that works and has room, and that this program may read and write there`,
+    `cannot access the wallet store in ${folder} (${reason}): check that the disk is healthy and has free space, and that this process can read and write the directory`,
     options,
   );
 }

@@ -5,12 +5,24 @@ import { diskFailure } from "./disk-failure.ts";
 import { FolderTurns, syncFolder } from "./folder-turns.ts";
 
 const ENDING = ".record";
-/** Where the next content of a record is written, by whoever has the turn. */
+/** The temporary file to which the lock holder writes a record before renaming it. */
 const NEXT_FILE = "next";
 
 /**
- * A store in a folder, a file for each record. Processes and containers may use it at the same time, on file systems that
- * have locks. A file is replaced whole or not at all.
+ * Returns a store that uses one file per record in a directory. Files are replaced atomically. Several processes or
+ * containers can share the store if the file system supports locks.
+ *
+ * @example
+ * ```ts
+ * import { openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { fileStore } from "mobilecoin-ts/sdk/files";
+ *
+ * const store = fileStore("./wallet-data");
+ * const wallet = await openWallet({ network: testnet, account: mnemonic, store });
+ * await wallet.sync();
+ * await wallet.close();
+ * await store.close();
+ * ```
  */
 export function fileStore(folder: string): Store {
   return new FileStore(resolve(folder));

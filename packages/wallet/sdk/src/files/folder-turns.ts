@@ -8,11 +8,14 @@ import { diskFailure } from "./disk-failure.ts";
 
 const LOCK_FILE = "store.lock";
 
-/** How long to wait for others, who have the lock for some milliseconds at a time. */
+/** The timeout for acquiring the lock. Other holders normally release it within milliseconds. */
 const PATIENCE_MS = 60_000;
 const LONGEST_PAUSE_MS = 10;
 
-/** Turns at changing a folder, which all processes, threads and objects take that use it. Waiting stops no thread. */
+/**
+ * An exclusive lock on a directory, shared by all processes, threads and instances that use it. Waiting does not block
+ * the thread.
+ */
 export class FolderTurns {
   readonly #folder: string;
   readonly #queue = new TaskQueue();
@@ -22,7 +25,11 @@ export class FolderTurns {
     this.#folder = folder;
   }
 
-  /** Runs a task when nobody else has a turn. @throws SdkError `StoreUnavailable`, `StoreFull` where there is no turn to be had */
+  /**
+   * Runs a task while holding the lock.
+   *
+   * @throws SdkError `StoreUnavailable` or `StoreFull` if the lock cannot be acquired.
+   */
   run<T>(task: () => Promise<T>): Promise<T> {
     return this.#queue.run(async () => {
       const lock = await this.#take().catch((cause) => {
@@ -32,13 +39,13 @@ export class FolderTurns {
         return await task();
       } finally {
         lock.release();
-        // Who takes one turn after the other lets others have theirs, and the program attend to its events.
+        // Yield, so that back-to-back tasks starve neither other lock users nor the event loop.
         await setImmediate();
       }
     });
   }
 
-  /** Lets go of the lock file when the last task has ended; a later one opens it again. */
+  /** Closes the lock file after the last queued task. A later task reopens it. */
   close(): Promise<void> {
     return this.#queue.run(async () => {
       this.#lock?.close();
@@ -53,11 +60,11 @@ export class FolderTurns {
       if (systemClock.now() - start > PATIENCE_MS) {
         throw new SdkError(
           "StoreUnavailable",
-          `another process has kept the wallet's store in ${this.#folder} locked for a minute: end it if it hangs, and try again`,
+          `another process has held the lock on the wallet store in ${this.#folder} for a minute: stop that process if it is stuck, then retry`,
           { data: { folder: this.#folder }, retryable: true },
         );
       }
-      // By chance, so that two do not keep missing each other.
+      // Jitter prevents two processes from polling in lockstep.
       await sleep(Math.random() * LONGEST_PAUSE_MS);
     }
     return this.#lock;
@@ -70,7 +77,10 @@ export class FolderTurns {
   }
 }
 
-/** Makes new and changed names last. Windows does so by itself, and opens no folder. */
+/**
+ * Flushes a directory, so that new and renamed files are durable. Windows does this automatically and cannot open
+ * directories.
+ */
 export async function syncFolder(folder: string): Promise<void> {
   if (process.platform === "win32") return;
   await using handle = await open(folder);

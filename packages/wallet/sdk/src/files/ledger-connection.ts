@@ -12,17 +12,26 @@ import type { ScanThreads } from "../scan/thread-checker.ts";
 import { StoreAccess } from "./store-access.ts";
 
 export interface ConnectLedgerOptions extends ConnectOptions {
-  /** Threads that look through outputs: `nodeThreads(2)`; as many as there are processors unless given. */
+  /** The threads that scan outputs, such as `nodeThreads(2)`. Defaults to one per core. */
   readonly scanThreads?: ScanThreads;
 }
 
 /**
- * Connects wallets to a ledger of one's own, so that nobody is asked for what they own, and to a network's consensus nodes, which
- * take their payments. No Fog is asked but for the keys of payees that have one.
+ * Connects wallets to a local copy of the ledger, so that no server is queried for their outputs, and to a network's
+ * consensus nodes for submitting payments. Fog is contacted only to fetch the keys for addresses that use it.
  *
- * @param ledger a folder that another process keeps current (`mobilecoin ledger-sync`), or the open ledger that this one does
- * (`followLedger` of the ledger-sync package), which the caller closes
- * @throws LedgerError as `LedgerStore.open`; as `connectNetwork`
+ * @param ledger A directory that another process keeps synced (`mobilecoin ledger-sync`), or an open ledger that this
+ * process syncs (`followLedger` in the ledger-sync package). The caller must close an open ledger.
+ * @throws The errors of `LedgerStore.open` (LedgerError) and `connectNetwork`.
+ * @example
+ * ```ts
+ * import { openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { connectLedger } from "mobilecoin-ts/sdk/files";
+ *
+ * await using network = connectLedger("./ledger", testnet);
+ * await using wallet = await openWallet({ network, account: mnemonic });
+ * await wallet.sync();
+ * ```
  */
 export function connectLedger(
   ledger: string | LedgerStore,
@@ -35,7 +44,7 @@ export function connectLedger(
     : new LedgerConnection(ledger, nodes, false, scanThreads);
 }
 
-/** Made by `connectLedger`. */
+/** A connection to a local ledger and to consensus nodes. Create one with `connectLedger`. */
 export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly store: LedgerStore;
   readonly #nodes: NetworkConnection;
@@ -48,28 +57,30 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     this.#ownsStore = ownsStore;
   }
 
-  /** Throws as `NetworkConnection.lastBlockInfo`. */
+  /**
+   * Returns the network's fees and block version, and the ledger's size. Throws like `NetworkConnection.lastBlockInfo`.
+   */
   async networkState(): Promise<NetworkState> {
     const { blockIndex, blockVersion, minimumFees } = await this.#nodes.lastBlockInfo();
     const { blockCount, txOutCount } = await this.heights();
     return {
-      // The node decides what is expired.
+      // Use the node's block count if it is ahead, because the node decides whether a transaction has expired.
       blockCount: blockIndex + 1n > blockCount ? blockIndex + 1n : blockCount,
       ...{ txOutCount, blockVersion, minimumFees },
     };
   }
 
-  /** As `NetworkConnection.propose`. */
+  /** Proposes a transaction to a consensus node. See `NetworkConnection.propose`. */
   propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     return this.#nodes.propose(tx, options);
   }
 
-  /** As `NetworkConnection.fogResolver`. */
+  /** Fetches the Fog keys for the addresses. See `NetworkConnection.fogResolver`. */
   fogResolver(addresses: readonly PublicAddress[], tombstoneBlock: bigint): Promise<FogResolver> {
     return this.#nodes.fogResolver(addresses, tombstoneBlock);
   }
 
-  /** Ends connections, and closes the ledger where it was opened here. */
+  /** Closes the network connections, and the ledger if `connectLedger` opened it. */
   async close(): Promise<void> {
     await this.#nodes.close();
     if (this.#ownsStore) await this.store.close();

@@ -7,15 +7,28 @@ import { requireStoreName, type Store } from "../store/store.ts";
 import { diskFailure } from "./disk-failure.ts";
 import { FolderTurns } from "./folder-turns.ts";
 
-/** The one table, by which an environment is known as a wallet's store. */
+/** The name of the only table. It also identifies an LMDB environment as a wallet store. */
 const TABLE = "wallet_records";
 
-/** Sorts after all that a name may hold. */
+/** Sorts after every character that is allowed in a record name. */
 const AFTER_NAMES = "\x7f";
 
 /**
- * A store in an LMDB environment, which takes a folder of its own: for many records, and many processes on one machine. Needs
- * the native part of the `lmdb` package; where that is missing, `fileStore` does the same.
+ * Returns a store backed by an LMDB environment in a dedicated directory. It suits large numbers of records, and many
+ * processes on one machine. It requires the native module of the `lmdb` package; if that is unavailable, use
+ * `fileStore`.
+ *
+ * @example
+ * ```ts
+ * import { openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { lmdbStore } from "mobilecoin-ts/sdk/files";
+ *
+ * const store = lmdbStore("./wallet-db");
+ * const wallet = await openWallet({ network: testnet, account: mnemonic, store });
+ * await wallet.sync();
+ * await wallet.close();
+ * await store.close();
+ * ```
  */
 export function lmdbStore(folder: string): Store {
   return new LmdbStore(resolve(folder));
@@ -26,13 +39,13 @@ interface Opened {
   readonly records: Omit<Environment, "openDB">;
 }
 
-/** Opens the records in a folder; it throws as the library, and LedgerError. */
+/** Opens the record table in a directory. Throws LedgerError or the errors of `lmdb`. */
 export async function openRecords(
   folder: string,
   { readOnly }: { readonly readOnly: boolean },
 ): Promise<Opened> {
   const { hasEnvironment, openEnvironment } = await import("@mobilecoin-ts/ledger-store");
-  // Of a damaged file the library makes an end of the process.
+  // Validate the file first, because `lmdb` crashes the process on a corrupt one.
   hasEnvironment(folder);
   const root = openEnvironment(folder, { readOnly, maxTables: 1, mark: TABLE });
   return { root, records: root.openDB({ name: TABLE, keyEncoding: "binary", encoding: "binary" }) };
@@ -40,7 +53,7 @@ export async function openRecords(
 
 class LmdbStore implements Store {
   readonly #folder: string;
-  /** LMDB has a lock of its own, but whoever waits for that stops the thread, and may do so for as long as others are busy. */
+  /** LMDB has its own lock, but waiting for it blocks the thread for as long as other writers are busy. */
   readonly #turns: FolderTurns;
   #opened: Promise<Opened> | undefined;
 
@@ -52,7 +65,7 @@ class LmdbStore implements Store {
   async get(name: string): Promise<Uint8Array | undefined> {
     requireStoreName(name);
     return this.#run(({ root, records }) => {
-      // Else the state may be that of some milliseconds ago.
+      // Without a reset, the read could see a snapshot that is a few milliseconds old.
       root.resetReadTxn();
       return plain(records.get(utf8(name)));
     });
@@ -67,7 +80,7 @@ class LmdbStore implements Store {
     const step =
       ({ root, records }: Opened) =>
       async () => {
-        // At once rather than in the background: where the disk is full, the library would end the process from there.
+        // Commit synchronously. If the disk is full, a background commit would crash the process.
         const committed = root.transactionSync(() => {
           let next: Uint8Array | undefined;
           try {
@@ -127,14 +140,14 @@ class LmdbStore implements Store {
     if (code === "Corrupt" || /MDB_(CORRUPTED|PAGE_NOTFOUND|INVALID)/.test(String(cause))) {
       return new SdkError(
         "StoreDamaged",
-        `the wallet's store in ${this.#folder} is damaged: restore it from a backup, or move the folder away to have the wallet read anew from the network, once you know what became of payments under way`,
+        `the wallet store in ${this.#folder} is damaged: restore it from a backup, or check the outcome of any pending payments and then move the directory away so that the wallet rescans`,
         options,
       );
     }
     if (code === "VersionIncompatible") {
       return new SdkError(
         "StoreTooNew",
-        `the wallet's store in ${this.#folder} has a data format of another version of LMDB: update the program, or name another folder`,
+        `the wallet store in ${this.#folder} uses the data format of a different LMDB version: update the application, or use another directory`,
         options,
       );
     }
@@ -145,7 +158,7 @@ class LmdbStore implements Store {
   }
 }
 
-/** A view without what Node.js adds to it. */
+/** Returns a plain `Uint8Array` view of a Node.js `Buffer`. */
 function plain(bytes: Uint8Array | undefined): Uint8Array | undefined {
   return bytes && new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

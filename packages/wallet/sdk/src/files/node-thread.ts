@@ -1,4 +1,4 @@
-/** The program of a thread that scans. */
+/** The entry point of a scan thread. */
 import { parentPort } from "node:worker_threads";
 import { answerCheck } from "../scan/check-messages.ts";
 

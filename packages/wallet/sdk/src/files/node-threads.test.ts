@@ -17,7 +17,7 @@ const pay = (index: bigint, tokenId: bigint): TxOut =>
     eFogHint: fakeFogHint(),
   }).txOut;
 
-/** Blocks of which most outputs are nobody's, which costs next to nothing to make and to check. */
+/** Blocks in which most outputs are filler, which is cheap to create and to check. */
 class LongLedger extends MemoryLedger {
   scanThreads: ScanThreads | undefined;
   /** Called with each block that is read. */
@@ -41,7 +41,7 @@ class LongLedger extends MemoryLedger {
   }
 }
 
-test("threads find what a wallet finds by itself", async () => {
+test("scan threads find the same outputs as a single-threaded scan", async () => {
   const alone = new Wallet({ account, ledger: new LongLedger() });
   await alone.sync();
   expect(alone.outputs).toHaveLength(3);
@@ -52,7 +52,7 @@ test("threads find what a wallet finds by itself", async () => {
   expect(progress.at(-1)).toBe(0n);
 });
 
-test("a scan ends at once, whatever threads and ledger are doing, and goes on another time", async () => {
+test("an aborted scan stops immediately, even if the threads or the ledger are busy, and resumes later", async () => {
   const silent: ScanThreads = { count: 2, start: () => ({ ask: () => {}, terminate: () => {} }) };
   for (const hangsAt of [3n, undefined]) {
     const ledger = new LongLedger(silent);
@@ -70,7 +70,7 @@ test("a scan ends at once, whatever threads and ledger are doing, and goes on an
   }
 });
 
-test("the wallet's own thread does what others fail to do", async () => {
+test("the wallet scans on its own thread if the scan threads fail", async () => {
   const failing: ScanThreads = {
     count: 2,
     start: ({ onFailure }) => ({ ask: () => onFailure(new Error("no threads here")), terminate: () => {} }),

@@ -2,7 +2,7 @@ import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 
-/** Threads of Node.js, as many as there are processors unless told. */
+/** Returns a pool of Node.js worker threads for scanning. `count` defaults to the number of cores. */
 export function nodeThreads(count: number = availableParallelism()): ScanThreads {
   return {
     count,
@@ -10,7 +10,7 @@ export function nodeThreads(count: number = availableParallelism()): ScanThreads
       const worker = new Worker(new URL("./node-thread.ts", import.meta.url));
       worker.on("message", onReply);
       worker.on("error", onFailure);
-      worker.on("exit", (code) => onFailure(new Error(`a scanning thread ended with code ${code}`)));
+      worker.on("exit", (code) => onFailure(new Error(`a scan thread exited with code ${code}`)));
       return { ask: (request) => worker.postMessage(request), terminate: () => void worker.terminate() };
     },
   };

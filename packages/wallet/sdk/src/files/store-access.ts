@@ -12,22 +12,22 @@ import type {
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 
-/** Test ledgers have outputs of tokens that were never minted, up to this one at most. */
+/** The highest token id that test ledgers use for outputs of tokens that were never minted. */
 const USUAL_TOKEN_ID = 2n ** 32n - 1n;
 
-/** How many blocks are read before others get a turn. */
+/** The number of blocks to read before yielding to the event loop. */
 const BLOCKS_PER_TURN = 64;
 
-/** What a wallet reads, from a ledger on this machine; what only nodes know and do is left to the subclass. */
+/** The read side of `LedgerAccess` for a local ledger. Subclasses implement the calls that need a consensus node. */
 export abstract class StoreAccess implements LedgerAccess {
   readonly scanThreads: ScanThreads;
 
-  /** @param scanThreads as many as there are processors unless given */
+  /** @param scanThreads The threads that scan outputs. Defaults to one per core. */
   constructor(scanThreads = nodeThreads()) {
     this.scanThreads = scanThreads;
   }
 
-  /** The ledger to read from now. */
+  /** The current ledger to read from. */
   abstract get store(): LedgerStore;
 
   async heights(): Promise<LedgerHeights> {
@@ -35,7 +35,7 @@ export abstract class StoreAccess implements LedgerAccess {
     return {
       blockCount: store.blockCount(),
       txOutCount: store.txOutCount(),
-      // A token comes into being by minting.
+      // New tokens are created only by minting, so the mint configurations bound the token ids.
       highestTokenId: [...store.allActiveMintConfigs().keys()].reduce(
         (a, b) => (a > b ? a : b),
         USUAL_TOKEN_ID,
@@ -69,7 +69,7 @@ export abstract class StoreAccess implements LedgerAccess {
   abstract propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome>;
 }
 
-/** Outputs are decoded when they are looked at: most are strangers', and nobody does. */
+/** Returns a block whose outputs are decoded lazily. Most belong to other accounts and are never accessed. */
 function scannedBlock(store: LedgerStore, index: bigint): ScannedBlock {
   const encodedOutputs = store.encodedTxOutsOfBlock(index);
   let outputs: readonly TxOut[] | undefined;

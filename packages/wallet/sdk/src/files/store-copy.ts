@@ -2,17 +2,18 @@ import { resolve } from "node:path";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { openRecords } from "./lmdb-store.ts";
 
-/** A record of a store, as it stands there. */
+/** A raw record of a store. */
 export interface StoredRecord {
   readonly name: string;
   readonly bytes: Uint8Array;
 }
 
-/** Records that are written together. */
+/** The number of records written in one transaction. */
 const BATCH_SIZE = 1_000;
 
 /**
- * All records of an `lmdbStore`'s folder as they are at this moment, while others go on using it. Errors are the library's.
+ * Yields a consistent snapshot of all records in an `lmdbStore` directory, which may be in use. Throws the errors of
+ * `lmdb`.
  */
 export async function* readLmdbStore(folder: string): AsyncGenerator<StoredRecord> {
   const { root, records } = await openRecords(resolve(folder), { readOnly: true });
@@ -30,7 +31,7 @@ export async function* readLmdbStore(folder: string): AsyncGenerator<StoredRecor
   }
 }
 
-/** Writes records into an `lmdbStore`'s folder that nobody uses yet; they are durable when it resolves. */
+/** Writes records to an `lmdbStore` directory that is not in use yet. Resolves when they are durable. */
 export async function fillLmdbStore(folder: string, records: AsyncIterable<StoredRecord>): Promise<void> {
   const opened = await openRecords(resolve(folder), { readOnly: false });
   let batch: StoredRecord[] = [];

@@ -10,7 +10,7 @@ import { fileStore, lmdbStore } from "./index.ts";
 import { countIn, countUp } from "./testing/count-up.ts";
 
 const program = fileURLToPath(new URL("./testing/count-process.ts", import.meta.url));
-/** After so many steps a process is killed, in the middle of the next one. */
+/** The number of steps after which the child process is killed, in the middle of its next step. */
 const STEPS = 40;
 
 let folder: string;
@@ -24,10 +24,10 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 describe.each([
   ["file", fileStore],
   ["lmdb", lmdbStore],
-] as const)("a store of the kind %s", (kind, openStore) => {
+] as const)("a %s store", (kind, openStore) => {
   test.each(storeChecks)("$name", ({ run }) => run(() => openStore(join(folder, "new", "store"))));
 
-  test("loses and doubles nothing beside a process that is killed", async () => {
+  test("neither loses nor duplicates updates when a concurrent process is killed", async () => {
     const store = openStore(folder);
     const child = spawn(process.execPath, [program, kind, folder], { stdio: ["ignore", "pipe", "inherit"] });
     const ended = once(child, "close");
@@ -41,14 +41,14 @@ describe.each([
     await ended;
     await countUp(store);
     const count = countIn(await store.get("count"));
-    // The last step of the other may have been done and not told.
+    // The child may have committed its last step without reporting it.
     expect([steps + 1, steps + 2]).toContain(count);
     await store.update("count", () => undefined);
     expect(await store.names("")).toEqual([]);
     await store.close();
   });
 
-  test("says what to do where there can be no folder", async () => {
+  test("explains the fix if the directory cannot be created", async () => {
     writeFileSync(join(folder, "file"), "");
     const store = openStore(join(folder, "file", "store"));
     await expect(store.update("a", () => undefined)).rejects.toMatchObject({
@@ -58,7 +58,7 @@ describe.each([
   });
 });
 
-test("a damaged or foreign LMDB file is refused and left as it is", async () => {
+test("rejects a corrupt or unrelated LMDB file without modifying it", async () => {
   const store = lmdbStore(folder);
   await store.update("a", () => new Uint8Array(100_000));
   await store.close();

@@ -12,20 +12,25 @@ import { FogSource } from "../sync/fog-source.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
 import { WatchSource } from "../sync/watch-source.ts";
 
-/** Waits before Fog ledger is asked again for outputs that it does not have yet, milliseconds. */
+/** The retry delays for outputs that Fog ledger does not have yet, in milliseconds. */
 const BEHIND_DELAYS_MS = [50, 100, 200, 400, 800, 1600];
 
 export interface FogNetworkOptions extends FogServices {
-  /** Whom transactions are proposed to. */
+  /** The consensus connection to which transactions are proposed. */
   readonly consensus: Pick<ConsensusConnection, "propose" | "lastBlockInfo">;
-  /** Where payments take the keys of Fogs from, the account's own included. */
+  /** The source of Fog keys for payments, including the key of the account's own Fog service. */
   readonly reports: Pick<ReportSource, "resolverFor">;
-  /** Told of what is wrong with Fog's answers or records and does not end a call: a payment may not be shown. */
+  /**
+   * Receives non-fatal problems with Fog's responses or records. After one, a payment may be missing from the wallet.
+   */
   readonly onProblem?: (problem: FogError) => void;
   readonly clock?: Clock;
 }
 
-/** A network as phones see it: Fog finds and proves outputs, a consensus node takes transactions. */
+/**
+ * Network access for light clients. Fog finds outputs and provides membership proofs, and a consensus node accepts
+ * transactions.
+ */
 export class FogNetwork implements FogAccess {
   readonly #options: FogNetworkOptions;
 
@@ -33,7 +38,11 @@ export class FogNetwork implements FogAccess {
     this.#options = options;
   }
 
-  /** @throws FogError `StoredState`; RangeError as `Wallet.addressAt` */
+  /**
+   * Returns a source that finds the account's outputs through Fog.
+   *
+   * @throws FogError `StoredState`, or the RangeError of `Wallet.addressAt`.
+   */
   openAccount(options: AccountSourceOptions): AccountSource {
     return new FogSource(this.#options, options);
   }
@@ -42,14 +51,18 @@ export class FogNetwork implements FogAccess {
     return new WatchSource(this.#options.fogLedger, outputs);
   }
 
-  /** @throws SdkError `FogUnavailable`; as `ConsensusConnection.lastBlockInfo` */
+  /**
+   * Returns the network's fees, block version and ledger size.
+   *
+   * @throws SdkError `FogUnavailable`, or the errors of `ConsensusConnection.lastBlockInfo`.
+   */
   async networkState(options?: CallOptions): Promise<NetworkState> {
     const [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([
       asked(() => this.#options.fogLedger.checkKeyImages([], options)),
       this.#options.consensus.lastBlockInfo(options),
     ]);
     return {
-      // The node decides what is expired.
+      // Use the node's block count if it is ahead, because the node decides whether a transaction has expired.
       blockCount: blockIndex + 1n > standing.blockCount ? blockIndex + 1n : standing.blockCount,
       txOutCount: standing.txOutCount,
       blockVersion: Math.max(standing.latestBlockVersion, blockVersion),
@@ -57,7 +70,11 @@ export class FogNetwork implements FogAccess {
     };
   }
 
-  /** @throws SdkError `FogUnavailable`, also where Fog ledger stays behind what Fog view has found */
+  /**
+   * Fetches outputs and their membership proofs by global index.
+   *
+   * @throws SdkError `FogUnavailable`, including if Fog ledger does not catch up with Fog view.
+   */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
     const { clock = systemClock } = this.#options;
     return asked(async () => {
@@ -73,12 +90,12 @@ export class FogNetwork implements FogAccess {
     });
   }
 
-  /** Throws as `ConsensusConnection.propose`. */
+  /** Proposes a transaction. Throws like `ConsensusConnection.propose`. */
   propose(tx: Tx, options: ProposeOptions = {}): Promise<ProposeOutcome> {
     return this.#options.consensus.propose(tx, options);
   }
 
-  /** Throws as `ReportSource.resolverFor`. */
+  /** Fetches the Fog keys for the addresses. Throws like `ReportSource.resolverFor`. */
   fogResolver(
     addresses: readonly PublicAddress[],
     tombstoneBlock: bigint,
@@ -87,7 +104,11 @@ export class FogNetwork implements FogAccess {
     return this.#options.reports.resolverFor(addresses, tombstoneBlock, options);
   }
 
-  /** @throws SdkError `FogUnavailable` */
+  /**
+   * Returns the index of the block that spent a key image, or undefined if it is unspent.
+   *
+   * @throws SdkError `FogUnavailable`.
+   */
   spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
     return asked(async () => {
       const { spendings, blockCount: covered } = await this.#options.fogLedger.checkKeyImages([keyImage]);
@@ -99,7 +120,12 @@ export class FogNetwork implements FogAccess {
     });
   }
 
-  /** Tells the server whose output it is that is asked for. @throws SdkError `FogUnavailable` */
+  /**
+   * Returns the global index of the output with this public key, if there is one. The request reveals the public key to
+   * the server.
+   *
+   * @throws SdkError `FogUnavailable`.
+   */
   txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
     return asked(async () => {
       const { fogLedger } = this.#options;
@@ -108,7 +134,7 @@ export class FogNetwork implements FogAccess {
       const [block] = await fogLedger.blocks([{ startBlock, endBlock: startBlock + 1n }]);
       const position = block?.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey)) ?? -1;
       if (block === undefined || position < 0) {
-        throw new FogError("BadAnswer", "Fog ledger does not have an output where it says to have it");
+        throw new FogError("BadAnswer", "Fog ledger reported an output in a block that does not contain it");
       }
       return block.firstTxOutIndex + BigInt(position);
     });

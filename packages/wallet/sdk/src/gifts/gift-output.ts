@@ -19,9 +19,10 @@ import type { PaymentContext } from "../payments/context.ts";
 import type { GiftOutput } from "../payments/inputs.ts";
 
 /**
- * The output that a code gives, once the ledger has it. Errors tell nothing of the code.
+ * Returns the output that a gift code refers to, or undefined if it is not in the ledger yet. Errors never include the
+ * code.
  *
- * @throws SdkError `InvalidGift`; AccountError for a code that cannot be read
+ * @throws SdkError `InvalidGift`, or AccountError if the code is malformed.
  */
 export async function findGift(core: PaymentContext, text: string): Promise<GiftOutput | undefined> {
   const giftCode = await readGiftCode(core, text);
@@ -44,10 +45,13 @@ async function readGiftCode(core: PaymentContext, text: string): Promise<TxOutGi
   const content = readPrintable(text);
   if (content.kind === "txOutGiftCode") return content.giftCode;
   if (content.kind === "transferPayload") return giftCodeOfTransfer(core, content.payload);
-  throw new SdkError("InvalidGift", "this is no gift code; ask whoever gave it to you for another");
+  throw new SdkError("InvalidGift", "this code is not a gift code; ask the sender for a new one");
 }
 
-/** Gifts used to be accounts of their own, with one output. Undefined while the ledger does not have it. */
+/**
+ * Converts a legacy transfer code, which holds the keys of a single-output account. Returns undefined if the output is
+ * not in the ledger yet.
+ */
 async function giftCodeOfTransfer(
   { pipeline }: PaymentContext,
   payload: TransferPayload,
@@ -63,5 +67,8 @@ async function giftCodeOfTransfer(
 }
 
 function notOpened(): SdkError {
-  return new SdkError("InvalidGift", "the code does not open the output that it names; it was altered");
+  return new SdkError(
+    "InvalidGift",
+    "the gift code does not match the output that it refers to; it may have been altered",
+  );
 }

@@ -12,15 +12,15 @@ import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
-/** A gift that an account made, as of the blocks that its wallet knows. */
+/** A gift that the account created, as of the wallet's last sync. */
 export class Gift implements Amount {
-  /** In smallest units. */
+  /** The amount in smallest units. */
   readonly value: bigint;
   readonly tokenId: bigint;
-  /** For the account alone. */
+  /** A private note that only the account can read. */
   readonly note: string;
   readonly createdIn: BlockIndex;
-  /** Whether somebody has taken it, or the account has taken it back. */
+  /** Whether the gift is still available, was claimed, or was cancelled by the account. */
   readonly state: "claimable" | "claimed" | "cancelled";
   readonly #account: AccountKeys;
   readonly #output: WalletTxOut;
@@ -36,21 +36,24 @@ export class Gift implements Amount {
   }
 
   /**
-   * To be given away. Whoever has it can take the gift: it is no property, so that nobody logs it by mistake.
+   * The code to share with the recipient. Anyone who has it can claim the gift, so it is a getter, which is not logged
+   * by accident.
    *
-   * @throws SdkError `SpendKeyNeeded`
+   * @throws SdkError `SpendKeyNeeded`.
    */
   get code(): string {
     return codeOf(requireSpendKey(this.#account), this.#output);
   }
 }
 
-/** Whether an output is a gift of the account: nobody else knows the subaddress. */
+/**
+ * Returns whether an output funds one of the account's gifts, that is, whether it was sent to the gift code subaddress.
+ */
 export function isGift({ subaddressIndex }: WalletTxOut): boolean {
   return subaddressIndex === GIFT_CODE_SUBADDRESS;
 }
 
-/** What became of an output that an account made a gift of. */
+/** Returns the state of the gift that an output funds. */
 export function giftStateOf(outputs: OwnedOutputs, { spentIn, globalIndex }: WalletTxOut): Gift["state"] {
   if (spentIn === undefined) return "claimable";
   const isCancelled = outputs.outputs.some(
@@ -60,7 +63,7 @@ export function giftStateOf(outputs: OwnedOutputs, { spentIn, globalIndex }: Wal
   return isCancelled ? "cancelled" : "claimed";
 }
 
-/** The change of the payment that made the gift says what it was for. */
+/** Returns a gift's note, which is in the memo of the funding transaction's change output. */
 function noteOf({ outputs }: OwnedOutputs, { blockIndex, txOut }: WalletTxOut): string {
   const hash = giftCodeShortHash(txOut.publicKey);
   for (const { blockIndex: block, memo } of outputs) {

@@ -16,7 +16,7 @@ beforeEach(() => {
   ledger.fund(alice.defaultSubaddress, [5n * MOB]);
 });
 
-test("a gift is worth its amount to whoever has the code, once", async () => {
+test("a gift code can be claimed once, for its full amount", async () => {
   ledger.validates = true;
   await using giver = await walletOf(alice, ledger);
   await using taker = await walletOf(bob, ledger);
@@ -27,7 +27,7 @@ test("a gift is worth its amount to whoever has the code, once", async () => {
   expect(await claimed.confirmed(QUICKLY)).toBe(3n);
   expect((await taker.sync()).balance().total).toBe(2n * MOB - FEE);
   expect(taker.snapshot.activity()).toMatchObject([{ kind: "received", amount: 2n * MOB - FEE }]);
-  // Again, and on another device of the same account.
+  // Repeat the claim, also from another device of the same account.
   expect((await taker.gifts.claim(gift.code)).status).toEqual({ state: "paid", blockIndex: 3n });
   await using phone = await walletOf(bob, ledger);
   expect((await phone.gifts.claim(gift.code)).status).toEqual({ state: "paid", blockIndex: 3n });
@@ -41,12 +41,12 @@ test("a gift is worth its amount to whoever has the code, once", async () => {
   await expect(giver.gifts.cancel(gift)).rejects.toMatchObject(gone);
 });
 
-test("a gift that nobody has taken can be taken back", async () => {
+test("an unclaimed gift can be cancelled", async () => {
   ledger.validates = true;
   await using wallet = await walletOf(alice, ledger);
   const gift = await wallet.gifts.create(2n * MOB);
   expect((await wallet.sync()).balance()).toMatchObject({ total: 5n * MOB - FEE, spendable: 3n * MOB - FEE });
-  // Payments leave it alone.
+  // Payments do not spend the gift's output.
   await expect(wallet.pay({ to: bob.defaultSubaddress, amount: 4n * MOB })).rejects.toMatchObject({
     code: "InsufficientFunds",
   });
@@ -58,7 +58,7 @@ test("a gift that nobody has taken can be taken back", async () => {
   await expect(taker.gifts.cancel(gift)).rejects.toMatchObject({ code: "InvalidGift" });
 });
 
-test("a gift is made once and its code found again, with its store or without", async () => {
+test("a gift is funded once and its code can be recovered, with or without the store", async () => {
   const store = memoryStore();
   const codes: string[] = [];
   for (const kept of [store, store, memoryStore()]) {
@@ -73,10 +73,10 @@ test("a gift is made once and its code found again, with its store or without", 
   expect(new Set(codes).size).toBe(1);
 });
 
-test("whoever is too late for a gift learns it from the ledger", async () => {
+test("a claim that loses a race fails once the ledger shows the winner", async () => {
   await using giver = await walletOf(alice, ledger);
   const { code } = await giver.gifts.create(MOB);
-  // A node has accepted the claim, and the block holds another's.
+  // A node has accepted this claim, but the block contains a competing one.
   ledger.fates.push("forgotten");
   await using late = await walletOf(bob, ledger);
   const payment = await late.gifts.claim(code);
@@ -85,7 +85,7 @@ test("whoever is too late for a gift learns it from the ledger", async () => {
   await expect(payment.confirmed(QUICKLY)).rejects.toMatchObject({ code: "SpentByAnotherPayment" });
 });
 
-test("a claim goes on after a crash and lost answers", async () => {
+test("a claim resumes after a crash and lost responses", async () => {
   await using giver = await walletOf(alice, ledger);
   const { code } = await giver.gifts.create(MOB);
   const store = memoryStore();
@@ -100,7 +100,7 @@ test("a claim goes on after a crash and lost answers", async () => {
   expect((await restarted.sync()).balance().total).toBe(MOB - FEE);
 });
 
-test("an old transfer code is claimed, too", async () => {
+test("a legacy transfer code can be claimed", async () => {
   const words = generateMnemonic();
   const bytes = mnemonicEntropy(words);
   const txOutPublicKey = () => {
@@ -124,7 +124,7 @@ test("an old transfer code is claimed, too", async () => {
   expect((await wallet.sync()).balance().total).toBe(MOB - FEE);
 });
 
-test("codes that are none are refused, without a word of them", async () => {
+test("rejects invalid codes without including them in the error", async () => {
   await using wallet = await walletOf(alice, ledger);
   const { code } = await wallet.gifts.create(MOB);
   const address = encodePrintable({ kind: "publicAddress", address: wallet.address });

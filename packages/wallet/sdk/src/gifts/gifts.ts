@@ -16,29 +16,36 @@ import { Gift, giftStateOf, isGift } from "./gift.ts";
 import { findGift } from "./gift-output.ts";
 
 export interface GiftOptions extends WaitOptions {
-  /** Token 0 unless given. */
+  /** The token of the gift. Defaults to 0 (MOB). */
   readonly tokenId?: bigint;
-  /** For the account alone, at most 53 bytes of UTF-8; the ledger keeps it, encrypted. */
+  /**
+   * A private note of at most 53 UTF-8 bytes. It is stored encrypted in the ledger, and only the account can read it.
+   */
   readonly note?: string;
-  /** As for `OpenWallet.pay`: one gift, whatever happens, and its code again. Random unless given. */
+  /**
+   * Makes the call safe to retry: the same key funds at most one gift and returns the same code. Defaults to a random
+   * key. See `OpenWallet.pay`.
+   */
   readonly idempotencyKey?: string;
 }
 
 export interface ClaimOptions extends WaitOptions {
-  /** As `GiftOptions.note`, at most 57 bytes. */
+  /**
+   * A private note of at most 57 UTF-8 bytes. It is stored encrypted in the ledger, and only the account can read it.
+   */
   readonly note?: string;
   /** The subaddress that receives the gift. Defaults to the change subaddress. */
   readonly subaddress?: bigint;
 }
 
-/** What became of a gift. */
+/** The status of a gift. */
 export type GiftStatus =
-  /** The ledger does not have it yet. */
+  /** The gift is not in the ledger yet. */
   | { readonly state: "pending" }
-  /** `claimed` is what others also see of one that was taken back; only who made it is told `cancelled`. */
+  /** Only the gift's creator sees `cancelled`. To other accounts, a cancelled gift appears as `claimed`. */
   | ({ readonly state: Gift["state"] } & Amount);
 
-/** Money that whoever has a code may take. */
+/** Creates, claims and cancels gifts: funds that anyone who has the code can claim. Available as `wallet.gifts`. */
 export class Gifts {
   readonly #core: PaymentContext;
 
@@ -49,11 +56,19 @@ export class Gifts {
   /**
    * Funds a gift, waits until it is in the ledger, and returns it with its code.
    *
-   * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift is claimed or
-   * cancelled. Do not create gifts from an account whose view key you have shared.
+   * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift
+   * is claimed or cancelled. Do not create gifts from an account whose view key you have shared.
    *
    * @throws SdkError The errors of `OpenWallet.pay` and `Payment.confirmed`, or `UnknownOutput` over Fog if a wallet
    * without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
+   * @example
+   * ```ts
+   * const gift = await wallet.gifts.create(parseTokenAmount("5"), {
+   *   note: "Ann's birthday",
+   *   idempotencyKey: "birthday-ann-2027",
+   * });
+   * await navigator.clipboard.writeText(gift.code); // Treat the code like cash: never log it.
+   * ```
    */
   async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
     const { tokenId: token, note = "", idempotencyKey, ...waiting } = options;
@@ -92,7 +107,17 @@ export class Gifts {
     );
   }
 
-  /** All gifts that the account ever made, as the ledger tells them, and what became of each. Throws as `OpenWallet.sync`. */
+  /**
+   * Syncs the wallet and returns every gift that the account has created, with its state. Throws like
+   * `OpenWallet.sync`.
+   *
+   * @example
+   * ```ts
+   * for (const { value, tokenId, note, state } of await wallet.gifts.list()) {
+   *   console.log(formatTokenAmount(value, tokenId), note, state);
+   * }
+   * ```
+   */
   async list(): Promise<readonly Gift[]> {
     const { account, source, sync } = this.#core;
     await sync();
@@ -100,9 +125,14 @@ export class Gifts {
   }
 
   /**
-   * What a code is worth. Over Fog, its server learns which output is asked for.
+   * Returns the amount and the state of a gift. Over Fog, the server learns which output was requested.
    *
-   * @throws SdkError `InvalidGift`, and as `OpenWallet.sync`; AccountError for a code that cannot be read
+   * @throws SdkError `InvalidGift`, and the errors of `OpenWallet.sync`. AccountError if the code is malformed.
+   * @example
+   * ```ts
+   * const status = await wallet.gifts.inspect(giftCode);
+   * if (status.state === "claimable") console.log(formatTokenAmount(status.value, status.tokenId));
+   * ```
    */
   async inspect(code: string): Promise<GiftStatus> {
     const gift = await findGift(this.#core, code);
@@ -117,9 +147,15 @@ export class Gifts {
   }
 
   /**
-   * Takes a gift, less the fee; old transfer codes too. As often as one likes, it is taken once.
+   * Claims a gift or a legacy transfer code, and returns the payment. The fee is deducted from the gift. The call is
+   * idempotent.
    *
-   * @throws SdkError `GiftUnavailable`, and as `inspect` and `OpenWallet.pay`
+   * @throws SdkError `GiftUnavailable`, and the errors of `inspect` and `OpenWallet.pay`.
+   * @example
+   * ```ts
+   * const claim = await wallet.gifts.claim(giftCode, { note: "From Bob" });
+   * await claim.confirmed();
+   * ```
    */
   async claim(code: string, { note = "", subaddress, ...waiting }: ClaimOptions = {}): Promise<Payment> {
     const gift = await findGift(this.#core, code);
@@ -144,7 +180,16 @@ export class Gifts {
     }
   }
 
-  /** Takes back a gift that the account made and nobody has taken. Throws as `claim`. */
+  /**
+   * Cancels one of the account's unclaimed gifts, and returns the payment that refunds it. Throws like `claim`.
+   *
+   * @example
+   * ```ts
+   * for (const gift of await wallet.gifts.list()) {
+   *   if (gift.state === "claimable") await wallet.gifts.cancel(gift);
+   * }
+   * ```
+   */
   async cancel(gift: Gift | string, waiting: WaitOptions = {}): Promise<Payment> {
     const code = typeof gift === "string" ? gift : gift.code;
     const found = await findGift(this.#core, code);
@@ -156,7 +201,7 @@ export class Gifts {
     if (own === undefined) {
       throw new SdkError(
         "InvalidGift",
-        "this gift is not of this account; it can be claimed, not taken back",
+        "cannot cancel a gift that another account created; claim it instead",
       );
     }
     const intent = sweepIntent("cancelGift", own, () => new GiftCodeCancellationMemoBuilder(own.globalIndex));
@@ -176,9 +221,9 @@ export class Gifts {
 
 function unavailable(state: "pending" | "claimed" | "cancelled"): SdkError {
   const message = {
-    pending: "the ledger does not have this gift yet; try again in a minute",
-    claimed: "somebody has taken this gift already",
-    cancelled: "this gift was taken back",
+    pending: "this gift is not in the ledger yet; retry in a minute",
+    claimed: "this gift has already been claimed",
+    cancelled: "this gift was cancelled",
   }[state];
   return new SdkError("GiftUnavailable", message, { data: { state }, retryable: state === "pending" });
 }

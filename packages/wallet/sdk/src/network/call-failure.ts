@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { FogError } from "@mobilecoin-ts/fog";
 import { SdkError } from "../error.ts";
 
-/** Codes by which a server, or whatever stands before it, says that it did not look at the request. */
+/** The status codes with which a server or proxy rejects a request without processing it. */
 const TURNED_AWAY: ReadonlySet<Code> = new Set([
   Code.Unauthenticated,
   Code.PermissionDenied,
@@ -10,7 +10,7 @@ const TURNED_AWAY: ReadonlySet<Code> = new Set([
   Code.Unimplemented,
 ]);
 
-/** Node.js's names for connections that never came about. */
+/** The Node.js error codes for connections that were never established. */
 const NEVER_CONNECTED: ReadonlySet<unknown> = new Set([
   "ECONNREFUSED",
   "ENOTFOUND",
@@ -20,26 +20,27 @@ const NEVER_CONNECTED: ReadonlySet<unknown> = new Set([
 ]);
 
 /**
- * The wallet's error for a failed call to a node; what is no failure of a call stays as it is. `data.taken` is `no` where
- * the node cannot have acted on the request, else `unknown`: then nobody should take it for a failure of the payment.
+ * Converts a failed RPC to a node into an `SdkError`, and returns any other error unchanged. `data.taken` is `no` if
+ * the node cannot have acted on the request. Otherwise it is `unknown`, and callers must not assume that the payment
+ * failed.
  */
 export function nodeUnavailable(error: unknown, wasSent: boolean): unknown {
   if (!(error instanceof ConnectError)) return error;
   const isRefusal = TURNED_AWAY.has(error.code);
   const mayBeTaken = wasSent && !isRefusal && !neverConnected(error);
-  return new SdkError("NodeUnavailable", `the consensus node did not take the request: ${error.rawMessage}`, {
+  return new SdkError("NodeUnavailable", `the request to the consensus node failed: ${error.rawMessage}`, {
     cause: error,
     retryable: !mayBeTaken && !isRefusal,
     data: { code: Code[error.code], taken: mayBeTaken ? "unknown" : "no" },
   });
 }
 
-/** The wallet's error for a failed call to Fog; what is no failure of a call stays as it is. */
+/** Converts a failed Fog request into an `SdkError`, and returns any other error unchanged. */
 export function fogUnavailable(error: unknown): unknown {
   if (!(error instanceof ConnectError || error instanceof FogError)) return error;
   const isRefusal = error instanceof ConnectError && TURNED_AWAY.has(error.code);
   const reason = error instanceof ConnectError ? error.rawMessage : error.message;
-  return new SdkError("FogUnavailable", `Fog cannot be asked: ${reason}`, {
+  return new SdkError("FogUnavailable", `the request to Fog failed: ${reason}`, {
     cause: error,
     retryable: !isRefusal,
   });

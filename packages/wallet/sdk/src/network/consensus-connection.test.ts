@@ -19,7 +19,7 @@ const NOW = new Date("2026-11-21T08:00:00Z");
 const RESPONDER_ID = "node.test:443";
 const tx = txCodec.decode(new Uint8Array(0));
 
-/** An attested node in memory, whose calls fail as it is told to. */
+/** An in-memory attested node with injectable failures. */
 async function startNode() {
   const authority = await createDevelopmentRoot({ now: NOW });
   const { root } = authority;
@@ -86,31 +86,31 @@ async function startNode() {
   return { node, connection };
 }
 
-test("one session serves until a call fails; then cookies go with it, and the next call attests anew", async () => {
+test("reuses a session until a call fails, then clears the cookies and attests again", async () => {
   const { node, connection } = await startNode();
   await connection.propose(tx);
   expect(await connection.propose(tx)).toEqual({ accepted: true, blockCount: 7n });
   expect(node).toMatchObject({ handshakes: 1, taken: 2, cookiesCleared: 0 });
-  // Whichever call it was.
+  // This applies to any kind of call.
   node.failures.push(new ConnectError("gone", Code.Unavailable));
   await expect(connection.lastBlockInfo()).rejects.toThrow("gone");
   expect(node.cookiesCleared).toBe(1);
   await connection.propose(tx);
   expect(node).toMatchObject({ handshakes: 2, cookiesCleared: 1 });
-  // A session that the node has lost is no reason to fail.
+  // A call still succeeds if the node has lost the session.
   node.failures.push(new ConnectError("who is that?", Code.PermissionDenied));
   await connection.propose(tx);
   expect(node).toMatchObject({ handshakes: 3, cookiesCleared: 2 });
 });
 
-test("says whether a node may have taken what it did not answer", async () => {
+test("reports whether a node may have accepted a transaction without responding", async () => {
   const { node, connection } = await startNode();
   const failure = async (error: unknown) => {
     node.failures.push(error);
     return connection.propose(tx).catch((reason) => reason);
   };
   const notTaken = { code: "NodeUnavailable", retryable: true, data: { taken: "no" } };
-  // While attesting nothing has been sent yet.
+  // During attestation, the transaction has not been sent yet.
   expect(await failure(new ConnectError("gone", Code.Unavailable))).toMatchObject(notTaken);
   await connection.attest();
   node.isUnreachable = true;

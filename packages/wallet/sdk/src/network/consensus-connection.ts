@@ -13,23 +13,24 @@ import { BlockchainAPI, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensu
 import { nodeUnavailable } from "./call-failure.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 
-/** Waits before a transaction is proposed again to a node that lacks outputs its rings use, milliseconds. */
+/** The retry delays, in milliseconds, for a node that does not yet have all outputs in a transaction's rings. */
 const BEHIND_DELAYS_MS = [20, 50, 100, 200, 400, 800, 1600];
 
-/** `transport` leads to the node's client address, `responderId` is that of its client side. */
+/** The options of a `ConsensusConnection`. `transport` and `responderId` refer to the node's client endpoint. */
 export type ConsensusConnectionOptions = Omit<AttestedConnectionOptions, "auth" | "timeoutMs">;
 
-/** What a node tells about the chain without attestation. */
+/** The chain status that a node reports without attestation. */
 export interface LastBlockInfo {
   readonly blockIndex: BlockIndex;
-  /** Minimum fee of each token that may pay fees, in its smallest unit, by token id. */
+  /** The minimum fee of each fee token in its smallest unit, by token id. */
   readonly minimumFees: ReadonlyMap<bigint, bigint>;
   readonly blockVersion: number;
 }
 
 /**
- * A wallet's connection to a consensus node: transactions go to the node's enclave through an attested channel, so that
- * nobody on the way, its operator included, sees them before they are in a block (04 section 2.9.2, 05 section 2.6).
+ * A wallet's connection to a consensus node. Transactions are sent to the node's enclave over an attested channel, so
+ * no intermediary, not even the node's operator, sees them before they are in a block (04 section 2.9.2, 05 section
+ * 2.6).
  */
 export class ConsensusConnection {
   readonly responderId: string;
@@ -44,7 +45,7 @@ export class ConsensusConnection {
     this.#blockchain = createClient(BlockchainAPI, options.transport);
   }
 
-  /** What the node's enclave proved about itself; undefined before the first call that needs it. */
+  /** The verified evidence of the node's enclave. Undefined before the first attested call. */
   get evidence(): VerifiedEvidence | undefined {
     return this.#connection.evidence;
   }
@@ -57,17 +58,17 @@ export class ConsensusConnection {
   }
 
   /**
-   * Proposes a transaction. A session that the node has lost is made anew, once.
+   * Proposes a transaction and returns the node's response. If the node has lost the session, reconnects once.
    *
-   * @throws AttestationError where the node's enclave is not trusted; SdkError `NodeUnavailable` where the node does not
-   * answer or turns clients away. Unless `data.taken` is `no`, the transaction may have been accepted all the same:
-   * propose the same again, do not pay again.
+   * @throws AttestationError if the node's enclave is not trusted. SdkError `NodeUnavailable` if the node does not
+   * respond or denies access. Unless `data.taken` is `no`, the transaction may have been accepted, so propose the same
+   * transaction again instead of building a new one.
    */
   async propose(tx: Tx, { signal }: Pick<ProposeOptions, "signal"> = {}): Promise<ProposeOutcome> {
     for (let tried = 0; ; tried++) {
       const outcome = await this.#proposeOnce(tx, signal);
       const delay = BEHIND_DELAYS_MS[tried];
-      // The proofs are from a node that is a block ahead of this one: it will have that block in a moment.
+      // The proofs came from a server that is a block ahead of this node, which will catch up shortly.
       if (outcome.accepted || outcome.result !== "LedgerTxOutIndexOutOfBounds" || delay === undefined)
         return outcome;
       await pause(systemClock, delay, signal);
@@ -97,12 +98,15 @@ export class ConsensusConnection {
     }
   }
 
-  /** Makes sure of an attested channel, and tells what the enclave proved about itself. Throws as `propose`. */
+  /**
+   * Establishes an attested channel if there is none, and returns the enclave's verified evidence. Throws like
+   * `propose`.
+   */
   attest({ signal }: Pick<ProposeOptions, "signal"> = {}): Promise<VerifiedEvidence> {
     return this.#connection.attest(signal);
   }
 
-  /** Forgets the session. The transport is its owner's to close. */
+  /** Discards the session. The caller must close the transport. */
   close(): void {
     this.#connection.close();
   }

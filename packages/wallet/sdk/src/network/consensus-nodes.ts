@@ -4,34 +4,34 @@ import { SdkError } from "../error.ts";
 import type { ConsensusConnection, LastBlockInfo } from "./consensus-connection.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 
-/** Refusals that come of a transaction being in the ledger already, or another that spends the same. */
+/** The result codes that mean that the transaction, or a conflicting one, is already in the ledger. */
 const IN_LEDGER: ReadonlySet<string> = new Set(["ContainsSpentKeyImage", "ContainsExistingOutputPublicKey"]);
 
-/** Several consensus nodes of one network, in place of a single connection. */
+/** Several consensus nodes of one network, used like a single connection with failover. */
 export class ConsensusNodes {
   readonly #nodes: NodeChoice<ConsensusConnection>;
 
-  /** @param preferred position of the node to ask first as long as it answers. */
+  /** @param preferred The index of the node to try first for as long as it responds. */
   constructor(nodes: readonly ConsensusConnection[], preferred = 0) {
     this.#nodes = new NodeChoice(nodes, preferred);
   }
 
-  /** As the node says that answered last. */
+  /** Returns the chain status from the node that responded most recently. */
   lastBlockInfo(): Promise<LastBlockInfo> {
     return this.#nodes.preferred.lastBlockInfo();
   }
 
-  /** Makes sure of an attested channel to the preferred node. Throws as `propose`. */
+  /** Establishes an attested channel to the preferred node if there is none. Throws like `propose`. */
   async attest(): Promise<void> {
     await this.#nodes.preferred.attest();
   }
 
   /**
-   * Proposes to the preferred node, or, where it does not answer or lacks blocks that the transaction builds on, to the
-   * next; one that was proposed before goes to another first.
+   * Proposes a transaction to the preferred node, and fails over to the next one if a node does not respond or lacks
+   * blocks that the transaction depends on. A repeated proposal starts with a different node.
    *
-   * @throws SdkError `NodeUnavailable`: that of a node whose answer was lost, for it may have taken the transaction, else
-   * of the last that was not reached.
+   * @throws SdkError `NodeUnavailable`. If a node's response was lost, the error is that node's, because it may have
+   * accepted the transaction. Otherwise it is that of the last unreachable node.
    */
   async propose(tx: Tx, { attempt = 0, signal }: ProposeOptions = {}): Promise<ProposeOutcome> {
     let lost: SdkError | undefined;
@@ -42,7 +42,8 @@ export class ConsensusNodes {
         const outcome = await node.propose(tx, { signal });
         if (outcome.accepted || outcome.result !== "LedgerTxOutIndexOutOfBounds") {
           this.#nodes.prefer(node);
-          // A refusal says nothing of what a node did whose answer was lost; the others may know more.
+          // A node whose response was lost may have accepted the transaction despite this rejection, so try the
+          // remaining nodes.
           if (outcome.accepted || IN_LEDGER.has(outcome.result) || lost === undefined) return outcome;
         } else {
           behind = outcome;

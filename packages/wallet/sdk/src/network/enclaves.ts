@@ -1,13 +1,13 @@
 import type { MrEnclaveIdentity } from "@mobilecoin-ts/attestation";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 
-/** Trust in a published enclave, whose code deals with these hardening advisories. */
+/** Returns the trusted identity of a published enclave, whose code mitigates the listed hardening advisories. */
 export function published(mrEnclave: string): readonly [MrEnclaveIdentity] {
   const identity: MrEnclaveIdentity = {
     kind: "mrEnclave",
     mrEnclave: hexToBytes(mrEnclave),
     configAdvisories: [],
-    // mobilecoinfoundation/mobilecoin 7.0.0, consensus/enclave/measurement/src/lib.rs, and its like of Fog;
+    // mobilecoinfoundation/mobilecoin 7.0.0, consensus/enclave/measurement/src/lib.rs, and its Fog counterparts;
     // signalapp/Signal-Android, MobileCoinMainNetConfig.java, MobileCoinTestNetConfig.java
     hardeningAdvisories: ["INTEL-SA-00334", "INTEL-SA-00615", "INTEL-SA-00657"],
   };
@@ -15,11 +15,12 @@ export function published(mrEnclave: string): readonly [MrEnclaveIdentity] {
 }
 
 /**
- * Fog's enclaves of release 7.0.0, which both public networks run: they know nothing of the network they serve.
+ * The Fog enclaves of release 7.0.0. They contain no network-specific configuration, so both public networks run the
+ * same ones.
  *
- * Sources: mobilecoinfoundation/mobilecoin 7.0.0, tools/release/README.md (an example of the release's own build);
+ * Sources: mobilecoinfoundation/mobilecoin 7.0.0, tools/release/README.md (an example from the release's own build);
  * signalapp/Signal-Android, MobileCoinMainNetConfig.java and MobileCoinTestNetConfig.java, and signalapp/Signal-iOS,
- * MobileCoinAPI+Configuration.swift (July 2025 in each).
+ * MobileCoinAPI+Configuration.swift (both from July 2025).
  */
 export const FOG_ENCLAVES = {
   fogIngest: published("0578f62dd30d92e31cb8d2df8e84ca216aaf12a5ffdea011042282b53a9e9a7a"),

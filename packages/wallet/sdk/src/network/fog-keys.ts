@@ -6,10 +6,10 @@ import { SdkError } from "../error.ts";
 import type { PaymentAccess } from "./ledger-access.ts";
 
 /**
- * The keys for hints to addresses with Fog, all checked, and good for the next block at least; undefined where no address has
- * any.
+ * Fetches and verifies the keys for encrypting Fog hints to these addresses. Each key is valid for at least the next
+ * block. Returns undefined if none of the addresses uses Fog.
  *
- * @throws SdkError `FogKeyUnavailable`
+ * @throws SdkError `FogKeyUnavailable`.
  */
 export async function fogKeysFor(
   addresses: readonly PublicAddress[],
@@ -19,12 +19,12 @@ export async function fogKeysFor(
 ): Promise<FogResolver | undefined> {
   const withFog = addresses.filter(({ fogReportUrl }) => fogReportUrl !== "");
   if (withFog.length === 0) return undefined;
-  if (ledger.fogResolver === undefined) throw unavailable("this wallet is connected to no Fog");
+  if (ledger.fogResolver === undefined) throw unavailable("this wallet's connection does not support Fog");
   try {
     const resolver = await ledger.fogResolver(withFog, tombstoneBlock);
     const keys = new Map(withFog.map((address) => [nameOf(address), resolver.resolve(address)]));
     if ([...keys.values()].some(({ expiry }) => expiry <= blockCount)) {
-      throw unavailable("the last one has expired", { retryable: true });
+      throw unavailable("the latest published key has expired", { retryable: true });
     }
     return { resolve: (address) => keys.get(nameOf(address))! };
   } catch (cause) {
@@ -44,5 +44,5 @@ function unavailable(
   reason: string,
   options?: { readonly cause?: FogError; readonly retryable: boolean },
 ): SdkError {
-  return new SdkError("FogKeyUnavailable", `there is no Fog key for the payment: ${reason}`, options);
+  return new SdkError("FogKeyUnavailable", `no Fog key is available for the payment: ${reason}`, options);
 }

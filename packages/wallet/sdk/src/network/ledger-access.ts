@@ -7,21 +7,21 @@ import type { WalletState } from "../sync/wallet-state.ts";
 
 export type { ProvenTxOut };
 
-/** How far a ledger is. */
+/** The size of a ledger. */
 export interface LedgerHeights {
-  /** Number of blocks in the ledger; the next block has this index. */
+  /** The number of blocks in the ledger, which is also the index of the next block. */
   readonly blockCount: BlockCount;
-  /** Number of TxOuts in the ledger. */
+  /** The number of outputs in the ledger. */
   readonly txOutCount: bigint;
-  /** No output is of a token with a higher id. Where that is known, wallets scan a quarter faster. */
+  /** An upper bound on the token ids of all outputs. If it is set, wallets scan about 25% faster. */
   readonly highestTokenId?: bigint;
 }
 
-/** What a wallet must know of the network before it builds a transaction. */
+/** The network parameters that a wallet needs to build a transaction. */
 export interface NetworkState extends LedgerHeights {
-  /** Block version transactions must be built for. */
+  /** The block version for which transactions must be built. */
   readonly blockVersion: number;
-  /** Minimum fee of each token that may pay fees, in its smallest unit, by token id. */
+  /** The minimum fee of each fee token in its smallest unit, by token id. */
   readonly minimumFees: ReadonlyMap<bigint, bigint>;
   /** Set if no node reported `minimumFees`. Transactions then omit the fee map digest, because nodes reject one that differs from theirs. */
   readonly areFeesAssumed?: boolean;
@@ -30,54 +30,61 @@ export interface NetworkState extends LedgerHeights {
 /** The public part of a block that a wallet scans. */
 export interface ScannedBlock {
   readonly index: bigint;
-  /** Global index of the first of `outputs`. */
+  /** The global index of the first element of `outputs`. */
   readonly firstTxOutIndex: bigint;
   readonly outputs: readonly TxOut[];
   /**
-   * The same in their ledger form, where the source has them so: wallets then decode of strangers' outputs what they have to.
+   * The serialized outputs, if the source has them. Wallets then decode only the fields that they need from other
+   * accounts' outputs.
    */
   readonly encodedOutputs?: readonly Uint8Array[];
-  /** Key images spent in this block, 32 bytes each. */
+  /** The key images spent in this block, 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
-  /** When the block was signed, in Unix seconds, where the source knows. */
+  /** The time at which the block was signed, in Unix seconds, if known. */
   readonly signedAt: bigint | undefined;
 }
 
-/** A node's answer to a proposed transaction. */
+/** A node's response to a proposed transaction. */
 export type ProposeOutcome =
   | {
       readonly accepted: true;
-      /** Number of blocks when the node accepted it. */
+      /** The block count at the time the node accepted the transaction. */
       readonly blockCount: BlockCount;
     }
   | {
       readonly accepted: false;
-      /** Name of the `ProposeTxResult` (04 section 2.9). */
+      /** The name of the `ProposeTxResult` (04 section 2.9). */
       readonly result: string;
       readonly message: string;
     };
 
 export interface ProposeOptions {
-  /** How often this very transaction was proposed before: a ledger with several nodes then asks another first. */
+  /**
+   * The number of times this transaction was proposed before. If it is above 0, a connection with several nodes tries a
+   * different node first.
+   */
   readonly attempt?: number;
-  /** Gives up waiting for the answer. */
+  /** Stops waiting for the response. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What a wallet needs to pay, whichever way it finds what it owns. */
+/** The network calls that a wallet needs to send payments, regardless of how it finds its outputs. */
 export interface PaymentAccess {
-  /** As of now: after a refusal it tells what the network asks for by then. */
+  /**
+   * Returns the current network parameters. They must not be cached, because the wallet checks for new requirements
+   * after a rejection.
+   */
   networkState(options?: CallOptions): Promise<NetworkState>;
-  /** TxOuts by global index with membership proofs of one ledger state, in the order asked. */
+  /** Returns outputs by global index in the requested order, with membership proofs against a single ledger state. */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]>;
   /**
-   * Proposes a transaction; the same may be proposed again and again. When this throws, some node may have taken it all
-   * the same, unless the error is an SdkError whose `data.taken` is `no`.
+   * Proposes a transaction, which may have been proposed before. If this throws, a node may still have accepted the
+   * transaction, unless the error is an SdkError whose `data.taken` is `no`.
    */
   propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome>;
   /**
-   * Finds the keys that the hints of outputs to these addresses are encrypted to. Without it, addresses with Fog cannot be paid,
-   * nor can an account pay that has Fog itself.
+   * Fetches the keys for encrypting Fog hints to these addresses. Without this method, the wallet cannot pay Fog
+   * addresses, and a Fog account cannot pay at all.
    */
   fogResolver?(
     addresses: readonly PublicAddress[],
@@ -85,32 +92,41 @@ export interface PaymentAccess {
     options?: CallOptions,
   ): Promise<FogResolver>;
   /**
-   * Index of the block that spent an output, by its key image (32 bytes); undefined while it is unspent. Asked for outputs that are not
-   * the account's, such as gifts. Without it the wallet reads the blocks.
+   * Returns the index of the block that spent a key image (32 bytes), or undefined if it is unspent. The wallet calls
+   * it for outputs of other accounts, such as gifts, and scans the blocks if the method is missing.
    *
-   * @param blockCount If the answer covers fewer blocks than this, throw a retryable error instead of reporting "unspent".
+   * @param blockCount If the response covers fewer blocks than this, throw a retryable error instead of reporting
+   * "unspent".
    */
   spentIn?(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined>;
-  /** Place in the ledger of the output with this public key (32 bytes), if it is there. Asked and done without as `spentIn`. */
+  /**
+   * Returns the global index of the output with this public key (32 bytes), if there is one. If the method is missing,
+   * the wallet scans the blocks.
+   */
   txOutIndex?(publicKey: Uint8Array): Promise<bigint | undefined>;
 }
 
 /**
- * Where a wallet reads the ledger and proposes transactions: a local node now, a remote network behind the same calls.
- * Reads that fail are tried again for a while, unless they throw an SdkError that is not `retryable`.
+ * The interface through which a wallet reads a full ledger and proposes transactions, whether the node is local or
+ * remote. Failed reads are retried for a while, unless they throw an SdkError that is not `retryable`.
  */
 export interface LedgerAccess extends PaymentAccess {
-  /** Threads for wallets that have many blocks to scan: `nodeThreads()`, `webThreads()`. Without, the caller's thread does it. */
+  /**
+   * The threads for long scans, such as `nodeThreads()` or `webThreads()`. Defaults to scanning on the calling thread.
+   */
   readonly scanThreads?: ScanThreads | undefined;
-  /** How far the ledger is, where that is known without asking a node; else `networkState` tells wallets that read it. */
+  /** Returns the ledger's size without contacting a node. If the method is missing, the wallet uses `networkState`. */
   heights?(): Promise<LedgerHeights>;
-  /** Blocks `from` to `to - 1` in order. */
+  /** Yields the blocks from `from` to `to - 1` in order. */
   blocks(from: bigint, to: bigint): AsyncIterable<ScannedBlock>;
 }
 
-/** A network that finds itself what an account owns, so that no wallet reads the ledger. `FogNetwork` is one. */
+/**
+ * A network that finds an account's outputs on the wallet's behalf, so that the wallet does not scan the ledger.
+ * `FogNetwork` implements it.
+ */
 export interface FogAccess extends PaymentAccess {
   openAccount(options: AccountSourceOptions): AccountSource;
-  /** Finds what an account owns whose spend key is elsewhere, by reading all blocks from the one at which `outputs` are. */
+  /** Returns a source for a view-only account, which scans all blocks after those that `outputs` already covers. */
   watchAccount?(outputs: WalletState): AccountSource;
 }

@@ -24,14 +24,19 @@ export interface LocalNetworkOptions {
 }
 
 /**
- * Fetches the description of a running devnet. The description includes the enclave identities and the attestation root, so the
- * server at `url` is fully trusted. Use this for development only.
+ * Fetches the description of a running devnet. The description includes the enclave identities and the attestation
+ * root, so the server at `url` is fully trusted. Use this for development only.
  *
+ * @throws SdkError `NodeUnavailable` if the server is unreachable or returns an HTTP error, and `InvalidNetwork` if
+ * `url` is not an HTTP URL or the response is not a network description. Throws the signal's reason if `signal` aborts.
  * @example
- * const network = await localNetwork({ url: "http://localhost:3100" });
+ * ```ts
+ * import { localNetwork, openWallet } from "mobilecoin-ts/sdk";
  *
- * @throws SdkError `NodeUnavailable` if the server is unreachable or returns an HTTP error, and `InvalidNetwork` if `url` is not an
- * HTTP URL or the response is not a network description. Throws the signal's reason if `signal` aborts.
+ * // Start the devnet first: npx mobilecoin devnet
+ * const network = await localNetwork({ url: "http://localhost:3100" });
+ * await using wallet = await openWallet({ network, account: mnemonic });
+ * ```
  */
 export async function localNetwork({
   url = LOCAL_NETWORK,

@@ -2,7 +2,9 @@ import { base64 } from "@scure/base";
 import { FOG_ENCLAVES, published } from "./enclaves.ts";
 import type { Network } from "./network.ts";
 
-/** What the certificates of Fog's report server rest on: SubjectPublicKeyInfo, DER in base64. */
+/**
+ * The public key of the authority that certifies the Fog report server, as a base64-encoded DER SubjectPublicKeyInfo.
+ */
 const FOG_AUTHORITY =
   "MIICIjANBgkqhkiG9w0BAQEFAAOCAg8AMIICCgKCAgEAyr/99fvxi104MLgDgvWPVt01TuTJ+rN4qcNBUbF5i3EMM5zDZlugFHKPYPv7" +
   "flCh5yDDYyLQHfWkxPQqCBAqlhSrCakvQH3HqDSpbM5FJg7pt0k5w+UQGWvP079iSEO5fMRhjE/lORkvk3/UKr2yIXjZ19iEgP8hlhk9" +
@@ -14,14 +16,14 @@ const FOG_AUTHORITY =
   "AwEAAQ==";
 
 /**
- * The main network as it was published by February 2026, on release 7.0.0. Its Fog may ask for credentials, which its operator
- * gives to apps.
+ * The main network as published in February 2026, running release 7.0.0. Its Fog service may require credentials, which
+ * the operator issues to apps.
  */
 export const mainnet: Network = {
   name: "MobileCoin",
   // mobilecoinofficial/full-service 2.10.9, tools/run-fs.sh
   chainId: "main",
-  // The release of full-service 2.10.9, which names these nodes and this release of the enclaves.
+  // The release date of full-service 2.10.9, which lists these nodes and this enclave release.
   asOf: "2026-02-11",
   // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml; full-service 2.10.9, README.md
   consensus: [

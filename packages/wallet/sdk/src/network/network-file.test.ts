@@ -40,7 +40,7 @@ const NETWORK: Network = {
   },
 };
 
-/** The network's file with one part replaced. */
+/** Returns the network file with one field replaced. */
 function fileWith(part: string, value: unknown): string {
   return JSON.stringify({ ...JSON.parse(formatNetwork(NETWORK)), [part]: value });
 }
@@ -52,46 +52,48 @@ function refusalOf(json: string): string {
     if (error instanceof SdkError && error.code === "InvalidNetwork") return error.message;
     throw error;
   }
-  return "nothing is refused";
+  return "no error was thrown";
 }
 
-test("what is written is read again, with every digit of a token's id", () => {
+test("a network survives a round trip, including every digit of a token id", () => {
   expect(parseNetwork(formatNetwork(NETWORK))).toEqual(NETWORK);
 });
 
-test("a network need not have Fog", () => {
+test("Fog is optional", () => {
   const { fog, ...withoutFog } = NETWORK;
   expect(parseNetwork(formatNetwork(withoutFog))).toEqual(withoutFog);
 });
 
 test.each([
-  ["as_of", "2026-02-30", "as_of is no day such as 2026-12-01"],
-  ["consensus", [], "consensus names no node"],
-  ["consensus", ["https://node1.example.com"], "consensus[0] cannot be used: "],
-  ["fog_view", ["fog-ledger://fog.example.com"], "fog_view[0] cannot be used: "],
+  ["as_of", "2026-02-30", "as_of is not a date such as 2026-12-01"],
+  ["consensus", [], "consensus must list at least one node"],
+  ["consensus", ["https://node1.example.com"], "consensus[0] is not a valid URI: "],
+  ["fog_view", ["fog-ledger://fog.example.com"], "fog_view[0] is not a valid URI: "],
   ["tokens", [{ id: 0, symbol: "MOB", decimals: 12 }], "tokens[0].id is not a text but a number"],
   [
     "tokens",
     [{ id: "18446744073709551616", symbol: "MOB", decimals: 12 }],
-    "tokens[0].id is no number of 0..",
+    "tokens[0].id is not an integer in the range 0..",
   ],
-  ["tokens", Array(2).fill({ id: "1", symbol: "A", decimals: 0 }), "tokens names a token twice"],
-  ["fog", { report_url: "fog://a", report_id: "", authority_spki: "?" }, "fog.authority_spki is no base64"],
+  ["tokens", Array(2).fill({ id: "1", symbol: "A", decimals: 0 }), "tokens contains a duplicate token id"],
+  [
+    "fog",
+    { report_url: "fog://a", report_id: "", authority_spki: "?" },
+    "fog.authority_spki is not valid base64",
+  ],
   ["trust", { consensus: [{ MRENCLAVE: "00" }] }, "trust.consensus[0].MRENCLAVE is not 32 bytes in hex"],
-  ["development_root", "MAA=", "development_root is no certificate in DER"],
+  ["development_root", "MAA=", "development_root is not a DER certificate"],
   ["name", "x".repeat(1001), "name has more than 1000 characters"],
-])("%s: what is wrong is refused with its place (%#)", (part, value, reason) => {
+])("rejects an invalid %s and reports its location (%#)", (part, value, reason) => {
   expect(refusalOf(fileWith(part, value))).toMatch(/^net\.json, line 1, column \d+: /);
   expect(refusalOf(fileWith(part, value))).toContain(reason);
 });
 
-test("a file that is too long is not read", () => {
-  expect(refusalOf(" ".repeat(1_000_001))).toBe(
-    "net.json: has 1000001 characters, and at most 1000000 are read",
-  );
+test("rejects an oversized file", () => {
+  expect(refusalOf(" ".repeat(1_000_001))).toBe("net.json: has 1000001 characters, but the limit is 1000000");
 });
 
-test("a later version's names are ignored, unless the writer wants them checked", () => {
+test("ignores unknown fields, except in strict mode", () => {
   const json = fileWith("fog_veiw", []);
   expect(parseNetwork(json)).toEqual(NETWORK);
   expect(() => parseNetwork(json, { strict: true })).toThrow("fog_veiw is no known name; is fog_view meant?");

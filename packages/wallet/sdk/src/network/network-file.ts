@@ -24,7 +24,7 @@ import { base64 } from "@scure/base";
 import { SdkError } from "../error.ts";
 import type { FogOfAddresses, Network, Token } from "./network.ts";
 
-/** Characters of a file that are read at most; that of the main network has less than 10,000. */
+/** The maximum number of characters in a network file. The main network's file has fewer than 10,000. */
 export const MAX_FILE_LENGTH = 1_000_000;
 const MAX_TEXT_LENGTH = 1000;
 const MAX_LIST_LENGTH = 1000;
@@ -33,7 +33,7 @@ const MAX_DER_LENGTH = 10_000;
 const MAX_DECIMALS = 19;
 const U64_MAX = 0xffff_ffff_ffff_ffffn;
 
-/** A shape whose values must also pass a check, which refuses by `refuseValue`. */
+/** Adds a validation step to a schema. `check` rejects a value by throwing the result of `refuseValue`. */
 export function checked<T>(shape: Shape<T>, check: (value: T) => void): Shape<T> {
   const pass = (value: T) => {
     check(value);
@@ -50,9 +50,9 @@ const filledLine = checked(line, (value) => {
   if (value.trim() === "") throw refuseValue("is empty");
 });
 
-/** A day of the calendar, written as `2026-12-01`. */
+/** A calendar date in the format `2026-12-01`. */
 export const day: Shape<string> = checked(text, (value) => {
-  if (!isDay(value)) throw refuseValue("is no day such as 2026-12-01");
+  if (!isDay(value)) throw refuseValue("is not a date such as 2026-12-01");
 });
 
 function isDay(value: string): boolean {
@@ -63,7 +63,7 @@ function isDay(value: string): boolean {
 function shortList<T>(element: Shape<T>): Shape<readonly T[]> {
   return checked(list(element), ({ length }) => {
     if (length > MAX_LIST_LENGTH)
-      throw refuseValue(`has ${length} entries, and at most ${MAX_LIST_LENGTH} are read`);
+      throw refuseValue(`has ${length} entries, but the limit is ${MAX_LIST_LENGTH}`);
   });
 }
 
@@ -72,12 +72,12 @@ function uri(kind: ServiceKind): Shape<string> {
     try {
       readServiceUri(kind, value);
     } catch (cause) {
-      throw refuseValue(`cannot be used: ${reasonOf(cause)}`, cause);
+      throw refuseValue(`is not a valid URI: ${reasonOf(cause)}`, cause);
     }
   });
 }
 
-/** DER as base64. */
+/** Base64-encoded DER. */
 const der: Shape<Uint8Array> = mapped(
   text,
   (value) => {
@@ -85,7 +85,7 @@ const der: Shape<Uint8Array> = mapped(
     try {
       return base64.decode(value);
     } catch (cause) {
-      throw refuseValue("is no base64", cause);
+      throw refuseValue("is not valid base64", cause);
     }
   },
   (value) => base64.encode(value),
@@ -95,16 +95,16 @@ const certificate = checked(der, (value) => {
   try {
     parseCertificate(value);
   } catch (cause) {
-    throw refuseValue("is no certificate in DER", cause);
+    throw refuseValue("is not a DER certificate", cause);
   }
 });
 
-/** 64 bits as a text: programs in other languages would round a number. */
+/** An unsigned 64-bit integer encoded as a string, because many JSON parsers would round a number. */
 const u64Text: Shape<bigint> = mapped(
   text,
   (value) => {
     const number = /^\d{1,20}$/.test(value) ? BigInt(value) : -1n;
-    if (number < 0n || number > U64_MAX) throw refuseValue(`is no number of 0..${U64_MAX}`);
+    if (number < 0n || number > U64_MAX) throw refuseValue(`is not an integer in the range 0..${U64_MAX}`);
     return number;
   },
   (value) => value.toString(),
@@ -116,18 +116,18 @@ const token = struct<Token>({
   decimals: [
     "decimals",
     checked(u32, (value) => {
-      if (value > MAX_DECIMALS) throw refuseValue(`is not of 0..${MAX_DECIMALS}`);
+      if (value > MAX_DECIMALS) throw refuseValue(`is not in the range 0..${MAX_DECIMALS}`);
     }),
   ],
 });
 
 const tokens = checked(shortList(token), (all) => {
-  if (new Set(all.map(({ id }) => id)).size < all.length) throw refuseValue("names a token twice");
+  if (new Set(all.map(({ id }) => id)).size < all.length) throw refuseValue("contains a duplicate token id");
 });
 
 const identities = shortList(trustedIdentityShape);
 
-/** A network whose parts that may be absent are always named. */
+/** A `Network` whose optional fields are required but may be undefined. */
 type NetworkParts = {
   readonly [Part in keyof Network]-?: Part extends "fog" | "developmentRoot"
     ? Network[Part] | undefined
@@ -141,7 +141,7 @@ const partsShape = struct<NetworkParts>({
   consensus: [
     "consensus",
     checked(shortList(uri("consensusClient")), ({ length }) => {
-      if (length === 0) throw refuseValue("names no node");
+      if (length === 0) throw refuseValue("must list at least one node");
     }),
   ],
   fogView: ["fog_view", shortList(uri("fogView"))],
@@ -169,7 +169,7 @@ const partsShape = struct<NetworkParts>({
   developmentRoot: ["development_root", optional(certificate)],
 });
 
-/** How a network stands in a file. */
+/** The schema of a network file. */
 export const networkShape: Shape<Network> = mapped(
   partsShape,
   ({ fog, developmentRoot, ...parts }) => {
@@ -193,21 +193,25 @@ function requireLocal(root: AttestationRoot, chainId: string): void {
 }
 
 /**
- * Reads a network from JSON, as `formatNetwork` writes it. Names that are not known are ignored, so that an installed
- * wallet reads what later versions write; `strict` refuses them, for who writes such a file.
+ * Parses a network description in the JSON format of `formatNetwork`. Unknown fields are ignored, so that installed
+ * wallets can read files from newer versions. Set `strict` to reject them when you author such a file.
  *
- * @throws SdkError `InvalidNetwork`, naming line, column and field.
+ * @throws SdkError `InvalidNetwork`, with the line, column and field of the problem.
  */
 export function parseNetwork(json: string, options: ParseOptions = {}): Network {
   return readNetworkFile(json, networkShape, options);
 }
 
-/** Reads a file about a network. @throws SdkError `InvalidNetwork`, naming the place. */
+/**
+ * Parses a network-related JSON file against a schema.
+ *
+ * @throws SdkError `InvalidNetwork`, with the location of the problem.
+ */
 export function readNetworkFile<T>(json: string, shape: Shape<T>, options: ParseOptions = {}): T {
   const name = options.name ?? "network file";
   try {
     if (json.length > MAX_FILE_LENGTH) {
-      const reason = `has ${json.length} characters, and at most ${MAX_FILE_LENGTH} are read`;
+      const reason = `has ${json.length} characters, but the limit is ${MAX_FILE_LENGTH}`;
       throw new DocumentError("LimitExceeded", reason, { name });
     }
     return readJson(json, shape, { ...options, name });
@@ -217,7 +221,10 @@ export function readNetworkFile<T>(json: string, shape: Shape<T>, options: Parse
   }
 }
 
-/** Writes a network as JSON: 64-bit numbers as texts, measurements as hex, keys and certificates (DER) as base64. */
+/**
+ * Serializes a network as JSON. 64-bit integers become strings, measurements become hex, and DER keys and certificates
+ * become base64.
+ */
 export function formatNetwork(network: Network): string {
   return formatJson(networkShape.write(network));
 }

@@ -1,44 +1,47 @@
 import type { TrustedIdentity } from "@mobilecoin-ts/attestation";
 
-/** A token as people write its amounts. */
+/** A token and the display format of its amounts. */
 export interface Token {
   readonly id: bigint;
-  /** As it stands behind an amount: `MOB`. */
+  /** The symbol that follows an amount, such as `MOB`. */
   readonly symbol: string;
-  /** Decimal places between the unit that people write and the smallest one. */
+  /** The number of decimal places between the display unit and the smallest unit. */
   readonly decimals: number;
 }
 
-/** What the addresses of new accounts say of Fog (01 section 2.14). */
+/** The Fog information in the addresses of new accounts (01 section 2.14). */
 export interface FogOfAddresses {
-  /** URI of the report server: `fog://fog.example.com`. */
+  /** The URI of the report server, such as `fog://fog.example.com`. */
   readonly reportUrl: string;
   readonly reportId: string;
-  /** SubjectPublicKeyInfo (DER) of the authority that the report server's certificates rest on. */
+  /** The DER SubjectPublicKeyInfo of the authority to which the report server's certificates chain. */
   readonly authoritySpki: Uint8Array;
 }
 
 /** The enclaves that a wallet talks to, or encrypts hints for. */
 export type NetworkEnclave = "consensus" | "fogIngest" | "fogView" | "fogLedger";
 
-/** A network, as far as a wallet must know it beforehand: where its services are, and which programs it trusts there. */
+/** The description of a network: the URIs of its services, its tokens, and the enclaves that a wallet trusts. */
 export interface Network {
   readonly name: string;
-  /** Compared with the servers' where it is not empty. */
+  /** The chain id, which must match that of the servers unless it is empty. */
   readonly chainId: string;
-  /** The day (`2026-12-01`) on which all this was as published; of two, the later counts. */
+  /** The date (`2026-12-01`) on which this description was current. A later description supersedes an earlier one. */
   readonly asOf: string;
-  /** URIs as `mc://node1.example.com:443/`, `insecure-mc://127.0.0.1:3223/`; any of a list does. */
+  /**
+   * The URIs of interchangeable consensus nodes, such as `mc://node1.example.com:443/` or
+   * `insecure-mc://127.0.0.1:3223/`.
+   */
   readonly consensus: readonly string[];
-  /** As `fog-view://fog.example.com:443/`; none where the network has no Fog. */
+  /** The URIs of Fog view servers, such as `fog-view://fog.example.com:443/`. Empty if the network has no Fog. */
   readonly fogView: readonly string[];
-  /** As `fog-ledger://fog.example.com:443/`; none where the network has no Fog. */
+  /** The URIs of Fog ledger servers, such as `fog-ledger://fog.example.com:443/`. Empty if the network has no Fog. */
   readonly fogLedger: readonly string[];
-  /** What addresses of new accounts get; absent where the network has no Fog. */
+  /** The Fog information for the addresses of new accounts. Absent if the network has no Fog. */
   readonly fog?: FogOfAddresses;
   readonly tokens: readonly Token[];
-  /** Any of a list is trusted; an enclave without one is not talked to. */
+  /** The trusted identities of each enclave. An enclave must match one of them, so an empty list trusts nothing. */
   readonly trust: { readonly [Enclave in NetworkEnclave]: readonly TrustedIdentity[] };
-  /** DER of a development root that evidence may end in; only local networks have one. */
+  /** The DER root certificate for simulated attestation evidence. Only local networks have one. */
   readonly developmentRoot?: Uint8Array;
 }

@@ -3,17 +3,19 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { missingBlock } from "./call-failure.ts";
 import type { LedgerAccess, PaymentAccess, ScannedBlock } from "./ledger-access.ts";
 
-/** Tells of outputs that are not the account's: asks the network where it can be asked, and else reads the blocks. */
+/** Looks up outputs of other accounts. It queries the network if that is supported, and scans the blocks otherwise. */
 export class OutputLookup {
   readonly #network: PaymentAccess | LedgerAccess;
-  /** Up to where blocks were read for a key image (in hex), and whether that was the block that spent it. */
+  /**
+   * The scan progress for each hex-encoded key image: the next block to read or, if `isFound`, the block that spent it.
+   */
   readonly #searches = new Map<string, { readonly next: BlockIndex; readonly isFound: boolean }>();
 
   constructor(network: PaymentAccess | LedgerAccess) {
     this.#network = network;
   }
 
-  /** As `PaymentAccess.spentIn`. */
+  /** Returns the index of the block that spent a key image. See `PaymentAccess.spentIn`. */
   async spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
     if (this.#network.spentIn !== undefined) return this.#network.spentIn(keyImage, blockCount);
     const key = bytesToHex(keyImage);
@@ -29,7 +31,7 @@ export class OutputLookup {
     return isFound ? next : undefined;
   }
 
-  /** As `PaymentAccess.txOutIndex`. */
+  /** Returns the global index of an output. See `PaymentAccess.txOutIndex`. */
   async txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
     if (this.#network.txOutIndex !== undefined) return this.#network.txOutIndex(publicKey);
     for await (const { firstTxOutIndex, outputs } of this.#blocksFrom(0n)) {
@@ -41,7 +43,7 @@ export class OutputLookup {
 
   async *#blocksFrom(from: BlockIndex): AsyncGenerator<ScannedBlock> {
     if (!("blocks" in this.#network)) {
-      throw new TypeError("a network whose blocks cannot be read has to tell of outputs by itself");
+      throw new TypeError("a network without a blocks method must implement spentIn and txOutIndex");
     }
     yield* this.#network.blocks(from, (await this.#network.networkState()).blockCount);
   }

@@ -22,19 +22,19 @@ function reasonOf(file: string, options = { time }): unknown {
   return "taken";
 }
 
-test("a later network that a pinned key has signed takes the place of the app's", () => {
+test("a newer network signed by a pinned key replaces the app's network", () => {
   const file = signNetwork(NEWER, { privateKeys: [STRANGER, OPERATOR], expires: EXPIRES });
   expect(updatedNetwork(mainnet, file, PINNED, { time })).toEqual(NEWER);
 });
 
-test("an earlier one does not, nor one of the same day", () => {
+test("an older network, or one with the same date, does not replace the app's network", () => {
   for (const asOf of ["2025-01-01", mainnet.asOf]) {
     const file = signNetwork({ ...NEWER, asOf }, { privateKeys: [OPERATOR], expires: EXPIRES });
     expect(updatedNetwork(mainnet, file, PINNED, { time })).toBe(mainnet);
   }
 });
 
-test("files of strangers, of other chains and of the past are refused with the reason", () => {
+test("rejects an untrusted signer, a different chain or an expired file, and reports the reason", () => {
   const privateKeys = [OPERATOR];
   const file = signNetwork(NEWER, { privateKeys, expires: EXPIRES });
   const ofStranger = signNetwork(NEWER, { privateKeys: [STRANGER], expires: EXPIRES });
@@ -57,10 +57,10 @@ test("files of strangers, of other chains and of the past are refused with the r
   expect(reasonOf("{}")).toEqual(["InvalidNetwork", undefined]);
 });
 
-test("what apps could not read is not signed", () => {
+test("does not sign a network that apps could not parse", () => {
   const privateKeys = [OPERATOR];
   expect(() => signNetwork({ ...NEWER, consensus: [] }, { privateKeys, expires: EXPIRES })).toThrow(
-    "network.consensus names no node",
+    "network.consensus must list at least one node",
   );
-  expect(() => signNetwork(NEWER, { privateKeys, expires: "soon" })).toThrow("expires is no day");
+  expect(() => signNetwork(NEWER, { privateKeys, expires: "soon" })).toThrow("expires is not a date");
 });

@@ -12,10 +12,12 @@ import { SdkError } from "../error.ts";
 import type { Network } from "./network.ts";
 import { checked, day, networkShape, readNetworkFile } from "./network-file.ts";
 
-/** Stands before the signed text, so that no signature over anything else is one over a network. */
+/**
+ * The domain separator that precedes the signed text, so that signatures made for other purposes are not valid here.
+ */
 const CONTEXT = "mobilecoin network file 1\n";
 
-/** A network and the last day, in UTC, on which it may take another's place. */
+/** A network and the last day (UTC) on which it may replace another. */
 interface Replacement {
   readonly network: Network;
   readonly expires: string;
@@ -27,25 +29,25 @@ const replacementShape = struct<Replacement>({
 });
 
 interface NetworkSignature {
-  /** Ed25519 public key, 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly key: Uint8Array;
-  /** 64 bytes, over `CONTEXT` and the signed text. */
+  /** The 64-byte signature over `CONTEXT` and the signed text. */
   readonly signature: Uint8Array;
 }
 
-/** Signatures in a file that are looked at. */
+/** The maximum number of signatures in a file. */
 const MAX_SIGNATURES = 16;
 
 const signatures = checked(
   list(struct<NetworkSignature>({ key: ["key", hexBytes(32)], signature: ["signature", hexBytes(64)] })),
   ({ length }) => {
     if (length > MAX_SIGNATURES)
-      throw refuseValue(`has ${length} entries, and at most ${MAX_SIGNATURES} are read`);
+      throw refuseValue(`has ${length} entries, but the limit is ${MAX_SIGNATURES}`);
   },
 );
 
 interface SignedFile {
-  /** As it was written: signatures hold over its bytes. */
+  /** The signed text, verbatim. The signatures cover its exact bytes. */
   readonly signed: string;
   readonly signatures: readonly NetworkSignature[];
 }
@@ -56,16 +58,16 @@ const signedFileShape = struct<SignedFile>({
 });
 
 export interface SignNetworkOptions {
-  /** Ed25519 private keys, 32 bytes each; one that an app has pinned is enough. */
+  /** The Ed25519 private keys to sign with, 32 bytes each. An app needs to have pinned only one of them. */
   readonly privateKeys: readonly Uint8Array[];
-  /** The last day, in UTC, on which apps take the file: `2027-12-31`. */
+  /** The last day (UTC) on which apps accept the file, such as `2027-12-31`. */
   readonly expires: string;
 }
 
 /**
- * Makes the file by which `updatedNetwork` replaces the network of installed apps.
+ * Returns a signed file with which `updatedNetwork` replaces the network description of installed apps.
  *
- * @throws SdkError `InvalidNetwork` where apps would not be able to read it.
+ * @throws SdkError `InvalidNetwork` if apps would not be able to parse the file.
  */
 export function signNetwork(network: Network, { privateKeys, expires }: SignNetworkOptions): string {
   const signed = formatJson(replacementShape.write({ network, expires }));
@@ -78,13 +80,17 @@ export function signNetwork(network: Network, { privateKeys, expires }: SignNetw
   return formatJson(signedFileShape.write({ signed, signatures }));
 }
 
-/** What a signed file holds, whoever has signed it. */
+/** The contents of a signed network file, regardless of who signed it. */
 export interface SignedNetwork extends Replacement {
-  /** Public keys (32 bytes each) whose signatures hold; whether they may sign is for the reader to know. */
+  /** The public keys (32 bytes each) whose signatures are valid. The caller must decide whether to trust them. */
   readonly signers: readonly Uint8Array[];
 }
 
-/** Reads a file that `signNetwork` has made, without trust in it. @throws SdkError `InvalidNetwork` */
+/**
+ * Parses a file from `signNetwork` without checking whether its signers are trusted.
+ *
+ * @throws SdkError `InvalidNetwork`.
+ */
 export function readSignedNetwork(
   signedFile: string,
   { name = "signed network" }: ParseOptions = {},
@@ -98,17 +104,17 @@ export function readSignedNetwork(
 }
 
 export interface UpdatedNetworkOptions {
-  /** When the file is read; now unless given. */
+  /** The time against which the expiry date is checked. Defaults to now. */
   readonly time?: Date;
 }
 
 /**
- * The later of an app's network and of a replacement that one of the pinned keys has signed (Ed25519 public keys, 32 bytes
- * each). So an operator can tell installed apps of new enclaves and endpoints. An app keeps the file, and reads it at each
- * start.
+ * Returns the network in `signedFile` if it is newer than `network`, and `network` otherwise. The file must be signed
+ * by one of the pinned `keys` (Ed25519 public keys, 32 bytes each). This lets an operator distribute new enclave
+ * identities and endpoints to installed apps, which should store the file and apply it on every start.
  *
- * @throws SdkError `InvalidNetwork` where the file cannot be read; `NetworkNotTrusted` where no pinned key has signed it, it
- *   is of another chain, or it has expired.
+ * @throws SdkError `InvalidNetwork` if the file is malformed. `NetworkNotTrusted` if no pinned key signed it, it is for
+ * a different chain, or it has expired.
  */
 export function updatedNetwork(
   network: Network,
@@ -118,16 +124,16 @@ export function updatedNetwork(
 ): Network {
   const { network: replacement, expires, signers } = readSignedNetwork(signedFile);
   if (!signers.some((signer) => keys.some((pinned) => equalBytes(pinned, signer)))) {
-    throw refusal("signature", "no key that this app trusts has signed it");
+    throw refusal("signature", "it is not signed by a key that this app trusts");
   }
   if (replacement.chainId === "" || replacement.chainId !== network.chainId) {
     throw refusal(
       "chain",
-      `it is for chain "${replacement.chainId}", and this app's is "${network.chainId}"`,
+      `it is for chain "${replacement.chainId}", but this app uses chain "${network.chainId}"`,
     );
   }
   if (expires < time.toISOString().slice(0, 10)) {
-    throw refusal("expired", `${expires} was its last day; ask its publisher for a new one`);
+    throw refusal("expired", `it was valid until ${expires}; ask its publisher for a new one`);
   }
   return replacement.asOf > network.asOf ? replacement : network;
 }
@@ -137,5 +143,5 @@ function messageOf(signed: string): Uint8Array {
 }
 
 function refusal(reason: "signature" | "chain" | "expired", why: string): SdkError {
-  return new SdkError("NetworkNotTrusted", `The signed network is not taken: ${why}.`, { data: { reason } });
+  return new SdkError("NetworkNotTrusted", `The signed network was rejected: ${why}.`, { data: { reason } });
 }

@@ -2,7 +2,9 @@ import { base64 } from "@scure/base";
 import { FOG_ENCLAVES, published } from "./enclaves.ts";
 import type { Network } from "./network.ts";
 
-/** What the certificates of Fog's report server rest on: SubjectPublicKeyInfo, DER in base64. */
+/**
+ * The public key of the authority that certifies the Fog report server, as a base64-encoded DER SubjectPublicKeyInfo.
+ */
 const FOG_AUTHORITY =
   "MIICIjANBgkqhkiG9w0BAQEFAAOCAg8AMIICCgKCAgEAvnB9wTbTOT5uoizRYaYbw7XIEkInl8E7MGOAQj+xnC+F1rIXiCnc/t1+5IIW" +
   "jbRGhWzo7RAwI5sRajn2sT4rRn9NXbOzZMvIqE4hmhmEzy1YQNDnfALAWNQ+WBbYGW+Vqm3IlQvAFFjVN1YYIdYhbLjAPdkgeVsWfcLD" +
@@ -13,12 +15,12 @@ const FOG_AUTHORITY =
   "YxmoGh69fLMPIEOhYh572+3ckgl2SaV4uo9Gvkz8MMGRBcMIMlRirSwhCfozV2RyT5Wn1NgPpyc8zJL7QdOhL7Qxb+5WjnCVrQYHI2cC" +
   "AwEAAQ==";
 
-/** The public test network as it was published by February 2026, on release 7.0.0. Its coins are worth nothing. */
+/** The public test network as published in February 2026, running release 7.0.0. Its tokens have no value. */
 export const testnet: Network = {
   name: "MobileCoin TestNet",
   // mobilecoinofficial/full-service 2.10.9, tools/run-fs.sh
   chainId: "test",
-  // The release of full-service 2.10.9, which names these nodes and this release of the enclaves.
+  // The release date of full-service 2.10.9, which lists these nodes and this enclave release.
   asOf: "2026-02-11",
   // full-service 2.10.9, tools/run-fs.sh; mobilecoinofficial/android-sdk 6.1.3, TestFogConfig.java
   consensus: [

@@ -1,4 +1,6 @@
-/** Validates what callers pass to payments, gifts and swaps. JavaScript callers have no compiler to do it for them. */
+/**
+ * Validates the arguments of payments, gifts and swaps at run time, because JavaScript callers have no type checking.
+ */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";

@@ -4,8 +4,8 @@ import { type Attempt, type AttemptFailure, prefixOf, spentKeyImages } from "./a
 import type { LedgerReader } from "./ledger-reader.ts";
 
 /**
- * Determines what became of a transaction. It is in the ledger only if one block contains all of its outputs: a spent
- * input or a familiar public key may be the work of another transaction.
+ * Determines the outcome of a transaction. It is in the ledger only if one block contains all of its outputs: a spent
+ * input or a matching public key may come from another transaction.
  *
  * @param probes Whether to ask the network about output keys that the account's sync has not found.
  * @returns The index of its block, the reason why it can never land, or undefined if it still can.

@@ -7,7 +7,7 @@ import { chooseInputs } from "./coin-selection.ts";
 
 const FEE = 4n;
 
-/** Outputs as far as choosing looks at them. */
+/** Returns outputs with only the fields that coin selection uses. */
 const outputsOf = (values: readonly bigint[]) =>
   values.map((value) => ({ amount: { value, tokenId: 0n } }) as WalletTxOut);
 
@@ -25,13 +25,13 @@ function choose(
 }
 
 describe("choosing inputs", () => {
-  test("takes the oldest that suffice", () => {
+  test("selects the oldest outputs that cover the amount", () => {
     expect(valuesOf(choose([0n, 5n, 9n, 50n], 8n))).toEqual([5n, 9n]);
   });
 
-  test("merges the smallest of those beyond sixteen, as far as the range proof and the ledger have room", () => {
+  test("consolidates the smallest outputs beyond sixteen, within the limits of the range proof and the ledger", () => {
     const values = [100n, ...Array.from({ length: 17 }, (_, i) => 20n - BigInt(i))];
-    // Eighteen outputs less three, and the change: sixteen.
+    // Eighteen outputs, minus three inputs, plus the change, leaves sixteen.
     expect(valuesOf(choose(values, 50n))).toEqual([100n, 4n, 5n]);
     expect(valuesOf(choose(values.slice(0, 16), 50n))).toEqual([100n]);
     expect(valuesOf(choose([...values, ...values], 50n))).toHaveLength(6);
@@ -41,13 +41,13 @@ describe("choosing inputs", () => {
     expect(valuesOf(choose(huge, 1n))).toEqual([2n ** 64n - 1n]);
   });
 
-  test("keeps what a payment that is built anew spent before, and adds what it lacks", () => {
+  test("retains the earlier inputs of a rebuilt payment, and adds more if needed", () => {
     const fixed = outputsOf([7n, 8n]);
     expect(choose([1n, 2n, 3n], 11n, 10_000n, fixed)).toBe(fixed);
     expect(valuesOf(choose([1n, 2n, 3n], 13n, 10_000n, fixed))).toEqual([7n, 8n, 1n, 2n]);
   });
 
-  test("gives advice that helps, at the cost it says, or none", () => {
+  test("suggests merges only if they help, and reports their exact cost", () => {
     const values = fc.array(fc.bigInt({ min: 0n, max: 30n }), { minLength: 17, maxLength: 70 });
     fc.assert(
       fc.property(values, fc.bigInt({ min: 0n, max: 100n }), (values, short) => {
@@ -72,7 +72,7 @@ describe("choosing inputs", () => {
           if (left !== undefined) expect(merges).toBe(left);
           expect(mergeFee).toBe(FEE);
           left = Number(merges) - 1;
-          // Follows the advice: pays the amount to itself.
+          // Follow the advice by paying the suggested amount to the account itself.
           const merged = choose(held, BigInt(mergeAmount!));
           const spent = valuesOf(merged).reduce((sum, value) => sum + value, 0n);
           const rest = [...held];
@@ -83,7 +83,7 @@ describe("choosing inputs", () => {
     );
   });
 
-  test("says what to pay to oneself, and what it costs", () => {
+  test("reports the amount and the cost of a merge", () => {
     const mob = 10n ** 12n;
     const attempt = () => choose(Array<bigint>(17).fill(mob), 16n * mob);
     const data = expect.objectContaining({ merges: 1, mergeAmount: 16n * mob - FEE, mergeFee: FEE });
@@ -91,7 +91,7 @@ describe("choosing inputs", () => {
     expect(attempt).toThrow("first pay 15.999999999996 MOB to yourself");
   });
 
-  test("leaves it to the rings to say that a ledger is too small", () => {
+  test("lets ring selection report that the ledger is too small", () => {
     expect(valuesOf(choose([5n, 5n, 5n], 11n, 12n))).toHaveLength(3);
   });
 });

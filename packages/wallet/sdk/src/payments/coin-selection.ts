@@ -7,46 +7,47 @@ import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 
 /**
- * Outputs of a token that an account keeps: as many as one transaction can spend, so that all it holds can be paid at
- * once, and payments can be made side by side. Payments take the smallest of those beyond along.
+ * The target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
+ * be sent at once and payments can run concurrently. Payments consolidate the smallest outputs beyond this number.
  */
 const KEPT_OUTPUTS = MAX_INPUTS;
 
 /**
- * The range proof of a transaction covers inputs, payment and change, and costs as much as one for the next power of two: what
- * payments take along fits into the smallest proof that is still quick on a phone, or into one that is needed anyway.
+ * The range proof size that consolidation may fill. A proof covers the inputs, the payment and the change, and its cost
+ * is rounded up to the next power of two. Extra inputs must fit in a proof that is still fast on a phone, or in the one
+ * that is needed anyway.
  */
 const QUICK_PROOF = 8;
 
 const MAX_VALUE = (1n << 64n) - 1n;
 
 export interface InputChoiceOptions {
-  /** Unspent outputs of the token that no other payment spends, oldest first. */
+  /** The token's unspent outputs that no other payment has reserved, oldest first. */
   readonly free: readonly UnverifiedTxOut[];
   /** Groups of outputs to add, one group after another, while the outputs so far cannot pay the amount. */
   readonly fallbacks?: readonly (readonly UnverifiedTxOut[])[];
-  /** What the payment spends in any case. */
+  /** The outputs that the payment must spend. */
   readonly fixed: readonly PaymentInput[];
   readonly tokenId: bigint;
   readonly amount: bigint;
-  /** Nothing where others pay it. */
+  /** The fee, or 0 if it is not paid from these outputs. */
   readonly fee: bigint;
-  /** Of a payment that merges outputs; as `fee` unless given. */
+  /** The fee of a merge. Defaults to `fee`. */
   readonly mergeFee?: bigint;
-  /** How many inputs others bring. */
+  /** The number of inputs that other parties contribute. */
   readonly otherInputs?: number;
   /** The number of lock outputs, which the range proof also covers. */
   readonly locks?: number;
-  /** Number of TxOuts in the ledger: no ring shares a member with another, so a small ledger allows few inputs. */
+  /** The number of outputs in the ledger. Rings cannot share members, so a small ledger limits the number of inputs. */
   readonly txOutCount: bigint;
 }
 
 /**
- * Chooses what a payment spends: the oldest outputs that suffice and, where an account holds many, the smallest ones too,
- * which come back merged in the change at no cost.
+ * Performs coin selection. Returns the oldest outputs that cover the payment and, if the account has many outputs, also
+ * the smallest ones, which are consolidated into the change at no extra cost.
  *
- * @throws SdkError `InsufficientFunds`; `WouldNeedDefragmentation`, whose `data` says how many payments to oneself merge
- * enough (`merges`), what to pay in the first (`mergeAmount`) and the fee of each (`mergeFee`).
+ * @throws SdkError `InsufficientFunds`, or `WouldNeedDefragmentation`, whose `data` has the number of merges needed
+ * (`merges`), the amount of the first one (`mergeAmount`) and the fee of each (`mergeFee`).
  */
 export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput[] {
   const {
@@ -75,7 +76,7 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     narrow = selectInputs(values, target, limit);
   }
   const merging = narrow.result === "wouldNeedDefragmentation" && mergingFor(values, target, mergeFee, limit);
-  // Where a small ledger is all that stands in the way, choosing rings says so.
+  // If the only obstacle is a small ledger, ring selection reports it.
   const selection = merging === undefined ? selectInputs(values, target, MAX_INPUTS - otherInputs) : narrow;
   if (selection.result === "selected") {
     const chosen = [...fixed, ...selection.positions.map((position) => candidates[position]!)];
@@ -91,7 +92,7 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     );
   }
   const { merges, mergeAmount } = merging;
-  const again = merges === 1 ? "" : `; that has to be done ${merges} times`;
+  const again = merges === 1 ? "" : `; ${merges} such merges are needed`;
   throw new SdkError(
     "WouldNeedDefragmentation",
     `the amount is spread over more than the ${limit} outputs that one payment can spend; first pay ` +
@@ -101,7 +102,7 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
   );
 }
 
-/** The smallest outputs beyond those an account keeps, as far as rings take up no more than half of the ledger. */
+/** Returns the smallest surplus outputs to consolidate, limited so that the rings use at most half of the ledger. */
 function worthMerging(
   candidates: readonly UnverifiedTxOut[],
   chosen: readonly PaymentInput[],
@@ -113,7 +114,7 @@ function worthMerging(
   const room = Math.max(QUICK_PROOF, 2 ** Math.ceil(Math.log2(proven))) - outputCount;
   const most =
     Math.min(room, MAX_INPUTS, Number(txOutCount / BigInt(2 * RING_SIZE)) + otherInputs) - otherInputs;
-  // With the change there is one output more than the others.
+  // The change adds one output to those that remain.
   const count = Math.min(most - chosen.length, others.length + 1 - KEPT_OUTPUTS);
   if (count <= 0) return [];
   let change = sumOf(chosen) - amount - fee;
@@ -123,7 +124,10 @@ function worthMerging(
   });
 }
 
-/** So many of the least value, in order; of the same value, the oldest. An account may have very many. */
+/**
+ * Returns the `count` smallest outputs in ascending order, oldest first among equals. It avoids a full sort, because an
+ * account may have very many.
+ */
 function smallest(outputs: readonly UnverifiedTxOut[], count: number): readonly UnverifiedTxOut[] {
   const found: UnverifiedTxOut[] = [];
   for (const output of outputs) {
@@ -136,14 +140,14 @@ function smallest(outputs: readonly UnverifiedTxOut[], count: number): readonly 
   return found;
 }
 
-/** How many outputs one payment can spend, in a ledger with so many TxOuts. */
+/** Returns the maximum number of inputs of a payment in a ledger with this many outputs. */
 export function mostInputs(txOutCount: bigint): number {
   return Math.min(MAX_INPUTS, Math.max(1, Number(txOutCount / BigInt(RING_SIZE))));
 }
 
 /**
- * How often the largest outputs have to be merged, `limit` at a time, until `inputs` of them (as many unless given) reach the
- * target; undefined where fees would eat them up.
+ * Plans the merges of the largest outputs, `limit` at a time, after which `inputs` outputs (default: `limit`) cover the
+ * target. Returns undefined if the fees would leave too little.
  */
 export function mergingFor(
   values: readonly bigint[],

@@ -14,19 +14,19 @@ import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 /** An output that a payment spends: the account's, or a gift. Only an unsigned payment can spend one without a key image. */
 export type PaymentInput = WalletTxOut | UnverifiedTxOut | GiftOutput;
 
-/** An output that whoever has its code may spend. */
+/** A gift's output, which anyone who has the code can spend. */
 export interface GiftOutput extends Pick<WalletTxOut, "globalIndex" | "keyImage"> {
   readonly amount: Amount;
-  /** As secret as money. */
+  /** The gift code. Anyone who has it can spend the output, so keep it secret. */
   readonly giftCode: TxOutGiftCode;
 }
 
-/** An input that somebody else has signed, and that comes with outputs to be made for it. */
+/** An input that another party has signed, with the outputs that it requires. */
 export interface TakenOffer {
   readonly offer: SignedContingentInput;
-  /** What is left to whoever offers it, of an offer that can be taken in part. */
+  /** The amount that returns to the maker, if the offer allows partial fills. */
   readonly change: Amount | undefined;
-  /** Pays the fee. */
+  /** The token in which the fee is paid. */
   readonly tokenId: bigint;
 }
 
@@ -38,7 +38,7 @@ export function requiredOutputsOf({ txIn: { inputRules } }: SignedContingentInpu
   return [...requiredOutputs, ...partial.map(({ txOut }) => txOut)];
 }
 
-/** What it takes to spend an output, the first of its ring. */
+/** Returns the credentials for spending an output, which is the first member of its ring. */
 export function credentialsOf(
   account: AccountKeys,
   input: PaymentInput,

@@ -21,7 +21,7 @@ export interface Intent extends NamedTerms {
   readonly isUnkeyed?: boolean;
   /** Whether the SDK chose the id. The caller's retry would then be a new payment. */
   readonly hasGeneratedId?: boolean;
-  /** Defaults to the network's minimum. */
+  /** The fee. Defaults to the network's minimum. */
   readonly fee?: bigint | undefined;
   readonly maxFee?: bigint | undefined;
   /** Returns the exact outputs to spend. It is called after a sync. */

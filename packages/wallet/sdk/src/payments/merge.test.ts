@@ -7,14 +7,14 @@ import type { MergeStep } from "./merge.ts";
 const alice = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: 4n * MOB };
 
-/** A ledger so small that no payment can have more than three inputs. */
+/** Returns a ledger so small that no payment can have more than three inputs. */
 const fragmented = () => {
   const ledger = ledgerOfStrangers(26);
   ledger.fund(alice.defaultSubaddress, Array<bigint>(8).fill(MOB));
   return ledger;
 };
 
-test("merging tells each step's cost, and makes an amount payable at once", async () => {
+test("merging reports the cost of each step, and makes the amount payable in one transaction", async () => {
   const ledger = fragmented();
   ledger.validates = true;
   await using wallet = await walletOf(alice, ledger);
@@ -34,7 +34,7 @@ test("merging tells each step's cost, and makes an amount payable at once", asyn
   expect(wallet.snapshot.activity().slice(8)).toMatchObject([merged, merged]);
 });
 
-test("nothing is merged that nobody approves; what was approved goes on after a crash", async () => {
+test("merges only approved steps, and resumes an approved step after a crash", async () => {
   const ledger = fragmented();
   const store = memoryStore();
   const first = await walletOf(alice, ledger, store);
@@ -54,7 +54,7 @@ test("nothing is merged that nobody approves; what was approved goes on after a 
   expect(second.snapshot.balance().total).toBe(8n * MOB - FEE);
 });
 
-test("merging ends where it cannot help", async () => {
+test("merging stops if it cannot reach the goal", async () => {
   await using wallet = await walletOf(alice, fragmented());
   const steps = wallet.merge({ amount: 8n * MOB });
   await expect(steps.next()).rejects.toMatchObject({ code: "InsufficientFunds" });

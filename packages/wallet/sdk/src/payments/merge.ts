@@ -14,28 +14,34 @@ import type { WaitOptions } from "./prepared-payment.ts";
 export interface MergeGoal {
   /** The amount that the merged outputs must be able to pay, in addition to one fee. */
   readonly amount: AmountInput;
-  /** Token 0 unless given. */
+  /** The token to merge. Defaults to the token of `amount`, and otherwise to 0. */
   readonly tokenId?: bigint;
-  /** In how many outputs it may lie: as many as one payment can spend unless given. An offer to swap takes one. */
+  /**
+   * The maximum number of outputs that may hold the amount. Defaults to the input limit of a payment. A swap offer
+   * needs 1.
+   */
   readonly outputs?: number;
 }
 
-/** A payment to oneself that makes one output of many, once it is approved. */
+/** A proposed payment to the account itself that merges several outputs into one. */
 export interface MergeStep {
-  /** This step and those that have to follow, as things stand. */
+  /** The estimated number of remaining steps, including this one. */
   readonly stepsLeft: number;
-  /** How many outputs become one. */
+  /** The number of outputs that this step merges. */
   readonly outputs: number;
   readonly tokenId: bigint;
-  /** What they are worth, in smallest units. */
+  /** The total value of the merged outputs, in smallest units. */
   readonly amount: bigint;
-  /** Taken from that. */
+  /** The fee, which is deducted from the merged value. */
   readonly fee: bigint;
-  /** Has it made. It is followed to its end even when nobody asks for the next step. Throws as `OpenWallet.pay`. */
+  /**
+   * Sends the merge. The wallet tracks it to completion even if the caller requests no further steps. Throws like
+   * `OpenWallet.pay`.
+   */
   readonly approve: () => Promise<Payment>;
 }
 
-/** As `OpenWallet.merge`. */
+/** Implements `OpenWallet.merge`. */
 export async function* mergeSteps(
   core: PaymentContext,
   goal: MergeGoal,

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { chooseMixins } from "./mixins.ts";
 
-test("mixins are ten for each input, all different, never a real input or in another ring, and anywhere in the ledger", () => {
+test("selects ten distinct mixins per input from the whole ledger, excluding real inputs and other rings", () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.bigInt(0n, 60n), { minLength: 1, maxLength: 4 }), (real) => {
       const others = [61n, 62n, 63n];
@@ -16,7 +16,7 @@ test("mixins are ten for each input, all different, never a real input or in ano
   );
 });
 
-test("mixins reach the first and the last output", () => {
+test("can select the first and the last output as mixins", () => {
   const seen = new Set<bigint>();
   for (let round = 0; round < 40; round++)
     for (const index of chooseMixins([5n], 12n, systemRandom)[0]!) seen.add(index);

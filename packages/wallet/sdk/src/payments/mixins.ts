@@ -2,7 +2,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 
-/** A uniformly random integer of `0..limit - 1`. */
+/** Returns a uniformly random integer from 0 to `limit - 1`. */
 export function randomBelow(limit: bigint, random: RandomBytes): bigint {
   const range = 1n << 64n;
   const usable = range - (range % limit);
@@ -14,11 +14,11 @@ export function randomBelow(limit: bigint, random: RandomBytes): bigint {
 }
 
 /**
- * Chooses the outputs to hide real inputs among: for each of them ten global indices, all different, uniformly from the
- * whole ledger (a wallet that chose by age or amount would give the real one away).
+ * Selects the mixins (decoys) for each real input: ten distinct global indexes, drawn uniformly from the whole ledger.
+ * Selecting by age or amount would reveal the real input.
  *
- * @param others outputs in rings that are there already: no output may be in two rings of a transaction
- * @throws SdkError `NotEnoughMixins` where the ledger has too few outputs.
+ * @param others The members of existing rings. No output may appear in two rings of a transaction.
+ * @throws SdkError `NotEnoughMixins` if the ledger has too few outputs.
  */
 export function chooseMixins(
   realIndices: readonly bigint[],
@@ -30,7 +30,7 @@ export function chooseMixins(
   if (txOutCount < needed) {
     throw new SdkError(
       "NotEnoughMixins",
-      `the ledger has ${txOutCount} outputs, rings of this payment need ${needed}`,
+      `the payment's rings need ${needed} outputs, but the ledger has only ${txOutCount}`,
       {
         data: { found: txOutCount, needed },
       },

@@ -39,7 +39,7 @@ export interface PaymentOutput {
     | "change"
     | "lock"
     | "unknown";
-  /** 32 bytes. */
+  /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   /** Undefined if another party created the output, as is the case for the maker's side of a swap. */
   readonly amount: Amount | undefined;
@@ -49,7 +49,7 @@ export interface PaymentOutput {
 
 /** An output as the journal stores it. */
 export interface RecordedOutput extends PaymentOutput {
-  /** 32 bytes. Present for legs, whose receipts require it. */
+  /** The shared secret, 32 bytes. Present for legs, whose receipts require it. */
   readonly sharedSecret: Uint8Array | undefined;
 }
 

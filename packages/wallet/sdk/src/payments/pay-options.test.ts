@@ -21,7 +21,7 @@ beforeEach(() => {
 const heldBy = ({ snapshot }: OpenWallet) =>
   customers.map((customer) => snapshot.balancesBySubaddress().get(customer)?.get(0n)?.total);
 
-test("a payment from one subaddress leaves what the others hold, and brings its change back", async () => {
+test("a payment from one subaddress spends only its outputs, and returns the change to it", async () => {
   ledger.fund(alice.defaultSubaddress, [50n * MOB]);
   await using wallet = await walletOf(alice, ledger);
   const order = { to: bob.defaultSubaddress, amount: 2n * MOB };
@@ -34,14 +34,14 @@ test("a payment from one subaddress leaves what the others hold, and brings its 
   await expect(wallet.pay(order, { ...how, idempotencyKey: "again" })).rejects.toMatchObject({
     code: "InsufficientFunds",
   });
-  // Another device finds that the key was paid, whichever subaddress it would have paid from.
+  // Another device detects that the key was paid, regardless of its source subaddress.
   await using device = await walletOf(alice, ledger);
   await device.sync();
   expect((await device.pay(order, how)).status.state).toBe("paid");
   expect((await device.pay(order, { ...how, from: 3n })).status.state).toBe("paid");
 });
 
-test("a payment spends the outputs that it names, none that is too large, and ends with its tombstone", async () => {
+test("a payment respects its explicit inputs, maximum input value and tombstone block", async () => {
   await using wallet = await walletOf(alice, ledger);
   const { outputs } = await wallet.sync();
   const [large] = outputs.filter(({ amount }) => amount.value === 2n * MOB);
@@ -68,7 +68,7 @@ test("a payment spends the outputs that it names, none that is too large, and en
   await expect(wallet.pay(crowd)).rejects.toMatchObject({ code: "InvalidPayment" });
 });
 
-test("change goes where it is sent", async () => {
+test("changeTo selects the subaddress that receives the change", async () => {
   await using wallet = await walletOf(alice, ledger);
   const all = { from: 3n, changeTo: 4n, ...QUICKLY };
   await (await wallet.pay({ to: bob.defaultSubaddress, amount: (5n * MOB) / 2n }, all)).confirmed(QUICKLY);
@@ -76,7 +76,7 @@ test("change goes where it is sent", async () => {
   expect(heldBy(wallet)).toEqual([0n, (7n * MOB) / 2n - FEE]);
 });
 
-test("what is burned says what it is burned for", async () => {
+test("a burn carries its redemption memo", async () => {
   await using wallet = await walletOf(alice, ledger);
   const redemption = new Uint8Array(64).fill(7);
   const burnt = await wallet.pay({ to: burnAddress(), amount: MOB }, { memos: { redemption } });
@@ -123,7 +123,7 @@ test("prepare replaces a prepared transaction if the fee or the change subaddres
   expect((await wallet.sync()).balancesBySubaddress().has(8n)).toBe(true);
 });
 
-test("a watcher is told what the wallet has, and each change", async () => {
+test("a watcher receives the current state and then each change", async () => {
   const sums = new Map<string, bigint>();
   const payments: string[] = [];
   await using wallet = await walletOf(alice, ledger);
@@ -144,7 +144,7 @@ test("a watcher is told what the wallet has, and each change", async () => {
   expect((await wallet.sync()).balance().total).toBe(total() + 1n);
 });
 
-test("nothing is read before the first block that is named; what is known can be read anew", async () => {
+test("blocks before firstBlock are skipped, and readsAnew rescans", async () => {
   const options = { account: alice, network: ledger, store: memoryStore(), subaddresses: customers };
   {
     await using wallet = await openWallet({ ...options, firstBlock: 2n });

@@ -32,7 +32,7 @@ export interface PayOptions {
    * Defaults to `generated-` and 32 random hex digits. For a key of that form, the SDK assumes that a retry would be a new payment.
    */
   readonly idempotencyKey?: string;
-  /** In smallest units. Defaults to the network's minimum. */
+  /** The fee in smallest units. Defaults to the network's minimum. */
   readonly fee?: bigint;
   /** If the fee would be higher than this, nothing is paid. */
   readonly maxFee?: bigint;
@@ -68,7 +68,7 @@ export type MemoOptions =
   /** 64 bytes for the party that redeems a burn. The only payee must be the burn address. */
   | { readonly redemption: Uint8Array };
 
-/** The payment's change is an output, too. */
+/** The maximum number of payees. One of a transaction's outputs is reserved for the change. */
 const MAX_PAYEES = MAX_OUTPUTS - 1;
 
 interface ResolvedPayee {
@@ -153,7 +153,7 @@ function inputsAmong(
   if (inputs.length < found.length) {
     throw new SdkError(
       "UnknownOutput",
-      `the account has no output of token ${tokenId} with one of these public keys`,
+      `one of the public keys in inputs does not match an output of token ${tokenId} in this account`,
     );
   }
   if (new Set(inputs).size < inputs.length) {
@@ -192,6 +192,6 @@ function readTarget(text: string): Target {
     "InvalidPayment",
     content.kind === "txOutGiftCode"
       ? "this is a gift code; claim it instead of paying it"
-      : "this code contains no payee; ask for an address",
+      : "this code does not contain a payee; use an address or a payment request",
   );
 }

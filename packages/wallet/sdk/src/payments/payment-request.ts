@@ -6,33 +6,33 @@ import { formatMobUri } from "@mobilecoin-ts/wire";
 export interface PaymentRequestOptions {
   /** The amount in smallest units. If it is omitted, the payer chooses it. */
   readonly amount?: bigint;
-  /** Token 0 unless given. */
+  /** The token to request. Defaults to 0 (MOB). */
   readonly tokenId?: bigint;
-  /** Shown to whoever pays. */
+  /** A note that is shown to the payer. */
   readonly note?: string;
-  /** Which subaddress is to be paid; the default one unless given. */
+  /** The subaddress that receives the payment. Defaults to the account's default subaddress. */
   readonly subaddress?: bigint;
-  /** A u64 other than 0, which the payment's memo repeats; random unless given. */
+  /** A nonzero unsigned 64-bit id, which the payer includes in the payment's memo. Defaults to a random id. */
   readonly id?: bigint;
 }
 
-/** A wish to be paid, to be shown as text, link or picture. */
+/** A payment request, which can be shared as text, a link or a QR code. */
 export interface RequestedPayment {
-  /** By this `Snapshot.paidRequests` tells what was paid for it. */
+  /** The id under which `Snapshot.paidRequests` lists the payments for this request. */
   readonly id: bigint;
   readonly code: string;
   /** The code as a `mob:` URI. */
   readonly uri: string;
 }
 
-/** As `OpenWallet.paymentRequest`. */
+/** Implements `OpenWallet.paymentRequest`. */
 export function requestPayment(
   addressAt: (index: bigint) => PublicAddress,
   random: RandomBytes,
   options: PaymentRequestOptions,
 ): RequestedPayment {
   const { amount = 0n, tokenId = 0n, note = "", subaddress = DEFAULT_SUBADDRESS } = options;
-  // 0 stands for none.
+  // An id of 0 means that the request has no id.
   const id = options.id ?? (readU64le(random(8)) || 1n);
   const address = addressAt(subaddress);
   const request = { address, value: amount, tokenId, memo: note, paymentId: id };

@@ -22,8 +22,9 @@ export type PaymentStatus =
   /** A node rejected the transaction. The payment can be retried immediately, but only with the same idempotency key. */
   | { readonly state: "refused"; readonly result: string }
   /**
-   * The payment was discarded, or its newest transaction failed, and its inputs are free. But one of its transactions had left the wallet. Anyone who has
-   * that copy can submit it until it expires, so the status later becomes `void` or `paid`.
+   * The payment was discarded or its newest transaction failed, and its inputs are released. However, one of its
+   * transactions had already left the wallet, and anyone who has that copy can submit it until it expires. The status
+   * later becomes `void` or `paid`.
    */
   | { readonly state: "abandoned" }
   /** The ledger does not show what this idempotency key has paid: see the error `IdempotencyKeyContested`. */
@@ -77,7 +78,18 @@ export class Payment implements PaymentTerms {
     Object.assign(this, progressOf(record));
   }
 
-  /** Returns a receipt for each recipient, in the order of `recipients`, with which they can recognize the payment. */
+  /**
+   * Returns a receipt for each recipient, in the order of `recipients`, with which they can recognize the payment.
+   *
+   * @example
+   * ```ts
+   * import { writeFile } from "node:fs/promises";
+   *
+   * // The recipient checks these bytes with `wallet.verifyReceipt`.
+   * const [receipt] = await payment.receipts();
+   * if (receipt) await writeFile("receipt.bin", receipt.bytes);
+   * ```
+   */
   async receipts(): Promise<readonly PaymentReceipt[]> {
     return receiptsOf(await this.#owner.pipeline.journal.read(this.id), this);
   }
@@ -92,6 +104,12 @@ export class Payment implements PaymentTerms {
    * Pass their response to `OpenWallet.acceptSigned`.
    *
    * @throws SdkError `InvalidPayment` if the payment does not need a signature.
+   * @example
+   * ```ts
+   * import { writeFile } from "node:fs/promises";
+   *
+   * if (payment.status.state === "unsigned") await writeFile("unsigned.json", await payment.signingRequest());
+   * ```
    */
   async signingRequest(): Promise<string> {
     const { account, pipeline } = this.#owner;
@@ -105,9 +123,15 @@ export class Payment implements PaymentTerms {
   /**
    * Waits until the payment is in the ledger, updates this object, and returns the index of the block.
    *
-   * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void and
-   * can be retried; `IdempotencyKeyReused` or `IdempotencyKeyContested`; `OutcomeUnknown` if the wallet is closed first.
-   * Throws the signal's reason if it is aborted.
+   * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void
+   * and can be retried; `IdempotencyKeyReused` or `IdempotencyKeyContested`; `OutcomeUnknown` if the wallet is closed
+   * first. Throws the signal's reason if it is aborted.
+   * @example
+   * ```ts
+   * // A timeout stops the wait, but not the payment.
+   * const blockIndex = await payment.confirmed({ signal: AbortSignal.timeout(60_000) });
+   * console.log(`Confirmed in block ${blockIndex}`);
+   * ```
    */
   async confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
     const record = await this.#owner.pipeline.ended(this.id, options);
@@ -116,7 +140,14 @@ export class Payment implements PaymentTerms {
     return blockIndexOf(record);
   }
 
-  /** Returns the fields as JSON values: integers as decimal strings, bytes as hex, and addresses as printable codes. */
+  /**
+   * Returns the fields as JSON values: integers as decimal strings, bytes as hex, and addresses as printable codes.
+   *
+   * @example
+   * ```ts
+   * console.log(JSON.stringify(payment, null, 2));
+   * ```
+   */
   toJSON(): unknown {
     return Object.fromEntries(Object.entries(this).map(([name, value]) => [name, jsonOf(value)]));
   }

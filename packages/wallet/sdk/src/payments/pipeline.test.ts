@@ -20,7 +20,7 @@ beforeEach(() => {
   store = memoryStore();
 });
 
-test("another process knows a payment as made whose change goes to a subaddress that it was not told of", async () => {
+test("another process sees a payment as paid even if its change goes to an untracked subaddress", async () => {
   ledger.fates.push("forgotten");
   await using wallet = await walletOf(alice, ledger, store);
   await wallet.sync();
@@ -30,7 +30,7 @@ test("another process knows a payment as made whose change goes to a subaddress 
   expect(await payment!.confirmed(QUICKLY)).toBe(2n);
 });
 
-test("a payment is given up or leaves, never both", async () => {
+test("a payment is either discarded or submitted, never both", async () => {
   await using wallet = await walletOf(alice, ledger, store);
   for (const first of ["submit", "discard"] as const) {
     const { id } = await wallet.prepare(invoice);
@@ -43,7 +43,7 @@ test("a payment is given up or leaves, never both", async () => {
   }
 });
 
-test("what is prepared again after it expired, or was refused, waits to be submitted", async () => {
+test("a payment that is prepared again after expiry or rejection waits to be submitted", async () => {
   ledger.fates.push("forgotten", "rejected");
   await using wallet = await walletOf(alice, ledger, store);
   const expired = await wallet.pay(invoice, slowly);
@@ -58,12 +58,12 @@ test("what is prepared again after it expired, or was refused, waits to be submi
   expect(ledger.proposed).toHaveLength(3);
   // The node that rejected the earlier transaction still has it.
   expect((await wallet.discard(again)).status.state).toBe("abandoned");
-  // The other process learns it before it pays.
+  // The other process discovers this before it pays.
   await restarted.pay({ ...invoice, amount: 2n });
   expect(restarted.openPayments.map(({ id }) => id)).not.toContain("order-42");
 });
 
-test("the end of a payment is noted later where the store fails", async () => {
+test("a payment's outcome is recorded later if the store fails", async () => {
   let failures = 0;
   let isFull = false;
   const filling: Store = {
@@ -85,7 +85,7 @@ test("the end of a payment is noted later where the store fails", async () => {
   expect((await wallet.payment("order-42"))!.status).toEqual({ state: "paid", blockIndex: 2n });
 });
 
-test("a program that is killed has stored which subaddresses it gave away", async () => {
+test("issued subaddresses survive a killed process", async () => {
   const known = await walletOf(alice, ledger, store);
   await known.sync();
   await known.close();
@@ -99,7 +99,7 @@ test("a program that is killed has stored which subaddresses it gave away", asyn
   expect((await restarted.sync()).balance().total).toBe(6n * MOB + 5n);
 });
 
-test("whoever waits for a payment learns that the wallet was closed", async () => {
+test("a caller that waits for a payment is notified when the wallet closes", async () => {
   ledger.fate = "forgotten";
   const wallet = await walletOf(alice, ledger, store);
   const payment = await wallet.pay(invoice, slowly);

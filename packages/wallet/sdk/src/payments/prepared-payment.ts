@@ -7,22 +7,22 @@ export interface PaymentOptions {
   /** A number of smallest units, or a value with its token. */
   readonly amount: AmountInput;
   readonly tokenId?: bigint;
-  /** Of the payment request being answered; told to the recipient. */
+  /** The id of the payment request that is being paid. It is sent to the recipient in a memo. */
   readonly paymentRequestId?: bigint;
-  /** At least the network's minimum, which it is unless given; in smallest units of the same token. */
+  /** The fee in smallest units of the same token. It defaults to the network's minimum, and must not be lower. */
   readonly fee?: bigint;
 }
 
 /** A payment that is built and signed, but not yet proposed. */
 export interface PreparedPayment {
   readonly tx: Tx;
-  /** 32 bytes. */
+  /** The transaction hash, 32 bytes. */
   readonly txHash: Uint8Array;
   readonly fee: bigint;
   readonly tombstoneBlock: bigint;
-  /** 32 bytes: finds the recipient's output in the ledger. */
+  /** The 32-byte public key that identifies the recipient's output in the ledger. */
   readonly outputPublicKey: Uint8Array;
-  /** 32 bytes: proves to the recipient who paid. */
+  /** The 32-byte confirmation number, which proves to the recipient who paid. */
   readonly confirmationNumber: Uint8Array;
 }
 
@@ -42,10 +42,10 @@ export interface SubmittedPayment extends PreparedPayment {
 
 export interface WaitOptions {
   readonly signal?: AbortSignal;
-  /** Milliseconds between looks at the ledger. */
+  /** The interval at which the ledger is polled, in milliseconds. */
   readonly pollInterval?: number;
-  /** Milliseconds after which a payment that is not in the ledger is proposed again: its node may have crashed. */
+  /** The time in milliseconds after which an unconfirmed payment is proposed again, in case its node has crashed. */
   readonly resubmitInterval?: number;
-  /** Told why a proposal, or a look at the ledger, has to be tried again. */
+  /** Called with the error whenever a proposal or a ledger read is retried. */
   readonly onRetry?: (reason: unknown) => void;
 }

@@ -9,7 +9,7 @@ export interface Rejection {
   readonly message: string;
 }
 
-/** What the wallet knows after it has proposed a transaction. */
+/** The classified result of proposing a transaction. */
 export type Response =
   | { readonly kind: "accepted" }
   /** The ledger already has one of its inputs or outputs, possibly because this very transaction has landed. */

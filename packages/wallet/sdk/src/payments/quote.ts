@@ -3,22 +3,26 @@ import { SdkError } from "../error.ts";
 import type { Intent } from "./intent.ts";
 import type { Pipeline } from "./pipeline.ts";
 
-/** What a payment costs and takes, as things stand. All amounts are in smallest units of its token. */
+/** The current cost of a payment. All amounts are in smallest units of its token. */
 export interface Quote {
   readonly tokenId: bigint;
   readonly amount: bigint;
-  /** Of the payment itself. */
+  /** The fee of the payment itself. */
   readonly fee: bigint;
   /**
-   * How many payments to oneself have to come first, because the amount lies in more outputs than one payment can spend: see
-   * `OpenWallet.merge`. Each costs `fee`, too.
+   * The number of merges that are needed first, because the amount is spread over more outputs than one payment can
+   * spend. Each merge also costs `fee`. See `OpenWallet.merge`.
    */
   readonly merges: number;
-  /** What leaves the account: amount and all fees. */
+  /** The total that leaves the account: the amount plus all fees. */
   readonly total: bigint;
 }
 
-/** @throws SdkError as `Wallet.prepare`, but for `WouldNeedDefragmentation` */
+/**
+ * Returns the quote for an intent.
+ *
+ * @throws SdkError The errors of `Wallet.prepare`, except `WouldNeedDefragmentation`.
+ */
 export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): Promise<Quote> {
   const { tokenId, amount } = intent.terms;
   const quote = (fee: bigint, merges: number): Quote => {
@@ -33,19 +37,19 @@ export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): P
   }
 }
 
-/** The most that can be paid of a token. */
+/** The largest amounts of a token that can be paid. */
 export interface MaxSpendable {
-  /** By one payment, now. */
+  /** The maximum for a single payment without merging. */
   readonly atOnce: bigint;
-  /** After as many merges as help. */
+  /** The maximum after all worthwhile merges. */
   readonly afterMerging: bigint;
 }
 
 const MAX_VALUE = (1n << 64n) - 1n;
 
 /**
- * What outputs of these values can pay, where each transaction costs a fee. The largest are merged first, and only as long as that
- * brings more than it costs.
+ * Returns the most that outputs with these values can pay if each transaction costs `fee`. The largest outputs are
+ * merged first, for as long as a merge adds more than it costs.
  */
 export function maxSpendableOf(values: readonly bigint[], fee: bigint): MaxSpendable {
   const descending = values.toSorted((a, b) => Number(b > a) - Number(b < a));

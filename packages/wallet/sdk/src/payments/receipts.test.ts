@@ -26,7 +26,7 @@ beforeEach(async () => {
   payee = await walletOf(bob, ledger);
 });
 
-test("a receipt is worth what the ledger holds of it", async () => {
+test("a receipt's status reflects the ledger", async () => {
   const payment = await payer.prepare(invoice, order);
   const [receipt, other] = await payment.receipts();
   expect([receipt!.recipient, other!.value]).toEqual([bob.defaultSubaddress, 2n * MOB]);
@@ -35,7 +35,7 @@ test("a receipt is worth what the ledger holds of it", async () => {
   const { publicKey } = (await payee.sync()).outputs[0]!.txOut;
   const received = { state: "received", value: MOB, tokenId: 0n, blockIndex: 2n, publicKey };
   expect(await payee.verifyReceipt(receipt!.bytes)).toEqual(received);
-  // Another device, which has nothing but the account's keys, can give one as well.
+  // Another device that has only the account's keys can also issue a receipt.
   const phone = await walletOf(alice, ledger);
   const [again] = await (await phone.pay(invoice, order)).receipts();
   expect(await payee.verifyReceipt(again!.bytes)).toEqual(received);
@@ -49,7 +49,7 @@ test("a receipt for an output on the gift subaddress is invalid, because a code 
   expect(await payee.verifyReceipt(receipt!.bytes)).toEqual({ state: "invalid", why: "confirmation" });
 });
 
-test("receipts that were altered are told from those that are late", async () => {
+test("distinguishes altered receipts from pending ones", async () => {
   const [receipt] = await (await payer.prepare(invoice)).receipts();
   const fields = receiptCodec.decode(receipt!.bytes);
   const verified = (change: Partial<typeof fields>) =>
@@ -69,7 +69,7 @@ test("receipts that were altered are told from those that are late", async () =>
   expect(await payee.verifyReceipt(receipt!.bytes)).toEqual({ state: "expired" });
 });
 
-test("a payment request is paid by its code, and known by its id", async () => {
+test("a payment request is paid through its code, and matched by its id", async () => {
   const request = payee.paymentRequest({ amount: MOB, note: "shoes", subaddress: 7n });
   const { id } = payee.paymentRequest();
   expect(request.uri).toBe(`mob:///b58/${request.code}`);
@@ -83,7 +83,7 @@ test("a payment request is paid by its code, and known by its id", async () => {
   });
 });
 
-test("a proof of reserve shows an output to anybody, and whether it is spent", async () => {
+test("a proof of reserve shows anyone an output and whether it is spent", async () => {
   const [output] = (await payer.sync()).outputs;
   const { publicKey } = output!.txOut;
   const proof = await payer.proveReserve(publicKey);

@@ -24,36 +24,39 @@ interface Recipient {
   readonly sync: () => Promise<void>;
 }
 
-/** Longest receipt that is read, bytes; real ones have some 150. */
+/** The maximum size of a receipt in bytes. A typical receipt is about 150 bytes. */
 const MAX_RECEIPT_LENGTH = 1024;
 
-/** What a payer hands a recipient, to watch for what was paid. */
+/** A receipt that a payer gives a recipient, so that they can recognize the payment. */
 export interface PaymentReceipt extends Amount {
   readonly recipient: PublicAddress;
-  /** To be handed over as it is; phones read it too. It opens the amount for the recipient only. */
+  /** The serialized receipt, which the mobile SDKs can also read. Only the recipient can decrypt its amount. */
   readonly bytes: Uint8Array;
 }
 
-/** An output that a payment makes for somebody, as whoever has paid knows it. */
+/** The payer's view of an output that pays a recipient. */
 export interface PaidOutput extends Amount {
   readonly recipient: PublicAddress;
-  /** 32 bytes, as all that follow. */
+  /** The output's public key. This field and the following ones are 32 bytes each. */
   readonly publicKey: Uint8Array;
-  /** Proves to the recipient who made the output. */
+  /** The confirmation number, which proves to the recipient who created the output. */
   readonly confirmationNumber: Uint8Array;
-  /** Opens amount and memo: as secret as the recipient's view key. */
+  /** The shared secret, which decrypts the amount and the memo. Protect it like the recipient's view key. */
   readonly sharedSecret: Uint8Array;
 }
 
-/** What a receipt turns out to be worth. */
+/** The result of verifying a receipt. */
 export type ReceiptStatus =
   | ({
       readonly state: "received";
       readonly blockIndex: BlockIndex;
-      /** Of the output, 32 bytes. A receipt can be shown again, in other bytes too: credit each output once. */
+      /**
+       * The output's public key, 32 bytes. A receipt can be replayed, even with different bytes, so credit each output
+       * only once.
+       */
       readonly publicKey: Uint8Array;
     } & Amount)
-  /** The ledger does not hold what it speaks of, and may come to. Nothing says yet that it ever will. */
+  /** The output is not in the ledger yet, and there is no guarantee that it ever will be. */
   | { readonly state: "pending" }
   /** The transaction that the receipt was issued for can no longer land. If the payer pays again with the same idempotency key, the receipt can still become `received`. */
   | { readonly state: "expired" }
@@ -101,7 +104,7 @@ export function receiptsOf(record: PaymentRecord, terms: PaymentTerms): readonly
   });
 }
 
-/** As `OpenWallet.verifyReceipt`. */
+/** Implements `OpenWallet.verifyReceipt`. */
 export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise<ReceiptStatus> {
   const claim = readReceipt(core, bytes);
   if ("why" in claim) return { state: "invalid", why: claim.why };

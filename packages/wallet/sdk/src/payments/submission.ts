@@ -46,7 +46,7 @@ export interface SubmissionContext {
 export type SubmissionTask = Intent | "submit" | "resume";
 
 /**
- * This process's effort to get one payment into the ledger. The payment's state lives in the journal; a submission
+ * Drives one payment into the ledger from this process. The payment's state lives in the journal; a submission
  * holds only retry timers and what it has learned from its own proposals.
  */
 export class Submission {
@@ -102,7 +102,7 @@ export class Submission {
     this.#rebuilds = 0;
   }
 
-  /** Takes note of a new revision of the record. */
+  /** Applies a new revision of the record. */
   update(record: PaymentRecord): void {
     // Another process's rejection does not end a payment that a node has accepted from this one.
     if (record.state.kind === "refused" && this.isAccepted) return;

@@ -2,16 +2,16 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { PreparedPayment } from "./prepared-payment.ts";
 
-/** A payment that is built, and that whoever has the spend key has yet to sign. */
+/** A payment that is built but not signed yet. */
 export interface UnsignedPayment
   extends Pick<PreparedPayment, "fee" | "outputPublicKey" | "confirmationNumber"> {
   readonly unsigned: UnsignedTx;
   readonly tombstoneBlock: BlockIndex;
-  /** Public keys of the account's outputs that it spends, 32 bytes each. */
+  /** The public keys of the account's outputs that it spends, 32 bytes each. */
   readonly inputs: readonly Uint8Array[];
 }
 
-/** What a transaction spends of the account whose signature it awaits. */
+/** Returns the public keys of the inputs that the account has to sign. */
 export function inputsOf({ rings }: UnsignedTx): readonly Uint8Array[] {
   return rings.flatMap((ring) => {
     const real = ring.kind === "signable" ? ring.ring.members[ring.ring.realInputIndex] : undefined;

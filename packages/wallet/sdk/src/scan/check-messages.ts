@@ -2,27 +2,29 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { type CheckedOutputs, checkOutputs, type OpenedOutput } from "./check-outputs.ts";
 import { decodeOutputs } from "./scannable-outputs.ts";
 
-/** What a thread is asked. */
+/** A request to a scan thread. */
 export interface CheckRequest {
-  /** 32 bytes. */
+  /** The account's view private key, 32 bytes. */
   readonly viewPrivateKey: Uint8Array;
-  /** As `encodeOutputs` made it. */
+  /** The outputs to check, as serialized by `encodeOutputs`. */
   readonly outputs: Uint8Array;
-  /** Of all outputs, where that is known. */
+  /** An upper bound on the token ids of all outputs, if known. */
   readonly highestTokenId: bigint | undefined;
 }
 
-/** What a thread answers: `CheckedOutputs` without objects of classes, which lose these on their way. */
+/**
+ * A scan thread's response: `CheckedOutputs` as plain data, because class instances do not survive structured cloning.
+ */
 export interface CheckReply extends Omit<CheckedOutputs, "opened"> {
   readonly opened: readonly (Omit<OpenedOutput, "amount"> & {
     readonly value: bigint;
     readonly tokenId: bigint;
-    /** 32 bytes. */
+    /** The commitment's blinding factor, 32 bytes. */
     readonly blinding: Uint8Array;
   })[];
 }
 
-/** In the thread. */
+/** Handles a request in a scan thread, and returns the response. */
 export function answerCheck({ viewPrivateKey, outputs, highestTokenId }: CheckRequest): CheckReply {
   const { opened, ...checked } = checkOutputs(
     Scalar.fromBytes(viewPrivateKey),
@@ -40,7 +42,7 @@ export function answerCheck({ viewPrivateKey, outputs, highestTokenId }: CheckRe
   };
 }
 
-/** In the thread that asked. */
+/** Converts a scan thread's response back to `CheckedOutputs`. */
 export function readCheckReply({ opened, ...checked }: CheckReply): CheckedOutputs {
   return {
     ...checked,

@@ -8,26 +8,27 @@ import {
   type UnmaskedAmount,
 } from "@mobilecoin-ts/transaction";
 
-/** An output that was made for a view key. */
+/** An output that a view key opens. */
 export interface OpenedOutput {
-  /** Place among the outputs that were checked. */
+  /** The output's index among the checked outputs. */
   readonly position: number;
   readonly amount: UnmaskedAmount;
-  /** 32 bytes. */
+  /** The shared secret, 32 bytes. */
   readonly sharedSecret: Uint8Array;
-  /** 32 bytes: of the subaddress that it is for. */
+  /** The spend public key of the subaddress that received it, 32 bytes. */
   readonly spendPublicKey: Uint8Array;
 }
 
-/** What a view private key alone tells of outputs, whichever subaddresses the account has. */
+/** The result of checking outputs with a view private key alone, independent of the account's subaddresses. */
 export interface CheckedOutputs {
-  /** How many were checked. */
+  /** The number of outputs that were checked. */
   readonly count: number;
-  /** Those that open, in order. */
+  /** The outputs that the view key opens, in order. */
   readonly opened: readonly OpenedOutput[];
   /**
-   * Where it is not known which tokens there are, those of tokens from 2^32 on are not among `opened`. Then this tells for which
-   * spend public key each of the others was made, 32 bytes at its position, zeros where there is none; else it is empty.
+   * Empty if the highest token id is known. Otherwise, `opened` omits outputs with token ids of 2^32 or more, and this
+   * array has 32 bytes per checked output: the recovered spend public key of an output that was not opened, or zeros if
+   * there is none.
    */
   readonly spendPublicKeys: Uint8Array;
 }
@@ -37,9 +38,9 @@ export const KEY_LENGTH = 32;
 const NO_SUBADDRESSES = new SubaddressTable();
 
 /**
- * The whole costly part of scanning.
+ * Checks outputs against a view private key. This is the CPU-intensive part of scanning.
  *
- * @param highestTokenId of all outputs, where that is known
+ * @param highestTokenId An upper bound on the token ids of all outputs, if known.
  */
 export function checkOutputs(
   viewPrivateKey: Scalar,
@@ -59,7 +60,7 @@ export function checkOutputs(
   return { count, opened: hits.flatMap(openedOutput), spendPublicKeys };
 }
 
-/** None where nobody can spend it. */
+/** Converts a scan hit to an opened output. Returns an empty list if the output is unspendable. */
 function openedOutput(hit: ScanHit): OpenedOutput[] {
   if (hit.kind === "owned" || hit.subaddressSpendPublicKey === undefined) return [];
   const { position, amount, sharedSecret, subaddressSpendPublicKey: spendPublicKey } = hit;

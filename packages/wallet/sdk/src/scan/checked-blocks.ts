@@ -2,15 +2,15 @@ import type { ScannedBlock } from "../network/ledger-access.ts";
 import { type CheckedOutputs, KEY_LENGTH } from "./check-outputs.ts";
 import type { OutputChecker } from "./output-checker.ts";
 
-/** A block, and what the view key tells of its outputs. */
+/** A block and the result of checking its outputs with the view key. */
 export interface CheckedBlock {
   readonly block: ScannedBlock;
   readonly checked: CheckedOutputs;
 }
 
 /**
- * Has blocks checked, several together as most have few outputs, and reads the next ones meanwhile. They come in order, and no more
- * are held than the checker works on.
+ * Checks blocks in batches, because most blocks have few outputs, and reads ahead while the checker works. Yields the
+ * batches in order, and buffers no more of them than the checker can process.
  */
 export async function* checkedBlocks(
   blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,
@@ -19,7 +19,7 @@ export async function* checkedBlocks(
   const underWay: Promise<readonly CheckedBlock[]>[] = [];
   for await (const batch of batchesOf(blocks, checker.batchSize)) {
     const checked = checkBatch(batch, checker);
-    // It is awaited later, and may fail before that.
+    // Prevent an unhandled rejection if the batch fails before it is awaited.
     checked.catch(() => {});
     underWay.push(checked);
     if (underWay.length >= checker.batchesAhead) yield await underWay.shift()!;

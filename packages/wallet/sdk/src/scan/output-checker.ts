@@ -4,27 +4,27 @@ import type { ScannedBlock } from "../network/ledger-access.ts";
 import { type CheckedOutputs, checkOutputs } from "./check-outputs.ts";
 import { scannableOutputs } from "./scannable-outputs.ts";
 
-/** What outputs are checked against. */
+/** The parameters for checking outputs. */
 export interface CheckOptions {
   readonly viewPrivateKey: Scalar;
-  /** Of all outputs, where that is known. */
+  /** An upper bound on the token ids of all outputs, if known. */
   readonly highestTokenId: bigint | undefined;
 }
 
 /** Checks outputs against one view key. */
 export interface OutputChecker extends Disposable {
-  /** How many outputs are best checked together. */
+  /** The preferred number of outputs per batch. */
   readonly batchSize: number;
-  /** How many such batches it may be given before it is done with the first. */
+  /** The maximum number of batches in flight. */
   readonly batchesAhead: number;
   /** Checks the outputs of all these blocks as one list. */
   check(blocks: readonly ScannedBlock[]): Promise<CheckedOutputs>;
 }
 
-/** How long others in the thread may have to wait, milliseconds. */
+/** The time after which a scan yields to the event loop, in milliseconds. */
 const LONGEST_TURN_MS = 20;
 
-/** Checks in the thread that asks, and lets others have their turns. */
+/** Checks outputs on the calling thread, and periodically yields to the event loop. */
 export class InlineChecker implements OutputChecker {
   readonly batchSize = 128;
   readonly batchesAhead = 1;
@@ -46,7 +46,7 @@ export class InlineChecker implements OutputChecker {
   [Symbol.dispose](): void {}
 }
 
-/** In the thread that asks. */
+/** Checks the outputs of blocks synchronously on the calling thread. */
 export function checkHere(
   blocks: readonly ScannedBlock[],
   { viewPrivateKey, highestTokenId }: CheckOptions,

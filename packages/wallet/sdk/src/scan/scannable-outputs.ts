@@ -6,20 +6,22 @@ interface OutputList<T> {
   readonly outputs: readonly T[];
 }
 
-/** The same bytes, written from outputs in their ledger form or from what scanning reads of them. */
+/**
+ * Two codecs for the same wire format: one takes serialized outputs, and the other only the fields that scanning needs.
+ */
 const encodedListCodec: Codec<OutputList<Uint8Array>> = message("Outputs", { outputs: f.repeatedBytes(1) });
 const listCodec: Codec<OutputList<ScannableTxOut>> = message("Outputs", {
   outputs: f.repeated(1, scannableTxOutCodec),
 });
 
-/** What scanning reads of the outputs of blocks. */
+/** Returns the fields that scanning needs from each output of these blocks. */
 export function scannableOutputs(blocks: readonly ScannedBlock[]): readonly ScannableTxOut[] {
   return blocks.flatMap<ScannableTxOut>(
     (block) => block.encodedOutputs?.map((bytes) => scannableTxOutCodec.decode(bytes)) ?? block.outputs,
   );
 }
 
-/** The same for another thread. */
+/** Serializes the outputs of these blocks for a scan thread. */
 export function encodeOutputs(blocks: readonly ScannedBlock[]): Uint8Array {
   const encoded = blocks.flatMap(
     (block) => block.encodedOutputs ?? block.outputs.map((output) => scannableTxOutCodec.encode(output)),
@@ -27,7 +29,7 @@ export function encodeOutputs(blocks: readonly ScannedBlock[]): Uint8Array {
   return encodedListCodec.encode({ outputs: encoded });
 }
 
-/** There. */
+/** Decodes the result of `encodeOutputs` in a scan thread. */
 export function decodeOutputs(bytes: Uint8Array): readonly ScannableTxOut[] {
   return listCodec.decode(bytes).outputs;
 }

@@ -4,24 +4,24 @@ import type { CheckedOutputs } from "./check-outputs.ts";
 import { type CheckOptions, checkHere, type OutputChecker } from "./output-checker.ts";
 import { encodeOutputs } from "./scannable-outputs.ts";
 
-/** What is told of a thread. */
+/** The callbacks for a scan thread's events. */
 export interface ScanThreadEvents {
-  /** Answers come in the order of the requests. */
+  /** Called with each response, in the order of the requests. */
   readonly onReply: (reply: CheckReply) => void;
-  /** It will not answer any more. */
+  /** Called if the thread fails. It sends no more responses afterwards. */
   readonly onFailure: (reason: unknown) => void;
 }
 
 /** A thread that checks outputs. */
 export interface ScanThread {
   ask(request: CheckRequest): void;
-  /** Ends it at once, whatever it is doing. */
+  /** Stops the thread immediately, even if it is busy. */
   terminate(): void;
 }
 
 /** Threads for scanning: `nodeThreads()` in Node.js, `webThreads()` in browsers. */
 export interface ScanThreads {
-  /** How many there are to be. */
+  /** The number of threads to start. */
   readonly count: number;
   start(events: ScanThreadEvents): ScanThread;
 }
@@ -31,7 +31,7 @@ interface Waiting {
   readonly reject: (reason: unknown) => void;
 }
 
-/** One of the threads, with what it was asked and has not answered. */
+/** A scan thread and its pending requests. */
 class BusyThread {
   readonly #thread: ScanThread;
   readonly #waiting: Waiting[] = [];
@@ -62,7 +62,10 @@ class BusyThread {
   }
 }
 
-/** Checks in several threads. What one of them fails to check, such as where a page may not start any, is checked by the caller's. */
+/**
+ * Checks outputs on several threads. If a thread fails, for example because the page cannot load workers, its batch is
+ * checked on the calling thread.
+ */
 export class ThreadChecker implements OutputChecker {
   readonly batchSize = 1024;
   readonly batchesAhead: number;
@@ -73,7 +76,7 @@ export class ThreadChecker implements OutputChecker {
   constructor(options: CheckOptions, threads: ScanThreads) {
     this.#options = options;
     this.#threads = Array.from({ length: threads.count }, () => new BusyThread(threads));
-    // One to work on and one that waits, so that none is idle.
+    // Queue a second batch for each thread, so that none is idle.
     this.batchesAhead = 2 * threads.count;
   }
 

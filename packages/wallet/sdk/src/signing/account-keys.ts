@@ -1,17 +1,17 @@
 import { AccountKey, DEFAULT_SUBADDRESS, type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import { SdkError } from "../error.ts";
 
-/** The keys that a wallet has of its account: all, or those that find outputs and cannot spend them. */
+/** An account's keys: either the full keys, or view keys that can find outputs but not spend them. */
 export type AccountKeys = AccountKey | ViewAccountKey;
 
-/** What finds outputs; its addresses name no Fog. */
+/** Returns an account's view keys, without any Fog information in their addresses. */
 export function viewKeyOf(keys: AccountKeys): ViewAccountKey {
   return keys instanceof AccountKey
     ? keys.viewAccountKey()
     : new ViewAccountKey(keys.viewPrivateKey, keys.spendPublicKey);
 }
 
-/** View keys of an account whose main address names a Fog: the keys alone cannot tell it. */
+/** View keys together with the account's main address, whose Fog information cannot be derived from them. */
 export class FogViewAccountKey extends ViewAccountKey {
   readonly #mainAddress: PublicAddress;
 
@@ -26,23 +26,23 @@ export class FogViewAccountKey extends ViewAccountKey {
 }
 
 /**
- * For what no signer elsewhere does.
+ * Returns the account's full keys, for operations that an external signer cannot perform.
  *
- * @throws SdkError `SpendKeyNeeded` where the wallet has view keys only
+ * @throws SdkError `SpendKeyNeeded` if the wallet is view-only.
  */
 export function requireSpendKey(keys: AccountKeys): AccountKey {
   if (keys instanceof AccountKey) return keys;
   throw new SdkError(
     "SpendKeyNeeded",
-    "this takes the account's spend key itself, and the wallet has view keys only: open it where the spend key is",
+    "this operation requires the spend key, but the wallet is view-only; use a wallet that has the spend key",
   );
 }
 
-/** What to do where a wallet has neither the spend key nor a signer that has it. */
+/** Returns the error for a wallet that has neither the spend key nor a signer. */
 export function signerNeeded(): SdkError {
   return new SdkError(
     "SpendKeyNeeded",
-    "this wallet has view keys only and cannot sign: open it with a signer, or carry files to where the spend key is, with " +
+    "this wallet is view-only and cannot sign: open it with a signer, or sign offline with " +
       "prepareUnsigned and acceptSigned",
   );
 }

@@ -32,7 +32,7 @@ test("a request with false or missing recipients is neither summarized nor signe
 });
 
 test.each([
-  ["a subaddress that a tiny input names", 7_777_777_777_777_777n, 1n, true],
+  ["a subaddress that is referenced by a tiny input", 7_777_777_777_777_777n, 1n, true],
   ["an unused reserved subaddress", 2n ** 63n + 5n, 1n, true],
   ["a subaddress beyond the gap limit", 9_999n, 0n, true],
   ["a low subaddress", 99n, 0n, false],

@@ -45,7 +45,7 @@ type Parsed =
   | { readonly kind: "keyImages"; readonly request: TxoSyncRequest }
   | { readonly kind: "payment"; readonly request: TxSignRequest };
 
-/** Implements `OpenWallet.viewKeysFile`. @param outputs the account's outputs, which determine the first block to scan */
+/** Implements `OpenWallet.viewKeysFile`. `outputs` determines the first block to scan. */
 export function viewKeysFileOf(keys: AccountKeys, outputs: OwnedOutputs): string {
   const account = requireSpendKey(keys);
   const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
@@ -73,7 +73,7 @@ function firstBlockOf(outputs: OwnedOutputs): bigint | undefined {
   return first;
 }
 
-/** As `OpenWallet.readSignerRequest`. */
+/** Implements `OpenWallet.readSignerRequest`. */
 export function readSignerRequest(keys: AccountKeys, file: string): SignerRequest {
   const account = requireSpendKey(keys);
   const parsed = parse(keys, file);
@@ -95,7 +95,7 @@ export function readSignerRequest(keys: AccountKeys, file: string): SignerReques
   });
 }
 
-/** As `OpenWallet.answerSignerRequest`. */
+/** Implements `OpenWallet.answerSignerRequest`. */
 export function answerSignerRequest(keys: AccountKeys, file: string, random: RandomBytes): string {
   const account = requireSpendKey(keys);
   const parsed = parse(keys, file);
@@ -125,7 +125,7 @@ function parse(keys: AccountKeys, file: string): Parsed {
   );
   const { accountId } = parsed.request;
   if (equalBytes(accountId, accountIdOf(keys))) return parsed;
-  throw new SdkError("ForeignRequest", `the file is for the signer of account ${bytesToHex(accountId)}`);
+  throw new SdkError("ForeignRequest", `the request is for a different account (${bytesToHex(accountId)})`);
 }
 
 function reading<T>(read: () => T): T {
@@ -133,6 +133,6 @@ function reading<T>(read: () => T): T {
     return read();
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new SdkError("ForeignRequest", `the file cannot be answered: ${cause.message}`, { cause });
+    throw new SdkError("ForeignRequest", `invalid signer request: ${cause.message}`, { cause });
   }
 }

@@ -6,10 +6,12 @@ import type { PaymentRecord } from "../payments/state.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { keyImageRequestOf, readSignedPayment } from "./signer-files.ts";
 
-/** Blocks that a payment may take, unless told, which somebody carries to its signer and back: about half of what nodes allow. */
+/**
+ * The default lifetime in blocks of a payment that is signed offline. It is about half of the maximum that nodes allow.
+ */
 const CARRIED_TOMBSTONE_DISTANCE = 10_000n;
 
-/** As `OpenWallet.keyImageRequest`. */
+/** Implements `OpenWallet.keyImageRequest`. */
 export async function requestKeyImages({
   account,
   source,
@@ -20,7 +22,7 @@ export async function requestKeyImages({
   return unverified.length === 0 ? undefined : keyImageRequestOf(account, unverified);
 }
 
-/** As `OpenWallet.prepareUnsigned`. */
+/** Implements `OpenWallet.prepareUnsigned`. */
 export async function prepareUnsigned(
   { pipeline, source }: PaymentContext,
   intent: Intent,
@@ -29,7 +31,7 @@ export async function prepareUnsigned(
   if (tombstoneDistance < 1n || tombstoneDistance > MAX_TOMBSTONE_BLOCKS) {
     throw new SdkError(
       "InvalidPayment",
-      `a payment can take 1 to ${MAX_TOMBSTONE_BLOCKS} blocks, no other number`,
+      `expected tombstoneDistance to be between 1 and ${MAX_TOMBSTONE_BLOCKS} blocks`,
     );
   }
   try {
@@ -41,20 +43,20 @@ export async function prepareUnsigned(
     if (!isShort || !source.outputs.unverified.some(({ amount }) => amount.tokenId === tokenId)) throw error;
     throw new SdkError(
       "SpendKeyNeeded",
-      "the wallet does not know enough money to be unspent: first take its keyImageRequest to the signer, and what that answers to " +
+      "not enough funds are known to be unspent: send the result of keyImageRequest to the signer, and pass its response to " +
         "acceptKeyImages",
       { cause: error },
     );
   }
 }
 
-/** As `OpenWallet.acceptSigned`. */
+/** Implements `OpenWallet.acceptSigned`. */
 export async function acceptSigned(
   { account, network, pipeline, source }: PaymentContext,
   sync: AccountSync,
   file: string,
 ): Promise<PaymentRecord> {
-  // Another process may have asked.
+  // Another process may have created the signing request.
   await pipeline.resume();
   const { payment, event, newKeyImages } = readSignedPayment(file, pipeline.journal.open.values(), {
     keys: account,

@@ -22,14 +22,21 @@ import { questionsFor } from "../sync/unverified-outputs.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
-/** The JSON files that go to an offline signer and come back from it: those of full-service (02 section 2.20). */
+/**
+ * Reads and writes the JSON files that are exchanged with an offline signer, in full-service's format (02 section
+ * 2.20).
+ */
 
-/** Asks for the key images of outputs. */
+/** Returns the file that requests the key images of these outputs. */
 export function keyImageRequestOf(keys: AccountKeys, outputs: readonly UnverifiedTxOut[]): string {
   return txoSyncRequestFile.format({ accountId: accountIdOf(keys), txos: questionsFor(outputs) });
 }
 
-/** The key images in an answer. @throws SdkError `ForeignAnswer` where it is about outputs of others */
+/**
+ * Returns the key images in a signer's response.
+ *
+ * @throws SdkError `ForeignAnswer` if the response is for another account's outputs.
+ */
 export function readKeyImages(keys: AccountKeys, outputs: OwnedOutputs, file: string): readonly SyncedTxo[] {
   return reading(() => {
     const answer = txoSyncResponseFile.parse(file);
@@ -41,7 +48,7 @@ export function readKeyImages(keys: AccountKeys, outputs: OwnedOutputs, file: st
   });
 }
 
-/** Asks for a signature. */
+/** Returns the file that requests a signature for a payment. */
 export function signingRequestOf(keys: AccountKeys, { unsigned }: UnsignedPayment): string {
   return txSignRequestFile.format(txSignRequest(unsigned, accountIdOf(keys)));
 }
@@ -49,7 +56,7 @@ export function signingRequestOf(keys: AccountKeys, { unsigned }: UnsignedPaymen
 export interface SigningContext {
   readonly keys: AccountKeys;
   readonly outputs: OwnedOutputs;
-  /** As of now: the fees may have changed since the payment was built. */
+  /** The current network state. The fees may have changed since the payment was built. */
   readonly network: NetworkState;
 }
 
@@ -114,13 +121,17 @@ function reading<T>(read: () => T): T {
     return read();
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new SdkError("ForeignAnswer", `this is no answer to what the wallet asked: ${cause.message}`, {
-      cause,
-    });
+    throw new SdkError(
+      "ForeignAnswer",
+      `the signer's response does not match the wallet's request: ${cause.message}`,
+      {
+        cause,
+      },
+    );
   }
 }
 
-/** The name that full-service has for an account, 32 bytes. Its signers for devices look whether it is theirs. */
+/** Returns full-service's 32-byte id for an account. Its hardware signers check that the id matches their own. */
 export function accountIdOf(keys: AccountKeys): Uint8Array {
   return signerAccountId(viewKeyOf(keys).defaultSubaddress);
 }

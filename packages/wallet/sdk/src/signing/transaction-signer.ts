@@ -14,19 +14,22 @@ export interface SignerCallOptions {
 }
 
 /**
- * Signs transactions where the spend key is: in this process, in another one, on a device. A wallet that has view keys only needs
- * more of it: without `keyImages` it cannot know what is spent, and without `memoMac` it does not tell recipients who paid.
- * Each call must eventually resolve or reject. The wallet sets no deadline, because a signer may be waiting for its user.
+ * Signs transactions with a spend key that may be in this process, in another process or on a device. A view-only
+ * wallet also uses the optional methods: without `keyImages` it cannot detect spends, and without `memoMac` recipients
+ * do not learn who paid.
+ *
+ * Each call must eventually resolve or reject. The wallet sets no deadline, because a signer may be waiting for its
+ * user.
  */
 export interface TransactionSigner {
-  /** A transaction whose fee map digest is empty, as `signUnsignedTx` gives it. */
+  /** Signs a transaction. The result must have an empty fee map digest, like that of `signUnsignedTx`. */
   sign(unsigned: UnsignedTx, options?: SignerCallOptions): Promise<Tx>;
   /**
-   * Key images of outputs, 32 bytes each, in the order asked. Wallets ask for those of new outputs whenever they have found some, and
-   * at first for all that the account ever received.
+   * Returns the 32-byte key image of each output, in the requested order. The first request covers every output that
+   * the account has received, and later ones cover newly found outputs.
    */
   keyImages?(outputs: readonly UnsyncedTxo[], options?: SignerCallOptions): Promise<readonly Uint8Array[]>;
-  /** 16 bytes, as `deviceMemoMac` gives them: prove to a recipient who paid. */
+  /** Returns the 16-byte MAC that authenticates the sender to a recipient, as `deviceMemoMac` computes it. */
   memoMac?(memo: DeviceMemo, options?: SignerCallOptions): Promise<Uint8Array>;
 }
 
@@ -43,7 +46,7 @@ export function isLocal(signer: TransactionSigner | undefined): boolean {
   return signer !== undefined && localSigners.has(signer);
 }
 
-/** Signs with the keys of an account in this process. */
+/** Returns a signer that uses an account's keys in this process. */
 export function localSigner(account: AccountKey, random: RandomBytes): TransactionSigner {
   const signer = new LocalRingSigner(account);
   return markLocal({ sign: async (unsigned) => signUnsignedTx(unsigned, { signer, random }) });

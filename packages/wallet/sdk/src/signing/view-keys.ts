@@ -23,29 +23,32 @@ import {
 } from "@mobilecoin-ts/documents";
 import { FogViewAccountKey } from "./account-keys.ts";
 
-/** What finds the outputs of an account, and cannot spend them. As secret as its balance and history are. */
+/**
+ * The keys that find an account's outputs but cannot spend them. They reveal its balance and history, so keep them
+ * secret.
+ */
 export interface ViewKeys {
-  /** 32 bytes. */
+  /** The view private key, 32 bytes. */
   readonly viewPrivate: Uint8Array;
-  /** 32 bytes. */
+  /** The spend public key, 32 bytes. */
   readonly spendPublic: Uint8Array;
-  /** The account's address, where that names a Fog, which then finds the change of payments too. */
+  /** The account's address, if it uses Fog. Providing it lets Fog find the change of this wallet's payments. */
   readonly address?: PublicAddress;
-  /** The first block that can hold anything of the account, where that is known: none before it is read. */
+  /** The first block that can contain the account's outputs, if known. Earlier blocks are not scanned. */
   readonly firstBlock?: bigint;
 }
 
-/** View keys whose parts that may be absent are always named. */
+/** `ViewKeys` whose optional fields are required but may be undefined. */
 interface KeyParts extends Pick<ViewKeys, "viewPrivate" | "spendPublic"> {
   readonly address: PublicAddress | undefined;
   readonly firstBlock: bigint | undefined;
 }
 
-/** A block's index as full-service writes it. */
+/** A block index in full-service's format, a decimal string. */
 const blockIndex: Shape<bigint> = mapped(
   text,
   (digits) => {
-    if (!/^\d{1,19}$/.test(digits)) throw refuseValue("is no block's index");
+    if (!/^\d{1,19}$/.test(digits)) throw refuseValue("is not a valid block index");
     return BigInt(digits);
   },
   String,
@@ -55,13 +58,15 @@ const addressCode: Shape<PublicAddress> = mapped(
   text,
   (code) => {
     const content = readPrintable(code);
-    if (content.kind !== "publicAddress") throw refuseValue("is no address");
+    if (content.kind !== "publicAddress") throw refuseValue("is not an address");
     return content.address;
   },
   (address) => encodePrintable({ kind: "publicAddress", address }),
 );
 
-/** As offline signers write them, with the address that only wallets with the spend key know where the account has Fog. */
+/**
+ * The format of offline signers, plus an optional address. Only a wallet with the spend key can derive a Fog address.
+ */
 const signerKeys: Shape<KeyParts> = struct<KeyParts>({
   viewPrivate: ["view_private", hexBytes(32)],
   spendPublic: ["spend_public", hexBytes(32)],
@@ -69,14 +74,14 @@ const signerKeys: Shape<KeyParts> = struct<KeyParts>({
   firstBlock: ["first_block_index", optional(blockIndex)],
 });
 
-/** A key as a message of one field: a tag and a length come before its 32 bytes. */
+/** A key encoded as a single-field protobuf message: a tag, a length and 32 bytes. */
 const keyMessage: Shape<Uint8Array> = mapped(
   hexBytes(34),
   (bytes) => bytes.subarray(2),
   (key) => new Uint8Array([0x0a, 0x20, ...key]),
 );
 
-/** As full-service takes them. */
+/** The format in which full-service imports view keys. */
 const importedKeys: Shape<KeyParts> = struct<KeyParts>({
   viewPrivate: ["view_private_key", keyMessage],
   spendPublic: ["spend_public_key", keyMessage],
@@ -84,7 +89,7 @@ const importedKeys: Shape<KeyParts> = struct<KeyParts>({
   firstBlock: ["first_block_index", optional(blockIndex)],
 });
 
-/** Where the keys are in full-service's requests to import an account, and in its answers to who asks for such a request. */
+/** The fields that wrap the keys in full-service's import request, and in the response that exports such a request. */
 const WRAPPINGS = ["result", "json_rpc_request", "params"];
 
 const viewKeysFile: Shape<KeyParts> = {
@@ -100,10 +105,18 @@ const viewKeysFile: Shape<KeyParts> = {
 };
 
 /**
- * Reads the view keys of an account from a file: one of `mobilecoin signer get-account` or of full-service's signer, or the request by
- * which full-service imports a view-only account.
+ * Parses an account's view keys. It accepts the output of `mobilecoin signer get-account` or of full-service's signer,
+ * and full-service's request to import a view-only account.
  *
- * @throws AccountError `Json`, which names the place
+ * @throws AccountError `Json`, with the location of the problem.
+ * @example
+ * ```ts
+ * import { readFile } from "node:fs/promises";
+ * import { openWallet, parseViewKeys, testnet } from "mobilecoin-ts/sdk";
+ *
+ * const account = parseViewKeys(await readFile("account.json", "utf8"));
+ * await using wallet = await openWallet({ network: testnet, account });
+ * ```
  */
 export function parseViewKeys(text: string): ViewKeys {
   try {
@@ -115,29 +128,37 @@ export function parseViewKeys(text: string): ViewKeys {
     };
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;
-    // The cause may quote a key.
-    throw new AccountError("Json", `the view keys cannot be read: ${error.message}`);
+    // Omit the cause, because it may contain a key.
+    throw new AccountError("Json", `invalid view keys file: ${error.message}`);
   }
 }
 
-/** Writes them for `parseViewKeys`, and for who takes the files of offline signers. */
+/** Serializes view keys in the format of offline signers, which `parseViewKeys` reads. */
 export function formatViewKeys({ viewPrivate, spendPublic, address, firstBlock }: ViewKeys): string {
   const keys = mapOf(signerKeys.write({ viewPrivate, spendPublic, address, firstBlock }));
   return formatJson(new Map([...keys, ["account_index", 0]]));
 }
 
-/** @throws AccountError `Key` for keys that are none, and for an address that is not the account's */
+/**
+ * Converts view keys to a `ViewAccountKey`.
+ *
+ * @throws AccountError `Key` if the keys are invalid or the address belongs to a different account.
+ */
 export function viewAccountKeyOf({ viewPrivate, spendPublic, address }: ViewKeys): ViewAccountKey {
   let keys: ViewAccountKey;
   try {
     keys = new ViewAccountKey(Scalar.fromBytes(viewPrivate), Point.decode(spendPublic));
   } catch (cause) {
     if (!(cause instanceof CurveError)) throw cause;
-    throw new AccountError("Key", "these are no view keys of an account", { cause });
+    throw new AccountError(
+      "Key",
+      "invalid view keys: expected a valid view private key and spend public key",
+      { cause },
+    );
   }
   if (address === undefined) return keys;
   if (!equalBytes(address.spendPublicKey, keys.defaultSubaddress.spendPublicKey)) {
-    throw new AccountError("Key", "the address is not that of the account with these view keys");
+    throw new AccountError("Key", "the address does not belong to the account of these view keys");
   }
   return new FogViewAccountKey(keys, address);
 }

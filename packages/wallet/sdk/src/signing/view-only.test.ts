@@ -39,7 +39,7 @@ beforeEach(() => {
 const open = (options: Partial<OpenWalletOptions> = {}) =>
   openWallet({ account: viewKeys, network: ledger, store, ...options });
 
-/** The offline signer: it sees files only. */
+/** An offline signer, which communicates only through files. */
 const answerKeyImages = (request: string, account = alice) =>
   txoSyncResponseFile.format(syncTxos(account, txoSyncRequestFile.parse(request)));
 const answerSigned = (request: string) =>
@@ -53,8 +53,8 @@ async function bobSees() {
     .map(({ amount, counterparty }) => [amount, counterparty?.contact]);
 }
 
-describe("a wallet with view keys only", () => {
-  test("sees what comes, and says what it cannot know and what takes the spend key", async () => {
+describe("a view-only wallet", () => {
+  test("sees incoming payments, reports them as unverified, and rejects operations that need the spend key", async () => {
     await using wallet = await open();
     expect(wallet.address).toEqual(alice.defaultSubaddress);
     const snapshot = await wallet.sync();
@@ -75,7 +75,7 @@ describe("a wallet with view keys only", () => {
     await expect(wallet.proveReserve(snapshot.unverified[0]!.txOut.publicKey)).rejects.toMatchObject(needed);
   });
 
-  test("knows what it was paid by receipts and requests", async () => {
+  test("verifies receipts and matches payment requests", async () => {
     ledger.fund(bob.defaultSubaddress, [3n * MOB]);
     await using payer = await walletOf(bob, ledger);
     await using shop = await open();
@@ -91,7 +91,7 @@ describe("a wallet with view keys only", () => {
     expect([...shop.snapshot.paidRequests().keys()]).toEqual([request.id]);
   });
 
-  test("is not opened over Fog", async () => {
+  test("cannot be opened over a Fog connection that does not serve blocks", async () => {
     const openAccount = () => expect.unreachable();
     const { networkState, provenTxOuts, propose } = ledger;
     const fog = { openAccount, networkState, provenTxOuts, propose };
@@ -101,7 +101,7 @@ describe("a wallet with view keys only", () => {
     });
   });
 
-  test("leaves a store that the whole account opens, and the other way round", async () => {
+  test("can share a store with a wallet that has the full keys", async () => {
     const seen = await open();
     await seen.sync();
     await seen.close();
@@ -115,7 +115,7 @@ describe("a wallet with view keys only", () => {
   });
 });
 
-describe("a signer within reach", () => {
+describe("a connected signer", () => {
   const reachable = (): Required<TransactionSigner> => ({
     ...localSigner(alice, (length) => crypto.getRandomValues(new Uint8Array(length))),
     keyImages: async (txos) =>
@@ -123,7 +123,7 @@ describe("a signer within reach", () => {
     memoMac: async (memo) => deviceMemoMac(alice, memo),
   });
 
-  test("tells what is spent, signs, and proves to recipients who paid", async () => {
+  test("supplies key images, signs, and authenticates the sender to recipients", async () => {
     await using wallet = await open({ signer: reachable() });
     expect((await wallet.sync()).balance()).toEqual({ total: 6n * MOB, spendable: 6n * MOB, unverified: 0n });
     await (await wallet.pay(toBob)).confirmed();
@@ -143,7 +143,7 @@ describe("a signer within reach", () => {
     expect(ledger.proposed).toEqual([]);
   });
 
-  test("may be away: then the wallet still sees what comes, and says why it does not pay", async () => {
+  test("may be unavailable: the wallet still sees incoming payments and explains why it cannot pay", async () => {
     const signer = reachable();
     const { keyImages } = signer;
     signer.keyImages = async () => Promise.reject(new Error("unplugged"));
@@ -158,8 +158,8 @@ describe("a signer within reach", () => {
   });
 });
 
-describe("a signer out of reach", () => {
-  test("is asked by files, whose answers come restarts later", async () => {
+describe("an offline signer", () => {
+  test("exchanges files with the wallet, even across restarts", async () => {
     const first = await open();
     const request = await first.keyImageRequest();
     const answer = answerKeyImages(request!);
@@ -231,7 +231,7 @@ describe("a signer out of reach", () => {
     expect(await bobSees()).toEqual([[MOB, undefined]]);
   });
 
-  test("reads from the block on that the file of its keys names, and keeps what it had read when it was stopped", async () => {
+  test("lets the wallet scan from the first block in its key file, and resume after an interruption", async () => {
     await using keys = await openWallet({ account: secrets.mnemonic, network: ledger });
     await keys.sync();
     const account = parseViewKeys(keys.viewKeysFile());
@@ -255,7 +255,7 @@ describe("a signer out of reach", () => {
     expect(snapshot.balance().unverified).toBe(6n * MOB);
   });
 
-  test("may be a wallet of the same account elsewhere, which shows what it signs and needs no network", async () => {
+  test("can be another wallet of the same account, which shows what it signs and needs no network", async () => {
     await using watching = await open();
     const network = { ...ledger, networkState: () => expect.unreachable() } as unknown as MemoryLedger;
     await using signing = await openWallet({ account: secrets.mnemonic, network });
@@ -290,7 +290,7 @@ describe("a signer out of reach", () => {
     expect(() => watching.viewKeysFile()).toThrow(expect.objectContaining({ code: "SpendKeyNeeded" }));
   });
 
-  test("gives no answer that belongs to something else", async () => {
+  test("cannot supply a response that belongs to a different request", async () => {
     await using wallet = await open();
     const request = await wallet.keyImageRequest();
     const foreign = { code: "ForeignAnswer" };
@@ -298,7 +298,7 @@ describe("a signer out of reach", () => {
     for (const file of ["{}", "no JSON", request!, answerKeyImages(other)]) {
       await expect(wallet.acceptKeyImages(file)).rejects.toMatchObject(foreign);
     }
-    // The signer took another of its accounts, which nobody can see before that signs.
+    // The signer used a different account, which cannot be detected until it signs.
     await wallet.acceptKeyImages(answerKeyImages(request!, signerAccount(secrets, 1)));
     const payment = await wallet.prepareUnsigned(toBob);
     const signed = answerSigned(await payment.signingRequest());
@@ -306,7 +306,7 @@ describe("a signer out of reach", () => {
     await expect((await open({ store: memoryStore() })).acceptSigned(signed)).rejects.toMatchObject(foreign);
   });
 
-  test("need not answer: a payment that is given up, or expires, leaves its money", async () => {
+  test("does not have to respond: a discarded or expired payment releases its inputs", async () => {
     await using wallet = await open();
     await wallet.acceptKeyImages(answerKeyImages((await wallet.keyImageRequest())!));
     const all = { ...toBob, amount: 5n * MOB };
@@ -326,8 +326,8 @@ describe("a signer out of reach", () => {
   });
 });
 
-test("a signer is told whose account it is as full-service tells it", async () => {
-  // From the example of its documentation for `import_view_only_account`.
+test("the account id in a signer request matches that of full-service", async () => {
+  // Taken from the `import_view_only_account` example in the full-service documentation.
   const account = parseViewKeys(`{ "params": {
     "view_private_key": "0a2078062debfa72270373d13d52e228b2acc7e3d55790447e7a58905b986fc3780a",
     "spend_public_key": "0a208007986832d9269e62d9c0b2a33478ec761f8b6f6c32316bc8a993ed02964d51" } }`);
@@ -338,7 +338,7 @@ test("a signer is told whose account it is as full-service tells it", async () =
   );
 });
 
-test("view keys are read as offline signers and full-service write them, and no key is told where that fails", async () => {
+test("parses view keys from offline signers and full-service, and errors reveal no key", async () => {
   const [viewPrivate, spendPublic] = [viewKeys.viewPrivate, viewKeys.spendPublic].map(
     (key) => `0a20${Buffer.from(key).toString("hex")}`,
   );

@@ -1,14 +1,14 @@
-/** A piece of a long content. For as long as it is the same object, it says the same. */
+/** An immutable piece of a large record. The same object always encodes to the same bytes. */
 export interface ContentPiece {
   /** 32 bytes that identify the content. If present, a piece that is already stored is recognized without encoding it. */
   readonly digest?: Uint8Array;
   encode(): Uint8Array;
 }
 
-/** Items to a piece: some milliseconds to encode them, some 100 KB to write. */
+/** The number of items per piece. A piece takes a few milliseconds to encode and is about 100 KB. */
 const PIECE_SIZE = 256;
 
-/** A list that is stored piece by piece: those whose items stay the same objects need not be encoded again. */
+/** Splits a list into pieces for storage. A piece whose items are unchanged does not need to be encoded again. */
 export class PiecedList<T> {
   readonly #encode: (items: readonly T[]) => Uint8Array;
   #pieces: readonly (ContentPiece & { readonly items: readonly T[] })[] = [];

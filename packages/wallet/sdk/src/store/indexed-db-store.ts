@@ -2,22 +2,30 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "./store.ts";
 
-/** Of the database as a whole: its one table, with names as keys. Records have versions of their own. */
+/** The version of the database schema: a single table keyed by record name. Records are versioned separately. */
 const DATABASE_VERSION = 1;
 const TABLE = "records";
 
 /**
- * Browsers keep large records in files of their own, and may lose one. They say so by these names, and end the transaction. What
- * is left counts as a record without a byte, which is a damaged one.
+ * The names of the errors with which browsers abort a transaction after losing the file that holds a large record. Such
+ * a record is read as empty, so that it is treated as damaged.
  */
 const NAMES_OF_LOSS = ["NotReadableError", "NotFoundError"];
 const LOST = new Error("the browser has lost the record");
 
 /**
- * A store in a browser's IndexedDB, shared by all pages and workers of one origin. Browsers may delete it all when space gets
- * scarce, and Safari after seven days without a visit, unless `navigator.storage.persist()` was granted.
+ * Returns a store backed by the browser's IndexedDB, which all pages and workers of an origin share. Unless
+ * `navigator.storage.persist()` was granted, browsers may evict the database when space is low, and Safari evicts it
+ * after seven days without a visit.
  *
- * @param name of the database, which is this store's alone
+ * @param name The name of the database, which must not be used for anything else.
+ * @example
+ * ```ts
+ * import { indexedDbStore, openWallet, testnet } from "mobilecoin-ts/sdk";
+ *
+ * await navigator.storage.persist();
+ * const wallet = await openWallet({ network: testnet, account: mnemonic, store: indexedDbStore("wallet") });
+ * ```
  */
 export function indexedDbStore(name: string): Store {
   return new IndexedDbStore(name);
@@ -71,7 +79,7 @@ class IndexedDbStore implements Store {
       readRecord(records.get(name), giveUp, (current) => {
         next = change(current);
         if (next === undefined) records.delete(name);
-        // Of a view, the browser would keep all that lies under it.
+        // Copy a partial view, because the browser would store its entire underlying buffer.
         else records.put(next.byteLength === next.buffer.byteLength ? next : next.slice(), name);
       });
     });
@@ -92,11 +100,13 @@ class IndexedDbStore implements Store {
   async close(): Promise<void> {
     const connection = this.#connection;
     this.#connection = undefined;
-    // The browser closes it when the last transaction has ended.
+    // The browser closes the connection after its last transaction finishes.
     (await connection?.catch(() => undefined))?.close();
   }
 
-  /** Runs `work` in a transaction; `giveUp` ends that, and is what the promise rejects with. */
+  /**
+   * Runs `work` in a transaction. Calling `giveUp` aborts the transaction and rejects the promise with the given error.
+   */
   async #transact(
     mode: "readonly" | "readwrite",
     work: (records: IDBObjectStore, giveUp: (error: unknown) => void) => void,
@@ -119,7 +129,7 @@ class IndexedDbStore implements Store {
         return database.transaction(TABLE, mode, { durability: "strict" });
       } catch (cause) {
         this.#connection = undefined;
-        // Browsers close connections by themselves: of pages in the background, and after errors of their own.
+        // Browsers may close a connection in a background page or after an internal error, so reconnect once.
         if (attempt > 1 || !isNamed(cause, "InvalidStateError")) throw this.#failure(cause);
       }
     }
@@ -134,7 +144,7 @@ class IndexedDbStore implements Store {
       this.#connection = connection;
       connection.then((database) => {
         database.onclose = forget;
-        // Another page has a later version of the program, or deletes the database: it waits for this connection to end.
+        // Another page is upgrading or deleting the database, and is blocked until this connection closes.
         database.onversionchange = () => {
           forget();
           database.close();
@@ -147,10 +157,10 @@ class IndexedDbStore implements Store {
   #open(): Promise<IDBDatabase> {
     return new Promise<IDBDatabase>((resolve, reject) => {
       if (globalThis.indexedDB === undefined) {
-        const advice = "in Node.js take fileStore, elsewhere a store of your own";
-        return reject(new SdkError("StoreUnavailable", `there is no IndexedDB here: ${advice}`));
+        const advice = "use fileStore in Node.js, or a custom store on other platforms";
+        return reject(new SdkError("StoreUnavailable", `IndexedDB is not available: ${advice}`));
       }
-      // Where pages may store nothing, this throws by itself.
+      // This throws synchronously if the page is not allowed to use storage.
       const request = indexedDB.open(this.#name, DATABASE_VERSION);
       request.onupgradeneeded = () => request.result.createObjectStore(TABLE);
       request.onsuccess = () => resolve(request.result);
@@ -160,7 +170,7 @@ class IndexedDbStore implements Store {
         reject(
           new SdkError(
             "StoreUnavailable",
-            `another page keeps the database ${this.#name} from being opened: close the app's other tabs and try again`,
+            `another page is blocking the database ${this.#name}: close the app's other tabs and retry`,
             { retryable: true },
           ),
         );
@@ -176,40 +186,40 @@ class IndexedDbStore implements Store {
     if (isNamed(cause, "QuotaExceededError")) {
       return new SdkError(
         "StoreFull",
-        `the browser gives this site no more room for ${database}: free space on the device, or delete other data of this site, and try again`,
+        `${database} exceeds this site's storage quota: free some space on the device or delete other data for this site, then retry`,
         { ...options, retryable: true },
       );
     }
     if (isNamed(cause, "VersionError")) {
       return new SdkError(
         "StoreTooNew",
-        `${database} was made by a later version of this app: reload the page to get that`,
+        `${database} was created by a newer version of this app: reload the page to update`,
         options,
       );
     }
     if (isNamed(cause, "NotFoundError")) {
       return new SdkError(
         "StoreUnavailable",
-        `${database} belongs to another part of this site: give the wallet's store a name of its own`,
+        `${database} is used by another part of this site: choose a unique name for the wallet store`,
         options,
       );
     }
     if (isNamed(cause, "SecurityError")) {
       return new SdkError(
         "StoreUnavailable",
-        `the browser lets this page store nothing: allow cookies and site data for it, or open it outside of a frame and of private windows`,
+        `the browser is blocking storage for this page: allow cookies and site data for it, or open it in a normal window instead of a frame or a private window`,
         options,
       );
     }
     return new SdkError(
       "StoreUnavailable",
-      `${database} cannot be used (${reasonOf(cause)}): reload the page; if that does not help, restart the browser, or leave a private window`,
+      `cannot access ${database} (${reasonOf(cause)}): reload the page; if that does not help, restart the browser or leave private browsing`,
       { ...options, retryable: true },
     );
   }
 }
 
-/** Gives `use` what was read, inside the transaction, which ends where `use` throws. */
+/** Passes the result of a read to `use` within the transaction. If `use` throws, the transaction is aborted. */
 function readRecord(
   request: IDBRequest<unknown>,
   giveUp: (error: unknown) => void,

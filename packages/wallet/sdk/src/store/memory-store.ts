@@ -1,6 +1,16 @@
 import { requireStoreName, type Store } from "./store.ts";
 
-/** A store that ends with the program: for tests, and for wallets that shall leave no trace. */
+/**
+ * Returns an in-memory store, whose contents are lost when the process exits. Use it in tests, or for wallets that must
+ * not persist anything.
+ *
+ * @example
+ * ```ts
+ * import { memoryStore, openWallet, testnet } from "mobilecoin-ts/sdk";
+ *
+ * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: memoryStore() });
+ * ```
+ */
 export function memoryStore(): Store {
   const records = new Map<string, Uint8Array>();
   return {

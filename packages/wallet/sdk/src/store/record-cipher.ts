@@ -13,45 +13,46 @@ import { SdkError } from "../error.ts";
 import { unshared } from "./unshared.ts";
 
 /**
- * What sealed records are like, in version 1:
+ * The format version of sealed records. Version 1 has this layout, with sizes in bytes:
  *
- *     version 4 (little-endian) ‖ proof of the version 16 ‖ nonce 12 ‖ AES-256-GCM ciphertext ‖ tag 16
+ *     version 4 (little-endian) ‖ version MAC 16 ‖ nonce 12 ‖ AES-256-GCM ciphertext ‖ tag 16
  *
- * Version and proof begin the records of every version, so that a later one is told from damage. The record's name and
- * version are associated data.
+ * Records of every version start with the version and its MAC, so that a newer format can be distinguished from
+ * corruption. The record's name and version are the associated data.
  */
 const RECORD_VERSION = 1;
 const PROOF_END = 20;
 const NONCE_END = 32;
 const TAG_LENGTH = 16;
 
-/** Bytes of the two parts of a name: enough that no two records have the same. */
+/** The length in bytes of each of a name's two parts, which is enough to rule out collisions. */
 const NAME_PART_LENGTH = 16;
 
 const SALT = "mobilecoin-ts wallet store";
 
-/** Names and seals the records of one wallet, with keys that follow from its secret. */
+/** Derives the names of one wallet's records and encrypts their contents, using keys derived from its secret. */
 export class RecordCipher {
   readonly #nameKey: Uint8Array;
   readonly #versionKey: Uint8Array;
   readonly #recordKey: Uint8Array;
   #webKey: Promise<CryptoKey> | undefined;
 
-  /** @param secret 32 bytes */
+  /** @param secret The wallet's 32-byte store secret. */
   constructor(secret: Uint8Array) {
-    if (secret.length !== 32) throw new RangeError(`a store's secret has 32 bytes, not ${secret.length}`);
+    if (secret.length !== 32)
+      throw new RangeError(`expected a store secret of 32 bytes, got ${secret.length}`);
     const keyFor = (info: string) => hkdfSha512({ salt: SALT, key: secret, info, length: 32 });
     this.#nameKey = keyFor("names");
     this.#versionKey = keyFor("versions");
     this.#recordKey = keyFor("records");
   }
 
-  /** What the names of all records of a kind begin with. */
+  /** Returns the name prefix that all records of a kind share. */
   prefix(kind: string): string {
     return `${this.#namePart("kind", utf8(kind))}-`;
   }
 
-  /** The name under which a record is stored; it tells neither kind nor id. */
+  /** Returns the name under which a record is stored. It reveals neither the kind nor the id. */
   name(kind: string, id: string): string {
     const prefix = this.prefix(kind);
     return prefix + this.#namePart("id", utf8(prefix + id));
@@ -61,7 +62,7 @@ export class RecordCipher {
     return bytesToHex(hmacSha512(this.#nameKey, utf8(`${part} `), bytes).subarray(0, NAME_PART_LENGTH));
   }
 
-  /** The bytes that begin a record of a version. */
+  /** Returns the header of a record: the version and its MAC. */
   head(name: string, version: number): Uint8Array {
     const bytes = u32le(version);
     return concat(
@@ -77,8 +78,9 @@ export class RecordCipher {
   }
 
   /**
-   * @returns undefined for what is not as it was sealed under this name
-   * @throws SdkError `StoreTooNew`
+   * Decrypts a record. Returns undefined if it was altered or was sealed under a different name.
+   *
+   * @throws SdkError `StoreTooNew`.
    */
   async open(name: string, sealed: Uint8Array): Promise<Uint8Array | undefined> {
     if (sealed.length < PROOF_END) return undefined;
@@ -87,7 +89,7 @@ export class RecordCipher {
     if (version !== RECORD_VERSION) {
       throw new SdkError(
         "StoreTooNew",
-        `the wallet's store was written by a later version of this program (format ${version}, this one knows ${RECORD_VERSION}): update the program; nothing was changed`,
+        `the wallet store was written by a newer version (format ${version}, but this version supports format ${RECORD_VERSION}): update the application; the store was not modified`,
         { data: { version, known: RECORD_VERSION } },
       );
     }
@@ -117,13 +119,16 @@ export class RecordCipher {
       const algorithm = { name: "AES-GCM", iv: unshared(nonce), additionalData: unshared(additionalData) };
       return new Uint8Array(await crypto.subtle.decrypt(algorithm, key, unshared(ciphertext)));
     } catch (error) {
-      // There was no memory for it: that says nothing about the record.
+      // Running out of memory does not mean that the record is damaged.
       if (error instanceof RangeError) throw error;
       return undefined;
     }
   }
 
-  /** The platform's cipher works beside the program; React Native and pages without HTTPS have none. */
+  /**
+   * Returns the Web Crypto key, which encrypts off the main thread. Returns undefined in React Native and on pages
+   * without HTTPS.
+   */
   #key(): Promise<CryptoKey> | undefined {
     this.#webKey ??= globalThis.crypto?.subtle?.importKey(
       "raw",

@@ -6,31 +6,37 @@ import type { RecordCipher } from "./record-cipher.ts";
 import type { Store } from "./store.ts";
 import { unshared } from "./unshared.ts";
 
-/** Longer contents are stored in parts of this length: no step holds up a page, and only what changed is written anew. */
+/**
+ * The size of the parts into which larger contents are split. This keeps each step from blocking a page, and lets a
+ * write skip unchanged parts.
+ */
 const PART_LENGTH = 512 * 1024;
 
-/** What an opened record begins with. The content follows, or its parts, each as `id 16 ‖ digest of the part 32`. */
+/**
+ * The first byte of a decrypted record. It is followed by the content, or by one `id (16 bytes) ‖ digest (32 bytes)`
+ * entry per part.
+ */
 const WHOLE = 0;
 const IN_PARTS = 1;
-/** There is no content yet, and parts are about to be written. */
+/** Marks a record that has no content yet, and whose parts are about to be written. */
 const RESERVED = 2;
 const ID_LENGTH = 16;
 const ENTRY_LENGTH = ID_LENGTH + 32;
 
-/** An opened record that holds the place of a long content while its parts are written; it counts as absent. */
+/** A placeholder record that is stored while the parts of a large content are written. It reads as absent. */
 export const RESERVATION: Uint8Array = Uint8Array.of(RESERVED);
 
-/** An entry of a record's list. A part is never changed: what changes gets a new id. */
+/** An entry in a record's list of parts. Parts are immutable, so changed content gets a new id. */
 type Part = Uint8Array;
 
-/** What a record is to hold: as a whole, or in pieces that are stored as they are. */
+/** The content of a record: a single byte array, or pieces that are each stored as one part. */
 export type Content = Uint8Array | readonly ContentPiece[];
 
 export function isLong(content: Content | undefined): boolean {
   return content !== undefined && (!(content instanceof Uint8Array) || content.length > PART_LENGTH);
 }
 
-/** Whether parts may be stored for an opened record. */
+/** Returns whether a decrypted record may have parts in the store. */
 export function hasParts(opened: Uint8Array | undefined): boolean {
   return opened !== undefined && opened[0] !== WHOLE;
 }
@@ -39,11 +45,14 @@ export function isReservation(opened: Uint8Array): boolean {
   return opened[0] === RESERVED;
 }
 
-/** Contents of records: short ones stand in the record itself, long ones in parts beside it. */
+/**
+ * Reads and writes record contents. Small ones are stored inline, and large ones are split into separately stored
+ * parts.
+ */
 export class RecordParts {
   readonly #store: Store;
   readonly #cipher: RecordCipher;
-  /** SHA-256 of pieces that were encoded. */
+  /** The SHA-256 digests of the pieces that have been encoded. */
   readonly #digests = new WeakMap<ContentPiece, Uint8Array>();
 
   constructor(store: Store, cipher: RecordCipher) {
@@ -51,7 +60,7 @@ export class RecordParts {
     this.#cipher = cipher;
   }
 
-  /** @returns undefined where a part is damaged or no longer there */
+  /** Returns the content of a decrypted record, or undefined if one of its parts is damaged or missing. */
   async read(name: string, opened: Uint8Array): Promise<Uint8Array | undefined> {
     if (opened[0] === WHOLE) return opened.subarray(1);
     const contents = await Promise.all(
@@ -66,10 +75,10 @@ export class RecordParts {
   }
 
   /**
-   * Stores what of a content is not there yet. Pieces that were stored before need not be encoded.
+   * Stores the parts of a content that are not stored yet, and returns the plaintext of the record. Pieces that are
+   * already stored are not encoded again.
    *
-   * @param earlier the opened record that this one shall replace
-   * @returns what is to be sealed as the record
+   * @param earlier The decrypted record that this one replaces.
    */
   async write(name: string, content: Content, earlier: Uint8Array | undefined): Promise<Uint8Array> {
     if (content instanceof Uint8Array && !isLong(content)) return concat(Uint8Array.of(WHOLE), content);

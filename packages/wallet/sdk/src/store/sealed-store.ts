@@ -7,41 +7,41 @@ import type { Store } from "./store.ts";
 
 export interface SealedStoreOptions {
   readonly store: Store;
-  /** 32 bytes that only the wallet's owner can know; all keys follow from them. */
+  /** A 32-byte secret that only the wallet's owner knows. All encryption keys are derived from it. */
   readonly secret: Uint8Array;
-  /** Told of each damaged record that is met. */
+  /** Called for each damaged record that is found. */
   readonly onDamage?: (damage: StoreDamage) => void;
 }
 
 export interface StoreDamage {
   readonly kind: string;
-  /** The name in the store under which the damaged bytes are kept. */
+  /** The name under which the damaged bytes are preserved in the store. */
   readonly keptAs: string;
 }
 
 type Change = (current: Uint8Array | undefined) => Uint8Array | undefined;
 
 interface FoundRecord {
-  /** As it is stored. */
+  /** The encrypted bytes, as stored. */
   readonly sealed: Uint8Array;
-  /** What was sealed: the content, or where its parts are. */
+  /** The decrypted record, which contains either the content or the list of its parts. */
   readonly opened: Uint8Array;
   readonly content: Uint8Array | undefined;
 }
 
-/** So many are stored as one. */
+/** The maximum number of pieces that are concatenated instead of being stored as separate parts. */
 const FEW_PIECES = 4;
 
-/** The record is no longer as it was when it was read. */
-const CHANGED = new Error("changed meanwhile");
+/** Signals that a record changed after it was read. */
+const CHANGED = new Error("the record was modified concurrently");
 
 /**
- * The records of one wallet in a store that may hold many: encrypted, authenticated and versioned. The store, and whoever
- * reads it, learns how many records there are of how many kinds, and their lengths, but no kind, id or wallet. An old record that
- * somebody puts back in its place is not noticed.
+ * The encrypted, authenticated and versioned records of one wallet, in a store that may hold several wallets. Anyone
+ * who reads the store learns the number of kinds, the number of records of each kind and their sizes, but not the
+ * kinds, ids or wallets. Rolling a record back to an older version is not detected.
  *
- * A damaged record is put aside under another name and then counts as absent, to be made anew from the network. Errors
- * are those of the store.
+ * A damaged record is quarantined under another name and then treated as absent, so that it is rebuilt from the
+ * network. Methods throw the errors of the underlying store.
  */
 export class SealedStore {
   readonly #store: Store;
@@ -52,7 +52,7 @@ export class SealedStore {
   /** For each kind, the sealed record that this object last wrote, or read with `get`. */
   readonly #seen = new Map<string, Uint8Array | undefined>();
 
-  /** @throws RangeError where the secret has not 32 bytes. */
+  /** @throws RangeError if the secret is not 32 bytes long. */
   constructor({ store, secret, onDamage = () => {} }: SealedStoreOptions) {
     this.#store = store;
     this.#cipher = new RecordCipher(secret);
@@ -66,7 +66,10 @@ export class SealedStore {
     return found?.content;
   }
 
-  /** As `Store.update`: one atomic step over all processes, of which `change` sees and gives the content. */
+  /**
+   * Updates a record atomically across processes, like `Store.update`. `change` receives and returns the decrypted
+   * content.
+   */
   update(kind: string, id: string, change: Change): Promise<Uint8Array | undefined> {
     const name = this.#cipher.name(kind, id);
     return this.#turns.run(async () => {
@@ -79,10 +82,11 @@ export class SealedStore {
   }
 
   /**
-   * Puts a long content in the place of what is there, whatever that is. Pieces that this object has written before, and that are still
-   * there, are neither encoded nor written again; nothing is read but the list of them.
+   * Overwrites a record with a large content. Pieces that this instance has already stored are neither encoded nor
+   * written again, and only the list of parts is read.
    *
-   * @param keeps called with the stored content if another writer has changed it. If it returns true, nothing is written.
+   * @param keeps Called with the stored content if another writer has changed it. If it returns true, nothing is
+   * written.
    */
   replace(
     kind: string,
@@ -108,10 +112,11 @@ export class SealedStore {
   }
 
   /**
-   * Encrypts first, and then asks the store for one step, which stops others for as short as can be. Of those who try at the
-   * same time one succeeds, so that all come to an end; within a process they take turns.
+   * Encrypts the content first and then performs a compare-and-swap, so that the store is locked as briefly as
+   * possible. One of any concurrent writers always succeeds, which guarantees progress. Writers within a process are
+   * queued.
    *
-   * @returns false where the record is no longer what was found, and stays as it is
+   * @returns False, without changing the record, if it no longer matches `found`.
    */
   async #write(
     kind: string,
@@ -132,13 +137,16 @@ export class SealedStore {
       return false;
     }
     this.#seen.set(kind, sealed);
-    // Whoever else was about to use one of these parts has found an earlier record than this one, and fails by it: a record that
-    // was once replaced never comes back. What cannot be removed now is removed by a later update.
+    // Any writer that was about to reuse one of these parts read an older record, so its swap will fail: a replaced
+    // record never reappears. Parts that cannot be removed now are removed by a later update.
     await finish?.(opened).catch(() => {});
     return true;
   }
 
-  /** The contents of all records of a kind, in no order that means anything. Damaged ones are left out, and told to `onDamage`. */
+  /**
+   * Returns the contents of all records of a kind, in no particular order. Damaged records are skipped and reported to
+   * `onDamage`.
+   */
   async all(kind: string): Promise<readonly Uint8Array[]> {
     const names = await this.#store.names(this.#cipher.prefix(kind));
     const records = await Promise.all(names.map((name) => this.#read(kind, name)));
@@ -161,7 +169,7 @@ export class SealedStore {
       if (opened !== undefined) {
         const content = isReservation(opened) ? undefined : await this.#parts.read(name, opened);
         if (content !== undefined || isReservation(opened)) return { sealed, opened, content };
-        // The parts are gone where the record was replaced meanwhile.
+        // Missing parts are not damage if the record was replaced in the meantime.
         if (!isSame(await this.#store.get(name), sealed)) continue;
       }
       await this.#putAside(kind, name, sealed);
@@ -169,13 +177,13 @@ export class SealedStore {
   }
 
   async #putAside(kind: string, name: string, damaged: Uint8Array): Promise<void> {
-    // By its content, so that whoever is stopped in between, or meets it at the same time, keeps it once.
+    // Name the copy after its content, so that an interrupted or concurrent quarantine stores it only once.
     const keptAs = `damaged-${name}-${bytesToHex(blake2b256("", damaged).subarray(0, 8))}`;
     await this.#store.update(keptAs, () => damaged);
     if (await this.#replace(name, damaged, undefined)) this.#onDamage({ kind, keptAs });
   }
 
-  /** @returns false, with nothing changed, where the record is no longer what was seen */
+  /** Performs a compare-and-swap. Returns false, and changes nothing, if the record no longer equals `seen`. */
   async #replace(name: string, seen: Uint8Array | undefined, next: Uint8Array | undefined): Promise<boolean> {
     try {
       await this.#store.update(name, (current) => {

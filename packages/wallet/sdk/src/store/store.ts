@@ -1,37 +1,42 @@
 /**
- * Bytes by name, for one process or many at a time. Names are 1 to 128 of the characters `a-z 0-9 . _ -`. What a call
- * hands out is the caller's own. A store opens at its first call; errors are `SdkError`s: `StoreUnavailable`, `StoreFull`,
- * `StoreTooNew`, `StoreDamaged`.
+ * A key-value store that one or more processes can use concurrently. Names consist of 1 to 128 characters from `a-z 0-9
+ * . _ -`. The caller owns any bytes that a method returns. A store opens lazily on its first call, and throws SdkError
+ * `StoreUnavailable`, `StoreFull`, `StoreTooNew` or `StoreDamaged`.
  */
 export interface Store {
   get(name: string): Promise<Uint8Array | undefined>;
 
   /**
-   * One atomic step over all who have the store open, durable when the promise resolves.
+   * Updates a record atomically with respect to all users of the store. The change is durable when the promise
+   * resolves.
    *
-   * @param change is given what is there, and gives what shall be there; undefined stands for nothing. Where it throws,
-   * nothing is changed, and `update` rejects with that error. It may run more than once.
-   * @returns what is there afterwards
+   * @param change Receives the current value and returns the new one; undefined means that the record is absent. It may
+   * run more than once. If it throws, nothing is changed and `update` rejects with that error.
+   * @returns The new value.
    */
   update(
     name: string,
     change: (current: Uint8Array | undefined) => Uint8Array | undefined,
   ): Promise<Uint8Array | undefined>;
 
-  /** All names that begin so, in ascending order. */
+  /** Returns all names that start with `prefix`, in ascending order. */
   names(prefix: string): Promise<readonly string[]>;
 
-  /** Lets go of files and connections when all that is under way has ended. A later call takes them again. */
+  /** Releases files and connections once pending operations have finished. A later call reopens them. */
   close(): Promise<void>;
 }
 
 const NAME = /^[a-z0-9._-]{1,128}$/;
 
-/** @throws RangeError for a name that some store cannot tell from another, or not keep. */
+/**
+ * Validates a record name.
+ *
+ * @throws RangeError if some stores could not hold the name, or could confuse it with another.
+ */
 export function requireStoreName(name: string): void {
   if (!NAME.test(name)) {
     throw new RangeError(
-      `"${name}" cannot name a record in a store: take 1 to 128 of a-z, 0-9, ".", "_" and "-"`,
+      `invalid record name "${name}": use 1 to 128 characters from a-z, 0-9, ".", "_" and "-"`,
     );
   }
 }

@@ -1,4 +1,4 @@
-/** Bytes that no other thread can write to, which is all that the platform's cipher takes. */
+/** Returns the bytes in a buffer that is not shared with other threads, as Web Crypto requires. */
 export function unshared(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return isUnshared(bytes) ? bytes : new Uint8Array(bytes);
 }

@@ -1,4 +1,4 @@
 import type { SealedStore } from "./sealed-store.ts";
 
-/** What a wallet keeps, by kind and id. */
+/** A wallet's stored records, addressed by kind and id. */
 export type WalletRecords = Pick<SealedStore, "get" | "update" | "replace" | "each">;

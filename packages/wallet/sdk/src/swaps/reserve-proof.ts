@@ -17,24 +17,24 @@ import { credentialsOf } from "../payments/inputs.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { readOffer } from "./swap-terms.ts";
 
-/** More of a token than there can be, so that nobody can take the offer that the proof is. */
+/** The maximum amount. The proof is an offer that requires this much in return, so it can never be accepted. */
 const MOST = (1n << 64n) - 1n;
 
-/** The only tombstone block of proofs, long past. */
+/** The tombstone block of every proof, which has long passed. */
 const PROOF_TOMBSTONE = 1n;
 
-/** What a proof of reserve turns out to say. */
+/** The result of verifying a proof of reserve. */
 export type ReserveStatus =
   | ({
-      /** The account that made it holds the output, or did until it was spent in `spentIn`. */
+      /** `held` if the proof's creator still holds the output, and `spent` if it was spent in block `spentIn`. */
       readonly state: "held" | "spent";
-      /** Of the output, 32 bytes: count each once. */
+      /** The output's public key, 32 bytes. Use it to avoid counting an output twice. */
       readonly publicKey: Uint8Array;
       readonly spentIn: BlockIndex | undefined;
     } & Amount)
   | { readonly state: "invalid"; readonly why: string };
 
-/** As `OpenWallet.proveReserve`. */
+/** Implements `OpenWallet.proveReserve`. */
 export async function proveReserve(
   { account: keys, network, source, sync, random }: PaymentContext,
   publicKey: Uint8Array,
@@ -43,7 +43,7 @@ export async function proveReserve(
   await sync();
   const output = source.outputs.findByPublicKey(publicKey);
   if (output === undefined || output.spentIn !== undefined) {
-    throw new SdkError("UnknownOutput", "the account has no unspent output of this public key to prove");
+    throw new SdkError("UnknownOutput", "the account has no unspent output with this public key");
   }
   const ring = await network.provenTxOuts([output.globalIndex]);
   const builder = new SignedContingentInputBuilder({
@@ -51,7 +51,7 @@ export async function proveReserve(
     credentials: credentialsOf(account, output, ring),
     random,
   });
-  // Nobody ever makes this output, so no Fog has to find it.
+  // This output is never created, so it needs no Fog hint.
   const recipient = { ...account.defaultSubaddress, fogReportUrl: "" };
   builder.addRequiredOutput({ value: MOST, tokenId: output.amount.tokenId }, recipient);
   builder.setTombstoneBlock(PROOF_TOMBSTONE);
@@ -59,10 +59,10 @@ export async function proveReserve(
 }
 
 /**
- * Checks a proof that somebody holds an output, which `OpenWallet.proveReserve` and phones make: an offer that tells which output it
- * is, and that nobody can take.
+ * Verifies a proof of reserve from `OpenWallet.proveReserve` or the mobile SDKs, and returns its status. A proof is a
+ * swap offer that reveals its input and can never be accepted.
  *
- * @throws SdkError `FogUnavailable`, `NodeUnavailable`
+ * @throws SdkError `FogUnavailable` or `NodeUnavailable`.
  */
 export async function verifyReserve(
   proof: Uint8Array,
@@ -77,7 +77,7 @@ export async function verifyReserve(
     const { txOutCount } = await network.networkState();
     const [found] = globalIndex! < txOutCount ? await network.provenTxOuts([globalIndex!]) : [];
     if (found === undefined || !txOutEquals(found.txOut, output!)) {
-      return { state: "invalid", why: "the ledger does not have the output" };
+      return { state: "invalid", why: "the output is not in the ledger" };
     }
     const { value, tokenId } = offer.pseudoOutputAmount;
     const spentIn = await new OutputLookup(network).spentIn(sciKeyImage(offer));
@@ -94,10 +94,10 @@ function whyNoProof({
   pseudoOutputAmount,
   requiredOutputAmounts,
 }: SignedContingentInput): string | undefined {
-  if (txIn.ring.length !== 1) return "it does not say which output it is";
+  if (txIn.ring.length !== 1) return "the proof does not identify a single output";
   const [required, ...others] = requiredOutputAmounts;
   const isUntakeable =
     required?.value === MOST && required.tokenId === pseudoOutputAmount.tokenId && others.length === 0;
   if (isUntakeable && txIn.inputRules?.maxTombstoneBlock === PROOF_TOMBSTONE) return undefined;
-  return "it is an offer, not a proof";
+  return "this is a swap offer, not a proof of reserve";
 }

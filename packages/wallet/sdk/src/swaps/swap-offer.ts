@@ -22,13 +22,13 @@ export interface OfferTerms {
   readonly give: Amount;
   readonly want: Amount;
   readonly payTo: PublicAddress;
-  /** The least of `give` that can be taken, where it can be in part. */
+  /** The minimum amount of `give` that can be taken. Undefined if partial fills are not allowed. */
   readonly minFill: bigint | undefined;
-  /** For how many blocks it stands. */
+  /** The number of blocks after which the offer expires. */
   readonly tombstoneDistance: bigint;
 }
 
-/** Signs an offer of one of these outputs; what it is worth beyond the offer comes back as change. */
+/** Signs an offer that spends the smallest sufficient output in `free`. Any excess returns to the account as change. */
 export async function signOffer(
   { account: keys, network, random }: PaymentContext,
   free: readonly WalletTxOut[],
@@ -84,7 +84,7 @@ function noSingleOutput(
   }
   return new SdkError(
     "WouldNeedDefragmentation",
-    "no single output holds what is to be offered; merge some first, as `merge` does with `outputs: 1`",
+    "no single output covers the offered amount; call `merge` with `outputs: 1` first",
     { data: { ...data, ...merging, mergeFee: fee } },
   );
 }

@@ -36,7 +36,7 @@ export async function offerStateOf(
   if (!isKnown) requireSynced();
   const members = isKnown ? await network.provenTxOuts(txOutGlobalIndices) : [];
   if (!txIn.ring.every((txOut, i) => members[i] !== undefined && txOutEquals(txOut, members[i].txOut))) {
-    throw invalidOffer("the ledger does not have what it is made of");
+    throw invalidOffer("its ring members are not in the ledger");
   }
   const keyImage = sciKeyImage(offer);
   const own = source.outputs.find(keyImage);

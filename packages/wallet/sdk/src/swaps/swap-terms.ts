@@ -13,25 +13,28 @@ import {
 import { WireError } from "@mobilecoin-ts/wire";
 import { SdkError } from "../error.ts";
 
-/** Longest offer that is read, bytes; real ones have some 10,000. */
+/** The maximum size of an offer in bytes. A typical offer is about 10,000 bytes. */
 const MAX_OFFER_LENGTH = 100_000;
 
-/** What an offer comes to, as whoever made it sees it. */
+/** The terms of an offer, from the maker's point of view. */
 export interface SwapTerms {
-  /** What whoever takes it gets, less the fee, which is paid from it. */
+  /** The amount that the taker receives, before the fee is deducted from it. */
   readonly gives: Amount;
-  /** What whoever takes it pays. */
+  /** The amount that the taker pays. */
   readonly wants: Amount;
-  /** From this block on nobody can take it; undefined where it does not end. */
+  /** The first block in which the offer can no longer be taken. Undefined if it never expires. */
   readonly tombstoneBlock: BlockIndex | undefined;
-  /** How much of `gives` can be taken at least and at most, in smallest units; undefined for an offer to be taken as a whole. */
+  /**
+   * The minimum and maximum amounts of `gives` that can be taken, in smallest units. Undefined if partial fills are not
+   * allowed.
+   */
   readonly partial: { readonly minFill: bigint; readonly maxFill: bigint } | undefined;
 }
 
 /**
- * Reads an offer from outside, and checks all that can be without a network.
+ * Decodes an untrusted offer, and performs all checks that do not need the network.
  *
- * @throws SdkError `InvalidOffer`
+ * @throws SdkError `InvalidOffer`.
  */
 export function readOffer(bytes: Uint8Array): SignedContingentInput {
   try {
@@ -45,32 +48,33 @@ export function readOffer(bytes: Uint8Array): SignedContingentInput {
 }
 
 /**
- * The terms of an offer that `readOffer` gave.
+ * Returns the terms of an offer that `readOffer` has validated.
  *
- * @param fill how much of what is offered is taken, where it can be in part; all of it unless given
- * @throws SdkError `InvalidOffer`, also for one that no transaction can take, or that swaps more than two tokens
+ * @param fill The amount to take from an offer that allows partial fills. Defaults to the full amount.
+ * @throws SdkError `InvalidOffer`, including if no transaction could take the offer or it involves more than two
+ * tokens.
  */
 export function termsOf(offer: SignedContingentInput, fill?: bigint): SwapTerms {
   const { ring, inputRules } = offer.txIn;
   const isInOrder = ring.every(
     ({ publicKey }, i) => i === 0 || compareBytes(ring[i - 1]!.publicKey, publicKey) < 0,
   );
-  if (ring.length !== RING_SIZE || !isInOrder) throw invalidOffer("its ring is none that the network takes");
-  // `readOffer` has seen to it that there are rules.
+  if (ring.length !== RING_SIZE || !isInOrder) throw invalidOffer("its ring has the wrong size or order");
+  // `readOffer` has already checked that the input has rules.
   const { partialFillChange, minPartialFillValue: minFill, maxTombstoneBlock } = inputRules!;
   const whole = partialFillChange && revealAmount(partialFillChange);
   if (fill !== undefined && (whole === undefined || fill < minFill || fill > whole.value || fill <= 0n)) {
     throw invalidOffer(
       whole === undefined
-        ? "it can be taken as a whole only"
-        : `from ${minFill} to ${whole.value} of it can be taken`,
+        ? "it does not allow partial fills"
+        : `the fill must be between ${minFill} and ${whole.value}`,
     );
   }
   const changes = sciBalance(offer, fill ?? whole?.value).filter(({ value }) => value !== 0n);
   const [given, ...othersGiven] = changes.filter(({ value }) => value < 0n);
   const [wanted, ...othersWanted] = changes.filter(({ value }) => value > 0n);
   if (given === undefined || othersGiven.length + othersWanted.length > 0) {
-    throw invalidOffer("it does not give one token for another");
+    throw invalidOffer("it does not exchange one token for another");
   }
   return {
     gives: { value: -given.value, tokenId: given.tokenId },
@@ -81,5 +85,5 @@ export function termsOf(offer: SignedContingentInput, fill?: bigint): SwapTerms 
 }
 
 export function invalidOffer(reason: string): SdkError {
-  return new SdkError("InvalidOffer", `the offer cannot be taken: ${reason}`);
+  return new SdkError("InvalidOffer", `the offer cannot be accepted: ${reason}`);
 }

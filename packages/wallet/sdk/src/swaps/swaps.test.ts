@@ -17,10 +17,13 @@ beforeEach(() => {
   ledger.fund(alice.defaultSubaddress, [8n * MOB, 5n * MOB]);
 });
 
-/** After the offer, whose ring may have any output that is there, and then keeps it from being spent. */
+/**
+ * Call this after making the offer. Otherwise the offer's ring might include the new output, which would make it
+ * unusable for the swap.
+ */
 const fundBob = () => ledger.fund(bob.defaultSubaddress, [20_000_000n], 1n);
 
-test("an offer tells its terms, and is taken once", async () => {
+test("an offer reports its terms, and can be taken once", async () => {
   ledger.validates = true;
   await using maker = await walletOf(alice, ledger);
   await using taker = await walletOf(bob, ledger);
@@ -44,7 +47,7 @@ test("an offer tells its terms, and is taken once", async () => {
   expect(ledger.proposed).toHaveLength(1);
 });
 
-/** An offer whose ring has the output at this index; about one in six does. */
+/** Returns an offer whose ring contains the output at this index. About one in six offers does. */
 async function offerHidingAmong(index: bigint): Promise<Uint8Array> {
   for (;;) {
     await using maker = await walletOf(alice, ledger);
@@ -53,7 +56,7 @@ async function offerHidingAmong(index: bigint): Promise<Uint8Array> {
   }
 }
 
-test("a taker whose money is in the offer's ring is told so, and can pay it to the account itself first", async () => {
+test("reports that a taker's funds are in the offer's ring, and succeeds after a payment to self", async () => {
   fundBob();
   const bytes = await offerHidingAmong((await ledger.networkState()).txOutCount - 1n);
   const shortOf = (words: string) => ({ code: "InsufficientFunds", message: expect.stringContaining(words) });
@@ -66,7 +69,7 @@ test("a taker whose money is in the offer's ring is told so, and can pay it to t
   expect(await taker.swaps.inspect(bytes)).toMatchObject({ state: "taken" });
 });
 
-test("a part of an offer is taken at its price", async () => {
+test("a partial fill pays a proportional price", async () => {
   ledger.validates = true;
   await using maker = await walletOf(alice, ledger);
   await using taker = await walletOf(bob, ledger);
@@ -84,7 +87,7 @@ test("a part of an offer is taken at its price", async () => {
   expect([taken.balance().total, taken.balance(1n).total]).toEqual([2n * MOB - FEE, 14_000_000n]);
 });
 
-test("an offer is taken once by two devices of an account, whatever answers are lost", async () => {
+test("an offer is taken once by two devices of an account, even if responses are lost", async () => {
   await using maker = await walletOf(alice, ledger);
   const { bytes } = await maker.swaps.offer(give, want);
   fundBob();
@@ -98,7 +101,7 @@ test("an offer is taken once by two devices of an account, whatever answers are 
   }
 });
 
-test("what is offered is set aside, after a restart too, until the offer is withdrawn or over", async () => {
+test("offered funds stay reserved across restarts until the offer is cancelled or expires", async () => {
   const store = memoryStore();
   const before = await walletOf(alice, ledger, store);
   const offer = await before.swaps.offer(give, want);
@@ -122,7 +125,7 @@ test("what is offered is set aside, after a restart too, until the offer is with
   expect(await wallet.swaps.list()).toEqual([]);
 });
 
-test("an offer needs one output that is worth it, which merging makes", async () => {
+test("an offer needs a single sufficient output, which merging creates", async () => {
   await using maker = await walletOf(alice, ledger);
   const all = { value: 12n * MOB, tokenId: 0n };
   await expect(maker.swaps.offer(all, want)).rejects.toMatchObject({
@@ -133,7 +136,7 @@ test("an offer needs one output that is worth it, which merging makes", async ()
   expect((await maker.swaps.offer(all, want)).terms.gives).toEqual(all);
 });
 
-test("an offer that pays its fee in the token it gives, to somebody else", async () => {
+test("an offer can pay a third party, and its fee comes out of the offered token", async () => {
   fundBob();
   await using maker = await walletOf(bob, ledger);
   await using taker = await walletOf(alice, ledger);
@@ -147,7 +150,7 @@ test("an offer that pays its fee in the token it gives, to somebody else", async
   expect((await payee.sync()).balance().total).toBe(give.value);
 });
 
-test("offers that are none, or were altered, are told to be invalid", async () => {
+test("reports malformed or altered offers as invalid", async () => {
   await using maker = await walletOf(alice, ledger);
   const { bytes } = await maker.swaps.offer(give, want);
   const offer = signedContingentInputCodec.decode(bytes);

@@ -17,22 +17,22 @@ import { signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
 
-/** An offer that the account has made. Whoever has its bytes can take it. */
+/** An offer that the account has made. Anyone who has its bytes can accept it. */
 export interface SwapOffer {
   readonly bytes: Uint8Array;
   readonly terms: SwapTerms;
 }
 
 export interface OfferOptions {
-  /** Lets others take a part, of `minFill` at least (smallest units of what is given). */
+  /** Allows partial fills of at least `minFill`, in smallest units of the offered token. */
   readonly partial?: { readonly minFill: bigint };
-  /** Who gets what is wanted; the account unless given. */
+  /** The address that receives the requested amount. Defaults to the account's own address. */
   readonly payTo?: PublicAddress;
-  /** For how many blocks the offer stands; 50 unless given. A Fog key that expires before may end it earlier. */
+  /** The number of blocks after which the offer expires. Defaults to 50. It may expire sooner if a Fog key does. */
   readonly tombstoneDistance?: bigint;
 }
 
-/** What has become of an offer. */
+/** The status of an offer. */
 export type SwapStatus =
   | {
       /**
@@ -44,7 +44,10 @@ export type SwapStatus =
     }
   | { readonly state: "invalid"; readonly why: string };
 
-/** Swaps of one token for another, between people who need not trust each other. */
+/**
+ * Creates and accepts atomic swaps of one token for another, between parties that need not trust each other. Available
+ * as `wallet.swaps`.
+ */
 export class Swaps {
   readonly #core: PaymentContext;
   readonly #earmarks: GiftsAndOffers;
@@ -54,7 +57,17 @@ export class Swaps {
     this.#earmarks = earmarks;
   }
 
-  /** Offers of the account that stand. What they give is set aside until they are taken, cancelled or over. Throws as `OpenWallet.sync`. */
+  /**
+   * Returns the account's open offers. Their funds are reserved until they are taken, are cancelled or expire. Throws
+   * like `OpenWallet.sync`.
+   *
+   * @example
+   * ```ts
+   * for (const { terms } of await wallet.swaps.list()) {
+   *   console.log(`Offering ${formatTokenAmount(terms.gives.value, terms.gives.tokenId)}`);
+   * }
+   * ```
+   */
   async list(): Promise<readonly SwapOffer[]> {
     await this.#core.sync();
     await this.#earmarks.refresh();
@@ -62,10 +75,19 @@ export class Swaps {
   }
 
   /**
-   * Signs an offer to give one amount for another. Nothing of it leaves the wallet but by the caller's hand.
+   * Signs and returns an offer to exchange one amount for another. The wallet does not publish the offer: the caller
+   * delivers its bytes to the counterparty.
    *
-   * @throws SdkError `InvalidPayment`, `InsufficientFunds`, and `WouldNeedDefragmentation` where no single output holds
-   * what is to be given
+   * @throws SdkError `InvalidPayment`, `InsufficientFunds`, or `WouldNeedDefragmentation` if no single output covers
+   * the offered amount.
+   * @example
+   * ```ts
+   * import { writeFile } from "node:fs/promises";
+   *
+   * // Offer 100 MOB for 25 eUSD.
+   * const offer = await wallet.swaps.offer(parseTokenAmount("100"), { value: 25_000_000n, tokenId: 1n });
+   * await writeFile("offer.bin", offer.bytes);
+   * ```
    */
   async offer(giving: AmountInput, wanting: AmountInput, options: OfferOptions = {}): Promise<SwapOffer> {
     const [give, want] = [positiveAmount(giving), positiveAmount(wanting)];
@@ -77,10 +99,7 @@ export class Swaps {
       throw new SdkError("InvalidPayment", "a swap must exchange two different tokens");
     }
     if (minFill !== undefined && (minFill <= 0n || minFill > give.value)) {
-      throw new SdkError(
-        "InvalidPayment",
-        "the least that can be taken lies between 1 and all that is given",
-      );
+      throw new SdkError("InvalidPayment", "minFill must be between 1 and the offered amount");
     }
     const { pipeline } = this.#core;
     await pipeline.resume();
@@ -93,9 +112,15 @@ export class Swaps {
   }
 
   /**
-   * What an offer from outside comes to, and whether it can be taken. Throws as `OpenWallet.sync`.
+   * Returns the terms and the state of an offer, which may come from an untrusted source. Throws like
+   * `OpenWallet.sync`.
    *
-   * @param options.fill tells the terms of a part, as `accept` takes it
+   * @param options.fill Returns the terms for a partial fill of this amount, as in `accept`.
+   * @example
+   * ```ts
+   * const status = await wallet.swaps.inspect(offerBytes);
+   * if (status.state === "open") console.log("You pay", status.terms.wants, "and receive", status.terms.gives);
+   * ```
    */
   async inspect(bytes: Uint8Array, { fill }: { readonly fill?: bigint } = {}): Promise<SwapStatus> {
     try {
@@ -111,11 +136,17 @@ export class Swaps {
   }
 
   /**
-   * Takes an offer: pays what it wants and gets what it gives, less the fee. As often as one likes, it is taken once.
+   * Accepts an offer: pays the requested amount and receives the offered amount, less the fee. The call is idempotent.
    *
-   * @param options.fill how much of what is given to take, where it can be taken in part; all unless given
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and as `OpenWallet.pay`; `InsufficientFunds` also where the outputs
-   * that could pay are members of the offer's ring
+   * @param options.fill The amount to take from an offer that allows partial fills. Defaults to the full amount.
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and the errors of `OpenWallet.pay`. `InsufficientFunds` is
+   * also thrown if the outputs that could pay are members of the offer's ring.
+   * @example
+   * ```ts
+   * // Review the terms with `inspect` first.
+   * const swap = await wallet.swaps.accept(offerBytes);
+   * await swap.confirmed();
+   * ```
    */
   async accept(
     offer: SwapOffer | Uint8Array,
@@ -150,9 +181,14 @@ export class Swaps {
   }
 
   /**
-   * Withdraws an offer of the account, by spending what it gives to the account itself.
+   * Cancels one of the account's offers by sending the offered output back to the account, and returns that payment.
    *
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable` where it was taken, and as `OpenWallet.pay`
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable` if the offer was already taken, and the errors of
+   * `OpenWallet.pay`.
+   * @example
+   * ```ts
+   * for (const offer of await wallet.swaps.list()) await wallet.swaps.cancel(offer);
+   * ```
    */
   async cancel(offer: SwapOffer | Uint8Array, waiting: WaitOptions = {}): Promise<Payment> {
     const withdrawn = readOffer(bytesOf(offer));
@@ -160,7 +196,7 @@ export class Swaps {
     await sync();
     const own = source.outputs.find(sciKeyImage(withdrawn));
     if (own === undefined) {
-      throw new SdkError("InvalidOffer", "only the account that made an offer can withdraw it");
+      throw new SdkError("InvalidOffer", "only the account that made an offer can cancel it");
     }
     // An offer that has expired needs no cancelling, and its output may back a newer offer by now.
     const { tombstoneBlock = Number.POSITIVE_INFINITY } = termsOf(withdrawn);
@@ -175,7 +211,10 @@ export class Swaps {
     if (state !== "open") throw unavailable(state);
   }
 
-  /** Tells what became of the offer where a payment meets with that. */
+  /**
+   * Runs `pay`. If it fails because the offer's input was spent, throws an error that reports the offer's state
+   * instead.
+   */
   async #telling(
     offer: SignedContingentInput,
     terms: SwapTerms,
@@ -201,8 +240,8 @@ function bytesOf(offer: SwapOffer | Uint8Array): Uint8Array {
 
 function unavailable(state: "taken" | "cancelled" | "expired"): SdkError {
   const message = {
-    taken: "somebody has taken this offer already",
-    cancelled: "this offer was withdrawn",
+    taken: "this offer has already been taken",
+    cancelled: "this offer was cancelled",
     expired: "this offer has expired; ask for a new one",
   }[state];
   return new SdkError("OfferUnavailable", message, { data: { state } });

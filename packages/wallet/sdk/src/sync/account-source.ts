@@ -12,7 +12,7 @@ export interface SyncOptions {
   readonly onProgress?: (progress: { readonly blocks: bigint; readonly of: bigint }) => void;
 }
 
-/** What `WalletOptions` says of an account. */
+/** The account-related subset of `WalletOptions`. */
 export interface AccountSourceOptions {
   readonly account: AccountKey;
   readonly subaddresses: Iterable<Subaddresses>;
@@ -24,23 +24,23 @@ export interface AccountSourceOptions {
   readonly issued?: { readonly overFog: readonly IndexRange[]; readonly overLedger: readonly IndexRange[] };
 }
 
-/** How far the services are that a wallet asks, in numbers of blocks, as of their last answers. */
+/** The block counts of the wallet's services, as of their latest responses. */
 export interface ServiceHeights {
   readonly ledger: BlockCount;
-  /** Where Fog finds the account's outputs. */
+  /** The block count of Fog view, if the wallet uses it. */
   readonly view?: BlockCount;
-  /** The most that any server was heard to have. */
+  /** The highest block count that any server has reported. */
   readonly known: BlockCount;
 }
 
-/** Where a wallet learns what its account owns. */
+/** The source from which a wallet learns its account's outputs. */
 export interface AccountSource {
-  /** As of the last `sync`. */
+  /** The account's outputs as of the last `sync`. */
   readonly outputs: OwnedOutputs;
   readonly heights: ServiceHeights;
-  /** Milliseconds between looks while a payment is waited for. */
+  /** The polling interval while waiting for a payment, in milliseconds. */
   readonly pollInterval: number;
-  /** Learns what is new. Calls come one after another. */
+  /** Fetches new outputs and spends. It is never called concurrently. */
   sync(options: SyncOptions): Promise<void>;
   /**
    * Scans blocks for outputs that `sync` cannot find, and returns the block count that it reached. The next `sync`
@@ -54,12 +54,21 @@ export interface AccountSource {
    * source needs this only if it does not see the key images of blocks.
    */
   verify?(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void>;
-  /** Asks what is spent of outputs whose key images were told since the last `sync`, where the source does not know by itself. */
+  /**
+   * Queries the spends of outputs whose key images were supplied since the last `sync`. A source needs this only if it
+   * does not see them itself.
+   */
   learnSpent?(): Promise<void>;
-  /** @throws RangeError for an index that is no u64, and for more subaddresses than can be looked at */
+  /**
+   * Tracks these subaddresses from now on.
+   *
+   * @throws RangeError if an index is not an unsigned 64-bit integer, or there are too many subaddresses.
+   */
   lookAt(subaddresses: Subaddresses): void;
-  /** What is known, to go on from another time; undefined where it is learnt anew. */
+  /**
+   * Serializes the state so that a later session can resume from it. Returns undefined if the source persists nothing.
+   */
   store(): Uint8Array | undefined;
-  /** The same in pieces, for sources that have much to keep. */
+  /** Returns the result of `store` in pieces, for sources with a large state. */
   storedPieces?(): readonly ContentPiece[];
 }

@@ -9,7 +9,7 @@ import type { WalletTxOut } from "./wallet-tx-out.ts";
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(3));
 const stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(4)).defaultSubaddress;
 
-/** Applies a block of what these events do, each with outputs that none before it spends. */
+/** Applies one block with the effects of these events. No two events spend the same output. */
 function apply(state: WalletState, events: readonly AccountEvent[]): void {
   let unspent: readonly WalletTxOut[] = state.unspent();
   const effects = events.map((event) => {
@@ -35,7 +35,7 @@ const historyOf = (blocks: readonly (readonly AccountEvent[])[]) => {
   return activityOf(account, state.outputs, new Map([["shop", stranger]]));
 };
 
-/** What entries up to a block make of a token. */
+/** Returns the balance of a token according to the entries up to a block. */
 function sum(entries: readonly ActivityEntry[], tokenId: bigint, blockIndex: bigint): bigint {
   return entries
     .filter((entry) => entry.tokenId === tokenId && entry.blockIndex <= blockIndex)
@@ -48,7 +48,7 @@ function sum(entries: readonly ActivityEntry[], tokenId: bigint, blockIndex: big
 const event = accountEvents([0n, 7n, 400n]);
 
 describe("activity", () => {
-  test("adds up to the balance at every block, whatever happened", () => {
+  test("adds up to the balance at every block, for any sequence of events", () => {
     const blocks = fc.array(fc.array(event, { maxLength: 4 }), { maxLength: 8 });
     fc.assert(
       fc.property(blocks, (blocks) => {
@@ -75,7 +75,7 @@ describe("activity", () => {
   const funds: AccountEvent = { kind: "receive", tokenId: 0n, value: 100n, subaddress: 7n };
   const pay = { kind: "pay", tokenId: 0n, value: 40n, to: "stranger" } as const;
 
-  test("tells payments without memos as paid to an unknown recipient, fee included", () => {
+  test("reports payments without memos as sent to an unknown recipient, including the fee", () => {
     expect(historyOf([[funds], [{ ...pay, memos: "none" }]])).toEqual([
       {
         kind: "received",
@@ -99,7 +99,7 @@ describe("activity", () => {
     ]);
   });
 
-  test("tells those with memos beside them", () => {
+  test("reports payments with memos separately from those without", () => {
     const history = historyOf([
       [funds, funds, funds],
       [
@@ -116,7 +116,7 @@ describe("activity", () => {
     ]);
   });
 
-  test("tells fees for what moved within the account, and a gift when it is taken", () => {
+  test("reports only fees for internal transfers, and reports a gift when it is claimed", () => {
     const gift: AccountEvent = { kind: "fundGift", tokenId: 0n, value: 20n };
     expect(
       historyOf([[funds, funds], [{ kind: "merge", tokenId: 0n, value: 0n }], [gift]]).slice(2),
@@ -126,7 +126,7 @@ describe("activity", () => {
     ]);
   });
 
-  test("does not believe a memo that speaks of more than was spent", () => {
+  test("ignores a memo that claims more than was spent", () => {
     const state = new WalletState(account);
     state.apply({
       index: 0n,

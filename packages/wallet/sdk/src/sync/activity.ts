@@ -10,61 +10,64 @@ import { type BlockIndex, type Memo, validateSenderMemo } from "@mobilecoin-ts/t
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { readMemo, type UnverifiedTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
 
-/** Who stands on the other side of a payment, as far as its memo tells. */
+/** The other party of a payment, according to its memo. */
 export interface Counterparty {
-  /** Short address hash, 16 bytes. */
+  /** The short address hash, 16 bytes. */
   readonly addressHash: Uint8Array;
-  /** The contact whose address it is. For a sender this is proven by the memo's MAC. */
+  /** The name of the contact with this address. For a sender, the memo's MAC proves the match. */
   readonly contact: string | undefined;
 }
 
-/** One line of an account's history. */
+/** An entry in an account's transaction history. */
 export type ActivityEntry = {
   readonly blockIndex: BlockIndex;
-  /** Unix seconds, where the ledger tells. */
+  /** The block's timestamp in Unix seconds, if known. */
   readonly time: bigint | undefined;
   readonly tokenId: bigint;
-  /** In smallest units; of a payment made, without the fee. */
+  /** The amount in smallest units. For a sent payment, it excludes `fee`. */
   readonly amount: bigint;
-  /** Undefined where no memo tells, or none that is to be believed. */
+  /** Undefined if there is no memo that identifies the counterparty, or the memo cannot be trusted. */
   readonly counterparty: Counterparty | undefined;
-  /** Of the payment request that was answered, where a memo has one. Anybody who knows a request's id can write it. */
+  /** The payment request id in the memo, if any. Anyone who knows a request's id can put it in a memo. */
   readonly paymentRequestId?: bigint;
 } & (
   | {
       readonly kind: "received";
-      /** Which subaddress was paid; undefined where that is not known. */
+      /** The subaddress that received the payment, if known. */
       readonly subaddressIndex?: bigint | undefined;
     }
   | {
       readonly kind: "sent";
-      /** 0 where no memo tells it: `amount` then includes it. */
+      /** The fee. If no memo records it, this is 0 and `amount` includes the fee. */
       readonly fee: bigint;
-      /** How many were paid, `counterparty` the last of them; 0 where only a fee was paid, as for merging outputs. */
+      /**
+       * The number of recipients, of which `counterparty` is the last. It is 0 if only a fee was paid, as in a merge.
+       */
       readonly recipients: number;
     }
 );
 
-/** What became of one token in one block, as far as an account is concerned. */
+/** An account's inflows and outflows of one token in one block. */
 interface Turnover {
   readonly blockIndex: BlockIndex;
   readonly time: bigint | undefined;
   readonly tokenId: bigint;
   readonly received: UnverifiedTxOut[];
-  /** Sum of the outputs that were spent, as far as is known. */
+  /** The total value of the outputs that are known to have been spent. */
   spent: bigint;
-  /** The subaddresses that had received them. */
+  /** The subaddresses that held the spent outputs. */
   readonly spentFrom: Set<bigint>;
 }
 
 /**
- * The history that the ledger itself tells: outputs received, and payments made, which memos on change outputs record. A
- * wallet restored from its phrase tells the same. What left the account and no memo explains, since other wallets may
- * write none, is told as one payment to an unknown recipient a block, so that at every block all that was received less
- * all that was sent, fees included, is the balance.
+ * Reconstructs an account's history from the ledger alone, so a wallet that is restored from its recovery phrase
+ * reports the same history. Received payments come from outputs, and sent payments from the memos on change outputs.
+ * Other wallets may write no memos, so any unexplained outflow is reported as one payment per block to an unknown
+ * recipient. As a result, the amounts received minus the amounts sent, including fees, equal the balance at every
+ * block.
  *
- * @param unverified outputs, oldest first, of which nobody knows whether they are spent: as long as there are any, what left the account since is told
- * by memos alone
+ * @param unverified The outputs that may or may not be spent, oldest first. After the first of them, outflows are
+ * reported on the basis of memos alone.
  */
 export function activityOf(
   account: AccountKeys,
@@ -87,7 +90,7 @@ export function activityOf(
     const mayHaveSpentMore = unverifiedSince !== undefined && unverifiedSince < common.blockIndex;
     const entries: ActivityEntry[] = [];
     let unexplained = spent;
-    // What the inputs of payments were worth whose memos are not read yet.
+    // The value of the inputs that no memo has accounted for yet.
     let spentElsewhere = spent;
     for (const output of received) {
       const { amount, subaddressIndex } = output;
@@ -106,7 +109,7 @@ export function activityOf(
       if (stated === undefined) continue;
       const { recipientHash, ...sent } = stated;
       const outlay = sent.amount + sent.fee;
-      // Whoever wrote a memo that speaks of more than was spent, it is wrong.
+      // A memo that claims more than was spent is wrong, regardless of who wrote it.
       if (outlay + amount.value > spentElsewhere && !mayHaveSpentMore) continue;
       spentElsewhere -= outlay + amount.value;
       unexplained -= outlay;
@@ -122,7 +125,7 @@ export function activityOf(
   });
 }
 
-/** By block and token, oldest first. */
+/** Groups inflows and outflows by block and token, oldest first. */
 function turnoversOf(
   outputs: readonly WalletTxOut[],
   unverified: readonly UnverifiedTxOut[],
@@ -156,8 +159,8 @@ function turnoversOf(
 }
 
 /**
- * The memo of change that came back to the subaddress that had paid. Anybody can write it who knows the address: it is to be believed
- * where money of that subaddress was spent in the same block.
+ * Returns the destination memo of change that was returned to the paying subaddress. Anyone who knows the address can
+ * forge it, so trust it only if that subaddress spent an output in the same block.
  */
 export function returnMemoOf({ subaddressIndex, memoPayload }: UnverifiedTxOut): Memo | undefined {
   if (subaddressIndex === CHANGE_SUBADDRESS) return undefined;
@@ -165,14 +168,14 @@ export function returnMemoOf({ subaddressIndex, memoPayload }: UnverifiedTxOut):
   return memo !== undefined && "totalOutlay" in memo ? memo : undefined;
 }
 
-/** Whether an output lies where only the account itself pays to: nobody else knows these addresses. */
+/** Returns whether an output is on a reserved subaddress that only the account itself pays to. */
 function isChange({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
-  // Redeeming a gift code brings what was another's to the change subaddress.
+  // A claimed gift arrives at the change subaddress, but it is income from another account.
   if (memo?.kind === "giftCodeSender") return false;
   return subaddressIndex === CHANGE_SUBADDRESS || subaddressIndex === GIFT_CODE_SUBADDRESS;
 }
 
-/** What a memo on a change output states to have been paid, as far as money left the account. */
+/** Returns the outgoing payment that the memo of a change output describes, if any. */
 function statedPayment(memo: Memo | undefined) {
   switch (memo?.kind) {
     case "destination":
@@ -180,7 +183,7 @@ function statedPayment(memo: Memo | undefined) {
     case "destinationWithPaymentIntentId": {
       const { fee, totalOutlay, recipientCount: recipients, recipientHash } = memo;
       if (totalOutlay < fee) return undefined;
-      // Where nobody was paid, the hash names nobody.
+      // The hash is meaningless if there are no recipients.
       return {
         ...{ amount: totalOutlay - fee, fee, recipients },
         recipientHash: recipients === 0 ? undefined : recipientHash,
@@ -189,7 +192,7 @@ function statedPayment(memo: Memo | undefined) {
     case "defragmentation":
     case "giftCodeFunding":
     case "giftCodeCancellation": {
-      // The decoy beside merged outputs states nothing.
+      // The decoy output of a merge has a fee of 0 and describes no payment.
       const { fee } = memo;
       return fee === 0n ? undefined : { amount: 0n, fee, recipients: 0, recipientHash: undefined };
     }
@@ -212,9 +215,9 @@ function senderOf(
   const claimed = counterpartyOf(memo.senderHash);
   const address = claimed.contact === undefined ? undefined : contacts.get(claimed.contact);
   if (address === undefined) return claimed;
-  // View keys cannot check the MAC: then nobody is named.
+  // View keys cannot verify the MAC, so do not attribute the payment to a contact.
   if (!(account instanceof AccountKey)) return { ...claimed, contact: undefined };
   const viewPrivateKey = account.subaddressViewPrivateKey(subaddressIndex);
-  // A hash that the MAC does not prove is a stranger using a friend's name: tell neither.
+  // An invalid MAC means that the sender is impersonating a contact, so report neither the hash nor the name.
   return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey) ? claimed : undefined;
 }

@@ -7,15 +7,15 @@ import { readMemo } from "./wallet-tx-out.ts";
 const MAX_WITH_UNUSED_MEMO = 100;
 
 export interface StoredChangeKeys {
-  /** 32 bytes each. */
+  /** The spend public keys, 32 bytes each. */
   readonly keys: readonly Uint8Array[];
-  /** How many of the keys are listed because of an unused memo. */
+  /** The number of keys that are listed because of an unused memo. */
   readonly withUnusedMemo: number;
 }
 
 /** The spend public keys of the subaddresses that may have received change from release 9ddaf5b. */
 export class ChangeKeys {
-  /** In hex. */
+  /** The keys in hex. */
   readonly #keys: Set<string>;
   #withUnusedMemo: number;
 

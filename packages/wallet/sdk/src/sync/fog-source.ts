@@ -40,7 +40,7 @@ export class FogSource implements AccountSource {
   #scan: WalletState | undefined;
   #isScanComplete = false;
 
-  /** @throws SdkError or FogError `StoredState`; RangeError as `lookAt` */
+  /** @throws SdkError or FogError `StoredState`, or the RangeError of `lookAt`. */
   constructor(
     { queryView, fogLedger, onProblem }: FogServices & Pick<FogAccountOptions, "onProblem">,
     options: AccountSourceOptions,
@@ -177,7 +177,7 @@ export class FogSource implements AccountSource {
   lookAt(subaddresses: Subaddresses): void {
     if (typeof subaddresses !== "bigint" && subaddresses.to - subaddresses.from > MAX_SUBADDRESSES) {
       throw new RangeError(
-        `Fog is not asked for more than ${MAX_SUBADDRESSES} subaddresses; scan the ledger`,
+        `cannot track more than ${MAX_SUBADDRESSES} subaddresses in one range over Fog; use a wallet that scans the ledger`,
       );
     }
     this.#subaddresses.add(subaddresses);

@@ -6,7 +6,7 @@ const range = fc
   .tuple(fc.bigInt({ min: 0n, max: 40n }), fc.bigInt({ min: 0n, max: 8n }))
   .map(([from, length]) => ({ from, to: from + length }));
 
-test("tells what is new, as a set would", () => {
+test("reports the newly added integers, like a set", () => {
   fc.assert(
     fc.property(fc.array(range, { maxLength: 12 }), (ranges) => {
       const ours = new IndexRanges();

@@ -1,19 +1,19 @@
-/** Integers `from` to `to - 1`. */
+/** The integers from `from` to `to - 1`. */
 export interface IndexRange {
   readonly from: bigint;
   readonly to: bigint;
 }
 
-/** A set of integers, kept as the ranges it consists of: few, however many integers there are. */
+/** A set of integers that is stored compactly as ranges. */
 export class IndexRanges {
-  /** In order, none touching another. */
+  /** The ranges in ascending order. They neither overlap nor touch. */
   readonly #ranges: IndexRange[] = [];
 
   get list(): readonly IndexRange[] {
     return this.#ranges;
   }
 
-  /** Adds a range. Gives the parts of it that are new, in order. */
+  /** Adds a range, and returns the parts of it that were not in the set, in order. */
   add({ from, to }: IndexRange): IndexRange[] {
     if (from >= to) return [];
     const first = this.#firstThat((range) => range.to >= from);
@@ -35,7 +35,7 @@ export class IndexRanges {
     return added;
   }
 
-  /** Position of the first range for which the condition holds, as it does for all after it. */
+  /** Returns the index of the first range that satisfies a monotonic predicate, using binary search. */
   #firstThat(holds: (range: IndexRange) => boolean): number {
     let low = 0;
     let high = this.#ranges.length;

@@ -3,7 +3,7 @@ import type { ScannedBlock } from "../network/ledger-access.ts";
 
 const KEY_IMAGE_BYTES = 32;
 
-/** In which block an output was spent, and when, in Unix seconds, where the ledger tells. */
+/** The block in which an output was spent, and its timestamp in Unix seconds, if known. */
 export interface Spending {
   readonly spentIn: bigint;
   readonly spentAt: bigint | undefined;
@@ -15,7 +15,7 @@ export interface LoggedBlock {
   readonly packed: Uint8Array;
 }
 
-/** The key images of blocks, packed: they are many, and looked through seldom. */
+/** A log of the key images of blocks. They are stored packed, because they are numerous and rarely searched. */
 export class KeyImageLog {
   readonly #blocks: LoggedBlock[];
 
@@ -34,7 +34,7 @@ export class KeyImageLog {
     this.#blocks.push({ spending: { spentIn: index, spentAt: signedAt }, packed });
   }
 
-  /** Which of these key images (hex) are in the log, and where. */
+  /** Returns the spend of each of these hex-encoded key images that is in the log. */
   find(wanted: ReadonlySet<string>): ReadonlyMap<string, Spending> {
     const found = new Map<string, Spending>();
     const beginnings = new Set([...wanted].map((hex) => Number.parseInt(hex.slice(0, 8), 16)));

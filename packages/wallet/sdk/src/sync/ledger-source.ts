@@ -12,10 +12,10 @@ import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 
-/** Fewer outputs are checked sooner than threads are started. */
+/** The number of outputs below which scanning is faster than starting threads. */
 const WORTH_THREADS = 20_000n;
 
-/** Reads every block for what an account owns. */
+/** Scans every block for an account's outputs. */
 export class LedgerSource implements AccountSource {
   readonly outputs: WalletState;
   readonly pollInterval = 50;
@@ -53,7 +53,7 @@ export class LedgerSource implements AccountSource {
         }
       }
     } finally {
-      // Not awaited: a read that is under way may take its time.
+      // Do not await this, because a pending read may be slow.
       scan.return(undefined).catch(() => {});
     }
   }

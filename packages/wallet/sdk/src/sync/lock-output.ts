@@ -30,7 +30,7 @@ export function isLockOutput({
 
 /** The fields of a lock output that a wallet stores. */
 export interface Lock {
-  /** 32 bytes. */
+  /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   readonly blockIndex: bigint;
 }

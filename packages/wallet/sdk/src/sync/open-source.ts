@@ -11,10 +11,10 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
 }
 
 /**
- * Looks for what an account owns, in the ledger itself or by the Fog of a network.
+ * Opens the source of an account's outputs, which either scans the ledger or queries Fog.
  *
- * @throws RangeError as `AccountSource.lookAt`; SdkError or, over Fog, FogError `StoredState`; SdkError `SpendKeyNeeded` for view keys
- * where the network lets nobody read its blocks
+ * @throws The RangeError of `AccountSource.lookAt`. `StoredState` as an SdkError or, over Fog, as a FogError. SdkError
+ * `SpendKeyNeeded` if the account is view-only and the network does not serve blocks.
  */
 export function openSource(network: LedgerAccess | FogAccess, options: SourceOptions): AccountSource {
   const { account, subaddresses, gapLimit, stored, firstBlock, issued } = options;
@@ -26,7 +26,7 @@ export function openSource(network: LedgerAccess | FogAccess, options: SourceOpt
   if (network.watchAccount !== undefined) return network.watchAccount(outputs);
   throw new SdkError(
     "SpendKeyNeeded",
-    "Fog files outputs under the view private keys of subaddresses, from which the account's spend key follows: with view keys only, " +
-      "read the whole ledger instead",
+    "a view-only wallet cannot query Fog, because Fog indexes outputs by subaddress view private keys, which would reveal the spend key; " +
+      "use a connection that serves the full ledger instead",
   );
 }

@@ -13,7 +13,7 @@ export interface OutputRecord {
   readonly receivedAt: bigint | undefined;
   readonly value: bigint;
   readonly tokenId: bigint;
-  /** 32 bytes. */
+  /** The commitment's blinding factor, 32 bytes. */
   readonly blinding: Uint8Array;
 }
 

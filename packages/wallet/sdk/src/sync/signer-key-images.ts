@@ -24,7 +24,7 @@ export async function askKeyImages(
     signal?.throwIfAborted();
     throw new SdkError(
       "SignerUnavailable",
-      "the signer does not tell what is spent: connect it, and sync again",
+      "the signer did not return key images: connect it and sync again",
       {
         cause,
         retryable: true,
@@ -32,7 +32,10 @@ export async function askKeyImages(
     );
   }
   if (keyImages.length !== asked.length || keyImages.some(({ length }) => length !== 32)) {
-    throw new SdkError("ForeignAnswer", "the signer has not given one key image of 32 bytes for each output");
+    throw new SdkError(
+      "ForeignAnswer",
+      "expected the signer to return one 32-byte key image for each output",
+    );
   }
   return asked.map(({ txOutPublicKey }, i) => ({ txOutPublicKey, keyImage: keyImages[i]! }));
 }

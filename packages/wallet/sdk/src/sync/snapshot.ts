@@ -6,27 +6,29 @@ import { type ActivityEntry, activityOf } from "./activity.ts";
 import type { Coverage } from "./coverage.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
-/** How many blocks a service may be behind the others before a wallet says so. */
+/** The number of blocks by which a snapshot can trail before it is reported as lagging. */
 const LAG_LIMIT = 2n;
 
-/** How up to date the services are that a wallet asks. */
+/** Describes how up to date a snapshot and the wallet's services are. */
 export interface Freshness extends ServiceHeights {
-  /** By how many blocks what the snapshot tells is behind the most that any server was heard to have. */
+  /** The number of blocks by which the snapshot trails the highest block count that any server has reported. */
   readonly behind: bigint;
   readonly isLagging: boolean;
   /** The kind of `Snapshot.coverage`. With `fogOnly`, the account may have more funds even if `behind` is 0. */
   readonly coverage: Coverage["kind"];
 }
 
-/** What an account has of one token, in smallest units. */
+/** An account's balance of one token, in smallest units. */
 export interface Balance {
-  /** All that is unspent at the snapshot's block. */
+  /** The sum of all unspent outputs at the snapshot's block. */
   readonly total: bigint;
-  /** What payments can take now: no payment under way has hold of it, and it is no gift or offer. */
+  /**
+   * The amount available for new payments. It excludes outputs that are reserved for pending payments, gifts or offers.
+   */
   readonly spendable: bigint;
   /**
-   * What the account received beside that, and may have spent: the most that it can be. Of wallets with view keys only, until a signer
-   * has told the key images.
+   * The sum of received outputs that may or may not be spent, which `total` excludes. It is nonzero only for a
+   * view-only wallet, until a signer supplies the key images.
    */
   readonly unverified: bigint;
 }
@@ -41,7 +43,7 @@ interface SnapshotOptions {
   readonly tokenIds: readonly bigint[];
   readonly unverified: readonly UnverifiedTxOut[];
   readonly heights: ServiceHeights;
-  /** Those of the outputs that payments can take. */
+  /** The outputs that are available for new payments. */
   readonly spendable: ReadonlySet<WalletTxOut>;
   readonly activity: (
     outputs: readonly WalletTxOut[],
@@ -50,16 +52,18 @@ interface SnapshotOptions {
   ) => readonly ActivityEntry[];
 }
 
-/** What an account has, true at one block. It never changes; the wallet makes another. */
+/** An immutable view of an account's funds at one block. Get one from `wallet.sync()` or `wallet.snapshot`. */
 export class Snapshot {
-  /** All that is told here was true when the ledger had so many blocks, the last of them block `blockCount - 1`. */
+  /**
+   * The block count to which the wallet was synced. The snapshot reflects the ledger through block `blockCount - 1`.
+   */
   readonly blockCount: BlockCount;
   readonly freshness: Freshness;
   /** Which payments to the account this snapshot can include. Check it before presenting a zero balance as final. */
   readonly coverage: Coverage;
-  /** What was received beside that and may have been spent since, oldest first: see `Balance.unverified`. */
+  /** The received outputs that may or may not be spent, oldest first. See `Balance.unverified`. */
   readonly unverified: readonly UnverifiedTxOut[];
-  /** By token id. */
+  /** The balances by token id. */
   readonly balances: ReadonlyMap<bigint, Balance>;
   readonly #options: SnapshotOptions;
 
@@ -82,12 +86,29 @@ export class Snapshot {
     return this.#options.outputs();
   }
 
-  /** What there is of a token; nothing where none was ever received. */
+  /**
+   * Returns the balance of a token, which is zero if the account has never received it. `tokenId` defaults to 0 (MOB).
+   *
+   * @example
+   * ```ts
+   * const { total, spendable } = snapshot.balance();
+   * console.log(`${formatTokenAmount(spendable)} of ${formatTokenAmount(total)} available`);
+   * ```
+   */
   balance(tokenId = 0n): Balance {
     return this.balances.get(tokenId) ?? NO_BALANCE;
   }
 
-  /** Balances of each subaddress that ever received something, by its index, then by token id. */
+  /**
+   * Returns the balances of each subaddress that has received an output, by subaddress index and then by token id.
+   *
+   * @example
+   * ```ts
+   * for (const [index, balances] of snapshot.balancesBySubaddress()) {
+   *   console.log(index, formatTokenAmount(balances.get(0n)?.total ?? 0n));
+   * }
+   * ```
+   */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, Balance>> {
     const bySubaddress = Map.groupBy(
       sharesOf(this.outputs, this.#options),
@@ -100,14 +121,35 @@ export class Snapshot {
     );
   }
 
-  /** What was received and paid, oldest first; senders are named where `contacts` know their address. */
+  /**
+   * Returns the received and sent payments, oldest first. A counterparty is named if `contacts` contains its address.
+   *
+   * @example
+   * ```ts
+   * const contacts = new Map([["Ann", recipient]]);
+   * for (const { kind, amount, tokenId, counterparty } of snapshot.activity(contacts)) {
+   *   console.log(kind, formatTokenAmount(amount, tokenId), counterparty?.contact ?? "unknown");
+   * }
+   * ```
+   */
   activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
     return this.#options.activity(this.outputs, this.unverified, contacts);
   }
 
   /**
-   * Returns the received payments that name a payment request, by request id. The payer chooses that id, so check each entry's
-   * token, amount and `subaddressIndex` against the request.
+   * Returns the received payments that refer to a payment request, by request id. The payer chooses that id, so check
+   * each entry's token, amount and `subaddressIndex` against the request.
+   *
+   * @example
+   * ```ts
+   * const amount = parseTokenAmount("3.5");
+   * const request = wallet.paymentRequest({ amount });
+   * // After the customer has paid:
+   * const entries = (await wallet.sync()).paidRequests().get(request.id) ?? [];
+   * const isPaid = entries.some(
+   *   (entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === 0n && entry.amount >= amount,
+   * );
+   * ```
    */
   paidRequests(): ReadonlyMap<bigint, readonly ActivityEntry[]> {
     const paid = new Map<bigint, ActivityEntry[]>();
@@ -118,10 +160,19 @@ export class Snapshot {
     return paid;
   }
 
-  /** The same account when the ledger had fewer blocks. @throws RangeError for more blocks than this snapshot knows. */
+  /**
+   * Returns the account's snapshot at an earlier block count.
+   *
+   * @throws RangeError if `blockCount` is negative or greater than this snapshot's.
+   * @example
+   * ```ts
+   * const previous = snapshot.at(snapshot.blockCount - 1n);
+   * console.log("Change in the last block:", snapshot.balance().total - previous.balance().total);
+   * ```
+   */
   at(blockCount: BlockCount): Snapshot {
     if (blockCount < 0n || blockCount > this.blockCount) {
-      throw new RangeError(`the snapshot knows ${this.blockCount} blocks, not ${blockCount}`);
+      throw new RangeError(`expected a block count between 0 and ${this.blockCount}, got ${blockCount}`);
     }
     const outputs = this.outputs
       .filter((output) => output.blockIndex < blockCount)
@@ -159,10 +210,10 @@ export function takeSnapshot(
   });
 }
 
-/** Of a token that was never received. */
+/** The balance of a token that the account has never received. */
 export const NO_BALANCE: Balance = { total: 0n, spendable: 0n, unverified: 0n };
 
-/** An output, and what its token's balance has of it. */
+/** An output and its contribution to the balance of its token. */
 type Share = readonly [output: UnverifiedTxOut, balance: Balance];
 
 function sharesOf(

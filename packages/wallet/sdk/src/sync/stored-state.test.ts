@@ -11,8 +11,8 @@ import { WalletState } from "./wallet-state.ts";
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
 const stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(8));
 
-describe("what is stored of a wallet", () => {
-  test("goes on as if it had never been away, whatever comes into view later", async () => {
+describe("a stored wallet state", () => {
+  test("resumes as if it had never been closed, including for subaddresses that are tracked later", async () => {
     const indices = [0n, 50n, 120n, 240n, 2000n];
     const step = fc.record({
       index: fc.constantFrom(...indices),
@@ -42,7 +42,7 @@ describe("what is stored of a wallet", () => {
     );
   });
 
-  test("keeps subaddresses in view that were asked for", () => {
+  test("retains explicitly tracked subaddresses", () => {
     const asked = new WalletState(account, [
       { from: 0n, to: 10_000_000n },
       { from: 10_000_000n, to: 11_000_000n },
@@ -50,7 +50,7 @@ describe("what is stored of a wallet", () => {
     expect(new WalletState(account, [], undefined, asked.store()).store()).toEqual(asked.store());
   });
 
-  test("does not go on in the ledger of another network", async () => {
+  test("cannot resume on another network's ledger", async () => {
     const [ledger, other] = [new MemoryLedger(), new MemoryLedger()];
     for (const one of [ledger, other]) one.fund(stranger.defaultSubaddress, [1n]);
     const wallet = new Wallet({ account, ledger });
@@ -59,7 +59,7 @@ describe("what is stored of a wallet", () => {
     await expect(refused.sync()).rejects.toMatchObject({ code: "StoredState" });
   });
 
-  test("is opened by its owner alone, and not where it is damaged", () => {
+  test("is rejected if it belongs to another account or is damaged", () => {
     const stored = new WalletState(account).store();
     expect(new WalletState(account.withFog(undefined), [], undefined, stored).blockCount).toBe(0n);
     const refusal = expect.objectContaining({ code: "StoredState" });

@@ -4,18 +4,21 @@ import { Point } from "@mobilecoin-ts/curve";
 import { SubaddressTable } from "@mobilecoin-ts/transaction";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 
-/** Subaddresses to look at: one by its index, or those from `from` to `to - 1`. */
+/** The subaddresses to track: a single index, or the range from `from` to `to - 1`. */
 export type Subaddresses = bigint | IndexRange;
 
-/** How many subaddresses are looked at unasked, unless told: the first ones, and as many after each that was ever paid. */
+/**
+ * The default gap limit: the number of subaddresses tracked automatically from index 0 and after each one that was
+ * paid.
+ */
 export const GAP_LIMIT = 100n;
 
-/** How many can be asked for together. Each takes some hundred bytes and, once, some twenty microseconds. */
+/** The maximum size of one range. Each subaddress takes a few hundred bytes, and about 20 microseconds to derive. */
 const MAX_ASKED_FOR = 10_000_000n;
 
 const INDEX_LIMIT = 1n << 64n;
 
-/** Keys derived together. */
+/** The number of keys derived in one batch. */
 const BATCH_SIZE = 1024n;
 
 export function rangeOf(subaddresses: Subaddresses): IndexRange {
@@ -23,20 +26,22 @@ export function rangeOf(subaddresses: Subaddresses): IndexRange {
 }
 
 /**
- * Tells which subaddress of an account an output was made for. Looked at are the usual ones, those that were asked for,
- * and, so that a wallet restored from its phrase finds its money, the first hundred and the hundred after each in use.
- * The keys of a large range are derived when an output comes that is for none of those derived before.
+ * Maps spend public keys to an account's subaddress indexes. It tracks the standard subaddresses, those that the caller
+ * added, and those within the gap limit, so that a wallet restored from its recovery phrase finds its funds. The keys
+ * of a large range are derived lazily, when an output matches none of the keys derived so far.
  */
 export class SubaddressBook {
   readonly #account: ViewAccountKey;
   readonly #gapLimit: bigint;
   readonly #table: SubaddressTable;
   readonly #known = new IndexRanges();
-  /** In the order in which they came into view: the likeliest first. */
+  /**
+   * The ranges whose keys are not derived yet, in the order in which they were added, which puts the most likely first.
+   */
   #underived: IndexRange[] = [];
   #derivedRanges = 0;
 
-  /** @param known what `ranges` gave another time */
+  /** @param known The value of `ranges` from an earlier session. */
   constructor(account: ViewAccountKey, gapLimit = GAP_LIMIT, known: readonly IndexRange[] = []) {
     this.#account = account;
     this.#gapLimit = gapLimit;
@@ -44,12 +49,12 @@ export class SubaddressBook {
     for (const range of [{ from: 0n, to: gapLimit }, ...known]) this.extend(range);
   }
 
-  /** What is looked at, beside the default subaddress and those that the account alone pays to. */
+  /** The tracked subaddresses, in addition to the default and reserved ones. */
   get ranges(): readonly IndexRange[] {
     return this.#known.list;
   }
 
-  /** All but what is not derived yet of large ranges. */
+  /** The lookup table of the tracked subaddresses, except for the parts of large ranges that are not derived yet. */
   get table(): SubaddressTable {
     for (;;) {
       const next = this.#underived[this.#derivedRanges];
@@ -59,22 +64,24 @@ export class SubaddressBook {
   }
 
   /**
-   * Looks at these too. Gives whether any was new.
+   * Tracks these subaddresses, and returns whether any of them was new.
    *
-   * @throws RangeError for an index that is no u64, and for more than ten million together.
+   * @throws RangeError if an index is not an unsigned 64-bit integer, or the range has more than ten million indexes.
    */
   add(subaddresses: Subaddresses): boolean {
     const range = rangeOf(subaddresses);
     if (range.from < 0n || range.to > INDEX_LIMIT || range.from > range.to) {
-      throw new RangeError(`there are no subaddresses from ${range.from} to before ${range.to}`);
+      throw new RangeError(
+        `invalid subaddress range from ${range.from} to ${range.to}: expected 0 <= from <= to <= 2^64`,
+      );
     }
     if (range.to - range.from > MAX_ASKED_FOR) {
-      throw new RangeError(`more than ${MAX_ASKED_FOR} subaddresses cannot be looked at together`);
+      throw new RangeError(`cannot track more than ${MAX_ASKED_FOR} subaddresses in one range`);
     }
     return this.extend(range);
   }
 
-  /** Notes that a subaddress was paid. Gives whether that brought new ones into view. */
+  /** Records that a subaddress was paid, and returns whether the gap limit now covers new ones. */
   noteUse(index: bigint): boolean {
     if (index >= FIRST_RESERVED_SUBADDRESS) return false;
     return this.extend({ from: index + 1n, to: index + 1n + this.#gapLimit });
@@ -91,7 +98,7 @@ export class SubaddressBook {
     return added.length > 0;
   }
 
-  /** The index of the subaddress with this spend public key (32 bytes), if it is one that is looked at. */
+  /** Returns the index of the tracked subaddress with this spend public key (32 bytes), if there is one. */
   find(spendPublicKey: Uint8Array): bigint | undefined {
     let index = this.#table.find(spendPublicKey);
     while (index === undefined && this.#hasUnderived) {
@@ -101,7 +108,10 @@ export class SubaddressBook {
     return index;
   }
 
-  /** Derives what is not derived yet, also what comes into view meanwhile. Gives indices by spend public key (hex). */
+  /**
+   * Derives all remaining keys, including those added during iteration. Yields each hex-encoded spend public key with
+   * its index.
+   */
   *derive(): Generator<readonly [spendPublicKey: string, index: bigint]> {
     while (this.#hasUnderived) {
       const derived = this.#deriveSome();

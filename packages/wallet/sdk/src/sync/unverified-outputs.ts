@@ -3,24 +3,24 @@ import type { SyncedTxo, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline"
 import { SdkError } from "../error.ts";
 import { type FoundTxOut, openTxOut, type UnverifiedTxOut } from "./wallet-tx-out.ts";
 
-/** An output of the account, as it was found. */
+/** An account's output and the subaddress that received it. */
 export interface SubaddressTxOut {
   readonly found: FoundTxOut;
   readonly subaddressIndex: bigint;
 }
 
-/** What a signer has to know of outputs to tell their key images. */
+/** Returns the data that a signer needs to compute the key images of these outputs. */
 export function questionsFor(outputs: readonly UnverifiedTxOut[]): readonly UnsyncedTxo[] {
   return outputs.map(({ txOut: { publicKey: txOutPublicKey }, subaddressIndex: subaddress }) => {
     return { txOutPublicKey, subaddress };
   });
 }
 
-/** Outputs of an account whose key images are not known, so that nobody here can tell whether they are spent. */
+/** An account's outputs whose key images are unknown, so the wallet cannot determine whether they are spent. */
 export class UnverifiedOutputs {
   /** By public key, in hex. */
   readonly #found = new Map<string, SubaddressTxOut & { readonly opened: UnverifiedTxOut }>();
-  /** The same, oldest first; undefined when something has changed. */
+  /** A cache of the outputs, oldest first. Undefined after a change. */
   #outputs: readonly UnverifiedTxOut[] | undefined;
 
   get size(): number {
@@ -50,10 +50,10 @@ export class UnverifiedOutputs {
   }
 
   /**
-   * Takes out those whose key images are told; others are passed over.
+   * Removes and returns the outputs whose key images are supplied. Key images for other outputs are ignored.
    *
-   * @param isKnown whether a key image is that of an output known before
-   * @throws SdkError `ForeignAnswer` for a key image that two outputs would share: nothing is taken out then
+   * @param isKnown Returns whether a key image already belongs to another output.
+   * @throws SdkError `ForeignAnswer` if two outputs would share a key image. In that case, nothing is removed.
    */
   take(
     keyImages: readonly SyncedTxo[],
@@ -65,7 +65,7 @@ export class UnverifiedOutputs {
     });
     const distinct = new Set(taken.map(({ keyImage }) => bytesToHex(keyImage)));
     if (distinct.size < taken.length || taken.some(({ keyImage }) => isKnown(keyImage))) {
-      throw new SdkError("ForeignAnswer", "the signer gives two outputs the same key image, which cannot be");
+      throw new SdkError("ForeignAnswer", "the signer returned the same key image for two different outputs");
     }
     for (const { found } of taken) this.#found.delete(bytesToHex(found.txOut.publicKey));
     if (taken.length > 0) this.#outputs = undefined;

@@ -14,14 +14,14 @@ async function read(ledger: MemoryLedger, state: WalletState): Promise<void> {
   for await (const block of ledger.blocks(state.blockCount, blockCount)) state.apply(block);
 }
 
-/** What a signer with the spend key tells of the first so many outputs. */
+/** Returns the key images that a signer would supply for the first few outputs. */
 function keyImagesOf(state: WalletState, count?: number) {
   const txos = questionsFor(state.unverified.slice(0, count));
   return syncTxos(account, { accountId: new Uint8Array(32), txos }).txos;
 }
 
-describe("what the view keys of an account find", () => {
-  test("is all it owns, whenever key images are told and wherever it was stored", async () => {
+describe("a view-only state", () => {
+  test("finds all outputs, regardless of when key images arrive or when it is stored", async () => {
     const indices = [0n, 50n, 120n, 2000n];
     const step = fc.record({
       index: fc.constantFrom(...indices),
@@ -48,7 +48,7 @@ describe("what the view keys of an account find", () => {
           const found = [...viewer.outputs, ...viewer.unverified].map(({ globalIndex }) => globalIndex);
           expect(found.sort()).toEqual(owner.outputs.map(({ globalIndex }) => globalIndex).sort());
         }
-        // Whoever has the spend key needs nobody to verify what was stored without.
+        // A wallet with the spend key verifies the outputs of a view-only state without a signer.
         const opened = new WalletState(account, [], undefined, viewer.store());
         viewer.verify(keyImagesOf(viewer));
         expect([viewer.unverified, opened.unverified]).toEqual([[], []]);
@@ -59,7 +59,7 @@ describe("what the view keys of an account find", () => {
     );
   });
 
-  test("takes no key image twice, and none of outputs that it did not find", async () => {
+  test("accepts no duplicate key images, and none for outputs that it has not found", async () => {
     const ledger = new MemoryLedger();
     ledger.fund(account.defaultSubaddress, [1n, 2n]);
     const state = new WalletState(view);

@@ -15,8 +15,8 @@ async function read(ledger: MemoryLedger, state = new WalletState(account)): Pro
 
 const received = (state: WalletState) => state.outputs.map(({ subaddressIndex }) => subaddressIndex);
 
-describe("what an account owns", () => {
-  test("is retained in one buffer per output, which holds nothing else", async () => {
+describe("an account's output set", () => {
+  test("is retained in one dedicated buffer per output", async () => {
     const ledger = new MemoryLedger();
     ledger.fund(account.subaddress(0n), [1n]);
     const { txOut, blockIndex } = (await read(ledger)).outputs[0]!;
@@ -35,7 +35,7 @@ describe("what an account owns", () => {
     expect(block?.outputs).toContainEqual(txOut);
   });
 
-  test("is found on the first hundred subaddresses, and on the hundred after each that was paid", async () => {
+  test("covers the first hundred subaddresses, and the hundred after each one that was paid", async () => {
     const ledger = new MemoryLedger();
     for (const index of [99n, 199n, 300n]) ledger.fund(account.subaddress(index), [index]);
     expect(received(await read(ledger))).toEqual([99n, 199n]);
@@ -43,7 +43,7 @@ describe("what an account owns", () => {
     expect(received(await read(ledger))).toEqual([99n, 199n, 300n, 200n]);
   });
 
-  test("is found wherever the wallet is told to look, early or late", async () => {
+  test("covers explicitly tracked subaddresses, whether they are added early or late", async () => {
     const ledger = new MemoryLedger();
     const indices = [5000n, 99_999n, 2n ** 62n];
     for (const index of indices) ledger.fund(account.subaddress(index), [index]);
@@ -59,7 +59,7 @@ describe("what an account owns", () => {
     expect([...late.balancesBySubaddress()]).toEqual(indices.map((index) => [index, new Map([[0n, index]])]));
   });
 
-  test("does not depend on the order in which subaddresses were paid and money was spent", async () => {
+  test("does not depend on the order of payments and spends", async () => {
     const indices = [0n, 50n, 120n, 150n, 240n, 330n, 2000n];
     const index = fc.constantFrom(...indices);
     const blocks = fc.array(fc.record({ index, spends: fc.boolean() }), { maxLength: 8 });
@@ -80,7 +80,7 @@ describe("what an account owns", () => {
         expect(unaware.outputs).toEqual(
           knowing.outputs.filter(({ subaddressIndex }) => seen.has(subaddressIndex)),
         );
-        // What is in sight is a matter of what was paid, not of when.
+        // The tracked set depends on which subaddresses were paid, not on when.
         const inSight = (at: bigint) => at < 100n || [...seen].some((used) => used < at && at <= used + 100n);
         expect([...new Set(received(knowing))].filter(inSight)).toEqual([...seen]);
       }),
@@ -88,14 +88,14 @@ describe("what an account owns", () => {
     );
   });
 
-  test("is found of whatever token", async () => {
+  test("includes every token", async () => {
     const ledger = new MemoryLedger();
     const tokenId = 2n ** 64n - 1n;
     for (const index of [7n, 150n]) ledger.fund(account.subaddress(index), [1n], tokenId);
     expect((await read(ledger, new WalletState(account, [150n]))).balances().get(tokenId)).toBe(2n);
   });
 
-  test("is told by subaddress, change included", async () => {
+  test("is reported by subaddress, including change", async () => {
     const ledger = new MemoryLedger();
     const fund = (address: PublicAddress, value: bigint, tokenId = 0n) =>
       ledger.fund(address, [value], tokenId);
@@ -119,7 +119,7 @@ describe("what an account owns", () => {
     ]);
   });
 
-  test("is not looked for where there can be nothing", () => {
+  test("rejects invalid subaddress ranges", () => {
     for (const wrong of [-1n, 2n ** 64n, { from: 2n, to: 1n }, { from: 0n, to: 10_000_001n }]) {
       expect(() => new WalletState(account, [wrong])).toThrow(RangeError);
     }

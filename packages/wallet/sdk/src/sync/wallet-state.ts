@@ -31,35 +31,39 @@ import {
 } from "./wallet-tx-out.ts";
 
 /**
- * What an account owns, as of a number of blocks: found by its view key in each block, spent when its key image
- * appears. Blocks are applied in order, each once. When a subaddress comes into view late, what it was paid before is
- * found too, so what is told here does not depend on when that was. Of an account whose spend key is elsewhere, outputs are
- * `unverified` until somebody tells their key images, from when on they are as all others.
+ * An account's outputs at a block count. Outputs are found with the view key, and are marked as spent when their key
+ * images appear. Blocks are applied in order, once each. If a subaddress is tracked late, its earlier payments are
+ * found too, so the result does not depend on when tracking started. For a view-only account, outputs are `unverified`
+ * until a signer supplies their key images.
  */
 export class WalletState extends OwnedOutputs {
-  /** Undefined where the spend key is elsewhere. */
+  /** Undefined for a view-only account. */
   readonly #account: AccountKey | undefined;
   readonly #view: ViewAccountKey;
   readonly #encoder: StateEncoder;
   readonly #subaddresses: SubaddressBook;
-  /** Outputs for subaddresses that are not looked at, or not yet, by spend public key. */
+  /** The outputs for subaddresses that are not tracked yet, by spend public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
   readonly #unverified = new UnverifiedOutputs();
-  /** Of the blocks since the first of either: they may turn out to be spent. */
+  /** The key images of all blocks since the first unclaimed or unverified output, which may turn out to be spent. */
   readonly #keyImages: KeyImageLog;
   readonly #firstBlock: bigint;
   #blockCount: BlockCount;
   #txOutCount: bigint;
   #verifiedCount: bigint;
-  /** Public key of the ledger's first output, 32 bytes, by which ledgers are told apart; empty where it was not read. */
+  /**
+   * The public key of the ledger's first output (32 bytes), which identifies the ledger. Empty if block 0 was not read.
+   */
   #firstPublicKey: Uint8Array;
 
   /**
-   * @param subaddresses to find outputs of, beside change, gift code, the first hundred, and the hundred after each one
-   * that was paid. Throws as `lookAt`.
-   * @param gapLimit another number than a hundred
-   * @param stored what `store` gave: goes on from there. Throws SdkError `StoredState`.
-   * @param firstBlock the first block to apply (default: 0). If `stored` starts at a later block, scanning starts over.
+   * @param subaddresses The subaddresses to track, in addition to the change and gift code subaddresses and those
+   * within the gap limit.
+   * @param gapLimit The number of subaddresses to track from index 0 and after each one that was paid. Defaults to 100.
+   * @param stored The result of an earlier call to `store`, from which to resume.
+   * @param firstBlock The first block to apply. Defaults to 0. If `stored` starts at a later block, scanning starts
+   * over.
+   * @throws SdkError `StoredState` if `stored` is unusable, or the RangeError of `lookAt`.
    */
   constructor(
     account: AccountKeys,
@@ -97,7 +101,7 @@ export class WalletState extends OwnedOutputs {
     for (const one of subaddresses) this.lookAt(one);
   }
 
-  /** Number of blocks applied: what is told here was true at block `blockCount - 1`. */
+  /** The number of blocks applied. The state reflects the ledger through block `blockCount - 1`. */
   override get blockCount(): BlockCount {
     return this.#blockCount;
   }
@@ -108,7 +112,7 @@ export class WalletState extends OwnedOutputs {
       : { kind: "fromBlock", firstBlock: this.#firstBlock };
   }
 
-  /** Number of outputs in the blocks applied, whosoever they are. */
+  /** The number of outputs of all accounts in the applied blocks. */
   get txOutCount(): bigint {
     return this.#txOutCount;
   }
@@ -118,14 +122,14 @@ export class WalletState extends OwnedOutputs {
   }
 
   /**
-   * All that is known, to go on from in another process. It holds no key, but tells what the account received and spent: keep it
-   * safe.
+   * Serializes the state so that another process can resume from it. It contains no keys, but it reveals what the
+   * account received and spent, so protect it.
    */
   store(): Uint8Array {
     return joinPieces(this.storedPieces());
   }
 
-  /** The same in pieces. Those that are the same objects as another time say the same. */
+  /** Returns the result of `store` in pieces. A piece that is the same object as in an earlier call is unchanged. */
   storedPieces(): readonly ContentPiece[] {
     return this.#encoder.piecesOf({
       ...EMPTY_STATE,
@@ -141,7 +145,7 @@ export class WalletState extends OwnedOutputs {
     });
   }
 
-  /** Whether blocks were applied of another ledger than the one that begins with this block. */
+  /** Returns whether this state belongs to a different ledger than the one that starts with this block. */
   isOfOtherThan({ outputs }: ScannedBlock): boolean {
     const [first] = outputs;
     const known = this.#firstPublicKey;
@@ -149,9 +153,9 @@ export class WalletState extends OwnedOutputs {
   }
 
   /**
-   * Finds outputs of these subaddresses too, also those that came before.
+   * Tracks these subaddresses from now on, and finds their earlier outputs.
    *
-   * @throws RangeError for an index that is no u64, and beyond ten million subaddresses.
+   * @throws RangeError if an index is not an unsigned 64-bit integer, or the range has more than ten million indexes.
    */
   lookAt(subaddresses: Subaddresses): void {
     if (this.#subaddresses.add(subaddresses)) this.#claim();
@@ -166,12 +170,14 @@ export class WalletState extends OwnedOutputs {
   /**
    * Applies the next block.
    *
-   * @param checked what the view key tells of its outputs, where that is known
-   * @throws RangeError when `block` is not the next one.
+   * @param checked The result of checking the block's outputs with the view key, if it was computed already.
+   * @throws RangeError if `block` is not the next block.
    */
   apply(block: ScannedBlock, checked?: CheckedOutputs): void {
     if (block.index !== this.#blockCount) {
-      throw new RangeError(`block ${block.index} does not follow the ${this.#blockCount} blocks applied`);
+      throw new RangeError(
+        `blocks must be applied in order: expected block ${this.#blockCount}, got block ${block.index}`,
+      );
     }
     const known = checked ?? checkOutputs(this.#view.viewPrivateKey, scannableOutputs([block]));
     this.#findOutputs(block, known);
@@ -197,7 +203,7 @@ export class WalletState extends OwnedOutputs {
     }
   }
 
-  /** Outputs of any token for subaddresses in view, by the spend public keys that they were made for. */
+  /** Yields the outputs, of any token, whose spend public keys belong to tracked subaddresses. */
   *#ownAmong(block: ScannedBlock, spendPublicKeys: Uint8Array): Generator<OpenedOutput> {
     const { table } = this.#subaddresses;
     for (let at = 0; at < spendPublicKeys.length; at += KEY_LENGTH) {
@@ -214,14 +220,14 @@ export class WalletState extends OwnedOutputs {
     return this.findByPublicKey(publicKey) ?? this.#unverified.find(publicKey);
   }
 
-  /** Takes the key images of unverified outputs, by which those are spent that were spent before. */
+  /** Accepts the key images of unverified outputs, and marks those that were already spent. */
   override verify(keyImages: readonly SyncedTxo[]): void {
     const verified = this.#unverified.take(keyImages, (keyImage) => this.find(keyImage) !== undefined);
     this.#verifiedCount += BigInt(verified.length);
     this.#putLate(verified.map(({ found, ...own }) => readTxOut(found, own)));
   }
 
-  /** For who learns of a spending otherwise than from its block. */
+  /** Records a spend that the caller learned about from a source other than its block. */
   noteSpent(keyImage: Uint8Array, spending: Spending): void {
     this.#spend(keyImage, spending);
   }
@@ -250,7 +256,7 @@ export class WalletState extends OwnedOutputs {
     else others.push(output);
   }
 
-  /** Takes what was put aside and is for subaddresses that have come into view. */
+  /** Claims the unclaimed outputs of newly tracked subaddresses. */
   #claim(): void {
     if (this.#unclaimed.size === 0) return;
     const claimed: SubaddressTxOut[] = [];
@@ -264,14 +270,14 @@ export class WalletState extends OwnedOutputs {
     this.#ownAll(claimed);
   }
 
-  /** Takes outputs of earlier blocks. */
+  /** Adds outputs from earlier blocks, as owned outputs or, for a view-only account, as unverified ones. */
   #ownAll(outputs: readonly SubaddressTxOut[]): void {
     const account = this.#account;
     if (account === undefined) for (const output of outputs) this.#addUnverified(output);
     else this.#putLate(outputs.map((output) => ownedTxOut(account, output.found, output.subaddressIndex)));
   }
 
-  /** Adds outputs of earlier blocks, in which they may have been spent, too. */
+  /** Adds owned outputs from earlier blocks, and applies any spends that have happened since. */
   #putLate(outputs: readonly WalletTxOut[]): void {
     if (outputs.length === 0) return;
     for (const output of outputs) this.put(output);
@@ -281,7 +287,7 @@ export class WalletState extends OwnedOutputs {
     if (!this.#isWaiting) this.#keyImages.clear();
   }
 
-  /** Whether there are outputs that may have been spent unseen. */
+  /** Whether there are outputs that may have been spent without the wallet noticing. */
   get #isWaiting(): boolean {
     return this.#unclaimed.size > 0 || this.#unverified.size > 0;
   }

@@ -17,31 +17,31 @@ import { compactTxOut } from "./compact-tx-out.ts";
 /** An output that belongs to the wallet's account. */
 export interface WalletTxOut {
   readonly txOut: TxOut;
-  /** Place in the ledger, counted over all blocks. */
+  /** The output's index among all outputs in the ledger. */
   readonly globalIndex: bigint;
   readonly blockIndex: BlockIndex;
   readonly receivedAt: bigint | undefined;
   readonly subaddressIndex: bigint;
   readonly amount: UnmaskedAmount;
-  /** 32 bytes. Appears in the block that spends this output. */
+  /** The 32-byte key image, which appears in the block that spends this output. */
   readonly keyImage: Uint8Array;
-  /** The memo in clear; undefined where it is of a kind or form we do not know. */
+  /** The decrypted memo. Undefined if it is malformed, of an unknown type, or untrusted. */
   readonly memo: Memo | undefined;
   /** The memo's 66 bytes, for checking a sender's MAC. */
   readonly memoPayload: Uint8Array;
-  /** Index of the block that spent it. */
+  /** The index of the block that spent the output. */
   readonly spentIn: bigint | undefined;
-  /** When that block was signed, in Unix seconds, where the ledger tells. */
+  /** The timestamp of the spending block in Unix seconds, if known. */
   readonly spentAt?: bigint | undefined;
 }
 
-/** An output of an account whose key image is not known here, as the spend key is elsewhere: it may be spent. */
+/** An output of a view-only account whose key image is unknown, so it may have been spent. */
 export type UnverifiedTxOut = Omit<WalletTxOut, "keyImage" | "spentIn" | "spentAt">;
 
-/** An output made for an account's view key, whichever subaddress it is for. */
+/** An output that the account's view key opens, regardless of its subaddress. */
 export interface FoundTxOut
   extends Pick<WalletTxOut, "txOut" | "globalIndex" | "blockIndex" | "receivedAt" | "amount"> {
-  /** 32 bytes. */
+  /** The shared secret, 32 bytes. */
   readonly sharedSecret: Uint8Array;
 }
 
@@ -51,14 +51,14 @@ export interface UnclaimedTxOut extends FoundTxOut {
   readonly spendPublicKey: Uint8Array;
 }
 
-/** What the keys of the subaddress it was made for tell of an output. */
+/** Returns an owned output, with the key image computed from its subaddress's spend key. */
 export function ownedTxOut(account: AccountKey, found: FoundTxOut, subaddressIndex: bigint): WalletTxOut {
   const spendPrivateKey = account.subaddressSpendPrivateKey(subaddressIndex);
   const keyImage = keyImageOf(recoverOnetimePrivateKey(found.sharedSecret, spendPrivateKey));
   return readTxOut(found, { subaddressIndex, keyImage });
 }
 
-/** The same where the key image is known. */
+/** Returns an owned output whose key image is already known. */
 export function readTxOut(
   found: FoundTxOut,
   { subaddressIndex, keyImage }: Pick<WalletTxOut, "subaddressIndex" | "keyImage">,
@@ -66,7 +66,7 @@ export function readTxOut(
   return { ...openTxOut(found, subaddressIndex), keyImage, spentIn: undefined, spentAt: undefined };
 }
 
-/** What an output tells without its key image. */
+/** Decrypts an output's memo, and returns the output without a key image. */
 export function openTxOut({ sharedSecret, ...found }: FoundTxOut, subaddressIndex: bigint): UnverifiedTxOut {
   const memoPayload = decryptMemo(found.txOut.eMemo, sharedSecret);
   return {
@@ -78,7 +78,9 @@ export function openTxOut({ sharedSecret, ...found }: FoundTxOut, subaddressInde
   };
 }
 
-/** The memo in clear. One that anyone could have forged onto this subaddress is not told at all. */
+/**
+ * Parses a decrypted memo. Returns undefined if it is invalid, or if anyone could have forged it for this subaddress.
+ */
 export function readMemo(payload: Uint8Array, subaddressIndex: bigint): Memo | undefined {
   try {
     const memo = parseMemo(payload);

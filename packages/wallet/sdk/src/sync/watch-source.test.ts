@@ -21,7 +21,7 @@ beforeAll(async () => {
   network.fund(alice.defaultSubaddress, [3n * MOB, 3n * MOB]);
 });
 
-test("an account with Fog is watched by its view keys, and paid from by files; Fog finds the change", async () => {
+test("a view-only wallet watches a Fog account and pays through an offline signer, and Fog finds the change", async () => {
   const store = memoryStore();
   await using keys = await openWallet({ account: alice, network: network.fog });
   const account = parseViewKeys(keys.viewKeysFile());
@@ -30,7 +30,7 @@ test("an account with Fog is watched by its view keys, and paid from by files; F
   expect(watching.address).toEqual(alice.defaultSubaddress);
   expect((await watching.sync()).balance()).toEqual({ total: 0n, spendable: 0n, unverified: 6n * MOB });
 
-  // Spent before the watching wallet can know by which key image.
+  // The output is spent before the view-only wallet knows its key image.
   await (await keys.pay({ to: bob.defaultSubaddress, amount: MOB })).confirmed({ pollInterval: 1 });
   await watching.sync();
   const question = await watching.keyImageRequest();

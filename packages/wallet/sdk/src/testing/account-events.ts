@@ -26,7 +26,7 @@ import {
 import fc from "fast-check";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
-/** Something that happens to an account; numbers pick among what there is. */
+/** An event in an account's history, for property tests. */
 export type AccountEvent = { readonly tokenId: bigint; readonly value: bigint } & (
   | { readonly kind: "receive"; readonly subaddress: bigint }
   | {
@@ -37,7 +37,7 @@ export type AccountEvent = { readonly tokenId: bigint; readonly value: bigint } 
   | { readonly kind: "swap" | "merge" | "fundGift" | "cancelGift" | "redeemGift" }
 );
 
-/** Whatever can happen; money comes to these subaddresses. */
+/** Returns an arbitrary of all kinds of events. Incoming funds go to the given subaddresses. */
 export function accountEvents(subaddresses: readonly bigint[]): fc.Arbitrary<AccountEvent> {
   const common = { tokenId: fc.constantFrom(0n, 1n, 2n), value: fc.bigInt({ min: 0n, max: 40n }) };
   const receive = fc.record({
@@ -55,7 +55,7 @@ export function accountEvents(subaddresses: readonly bigint[]): fc.Arbitrary<Acc
   return fc.oneof(receive, receive, pay, fc.record({ kind: fc.constantFrom(...kinds), ...common }));
 }
 
-/** What a transaction adds to a block. */
+/** The outputs that a transaction creates and spends. */
 interface Effect {
   readonly outputs: readonly TxOut[];
   readonly spent: readonly WalletTxOut[];
@@ -66,11 +66,11 @@ const FOG_HINT = fakeFogHint();
 const NOTHING: Effect = { outputs: [], spent: [] };
 
 /**
- * The outputs and key images that transactions of an account put into the ledger, with the memos that wallets write; no
- * signatures, no proofs.
+ * Returns the outputs that an event creates and spends, with the memos that a wallet would write. It creates no
+ * signatures or proofs.
  *
- * @param unspent that no other event of the block spends.
- * @param hintFor makes the Fog hint (84 bytes) of an output to an address.
+ * @param unspent The unspent outputs that no other event in the block spends.
+ * @param hintFor Creates the Fog hint (84 bytes) for an output to an address.
  */
 export function effectOf(
   account: AccountKey,
@@ -92,7 +92,7 @@ export function effectOf(
       .txOut;
   const change = reservedSubaddresses(account);
 
-  /** Spends the oldest funds that suffice. */
+  /** Spends the oldest outputs that cover the amount and the fee. */
   const paying = (
     builder: MemoBuilder,
     to: PublicAddress,
@@ -135,7 +135,7 @@ export function effectOf(
       return paying(builder, to, value);
     }
     case "swap":
-      // A swap writes no memos; what is received for the token is another.
+      // A swap has no memos, and the account receives a different token in return.
       return paying(new EmptyMemoBuilder(), stranger, value, [
         outputOf(account.defaultSubaddress, { value: value + 1n, tokenId: tokenId + 1n }),
       ]);
@@ -174,7 +174,7 @@ export function effectOf(
   }
 }
 
-/** A change output whose memo states a payment that never was. */
+/** Returns a change output whose memo describes a payment that never happened. */
 export function boast(account: AccountKey, value: bigint): TxOut {
   const recipientHash = new Uint8Array(16);
   const memo = formatMemo({

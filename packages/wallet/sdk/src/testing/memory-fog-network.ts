@@ -6,15 +6,15 @@ import { encryptFogHint, type FogResolver, type TxOut } from "@mobilecoin-ts/tra
 import { FogNetwork } from "../fog/fog-network.ts";
 import { MemoryLedger } from "./memory-ledger.ts";
 
-/** A ledger in memory with a Fog that follows it; wallets can be opened over either. */
+/** An in-memory ledger with a Fog service that follows it. Wallets can use either one. */
 export class MemoryFogNetwork extends MemoryLedger {
   readonly view = new MemoryView();
   readonly ledgerService = new MemoryLedgerService();
   readonly reports: MemoryReports;
   readonly fog: FogNetwork;
-  /** What wallets over Fog were told to be wrong. */
+  /** The problems that wallets reported through `onProblem`. */
   readonly problems: FogError[] = [];
-  /** Whether each of the two has new blocks at once. Those held back come with `feed`. */
+  /** Whether new blocks are withheld from Fog view and Fog ledger until `feed` delivers them. */
   isHeldBack = false;
   readonly #held = { view: [] as (() => void)[], ledger: [] as (() => void)[] };
 
@@ -57,7 +57,7 @@ export class MemoryFogNetwork extends MemoryLedger {
     return index;
   }
 
-  /** Gives Fog view or Fog ledger the blocks that it lacks, or the next of them. */
+  /** Delivers up to `count` withheld blocks to Fog view or Fog ledger. */
   feed(service: "view" | "ledger", count = Number.POSITIVE_INFINITY): void {
     for (const give of this.#held[service].splice(0, count)) give();
   }
@@ -66,7 +66,7 @@ export class MemoryFogNetwork extends MemoryLedger {
     return encryptFogHint(this.view.ingressPublicKey, address);
   }
 
-  /** Has the report server tell the key that hints are encrypted to from now on, until a block. */
+  /** Publishes the current ingress key on the report server, valid until block `expiry`. */
   async publishKey(expiry: bigint): Promise<void> {
     this.reports.reports = [await this.reports.reportOf(this.view.ingressPublicKey.encode(), expiry)];
   }

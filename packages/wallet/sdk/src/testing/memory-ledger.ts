@@ -19,19 +19,22 @@ import type {
   ScannedBlock,
 } from "../network/ledger-access.ts";
 
-/** What happens to a proposal. */
+/** The simulated outcome of a proposal. */
 type Fate =
-  /** It is in the next block. */
+  /** The transaction is included in the next block. */
   | "appended"
-  /** It is accepted, and no block ever holds it. */
+  /** The transaction is accepted but never included in a block. */
   | "forgotten"
   | "rejected"
-  /** It is in the next block, and nobody is told. */
+  /** The transaction is included in the next block, but the response is lost. */
   | "answerLost"
-  /** It is lost on its way. */
+  /** The request is lost before it reaches the node. */
   | "neverHeard";
 
-/** A ledger in memory that believes what is proposed, unless told to validate it, as long as it spends what is unspent; for tests of wallets. */
+/**
+ * An in-memory ledger for testing wallets. It checks only fees, expiry, double spends and duplicate outputs, unless
+ * `validates` is set.
+ */
 export class MemoryLedger implements LedgerAccess {
   blockVersion = 4;
   minimumFees: ReadonlyMap<bigint, bigint> = new Map([
@@ -44,14 +47,14 @@ export class MemoryLedger implements LedgerAccess {
   readonly #outputs: TxOut[] = [];
   readonly #tree = new MerkleTree();
   readonly proposed: Tx[] = [];
-  /** Of all proposals that `fates` says nothing of. */
+  /** The default outcome of a proposal, used when `fates` is empty. */
   fate: Fate = "appended";
-  /** Of the next proposals, one by one. */
+  /** The outcomes of the next proposals, in order. */
   readonly fates: Fate[] = [];
-  /** Whether transactions are validated as nodes do it, which takes a while. */
+  /** Whether to validate transactions fully, as a node does. This is slow. */
   validates = false;
 
-  /** Gives the index of the new block. */
+  /** Appends a block and returns its index. */
   append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = []): bigint {
     const firstTxOutIndex = BigInt(this.#outputs.length);
     this.#blocks.push({
@@ -75,12 +78,12 @@ export class MemoryLedger implements LedgerAccess {
     return this.#outputs.at(-1)!;
   }
 
-  /** The Fog hint of an output to an address, 84 bytes. */
+  /** Returns the 84-byte Fog hint for an output to an address. */
   hintFor(_address: PublicAddress): Uint8Array {
     return fakeFogHint();
   }
 
-  /** A block of outputs of these values to one address. */
+  /** Appends a block that pays each of `values` to one address. */
   fund(recipient: PublicAddress, values: readonly bigint[], tokenId = 0n): void {
     this.append(
       values.map(
@@ -127,7 +130,7 @@ export class MemoryLedger implements LedgerAccess {
     return { accepted: true, blockCount: BigInt(this.#blocks.length) };
   }
 
-  /** Why no block can hold a transaction. */
+  /** Returns the result code with which a node would reject a transaction, or undefined if it would accept it. */
   refusalOf(tx: Tx): string | undefined {
     const { prefix, signature } = tx;
     if (this.validates) this.#validate(tx);
@@ -140,7 +143,7 @@ export class MemoryLedger implements LedgerAccess {
     return isThere ? "ContainsExistingOutputPublicKey" : undefined;
   }
 
-  /** @throws TransactionError */
+  /** Validates a transaction as a node does. Throws TransactionError if it is invalid. */
   #validate(tx: Tx): void {
     validateTransaction(tx, {
       blockIndex: BigInt(this.#blocks.length),

@@ -29,18 +29,15 @@ import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { Network } from "../network/network.ts";
 import type { MemoryFogNetwork } from "./memory-fog-network.ts";
 
-/** Under which name the enclaves are called. */
+/** The responder id of the enclaves. */
 const RESPONDER_ID = "server.test:443";
 
-/**
- * A server with all services of a network that lives in memory, and one enclave for them, which proves itself. For tests of
- * connections.
- */
+/** A server for connection tests. It provides all services of an in-memory network behind one attested enclave. */
 export class MemoryServer {
   readonly identity: TrustedIdentity;
-  /** Every call, by the name of its method. */
+  /** The method names of all calls received. */
   readonly calls: string[] = [];
-  /** Looks at every call first; what it throws is the answer. */
+  /** Intercepts each call. If it throws, the call fails with that error. */
   onCall: (method: string, context: HandlerContext) => void = () => {};
   readonly #network: MemoryFogNetwork;
   readonly #program: number;
@@ -52,14 +49,17 @@ export class MemoryServer {
     this.identity = ownIdentity(simulatedMeasurement(new Uint8Array(32).fill(program), 1).mrEnclave);
   }
 
-  /** @param program stands for the measured one: two are the same enclave where it is. */
+  /**
+   * Starts a server. `program` determines the enclave's measurement, so servers with the same value have the same
+   * identity.
+   */
   static async start(network: MemoryFogNetwork, program = 1): Promise<MemoryServer> {
     const server = new MemoryServer(network, program);
     await server.restart();
     return server;
   }
 
-  /** Forgets all sessions. */
+  /** Restarts the enclave, which discards all sessions. */
   async restart(): Promise<void> {
     const { authority } = this.#network.reports;
     const platform = simulatedPlatform({
@@ -142,7 +142,7 @@ export class MemoryServer {
   }
 }
 
-/** The description of a network that these servers offer, each at `127.0.0.1` and its port. */
+/** Returns the description of a network that consists of these servers, keyed by their port on `127.0.0.1`. */
 export function networkOf(memory: MemoryFogNetwork, servers: ReadonlyMap<number, MemoryServer>): Network {
   const uris = (scheme: string) =>
     [...servers.keys()].map((port) => `insecure-${scheme}://127.0.0.1:${port}/?responder-id=${RESPONDER_ID}`);

@@ -6,21 +6,21 @@ import { MemoryLedger } from "./memory-ledger.ts";
 
 export const MOB = 10n ** 12n;
 
-/** The least fees of the ledger in memory, of tokens 0 and 1. */
+/** The in-memory ledger's minimum fees for tokens 0 and 1. */
 export const FEE = 400_000_000n;
 export const OTHER_FEE = 1024n;
 
-/** Waits as short as a ledger in memory allows. */
+/** Short polling intervals that suit an in-memory ledger. */
 export const QUICKLY = { pollInterval: 1, resubmitInterval: 5 };
 
-/** A ledger with outputs of strangers to hide among; for tests. */
+/** Returns a test ledger with another account's outputs, which serve as mixins. */
 export function ledgerOfStrangers(outputs = 60): MemoryLedger {
   const ledger = new MemoryLedger();
   ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(outputs).fill(1n));
   return ledger;
 }
 
-/** The wallet of an account, with a store of its own unless given. */
+/** Opens a wallet for an account. `store` defaults to a new in-memory store. */
 export function walletOf(
   account: AccountKey,
   network: MemoryLedger,

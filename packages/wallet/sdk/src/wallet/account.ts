@@ -3,24 +3,25 @@ import type { FogOfAddresses } from "../network/network.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { type ViewKeys, viewAccountKeyOf } from "../signing/view-keys.ts";
 
-/** Whose wallet it is. */
+/** The account that a wallet opens. */
 export type WalletAccount =
-  /** The words of its phrase, as people write them. */
+  /** A recovery phrase. */
   | string
   | { readonly mnemonic: string; readonly accountIndex?: number }
-  /** 16 to 32 bytes, from which the words come. */
+  /** The 16 to 32 bytes of entropy that a recovery phrase encodes. */
   | { readonly entropy: Uint8Array; readonly accountIndex?: number }
-  /** 32 bytes, from which the keys of accounts came before there were phrases. */
+  /** The 32-byte root entropy of a legacy account, which predates recovery phrases. */
   | { readonly rootEntropy: Uint8Array }
   | AccountKey
-  /** Of an account whose spend key is elsewhere: they find what it receives in a whole ledger, that of a network with Fog, too. */
+  /** The keys of a view-only account. The wallet scans all blocks for its outputs, even on a network with Fog. */
   | ViewKeys
   | ViewAccountKey;
 
 /**
- * The keys that a wallet has of its account; addresses of one from words have the network's Fog.
+ * Derives an account's keys. Addresses that are derived from a recovery phrase or entropy use the network's Fog
+ * service.
  *
- * @throws AccountError `InvalidMnemonic`, `IndexOutOfRange`, `Key`, `LengthMismatch`
+ * @throws AccountError `InvalidMnemonic`, `IndexOutOfRange`, `Key` or `LengthMismatch`.
  */
 export async function accountKeysOf(account: WalletAccount, fog?: FogOfAddresses): Promise<AccountKeys> {
   if (account instanceof AccountKey || account instanceof ViewAccountKey) return account;

@@ -28,7 +28,7 @@ beforeEach(async () => {
   stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(5)).defaultSubaddress;
 });
 
-/** Wallets of one account over Fog and over the whole ledger. */
+/** Returns two wallets for the same account: one over Fog and one over the full ledger. */
 function both(account = alice, options: Partial<WalletOptions> = {}) {
   return {
     fog: new Wallet({ account, ledger: network.fog, ...options }),
@@ -36,7 +36,7 @@ function both(account = alice, options: Partial<WalletOptions> = {}) {
   };
 }
 
-/** What was unspent of some outputs at a number of blocks. */
+/** Returns the unspent balances of some outputs at a block count. */
 function balancesAt(blockCount: bigint, outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
   const sums = new Map<bigint, bigint>();
   for (const { blockIndex, spentIn, amount } of outputs) {
@@ -46,7 +46,7 @@ function balancesAt(blockCount: bigint, outputs: readonly WalletTxOut[]): Readon
   return sums;
 }
 
-/** All that a wallet tells. Fog does not know the hints of outputs. */
+/** Returns everything that a wallet reports, except for Fog hints, which Fog does not return. */
 function toldBy(wallet: Wallet) {
   const { blockCount } = wallet;
   const outputs = wallet.outputs.map(({ txOut: { eFogHint: _, ...txOut }, ...output }) => ({
@@ -63,8 +63,8 @@ function toldBy(wallet: Wallet) {
 }
 
 describe("a wallet over Fog", () => {
-  test("tells the same balance and history as one that reads the whole ledger, whatever happened", async () => {
-    // The first is looked at unasked, the second when the first was paid, the third because the wallet is told of it.
+  test("reports the same balance and history as a full-ledger wallet, for any sequence of events", async () => {
+    // The first subaddress is tracked by default, the second once the first is paid, and the third explicitly.
     const events = fc.array(accountEvents([0n, 2n, 4n, 400n]), { maxLength: 3 });
     const fed = fc.record({ view: fc.nat(3), ledger: fc.nat(3) });
     await fc.assert(
@@ -75,7 +75,7 @@ describe("a wallet over Fog", () => {
         const { fog, full } = both(alice, options);
         const hintFor = (address: PublicAddress) =>
           network.hintFor(isChange(address) ? alice.defaultSubaddress : address);
-        /** What the other knew after each block. */
+        /** The state of the full-ledger wallet after each block. */
         const known = [full.outputs];
         for (const [happening, { view, ledger }] of blocks) {
           let unspent: readonly WalletTxOut[] = full.outputs.filter(({ spentIn }) => spentIn === undefined);
@@ -94,7 +94,7 @@ describe("a wallet over Fog", () => {
           network.feed("view", view);
           network.feed("ledger", ledger);
           await fog.sync();
-          // A later payment may bring a subaddress into view that was paid in these blocks.
+          // A later payment may make the wallet track a subaddress that was paid in these blocks.
           const count = fog.blockCount;
           expect(known.slice(Number(count)).map((outputs) => balancesAt(count, outputs))).toContainEqual(
             fog.balances(),
@@ -116,7 +116,7 @@ describe("a wallet over Fog", () => {
       (index) => bytesToHex(alice.subaddress(index).viewPublicKey) === bytesToHex(viewPublicKey),
     );
 
-  test("pays another one, and both find what is theirs", async () => {
+  test("pays another Fog wallet, and both find their outputs", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [3n * MOB, 2n * MOB]);
     const { fog, full } = both();
@@ -131,7 +131,7 @@ describe("a wallet over Fog", () => {
     expect(ofBob.fog.balances().get(0n)).toBe(4n * MOB);
   });
 
-  test("does not pay with what is spent already, though it still counts", async () => {
+  test("does not select an output that is already spent, even while the balance includes it", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [MOB]);
     const { fog, full } = both();
@@ -145,7 +145,7 @@ describe("a wallet over Fog", () => {
     await expect(fog.prepare(payment)).rejects.toMatchObject({ code: "InsufficientFunds" });
   });
 
-  test("knows that another payment spent its money", async () => {
+  test("detects that another payment spent its inputs", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [3n * MOB]);
     const { fog, full } = both();
@@ -157,7 +157,7 @@ describe("a wallet over Fog", () => {
     await expect(submitted.confirmed({ pollInterval: 1 })).rejects.toMatchObject(lost);
   });
 
-  test("tells that blocks which Fog missed cannot be read, and goes on", async () => {
+  test("reports that it cannot read blocks that Fog missed, and continues", async () => {
     network.fund(alice.defaultSubaddress, [MOB]);
     network.view.lose();
     network.fund(alice.defaultSubaddress, [MOB]);
@@ -172,7 +172,7 @@ describe("a wallet over Fog", () => {
     expect(fog.balances().get(0n)).toBe(2n * MOB);
   });
 
-  test("lets no payment outlive the key of its hint", async () => {
+  test("limits a payment's tombstone block to the expiry of its Fog key", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [3n * MOB]);
     const payment = { to: bob.defaultSubaddress, amount: MOB };
@@ -185,7 +185,7 @@ describe("a wallet over Fog", () => {
     }
   });
 
-  test("pays no address with Fog whose key nobody can tell", async () => {
+  test("does not pay a Fog address whose key is unavailable", async () => {
     const ledger = new MemoryLedger();
     ledger.fund(stranger, Array<bigint>(40).fill(1n));
     ledger.fund(alice.defaultSubaddress, [3n * MOB]);

@@ -35,7 +35,7 @@ async function paidToBob(): Promise<bigint[]> {
 }
 
 describe("an open wallet", () => {
-  test("tells what it has as of a block, and pays whom a code names", async () => {
+  test("reports its balance as of a block, and pays an encoded address", async () => {
     await using wallet = await open();
     expect(wallet.snapshot.blockCount).toBe(0n);
     const before = await wallet.sync();
@@ -54,7 +54,7 @@ describe("an open wallet", () => {
     const after = await wallet.sync();
     expect(after.balance().total).toBe(4n * MOB - 400_000_000n);
     expect(after.at(2n).balance().total).toBe(6n * MOB);
-    // What was told before is as it was.
+    // The earlier snapshot is unchanged.
     expect(before.balance().total).toBe(6n * MOB);
     expect(after.activity().map(({ kind, amount }) => [kind, amount])).toEqual([
       ["received", 3n * MOB],
@@ -63,7 +63,7 @@ describe("an open wallet", () => {
     ]);
   });
 
-  test("that is told to store finds all that it knew when it is opened again, though it was not closed", async () => {
+  test("restores the state that store() saved, even if the wallet was not closed", async () => {
     await using wallet = await open();
     await wallet.sync();
     ledger.fund(alice.defaultSubaddress, [MOB]);
@@ -73,7 +73,7 @@ describe("an open wallet", () => {
     expect(next.snapshot.balance().total).toBe(7n * MOB);
   });
 
-  test("pays several by one transaction", async () => {
+  test("pays several recipients in one transaction", async () => {
     await using wallet = await open();
     const carol = AccountKey.random();
     const payment = await wallet.pay([
@@ -89,11 +89,11 @@ describe("an open wallet", () => {
 });
 
 describe("a payment with an idempotency key", () => {
-  test("is made once, however often and wherever it is asked for", async () => {
+  test("is made once, across repeated calls, processes and devices", async () => {
     await using wallet = await open();
     const [one, other] = await Promise.all([wallet.pay(invoice, order), wallet.pay(invoice, order)]);
     await Promise.all([one.confirmed(), other.confirmed()]);
-    // Another process with the same store, and a device that shares nothing but the words.
+    // Retry from another process with the same store, and from a device that has only the recovery phrase.
     await using process = await open();
     expect((await process.pay(invoice, order)).status).toEqual({ state: "paid", blockIndex: 2n });
     await using device = await open(memoryStore());
@@ -102,10 +102,10 @@ describe("a payment with an idempotency key", () => {
     expect(await paidToBob()).toEqual([MOB]);
   });
 
-  test("is made once by devices that pay it at the same moment, from other money", async () => {
+  test("is made once if two devices send it concurrently from different inputs", async () => {
     ledger.fate = "forgotten";
     const devices = await Promise.all([open(), open(memoryStore())]);
-    // The second has its older money in another payment.
+    // The second device's older output is reserved by another payment.
     await devices[1]!.pay({ ...invoice, amount: 1n });
     for (const device of devices) await device.pay(invoice, order);
     ledger.fate = "appended";
@@ -117,7 +117,7 @@ describe("a payment with an idempotency key", () => {
     }
   });
 
-  test("is no other payment's", async () => {
+  test("rejects reuse of the key for a different payment", async () => {
     await using wallet = await open();
     await wallet.pay(invoice, order);
     const reused = { code: "IdempotencyKeyReused" };
@@ -125,7 +125,7 @@ describe("a payment with an idempotency key", () => {
     await expect(wallet.pay({ ...invoice, to: alice.defaultSubaddress }, order)).rejects.toMatchObject(
       reused,
     );
-    // Without the store, the ledger tells.
+    // Without the store, the ledger reveals the reuse.
     await using device = await open(memoryStore());
     await device.sync();
     for (const other of [{ amount: 2n }, { to: alice.defaultSubaddress }]) {
@@ -133,7 +133,7 @@ describe("a payment with an idempotency key", () => {
     }
   });
 
-  test("goes on after a crash, and tells its end", async () => {
+  test("resumes after a crash and reports its outcome", async () => {
     ledger.fates.push("neverHeard");
     const crashed = await open();
     const stop = new AbortController();
@@ -154,7 +154,7 @@ describe("a payment with an idempotency key", () => {
     expect(await paidToBob()).toEqual([MOB]);
   });
 
-  test("that can never be made is void, and may be paid again", async () => {
+  test("becomes void if it can never be included, and can then be retried", async () => {
     ledger.fates.push("forgotten");
     await using wallet = await open();
     const payment = await wallet.pay(invoice, { ...order, resubmitInterval: 1e6 });
@@ -168,7 +168,7 @@ describe("a payment with an idempotency key", () => {
     expect(await paidToBob()).toEqual([MOB]);
   });
 
-  test("that a node refuses can be paid again at once", async () => {
+  test("can be retried immediately after a node rejects it", async () => {
     ledger.fates.push("rejected");
     await using wallet = await open();
     await expect(wallet.pay(invoice, order)).rejects.toMatchObject({ code: "Rejected" });
@@ -180,7 +180,7 @@ describe("a payment with an idempotency key", () => {
     expect(await paidToBob()).toEqual([MOB]);
   });
 
-  test("is stored before it leaves, and leaves when it is submitted", async () => {
+  test("is stored when it is prepared, and sent only when it is submitted", async () => {
     await using wallet = await open();
     const prepared = await wallet.prepare(invoice, order);
     expect([prepared.status.state, ledger.proposed.length]).toEqual(["prepared", 0]);
@@ -193,18 +193,18 @@ describe("a payment with an idempotency key", () => {
   });
 });
 
-test("a key that another device has used is refused before this one has looked at the ledger, too", async () => {
+test("rejects a key that another device has used, even before the first sync", async () => {
   await using wallet = await open();
   await (await wallet.pay(invoice, order)).confirmed();
   await using device = await open(memoryStore());
   const reused = { code: "IdempotencyKeyReused" };
-  // More than is left, and an amount that there is.
+  // Try an amount above the remaining balance, and one within it.
   await expect(device.pay({ ...invoice, amount: 6n * MOB }, order)).rejects.toMatchObject(reused);
   await using other = await open(memoryStore());
   await expect(other.pay({ ...invoice, amount: 2n }, order)).rejects.toMatchObject(reused);
 });
 
-test("a store that fails once a payment has left is no reason to pay again", async () => {
+test("a store failure after submission does not invite a retry", async () => {
   const broken = new SdkError("StoreUnavailable", "the disk is gone", { retryable: true });
   const { propose } = ledger;
   let isGone = false;
@@ -228,7 +228,7 @@ test("a store that fails once a payment has left is no reason to pay again", asy
   expect(await payment.confirmed()).toBe(2n);
 });
 
-test("a damaged store pays nothing twice, is made anew from the ledger, and says so", async () => {
+test("a damaged store is reported and rebuilt from the ledger, and nothing is paid twice", async () => {
   const before = await open();
   await (await before.pay(invoice, order)).confirmed();
   await before.sync();
@@ -240,7 +240,7 @@ test("a damaged store pays nothing twice, is made anew from the ledger, and says
   expect(await paidToBob()).toEqual([MOB]);
 });
 
-test("who listens is first told what is known", async () => {
+test("a new listener receives the current snapshot first", async () => {
   await using wallet = await open();
   const known = await wallet.sync();
   for await (const event of wallet.events()) {
@@ -249,7 +249,7 @@ test("who listens is first told what is known", async () => {
   }
 });
 
-test("those who listen are told what happens to the account, and of what cannot be asked", async () => {
+test("listeners receive account updates and connection failures", async () => {
   await using wallet = await open();
   const told: string[] = [];
   const networkState = ledger.networkState.bind(ledger);

@@ -18,13 +18,13 @@ import { EventHub } from "./wallet-events.ts";
 
 export interface OpenWalletOptions {
   readonly account: WalletAccount;
-  /** A network as data, such as `mainnet`, or a connection that the caller made and closes. */
+  /** A network description such as `mainnet`, or an existing connection, which the caller must close. */
   readonly network: Network | FogAccess | LedgerAccess;
   /** Holds the synced state and the payments of one network. Defaults to a store in memory. The caller closes it. */
   readonly store?: Store;
-  /** How to connect to a network that is given as data. */
+  /** The connection options, used if `network` is a description. */
   readonly connect?: ConnectOptions;
-  /** As for `Wallet`. */
+  /** The subaddresses to track in addition to the default one. See `WalletOptions`. */
   readonly subaddresses?: Iterable<Subaddresses>;
   readonly gapLimit?: bigint;
   /**
@@ -37,7 +37,7 @@ export interface OpenWalletOptions {
    * option to move a store to another network.
    */
   readonly readsAnew?: boolean;
-  /** Blocks that a payment may take before it expires. */
+  /** The number of blocks after which a payment expires. */
   readonly tombstoneDistance?: bigint;
   /**
    * Makes prepared and unsigned payments reserve their inputs softly: coin selection prefers other outputs, but uses these if it has to,
@@ -50,24 +50,38 @@ export interface OpenWalletOptions {
    * out to be spent, the network rejects the transaction. Implies `softReservations`.
    */
   readonly spendsUnverified?: boolean;
-  /** Signs in place of the account's own keys, or for them where `account` has view keys only. */
+  /**
+   * An external signer, which is used instead of the account's spend key. It lets a view-only account send payments.
+   */
   readonly signer?: TransactionSigner;
   readonly random?: RandomBytes;
   readonly clock?: Clock;
 }
 
 /**
- * Opens the wallet of an account as it was left: what it knew is there at once, and payments that were under way are followed to
- * their end. Unless there are any, nothing is asked of the network before a call needs it.
+ * Opens an account's wallet. The stored state is available immediately, and pending payments are tracked until they
+ * finish. If there are none, the wallet does not contact the network until a call requires it.
  *
- * @throws AccountError for a phrase that is none; SdkError as the store's, and `SpendKeyNeeded` for view keys where nobody may read blocks; as
- * `connectNetwork`
+ * @throws AccountError if the recovery phrase is invalid. SdkError `SpendKeyNeeded` if the account is view-only and the
+ * network does not serve blocks. The errors of the store and of `connectNetwork`.
+ * @example
+ * ```ts
+ * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { fileStore } from "mobilecoin-ts/sdk/files";
+ *
+ * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: fileStore("./wallet") });
+ * const snapshot = await wallet.sync();
+ * console.log(formatTokenAmount(snapshot.balance().total));
+ * ```
  */
 export function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
   return openWalletWith(options, new EventHub());
 }
 
-/** As `openWallet`, for who has to hear of all changes without asking the network for them. */
+/**
+ * Opens a wallet like `openWallet`, and publishes its events to `events`, so that the caller can observe changes
+ * without polling.
+ */
 export async function openWalletWith(options: OpenWalletOptions, events: EventHub): Promise<OpenWallet> {
   const { network, store = memoryStore(), subaddresses = [], gapLimit } = options;
   const isData = "consensus" in network;
@@ -100,7 +114,7 @@ function firstBlockOf(account: WalletAccount): bigint | undefined {
   return typeof account === "object" && "firstBlock" in account ? account.firstBlock : undefined;
 }
 
-/** Tells those who listen to the wallet, too, which servers answer, and which enclaves prove themselves. */
+/** Returns connection options that also publish server health and attestation results as wallet events. */
 function watched(options: ConnectOptions = {}, events: EventHub): ConnectOptions {
   return {
     ...options,

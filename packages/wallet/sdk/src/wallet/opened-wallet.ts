@@ -162,6 +162,11 @@ export class OpenWallet implements AsyncDisposable {
    * Returns the address of a subaddress, and tracks it from now on. Earlier payments to it are found too.
    *
    * @throws RangeError if the index is not an unsigned 64-bit integer.
+   * @example
+   * ```ts
+   * const customerId = 1042n;
+   * console.log(`Deposit to ${wallet.addressAt(customerId)}`);
+   * ```
    */
   addressAt(index: bigint): PublicAddress {
     this.lookAt(index);
@@ -221,6 +226,11 @@ export class OpenWallet implements AsyncDisposable {
    *
    * @throws SdkError `FogUnavailable` or `NodeUnavailable`. After `SignerUnavailable` the snapshot is up to date, and
    * `Balance.unverified` has the amount that may be spent.
+   * @example
+   * ```ts
+   * const snapshot = await wallet.sync({ signal: AbortSignal.timeout(30_000) });
+   * console.log(formatTokenAmount(snapshot.balance().spendable));
+   * ```
    */
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
     await this.#reload();
@@ -230,12 +240,14 @@ export class OpenWallet implements AsyncDisposable {
 
   /**
    * Scans all blocks for funds that Fog cannot find, such as those that the same recovery phrase received in a wallet
-   * without Fog, and returns a snapshot in which they are spendable. Progress is saved, so the next call continues where
-   * this one stopped, also after a restart. If the wallet reads the ledger itself, this is the same as `sync`.
+   * without Fog, and returns a snapshot in which they are spendable. Progress is saved, so the next call continues
+   * where this one stopped, even after a restart. If the wallet reads the ledger itself, this is equivalent to `sync`.
    *
-   * @throws SdkError as `sync`; the signal's reason; an `AbortError` if the wallet is closed
+   * @throws The errors of `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
    * @example
+   * ```ts
    * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
+   * ```
    */
   async recover(options: SyncOptions = {}): Promise<Snapshot> {
     const { closing } = this.#pipeline.tracker;
@@ -255,6 +267,14 @@ export class OpenWallet implements AsyncDisposable {
   /**
    * Yields snapshots, payment updates and connection events, and polls the network while it is in use. It ends when the
    * signal is aborted or the wallet is closed. A slow consumer receives only the latest event about each subject.
+   *
+   * @example
+   * ```ts
+   * for await (const event of wallet.events({ pollInterval: 2_000 })) {
+   *   if (event.type === "snapshot") console.log(formatTokenAmount(event.snapshot.balance().total));
+   *   if (event.type === "payment") console.log(event.payment.id, event.payment.status.state);
+   * }
+   * ```
    */
   events(options: EventOptions = {}): AsyncGenerator<WalletEvent> {
     const { events, clock } = this.#options;
@@ -269,20 +289,33 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Makes a payment, and resolves when a node has accepted it or it is in the ledger. `payment.confirmed()` waits for
-   * the ledger. An idempotency key pays at most once, also across processes and devices.
+   * Sends a payment, and resolves when a node has accepted it or it is in the ledger. `payment.confirmed()` waits for
+   * the ledger. An idempotency key pays at most once, even across processes and devices.
    *
    * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the errors
    * of `Wallet.send`.
    * @example
-   * const payment = await wallet.pay({ to, amount: parseTokenAmount("12.5") }, { idempotencyKey: "order-42" });
+   * ```ts
+   * const payment = await wallet.pay(
+   *   { to: recipient, amount: parseTokenAmount("12.5") },
+   *   { idempotencyKey: "order-42" },
+   * );
    * await payment.confirmed();
+   * ```
    */
   async pay(to: Payee | readonly Payee[], options: PayOptions & WaitOptions = {}): Promise<Payment> {
     return this.#core.pay(this.#intentOf(to, options), options);
   }
 
-  /** Returns what a payment would cost now. Throws like `pay`. */
+  /**
+   * Returns the current cost of a payment without sending it. Throws like `pay`.
+   *
+   * @example
+   * ```ts
+   * const { fee } = await wallet.quote({ to: recipient, amount: parseTokenAmount("12.5") });
+   * console.log(`Network fee: ${formatTokenAmount(fee)}`);
+   * ```
+   */
   async quote(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Quote> {
     return quoteOf(this.#pipeline, this.#intentOf(to, options));
   }
@@ -291,6 +324,11 @@ export class OpenWallet implements AsyncDisposable {
    * Returns the largest amount of a token that can be paid after fees.
    *
    * @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable`.
+   * @example
+   * ```ts
+   * const { atOnce } = await wallet.maxSpendable();
+   * await wallet.pay({ to: recipient, amount: atOnce }, { idempotencyKey: "sweep-2027-01" });
+   * ```
    */
   async maxSpendable(tokenId = 0n): Promise<MaxSpendable> {
     await this.#pipeline.sync({});
@@ -303,17 +341,29 @@ export class OpenWallet implements AsyncDisposable {
    * Yields the merges that are needed before an amount can be paid in one transaction. Each is made only when it is
    * approved. Skipping an approval or leaving the loop stops the process, and a later call continues it.
    *
-   * @throws SdkError `InsufficientFunds`, also if the fees would consume the amount, and the errors of `pay`.
+   * @throws SdkError `InsufficientFunds`, including if the fees would consume the amount, and the errors of `pay`.
+   * @example
+   * ```ts
+   * for await (const step of wallet.merge({ amount: parseTokenAmount("500") })) {
+   *   console.log(`Merging ${step.outputs} outputs for ${formatTokenAmount(step.fee)}`);
+   *   await step.approve();
+   * }
+   * ```
    */
   merge(goal: MergeGoal, options: WaitOptions = {}): AsyncGenerator<MergeStep, void> {
     return mergeSteps(this.#core, goal, options);
   }
 
   /**
-   * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one gives a status instead of an error.
-   * Payments to a subaddress are recognized only if the wallet tracks it.
+   * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one returns a status instead of
+   * throwing. Payments to a subaddress are recognized only if the wallet tracks it.
    *
    * @throws SdkError The errors of `sync`.
+   * @example
+   * ```ts
+   * const status = await wallet.verifyReceipt(receiptBytes);
+   * if (status.state === "received") console.log("The payment has arrived");
+   * ```
    */
   verifyReceipt(receipt: Uint8Array): Promise<ReceiptStatus> {
     return verifyReceipt({ ...this.#core, sync: () => this.#reload().then(this.#core.sync) }, receipt);
@@ -330,14 +380,30 @@ export class OpenWallet implements AsyncDisposable {
     return proveReserve(this.#core, publicKey);
   }
 
-  /** Creates a payment request. `snapshot.paidRequests()` lists what was paid for it. Throws like `addressAt`. */
+  /**
+   * Creates a payment request. `snapshot.paidRequests()` lists the payments for it. Throws like `addressAt`.
+   *
+   * @example
+   * ```ts
+   * const request = wallet.paymentRequest({ amount: parseTokenAmount("3.5"), note: "Two coffees" });
+   * console.log(request.uri); // Show this as a QR code, and save request.id with the order.
+   * ```
+   */
   paymentRequest(options: PaymentRequestOptions = {}): RequestedPayment {
     return requestPayment((index) => this.addressAt(index), this.#options.random, options);
   }
 
   /**
-   * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with the same key
-   * returns the stored transaction, unless it requests a different fee, change subaddress or memo. Throws like `pay`.
+   * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with
+   * the same key returns the stored transaction, unless it requests a different fee, change subaddress or memo. Throws
+   * like `pay`.
+   *
+   * @example
+   * ```ts
+   * const payment = await wallet.prepare({ to: recipient, amount: parseTokenAmount("12.5") });
+   * if (confirm(`Send ${formatTokenAmount(payment.amount)}?`)) await wallet.submit(payment);
+   * else await wallet.discard(payment);
+   * ```
    */
   async prepare(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Payment> {
     return this.#withSigner(this.#pipeline.prepare(this.#intentOf(to, options)));
@@ -350,6 +416,13 @@ export class OpenWallet implements AsyncDisposable {
    *
    * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the
    * errors of `pay`.
+   * @example
+   * ```ts
+   * import { writeFile } from "node:fs/promises";
+   *
+   * const payment = await wallet.prepareUnsigned({ to: recipient, amount: parseTokenAmount("900") });
+   * await writeFile("unsigned.json", await payment.signingRequest());
+   * ```
    */
   async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
     const intent = this.#intentOf(to, options, this.#options.spendsUnverified);
@@ -361,6 +434,13 @@ export class OpenWallet implements AsyncDisposable {
    * Verifies and stores an offline signer's response to `Payment.signingRequest`. The payment can then be submitted.
    *
    * @throws SdkError `ForeignAnswer`.
+   * @example
+   * ```ts
+   * import { readFile } from "node:fs/promises";
+   *
+   * const payment = await wallet.acceptSigned(await readFile("signed.json", "utf8"));
+   * await wallet.submit(payment);
+   * ```
    */
   async acceptSigned(file: string): Promise<Payment> {
     return this.#paymentOf(await acceptSigned(this.#core, this.#sync, file));
@@ -419,15 +499,32 @@ export class OpenWallet implements AsyncDisposable {
   /**
    * Discards a payment that was prepared but not submitted, and releases its inputs. It becomes `void` immediately, or
    * `abandoned` if its transaction has left the wallet through `transaction`, `signingRequest`, a watcher, an external
-   * signer or a node. A payment that another wallet instance built is always `abandoned`, because the store may be a backup.
+   * signer or a node. A payment that another wallet instance built is always `abandoned`, because the store may be a
+   * backup.
    *
    * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`.
+   * @example
+   * ```ts
+   * for (const payment of wallet.openPayments) {
+   *   if (payment.status.state === "prepared") await wallet.discard(payment);
+   * }
+   * ```
    */
   async discard(payment: Payment | string): Promise<Payment> {
     return this.#paymentOf(await this.#pipeline.discard(idOf(payment)));
   }
 
-  /** Submits a prepared payment. It is made once, however often this is called. Throws like `pay`. */
+  /**
+   * Submits a prepared payment. The call is idempotent. Throws like `pay`.
+   *
+   * @example
+   * ```ts
+   * await wallet.prepare({ to: recipient, amount: parseTokenAmount("12.5") }, { idempotencyKey: "order-42" });
+   * // After the user approves, even in another process:
+   * const payment = await wallet.submit("order-42");
+   * await payment.confirmed();
+   * ```
+   */
   async submit(payment: Payment | string, options: WaitOptions = {}): Promise<Payment> {
     return this.#paymentOf(await this.#pipeline.submit(idOf(payment), options));
   }
@@ -444,7 +541,15 @@ export class OpenWallet implements AsyncDisposable {
     return this.#paymentOf(await this.#pipeline.adopt(key, preparedPaymentOf(tx), isSent));
   }
 
-  /** Returns the journal's entry for an idempotency key, or undefined if this store has none. */
+  /**
+   * Returns the journal's entry for an idempotency key, or undefined if this store has none.
+   *
+   * @example
+   * ```ts
+   * const payment = await wallet.payment("order-42");
+   * console.log(payment?.status.state ?? "not found");
+   * ```
+   */
   async payment(id: string): Promise<Payment | undefined> {
     const record = await this.#pipeline.journal.find(id);
     return record && this.#paymentOf(record);
@@ -457,7 +562,13 @@ export class OpenWallet implements AsyncDisposable {
    *
    * @throws RangeError if `after` or `limit` is not a non-negative integer.
    * @example
-   * const { payments, cursor } = await wallet.payments({ after: savedCursor });
+   * ```ts
+   * let page = await wallet.payments();
+   * while (page.payments.length > 0) {
+   *   for (const { id, status } of page.payments) console.log(id, status.state);
+   *   page = await wallet.payments({ after: page.cursor });
+   * }
+   * ```
    */
   async payments({ after = 0, limit = 100 }: PaymentPageOptions = {}): Promise<PaymentPage> {
     if (![after, limit].every((value) => Number.isSafeInteger(value) && value >= 0)) {
@@ -471,6 +582,13 @@ export class OpenWallet implements AsyncDisposable {
    * Calls `listener` synchronously whenever a payment's status or transaction changes, and ignores any error that it
    * throws. Changes made by other processes are reported when this one next reads the payment, unless the payment had
    * already ended when this process first read it: only `payments` lists those. Returns an unsubscribe function.
+   *
+   * @example
+   * ```ts
+   * const unsubscribe = wallet.onPayment(({ id, status }) => console.log(id, status.state));
+   * await wallet.sync();
+   * unsubscribe();
+   * ```
    */
   onPayment(listener: (payment: Payment) => void): () => void {
     return this.#options.events.watch((event) => {
@@ -512,7 +630,16 @@ export class OpenWallet implements AsyncDisposable {
 
   /**
    * Saves the synced state, stops tracking payments and disconnects. Pending payments resume when the wallet is next
-   * opened.
+   * opened. `await using` calls this automatically.
+   *
+   * @example
+   * ```ts
+   * try {
+   *   await wallet.sync();
+   * } finally {
+   *   await wallet.close();
+   * }
+   * ```
    */
   async close(): Promise<void> {
     if (this.#isClosed) return;

@@ -4,7 +4,7 @@ import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { FEE, MOB, QUICKLY } from "../testing/people.ts";
 import { openWallet } from "./open-wallet.ts";
 
-test("phones merge, give, take, swap and prove as wallets do that read the ledger", async () => {
+test("Fog wallets can merge, create and claim gifts, swap and prove reserves like full-ledger wallets", async () => {
   const network = await MemoryFogNetwork.create();
   network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(26).fill(1n));
   const fog = network.reports.fogAt("insecure-fog://localhost");
@@ -21,7 +21,7 @@ test("phones merge, give, take, swap and prove as wallets do that read the ledge
   expect(await giver.gifts.inspect(gift.code)).toMatchObject({ state: "claimed" });
 
   const offer = await giver.swaps.offer({ value: MOB, tokenId: 0n }, { value: 10n ** 8n, tokenId: 1n });
-  // Afterwards, so that the offer's ring does not have it.
+  // Do this afterwards, so that the output is not in the offer's ring.
   network.fund(bob.defaultSubaddress, [10n ** 9n], 1n);
   await (await taker.swaps.accept(offer)).confirmed(QUICKLY);
   expect((await taker.sync()).balance().total).toBe(2n * (MOB - FEE));
@@ -35,7 +35,7 @@ test("phones merge, give, take, swap and prove as wallets do that read the ledge
   expect(network.problems).toEqual([]);
 });
 
-test("a balance that stays because a service does not keep up says so", async () => {
+test("reports a stale balance if a service lags behind", async () => {
   const network = await MemoryFogNetwork.create();
   const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
   network.fund(alice.defaultSubaddress, [MOB]);

@@ -3,20 +3,20 @@ import type { Payment } from "../payments/payment.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 
 export type WalletEvent =
-  /** What the account has, or how fresh that is, has changed. */
+  /** The account's funds, or the freshness of the snapshot, changed. */
   | { readonly type: "snapshot"; readonly snapshot: Snapshot }
-  /** A payment has come a step further. */
+  /** A payment's status or transaction changed. */
   | { readonly type: "payment"; readonly payment: Payment }
-  /** A service could not be asked; the wallet goes on trying. */
+  /** A service could not be reached. The wallet keeps retrying. */
   | { readonly type: "unreachable"; readonly error: unknown }
-  /** A server is given up for a while, or answers again. */
+  /** A server was marked unhealthy, or recovered. */
   | { readonly type: "endpoint"; readonly uri: string; readonly healthy: boolean }
-  /** An enclave has proved itself to the wallet, or failed to. */
+  /** An enclave passed or failed attestation. */
   | { readonly type: "enclave"; readonly check: EnclaveCheck }
-  /** Something that was stored is damaged, was put aside, and is made anew from the network. */
+  /** A stored record was damaged. It was quarantined and is being rebuilt from the network. */
   | { readonly type: "rebuilt"; readonly what: string };
 
-/** Hands events to all who listen. */
+/** Broadcasts events to all listeners. */
 export class EventHub {
   readonly #listeners = new Set<(event: WalletEvent) => void>();
 
@@ -34,7 +34,7 @@ export class EventHub {
     return queue;
   }
 
-  /** Calls `listener` at each event; gives what ends that. */
+  /** Calls `listener` for each event. Returns an unsubscribe function. */
   watch(listener: (event: WalletEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -42,8 +42,8 @@ export class EventHub {
 }
 
 /**
- * Events that a listener has not taken yet. Of those that say the same of the same matter only the last is kept, so that a slow
- * listener costs no memory.
+ * Buffers events for one listener. Only the latest event about each subject is retained, so a slow listener does not
+ * cause unbounded growth.
  */
 export class EventQueue implements Disposable {
   readonly #waiting = new Map<string, WalletEvent>();
@@ -68,7 +68,7 @@ export class EventQueue implements Disposable {
     return next[1];
   }
 
-  /** Resolves with the next event, or with a call of `wake`. */
+  /** Resolves when an event is available or `wake` is called. */
   async waitForOne(): Promise<void> {
     if (this.#waiting.size > 0) return;
     const { promise, resolve } = Promise.withResolvers<void>();

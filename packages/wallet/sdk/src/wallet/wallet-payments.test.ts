@@ -39,7 +39,7 @@ describe("a payment", () => {
       await wallet.prepare(payment),
       await other.prepare({ ...payment, amount: 2n * MOB }),
     ];
-    // Both are accepted; only one can get into a block.
+    // Both are accepted, but only one can be included in a block.
     ledger.fates.push("forgotten");
     const submitted = await wallet.submit(first);
     expect(await (await other.submit(second)).confirmed()).toBe(2n);
@@ -50,9 +50,9 @@ describe("a payment", () => {
   });
 
   test.each([
-    ["came back too late", "answerLost"],
-    ["never left", "neverHeard"],
-  ] as const)("is made once when the answer %s", async (_, fate) => {
+    ["the response is lost", "answerLost"],
+    ["the request is lost", "neverHeard"],
+  ] as const)("is made once if %s", async (_, fate) => {
     const reasons: unknown[] = [];
     ledger.fates.push(fate);
     const sent = await wallet.send(payment, { ...quickly, onRetry: (reason) => reasons.push(reason) });
@@ -62,7 +62,7 @@ describe("a payment", () => {
     expect(await paidToBob()).toEqual([MOB]);
   });
 
-  test("is proposed again when its node has forgotten it, and made once when it is submitted twice", async () => {
+  test("is proposed again if its node drops it, and is made once if it is submitted twice", async () => {
     ledger.fates.push("forgotten", "neverHeard", "forgotten");
     const prepared = await wallet.prepare(payment);
     const [one, other] = await Promise.all([
@@ -72,12 +72,12 @@ describe("a payment", () => {
     expect(await Promise.all([one.confirmed(quickly), other.confirmed(quickly)])).toEqual([2n, 2n]);
     expect(await (await wallet.submit(prepared)).confirmed()).toBe(2n);
     expect(ledger.proposed).toHaveLength(4);
-    // So does another process that finds it where the first has left it.
+    // The same holds for another process that resumes the payment.
     const restarted = new Wallet({ account: alice, ledger });
     expect(await (await restarted.submit(prepared)).confirmed()).toBe(2n);
   });
 
-  test("that reached nobody fails at once, and may be tried again", async () => {
+  test("fails immediately and can be retried if it reached no node", async () => {
     const unreachable = new SdkError("NodeUnavailable", "down", { retryable: true, data: { taken: "no" } });
     const down: LedgerAccess = {
       networkState: () => ledger.networkState(),
@@ -98,7 +98,7 @@ describe("a payment", () => {
     await expect(offline.send(payment, { signal: stop.signal })).rejects.toThrow("enough");
   });
 
-  test("keeps what it spends while nobody knows its outcome", async () => {
+  test("keeps its inputs reserved while its outcome is unknown", async () => {
     ledger.fate = "neverHeard";
     const stop = new AbortController();
     const onRetry = () => stop.abort(new Error("enough"));
@@ -109,7 +109,7 @@ describe("a payment", () => {
     await expect(wallet.prepare(payment)).resolves.toBeDefined();
   });
 
-  test("is not said to have failed when the ledger cannot be read", async () => {
+  test("is not reported as failed if the ledger is unreadable", async () => {
     ledger.fates.push("answerLost");
     const closed = new SdkError("NodeUnavailable", "closed");
     const { networkState } = ledger;
@@ -121,7 +121,7 @@ describe("a payment", () => {
     await expect(wallet.send(payment, quickly)).rejects.toMatchObject(unknown);
   });
 
-  test("is built anew with the network's new fee, from the same inputs, and made once", async () => {
+  test("is rebuilt from the same inputs with the network's new fee, and made once", async () => {
     const raised = new Map([[0n, 10n ** 9n]]);
     const prepared = await wallet.prepare(payment);
     const { propose } = ledger;
@@ -143,7 +143,7 @@ describe("a payment", () => {
     });
   });
 
-  test("is built anew after a lost answer so that only one of its transactions can be made", async () => {
+  test("is rebuilt after a lost response so that only one of its transactions can land", async () => {
     ledger.fates.push("neverHeard");
     const onRetry = () => {
       ledger.minimumFees = new Map([[0n, 10n ** 9n]]);
@@ -154,7 +154,7 @@ describe("a payment", () => {
     expect(await sent.confirmed()).toBe(2n);
   });
 
-  test("takes other money when another device was quicker, and tells of the transaction that was made", async () => {
+  test("selects other inputs if another device spends them first, and reports the transaction that landed", async () => {
     const other = new Wallet({ account: alice, ledger });
     ledger.fates.push("forgotten");
     const sent = await wallet.send(payment);
@@ -168,7 +168,7 @@ describe("a payment", () => {
     expect(payee.outputs[1]!.txOut.publicKey).toEqual({ ...sent }.outputPublicKey);
   });
 
-  test("waits for the change of the others where it needs that, and not in vain", async () => {
+  test("waits for the change of other payments, but only if that would cover it", async () => {
     const payments = [1, 2, 3].map(() => wallet.send({ ...payment, amount: 18n * 10n ** 11n }, quickly));
     await expect(wallet.send({ ...payment, amount: 6n * MOB })).rejects.toMatchObject({
       code: "InsufficientFunds",

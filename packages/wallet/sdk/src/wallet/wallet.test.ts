@@ -21,7 +21,7 @@ beforeEach(() => {
 const pay = (amount: bigint, tokenId = 0n) => ({ to: bob.defaultSubaddress, amount, tokenId });
 
 describe("wallet", () => {
-  test("counts what it owns by token, as of the block it names", async () => {
+  test("reports its balance by token, as of its block count", async () => {
     ledger.fund(alice.defaultSubaddress, [2n * MOB, 3n * MOB]);
     ledger.fund(alice.defaultSubaddress, [7n], 1n);
     await wallet.sync();
@@ -32,7 +32,7 @@ describe("wallet", () => {
     ]);
   });
 
-  test("finds and spends what comes to the subaddresses it gave out or was told of", async () => {
+  test("finds and spends payments to subaddresses that it issued or was configured with", async () => {
     const told = new Wallet({ account: alice, ledger, subaddresses: [{ from: 1000n, to: 1200n }] });
     ledger.fund(told.addressAt(1100n), [MOB]);
     ledger.fund(told.addressAt(7000n), [2n * MOB]);
@@ -45,7 +45,7 @@ describe("wallet", () => {
     expect(wallet.balancesBySubaddress()).toEqual(told.balancesBySubaddress());
   });
 
-  test("reports progress and stops when told", async () => {
+  test("reports progress and stops when aborted", async () => {
     ledger.fund(alice.defaultSubaddress, [MOB]);
     const seen: bigint[] = [];
     await wallet.sync({ onProgress: ({ blocks }) => seen.push(blocks) });
@@ -55,7 +55,7 @@ describe("wallet", () => {
     expect(wallet.balances().get(0n)).toBe(MOB);
   });
 
-  test("pays, gets its change back, and tells both sides' history", async () => {
+  test("pays, receives change, and reports the history of both parties", async () => {
     ledger.fund(alice.defaultSubaddress, [5n * MOB]);
     const payment = await wallet.send({ ...pay(2n * MOB), paymentRequestId: 77n });
     expect(await payment.confirmed()).toBe(2n);
@@ -69,13 +69,13 @@ describe("wallet", () => {
     expect(other.outputs[0]!.memo).toMatchObject({ paymentRequestId: 77n });
     expect(compareBytes(other.outputs[0]!.txOut.publicKey, payment.outputPublicKey)).toBe(0);
     expect(wallet.activity().at(-1)).toMatchObject({ kind: "sent", amount: 2n * MOB, fee: payment.fee });
-    // Restored from its keys alone, the wallet tells the same.
+    // A wallet that is restored from the keys alone reports the same history.
     const restored = new Wallet({ account: alice, ledger });
     await restored.sync();
     expect(restored.activity()).toEqual(wallet.activity());
   });
 
-  test("does not believe a friend's name that the memo's MAC does not prove", async () => {
+  test("does not attribute a payment to a contact if the memo's MAC is invalid", async () => {
     ledger.fund(bob.defaultSubaddress, [5n * MOB]);
     const impostor = new Wallet({ account: bob, ledger });
     await (await impostor.send({ to: alice.defaultSubaddress, amount: MOB })).confirmed();
@@ -88,7 +88,7 @@ describe("wallet", () => {
     expect(wallet.activity(new Map([["bob", forged]]))[0]!.counterparty!.contact).toBeUndefined();
   });
 
-  test("hides each input among ten others of its own", async () => {
+  test("gives each input its own ten mixins", async () => {
     ledger.fund(alice.defaultSubaddress, [MOB, MOB]);
     const { tx } = await wallet.prepare(pay(MOB + 1n));
     const members = tx.prefix.inputs.flatMap(({ ring }) => ring.map(({ publicKey }) => publicKey.join()));
@@ -96,7 +96,7 @@ describe("wallet", () => {
     expect(new Set(members).size).toBe(22);
   });
 
-  test("takes calls that come at the same time, and pays each from outputs of its own", async () => {
+  test("uses different inputs for concurrent payments", async () => {
     ledger.fund(alice.defaultSubaddress, [2n * MOB, 2n * MOB, 2n * MOB]);
     const payments = await Promise.all([wallet.send(pay(MOB)), wallet.send(pay(MOB)), wallet.sync()]);
     const images = payments.flatMap((payment) =>
@@ -107,7 +107,7 @@ describe("wallet", () => {
     await expect(wallet.send(pay(MOB))).resolves.toBeDefined();
   });
 
-  test("does not use an output twice while a payment is under way, but does once it expired", async () => {
+  test("does not reuse an input while its payment is pending, but does after it expires", async () => {
     ledger.fund(alice.defaultSubaddress, [2n * MOB]);
     ledger.fate = "forgotten";
     const payment = await wallet.send(pay(MOB));
@@ -118,28 +118,34 @@ describe("wallet", () => {
   });
 
   test.each<[string, () => void, bigint, bigint, string]>([
-    ["more than there is", () => ledger.fund(alice.defaultSubaddress, [MOB]), MOB, 0n, "InsufficientFunds"],
     [
-      "from too many small outputs",
+      "more than the balance",
+      () => ledger.fund(alice.defaultSubaddress, [MOB]),
+      MOB,
+      0n,
+      "InsufficientFunds",
+    ],
+    [
+      "an amount that is spread over too many outputs",
       () => ledger.fund(alice.defaultSubaddress, Array<bigint>(17).fill(MOB)),
       16n * MOB,
       0n,
       "WouldNeedDefragmentation",
     ],
     ["a token without a fee", () => {}, 1n, 5n, "UnknownToken"],
-  ])("refuses to pay %s", async (_, prepare, amount, tokenId, code) => {
+  ])("rejects a payment of %s", async (_, prepare, amount, tokenId, code) => {
     prepare();
     await expect(wallet.prepare(pay(amount, tokenId))).rejects.toMatchObject({ code });
   });
 
-  test("needs enough of a ledger to hide in", async () => {
+  test("requires enough outputs in the ledger for mixins", async () => {
     const small = new MemoryLedger();
     small.fund(alice.defaultSubaddress, [MOB]);
     const lonely = new Wallet({ account: alice, ledger: small });
     await expect(lonely.prepare(pay(1n))).rejects.toMatchObject({ code: "NotEnoughMixins" });
   });
 
-  test("passes a rejection on, and keeps the output", async () => {
+  test("reports a rejection, and the output remains in the balance", async () => {
     ledger.fund(alice.defaultSubaddress, [2n * MOB]);
     ledger.fate = "rejected";
     await expect(wallet.send(pay(MOB))).rejects.toMatchObject({

@@ -25,14 +25,14 @@ import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 export interface WalletOptions {
   readonly account: AccountKey;
-  /** A ledger to be read in full, or a network with Fog, which finds what the account owns. */
+  /** A ledger to scan in full, or a network whose Fog service finds the account's outputs. */
   readonly ledger: LedgerAccess | FogAccess;
   /**
    * Subaddresses to track besides the default one, as indexes or ranges. Over Fog, a range has at most 1,000 indexes.
    */
   readonly subaddresses?: Iterable<Subaddresses>;
   /**
-   * How many subaddresses the wallet tracks automatically, from the start and after each one that was paid. The default is
+   * The number of subaddresses tracked automatically, from the start and after each one that was paid. The default is
    * 100. Over Fog it is 0, because each costs two search keys whenever there are new blocks.
    */
   readonly gapLimit?: bigint;
@@ -40,13 +40,13 @@ export interface WalletOptions {
   readonly stored?: Uint8Array | undefined;
   readonly random?: RandomBytes;
   readonly clock?: Clock;
-  /** Blocks that a payment may take before it expires. */
+  /** The number of blocks after which a payment expires. */
   readonly tombstoneDistance?: bigint;
 }
 
 /**
  * A wallet without a store or idempotency keys. It finds an account's outputs, reports its balance and history, and
- * pays through the same pipeline as `OpenWallet`.
+ * pays through the same pipeline as `OpenWallet`. Most applications should use `openWallet` instead.
  */
 export class Wallet {
   readonly #account: AccountKey;
@@ -55,7 +55,7 @@ export class Wallet {
   readonly #submitted = new WeakMap<Tx, Submission>();
   #paymentCount = 0;
 
-  /** @throws RangeError as `addressAt`; SdkError or, over Fog, FogError `StoredState`. */
+  /** @throws The RangeError of `addressAt`. `StoredState` as an SdkError or, over Fog, as a FogError. */
   constructor(options: WalletOptions) {
     const { account, ledger, subaddresses = [], gapLimit, stored } = options;
     this.#account = account;
@@ -76,7 +76,7 @@ export class Wallet {
     });
   }
 
-  /** The address to be paid at. */
+  /** The account's default address. */
   get address(): PublicAddress {
     return this.#account.defaultSubaddress;
   }

@@ -5,7 +5,7 @@ import { fogKeysFor } from "../network/fog-keys.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 
-/** Amounts that the range proof of a simple payment covers. */
+/** The number of amounts that the range proof of a simple payment covers. */
 const AMOUNTS = 8;
 
 export interface WarmUpOptions {
@@ -15,10 +15,10 @@ export interface WarmUpOptions {
 }
 
 /**
- * Does beforehand what takes the first payment longest: asks for fees, and for the key of the account's own Fog, whose evidence has to
- * be checked; and makes the tables that range proofs need. It tells nobody that a payment is coming.
+ * Performs the slowest steps of the first payment in advance. It fetches the fees, fetches and verifies the key of the
+ * account's Fog service, and precomputes the tables for range proofs. It does not reveal that a payment is planned.
  *
- * @throws as `PaymentAccess.networkState`; SdkError `FogKeyUnavailable`
+ * @throws SdkError `FogKeyUnavailable`, or the errors of `PaymentAccess.networkState`.
  */
 export async function warmUp({ address, access, random }: WarmUpOptions): Promise<void> {
   const { blockCount } = await access.networkState();

@@ -1,4 +1,4 @@
-/** What users see of an object: its own fields, and what its classes have, methods bound to it. */
+/** Returns an object's own and inherited public members, with methods bound to the object. */
 export function fieldsOf(thing: object): Readonly<Record<string, unknown>> {
   const fields = new Map(Object.entries(thing));
   for (let type = Object.getPrototypeOf(thing); type !== null; type = Object.getPrototypeOf(type)) {

@@ -1,7 +1,7 @@
 import { fieldsOf } from "./fields-of.ts";
 import { type PackedError, packError, unpackError } from "./packed-error.ts";
 
-/** One end of a channel: a `MessagePort`. */
+/** One end of a message channel, such as a `MessagePort`. */
 export interface ChannelEnd {
   postMessage(message: unknown): void;
   addEventListener(type: "message", listener: (event: { readonly data: unknown }) => void): void;
@@ -9,10 +9,10 @@ export interface ChannelEnd {
   close(): void;
 }
 
-/** Whoever calls it from the other side knows what it takes. */
+/** A function whose parameter types are known only to its remote caller. */
 type AnyFunction = (...args: never[]) => unknown;
 
-/** What browsers copy as it is. */
+/** The values that structured cloning copies unchanged. */
 type Plain = undefined | null | boolean | number | bigint | string | ArrayBufferView | Date;
 
 interface PackedObject {
@@ -31,7 +31,7 @@ type Packed =
   | PackedObject
   | { readonly kind: "error"; readonly error: PackedError<Packed> }
   | { readonly kind: "function"; readonly id: number }
-  /** An async generator, by functions for its steps. */
+  /** An async generator, represented by the functions that advance and end it. */
   | { readonly kind: "steps"; readonly next: Packed; readonly end: Packed }
   | { readonly kind: "signal"; readonly id: number; readonly reason?: Packed };
 
@@ -41,7 +41,10 @@ type Outcome =
   /** The call failed because its signal was aborted. */
   | { readonly kind: "aborted" };
 
-/** Ids are of the side that gives a function or signal, but for `release`, which gives a function back. */
+/**
+ * A message between the two ends. Each id is assigned by the side that owns the function or signal. `release` is sent
+ * by the other side when it no longer needs a function.
+ */
 type Message =
   | { readonly kind: "call"; readonly call: number; readonly id: number; readonly args: readonly Packed[] }
   /** `receiver` is the state after the call of the object whose method was called, if that object has `toJSON`. */
@@ -57,15 +60,16 @@ interface Call {
   readonly copy: object | undefined;
 }
 
-/** The function by which a link begins. */
+/** The id of the root function, which is the entry point of a link. */
 const ROOT = 0;
 
 /**
- * Calls functions of another thread. Arguments and results are copied; functions, the methods of objects among them, are called
- * where they are, abort signals work across, and async generators are followed step by step. Errors keep code and data.
+ * Makes remote calls to another thread. Arguments and results are copied, and errors retain their code and data.
+ * Functions and methods are proxied and run on the thread that owns them. Abort signals and async generators also work
+ * across the link.
  *
- * `toString` and `toJSON` must be synchronous, so their results are sent with the object. The copy of an object that has `toJSON`,
- * such as a payment, is also updated whenever a call to one of its methods settles.
+ * `toString` and `toJSON` must be synchronous, so their results are sent with the object. The copy of an object that
+ * has `toJSON`, such as a payment, is also updated whenever a call to one of its methods settles.
  */
 export class Link {
   readonly #end: ChannelEnd;
@@ -73,14 +77,14 @@ export class Link {
   readonly #calls = new Map<number, Call>();
   readonly #signalIds = new WeakMap<AbortSignal, number>();
   readonly #controllers = new Map<number, AbortController>();
-  /** Reasons of the other side's signals. */
+  /** The abort reasons that were received from the other side. */
   readonly #reasons = new WeakSet<object>();
   readonly #takenAreGone = new FinalizationRegistry<number>((id) => this.#post({ kind: "release", id }));
   readonly #signalsAreGone = new FinalizationRegistry<number>((id) => this.#post({ kind: "forget", id }));
   #lastId = ROOT;
   #closedBy: { readonly reason: unknown } | undefined;
 
-  /** @param root what the other side may call first */
+  /** @param root The function that the other side calls through `begin`. */
   constructor(end: ChannelEnd, root?: AnyFunction) {
     this.#end = end;
     if (root !== undefined) this.#given.set(ROOT, { work: root });
@@ -89,12 +93,12 @@ export class Link {
     end.start();
   }
 
-  /** Calls the function by which the other side begins. */
+  /** Calls the other side's root function. */
   begin(...args: readonly unknown[]): Promise<unknown> {
     return this.#call(ROOT, args);
   }
 
-  /** Ends all calls, later ones too, with the reason. */
+  /** Closes the link, and rejects all pending and future calls with `reason`. */
   close(reason: unknown): void {
     if (this.#closedBy !== undefined) return;
     this.#closedBy = { reason };

@@ -1,4 +1,4 @@
-/** The program of a wallet's worker. */
+/** The entry point of the wallet's web worker. */
 import { serveWallets } from "./serve-wallets.ts";
 
 serveWallets();

@@ -7,9 +7,19 @@ import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
 import { type ServedWallet, type ToldEvent, type ToldState, WALLET_WANTED } from "./served-wallet.ts";
 
 /**
- * Opens a wallet in a worker, so that the page never waits for cryptography. It is used as if it were in the page: see `PageWallet`.
+ * Opens a wallet in a web worker, so that cryptography never blocks the page. The result has the methods of
+ * `OpenWallet`, but they return promises: see `PageWallet`.
  *
- * @throws SdkError `WorkerUnavailable`; as `openWallet` in the worker
+ * @throws SdkError `WorkerUnavailable`, or any error that the SDK's `openWallet` throws in the worker.
+ * @example
+ * ```ts
+ * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk/worker";
+ *
+ * // `store` is the name of an IndexedDB database.
+ * const wallet = await openWallet({ network: testnet, account: mnemonic, store: "wallet" });
+ * const snapshot = await wallet.sync();
+ * document.title = formatTokenAmount(snapshot.balance().total);
+ * ```
  */
 export async function openWallet({ worker: given, ...options }: PageWalletOptions): Promise<PageWallet> {
   const own = given === undefined ? await startOwn() : undefined;
@@ -39,7 +49,7 @@ async function walletBehind(
 ): Promise<PageWallet> {
   let state: ReturnType<typeof stateOf>;
   const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
-  // What `serveWallet` gives.
+  // The result is the return value of `serveWallet`.
   const { methods, state: first } = (await link.begin(wanted, (told: ToldState) => {
     state = stateOf(told);
   })) as ServedWallet;
@@ -101,7 +111,7 @@ async function startOwn(): Promise<Worker> {
 function notStarted(reason: string, cause?: unknown): SdkError {
   return new SdkError(
     "WorkerUnavailable",
-    `the wallet's worker does not start (${reason}): let the page's Content Security Policy allow \`worker-src blob:\`, or give the wallet a worker of your own`,
+    `the wallet's worker failed to start (${reason}): allow \`worker-src blob:\` in the page's Content Security Policy, or pass your own worker`,
     { cause },
   );
 }

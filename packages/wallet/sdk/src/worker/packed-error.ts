@@ -4,12 +4,12 @@ import { SdkError, type SdkErrorCode } from "../error.ts";
 export interface PackedError<Packed> {
   readonly name: string;
   readonly message: string;
-  /** Of a `CodedError`. */
+  /** Set if the error is a `CodedError`. */
   readonly coded?: { readonly code: string; readonly data: ErrorData; readonly retryable: boolean };
   readonly cause?: Packed;
 }
 
-/** An error of another package than the SDK, as its code, data and name tell it. */
+/** A copy of a coded error from a package other than the SDK, with the original name, code and data. */
 class ToldError extends CodedError<string> {}
 
 export function packError<Packed>(error: Error, pack: (part: unknown) => Packed): PackedError<Packed> {
@@ -36,7 +36,7 @@ export function unpackError<Packed>(
   }
   if (name === "RangeError") return new RangeError(message, cause);
   if (name === "TypeError") return new TypeError(message, cause);
-  // Such as `AbortError`.
+  // Other errors, such as `AbortError`, retain only their name, message and cause.
   const error = new Error(message, cause);
   error.name = name;
   return error;

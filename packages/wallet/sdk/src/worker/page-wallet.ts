@@ -10,17 +10,20 @@ import type { ReadCode } from "./read-code.ts";
 
 export interface PageWalletOptions
   extends Pick<OpenWalletOptions, "gapLimit" | "subaddresses" | "tombstoneDistance"> {
-  /** Goes to the worker once; the page keeps nothing of it. A worker that keeps accounts takes the text by which it knows one. */
+  /**
+   * The account, which is sent to the worker once and not retained in the page. If the worker manages accounts, pass
+   * the string that identifies one.
+   */
   readonly account: Exclude<WalletAccount, AccountKey | ViewAccountKey>;
-  /** A network as data, such as `mainnet`, or the URL where a local one tells of itself, such as `LOCAL_NETWORK`. */
+  /** A network description such as `mainnet`, or the URL of a devnet such as `LOCAL_NETWORK`. */
   readonly network: Network | string;
-  /** Name of the IndexedDB database that keeps the wallet; what it knows ends with the page unless given. */
+  /** The name of the IndexedDB database that stores the wallet. By default, the state is lost when the page closes. */
   readonly store?: string;
-  /** How to connect. Functions are called in the page. */
+  /** The connection options. Callbacks run in the page. */
   readonly connect?: Omit<ConnectOptions, "transport">;
   /**
-   * A worker that has called `serveWallets`, which goes on when the wallet is closed. Unless given, the wallet starts one of its own,
-   * which the page's Content Security Policy has to allow by `worker-src blob:`.
+   * A worker that has called `serveWallets`. It keeps running after the wallet is closed. By default, the wallet starts
+   * a dedicated worker, which requires `worker-src blob:` in the page's Content Security Policy.
    */
   readonly worker?: Pick<Worker, "postMessage">;
 }
@@ -28,7 +31,10 @@ export interface PageWalletOptions
 type AnyFunction = (...args: never) => unknown;
 type Value = undefined | null | boolean | number | bigint | string | Uint8Array | Date | Error | AbortSignal;
 
-/** What the page gives for an argument: of objects with methods, such as payments, those that it has got. */
+/**
+ * The type in which a page passes an argument. For objects with methods, such as payments, it passes the copy that it
+ * received.
+ */
 type ToWorker<T> = T extends Value | AnyFunction ? T : { [Name in keyof T]: T[Name] };
 
 /** The type in which a page receives a value from the worker. Functions and methods return promises, except `toJSON`. */
@@ -49,8 +55,10 @@ export type FromWorker<T> = T extends Value
 /** An `OpenWallet` in a worker. */
 export type PageWallet = FromWorker<Omit<OpenWallet, typeof Symbol.asyncDispose>> &
   AsyncDisposable & {
-    /** As `encodePrintable` of the account package, which would bring the cryptography into the page. */
+    /**
+     * Runs the account package's `encodePrintable` in the worker, so that the page does not need to load cryptography.
+     */
     readonly encodePrintable: (...content: Parameters<typeof encodePrintable>) => Promise<string>;
-    /** What a code holds that somebody pasted or scanned. Throws as `readPrintable` of the account package. */
+    /** Decodes a pasted or scanned code. Throws like the account package's `readPrintable`. */
     readonly readCode: (text: string) => Promise<ReadCode>;
   };

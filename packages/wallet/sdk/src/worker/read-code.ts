@@ -5,17 +5,17 @@ import {
   shortAddressHash,
 } from "@mobilecoin-ts/account";
 
-/** What a printable code holds, as far as a page needs it: the secrets in gifts stay in the worker. */
+/** The parts of a printable code that a page needs. The secrets in gift codes stay in the worker. */
 export type ReadCode =
-  /** The short address hash (16 bytes) is what memos name an address by. */
+  /** `addressHash` is the 16-byte short address hash by which memos identify an address. */
   | { readonly kind: "publicAddress"; readonly address: PublicAddress; readonly addressHash: Uint8Array }
   | { readonly kind: "paymentRequest"; readonly request: PaymentRequest; readonly addressHash: Uint8Array }
-  /** Of either form: `gifts.inspect` tells what it is worth. */
+  /** A gift code or a legacy transfer code. Use `gifts.inspect` to get its amount. */
   | { readonly kind: "gift" }
-  /** Made by a later version, or empty. */
+  /** An empty code, or one that a newer version created. */
   | { readonly kind: "unknown" };
 
-/** Reads and throws as `readPrintable`. */
+/** Decodes a printable code. Throws like `readPrintable`. */
 export function readCode(text: string): ReadCode {
   const content = readPrintable(text);
   switch (content.kind) {

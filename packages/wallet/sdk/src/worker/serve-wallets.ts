@@ -11,7 +11,7 @@ import type { PageWalletOptions } from "./page-wallet.ts";
 import { readCode } from "./read-code.ts";
 import { type SentSnapshot, WALLET_WANTED } from "./served-wallet.ts";
 
-/** Where a page's messages arrive: a worker's global scope. */
+/** The target that receives a page's messages, normally the worker's global scope. */
 export interface MessageTarget {
   addEventListener(
     type: "message",
@@ -19,17 +19,24 @@ export interface MessageTarget {
   ): void;
 }
 
-/** What holds in a worker whatever the page wants, such as a store or a signer of the app's own. */
+/** Options that override those of the page, such as a custom store or signer. */
 type OwnOptions = Partial<OpenWalletOptions>;
 
 type Method = (...args: readonly never[]) => unknown;
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Opens wallets in this worker for the page that started it.
+ * Serves wallets from this worker to the page that started it.
  *
- * @param own what holds here, or a function that is asked for each wallet: where this worker keeps accounts, pages name them by any
- * text as `account`, and never have the keys
+ * @param own Options that override the page's, or a function that returns them for each wallet. If the worker manages
+ * accounts, the page can identify one by any string in `account`, and never sees its keys.
+ * @example
+ * ```ts
+ * // wallet-worker.ts. In the page, pass this worker to openWallet as `worker`.
+ * import { serveWallets } from "mobilecoin-ts/sdk/worker/serve";
+ *
+ * serveWallets();
+ * ```
  */
 export function serveWallets(
   own: OwnOptions | ((wanted: PageWalletOptions) => Promise<OwnOptions>) = {},
@@ -44,7 +51,7 @@ export function serveWallets(
   });
 }
 
-/** @returns a `ServedWallet`, as the page sees it */
+/** Opens a wallet, and returns the object that the page receives as a `ServedWallet`. */
 async function serveWallet(
   { network, store: name, ...wanted }: PageWalletOptions,
   own: OwnOptions,
@@ -66,7 +73,7 @@ async function serveWallet(
     tell(stateOf(wallet));
   };
   const stop = events.watch(tellChange);
-  /** Who calls finds what has changed when the answer comes. */
+  /** Wraps a method so that the page receives the updated state before the result. */
   const telling =
     (method: Method): Method =>
     async (...args) => {
@@ -75,11 +82,11 @@ async function serveWallet(
       return answer;
     };
   let isWarm = false;
-  /** The page may want to pay soon, and the worker has time now. */
+  /** Prepares for a payment while the worker is idle. */
   const warmUp = () => {
     if (isWarm) return;
     isWarm = true;
-    // The first payment does then what fails.
+    // If this fails, the first payment does the work instead.
     setTimeout(() => wallet.warmUp().catch(() => {}));
   };
   const methodsOf = (thing: object): Readonly<Record<string, Method>> =>

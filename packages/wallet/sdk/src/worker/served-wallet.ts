@@ -3,15 +3,15 @@ import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { WalletEvent } from "../wallet/wallet-events.ts";
 import type { FromWorker, PageWallet } from "./page-wallet.ts";
 
-/** What a page says to a worker, with a port, when it wants a wallet. */
+/** The message that a page posts to a worker, with a port, to request a wallet. */
 export const WALLET_WANTED = "mobilecoin-wallet";
 
-/** An output without the secret that opens its commitment. */
+/** An output without the blinding factor of its commitment. */
 export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
   readonly amount: Pick<WalletTxOut["amount"], "value" | "tokenId">;
 }
 
-/** A snapshot as it is sent: what is long is asked for. */
+/** A snapshot as the worker sends it. Large lists are fetched on demand. */
 export interface SentSnapshot extends Pick<Snapshot, "blockCount" | "freshness" | "coverage" | "balances"> {
   readonly outputs: () => readonly PageTxOut[];
   readonly balancesBySubaddress: Snapshot["balancesBySubaddress"];
@@ -20,19 +20,19 @@ export interface SentSnapshot extends Pick<Snapshot, "blockCount" | "freshness" 
   readonly at: (blockCount: bigint) => SentSnapshot;
 }
 
-/** The same in the page. */
+/** A `SentSnapshot` as the page receives it. */
 export type ToldSnapshot = FromWorker<SentSnapshot>;
 
 type Told<T> = T extends { readonly snapshot: unknown }
   ? Omit<T, "snapshot"> & { readonly snapshot: ToldSnapshot }
   : T;
 
-/** What an open wallet has at hand, as the page gets it whenever it has changed. */
+/** The wallet's synchronous properties, which the worker sends to the page after each change. */
 export type ToldState = Told<Pick<PageWallet, "address" | "openPayments" | "rebuilt" | "snapshot">>;
 
 export type ToldEvent = Told<FromWorker<WalletEvent>>;
 
-/** An open wallet as the page gets it. */
+/** An open wallet as the page receives it. */
 export interface ServedWallet {
   readonly methods: Omit<
     PageWallet,

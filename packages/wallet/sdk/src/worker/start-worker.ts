@@ -1,4 +1,7 @@
-/** Starts the worker of a wallet. Packages have its program in this very module, so that no bundler has to look for it. */
+/**
+ * Starts a wallet's worker. The published package inlines the worker's script in this module, so that bundlers do not
+ * need to resolve it.
+ */
 export async function startWorker(): Promise<Worker> {
   return new Worker(new URL("./main.ts", import.meta.url), { type: "module", name: "mobilecoin-wallet" });
 }

@@ -18,7 +18,7 @@ const invoice = { to: bob.defaultSubaddress, amount: MOB };
 const quickly = { pollInterval: 1 };
 
 let ledger: MemoryLedger;
-/** Ends of a channel, as a page and its worker have them. */
+/** The two ends of a channel between a page and its worker. */
 let channel: MessageChannel;
 
 beforeEach(() => {
@@ -35,7 +35,7 @@ afterEach(() => channel.port1.close());
 const open = (options: Partial<PageWalletOptions> = {}): Promise<PageWallet> =>
   openWallet({ account: words, network: mainnet, worker: channel.port1, ...options });
 
-test("a page uses a wallet in a worker as if it had it", async () => {
+test("a page uses a worker wallet like a local one", async () => {
   await using wallet = await open();
   expect([wallet.snapshot.blockCount, wallet.rebuilt]).toEqual([0n, []]);
   expect(wallet.address).toEqual(alice.defaultSubaddress);
@@ -94,7 +94,7 @@ test("a payment in the page serializes to JSON, and confirmed() updates it", asy
   expect(JSON.stringify((await wallet.payments()).payments)).toBe(JSON.stringify([payment]));
 });
 
-test("a page gives, merges and swaps", async () => {
+test("a page can create gifts, merge and swap", async () => {
   await using wallet = await open();
   const gift = await wallet.gifts.create(MOB, quickly);
   expect(await wallet.gifts.inspect(gift.code)).toMatchObject({ state: "claimable", value: MOB });
@@ -107,7 +107,7 @@ test("a page gives, merges and swaps", async () => {
   expect((await wallet.snapshot.paidRequests()).get(id)).toBeUndefined();
 });
 
-test("a worker that keeps accounts opens the one that the page names", async () => {
+test("a worker that manages accounts opens the one that the page requests", async () => {
   const { port1, port2 } = new MessageChannel();
   const kept = async ({ account }: PageWalletOptions) => {
     if (account !== "savings") throw new SdkError("StoreUnavailable", "there is no such account");
@@ -123,7 +123,7 @@ test("a worker that keeps accounts opens the one that the page names", async () 
   port1.close();
 });
 
-test("a page signs for a wallet that watches the account", async () => {
+test("a page signs for a view-only wallet of the same account", async () => {
   await using wallet = await open();
   const watching = await openLocally({
     account: parseViewKeys(await wallet.viewKeysFile()),
@@ -139,7 +139,7 @@ test("a page signs for a wallet that watches the account", async () => {
   await watching.close();
 });
 
-test("errors come with code and data, and a signal's reason is the page's own", async () => {
+test("errors retain their code and data, and an abort rejects with the page's own reason", async () => {
   await using wallet = await open();
   const refused = wallet.pay({ ...invoice, amount: 7n * MOB });
   await expect(refused).rejects.toBeInstanceOf(SdkError);
@@ -153,7 +153,7 @@ test("errors come with code and data, and a signal's reason is the page's own", 
   await expect(lost).rejects.toBe(reason);
 });
 
-test("events come to the page until it leaves, or the wallet is closed", async () => {
+test("the page receives events until it stops listening or the wallet is closed", async () => {
   const wallet = await open();
   for await (const event of wallet.events(quickly)) {
     if (event.type !== "snapshot") continue;

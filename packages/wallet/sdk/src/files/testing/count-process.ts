@@ -1,11 +1,11 @@
 /**
- * Counts in a store, `file` or `lmdb`, until it is killed: for each step that is done it writes a character. The content of a
- * record tells whether it is whole.
+ * Increments a counter in a `file` or `lmdb` store until it is killed, and prints one character per completed step. The
+ * record's content makes torn writes detectable.
  */
 import { countUp } from "./count-up.ts";
 
 const [kind, folder = ""] = process.argv.slice(2);
-// Only the one: the other takes a second to load.
+// Import only the store that is needed, because the other can take a second to load.
 const store =
   kind === "lmdb"
     ? (await import("../lmdb-store.ts")).lmdbStore(folder)

@@ -2,7 +2,7 @@ import type { Store } from "../../store/store.ts";
 
 const NUMBERS = 25_000;
 
-/** Counts one up, in a record that is full of its number. */
+/** Increments a counter that is stored as many copies of the same number. */
 export async function countUp(store: Store): Promise<void> {
   await store.update(
     "count",
@@ -10,11 +10,15 @@ export async function countUp(store: Store): Promise<void> {
   );
 }
 
-/** @throws Error where a record is not whole */
+/**
+ * Returns the counter in a record.
+ *
+ * @throws Error if the record was only partly written.
+ */
 export function countIn(record: Uint8Array | undefined): number {
   if (record === undefined) return 0;
   const numbers = new Uint32Array(record.slice().buffer);
   const count = numbers[0] ?? 0;
   if (numbers.length === NUMBERS && numbers.every((number) => number === count)) return count;
-  throw new Error(`the record of step ${count} is not whole`);
+  throw new Error(`the record of step ${count} was only partly written`);
 }

@@ -1,11 +1,11 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 
-/** The end of a connection, which all that waits for an answer meets. */
+/** Tracks whether a connection is closed, and rejects its pending calls when it closes. */
 export class Closing {
   readonly #controller = new AbortController();
   readonly #error: () => Error;
 
-  /** @param error made for every caller that the end overtakes: signals carry no reason in React Native */
+  /** @param error Creates the error for each interrupted call. Abort signals cannot carry a reason in React Native. */
   constructor(error: () => Error) {
     this.#error = error;
   }
@@ -18,7 +18,7 @@ export class Closing {
     this.#controller.abort();
   }
 
-  /** Does work that ends with the connection; after that, none is begun. */
+  /** Runs `work`, and rejects as soon as the connection closes. If it is already closed, `work` does not start. */
   async run<T>(work: () => Promise<T>): Promise<T> {
     if (this.isClosed) throw this.#error();
     try {

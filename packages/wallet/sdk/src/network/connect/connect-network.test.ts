@@ -11,7 +11,7 @@ import type { EnclaveCheck } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
 
 const MOB = 10n ** 12n;
-/** Nodes refuse it for its fee. */
+/** A transaction that nodes reject because of its fee. */
 const tx = txCodec.decode(new Uint8Array(0));
 
 let memory: MemoryFogNetwork;
@@ -33,7 +33,7 @@ beforeEach(async () => {
   second = await MemoryServer.start(memory);
 });
 
-/** Connects to the two servers, or to some. */
+/** Connects to both servers, or to a subset of them. */
 function connect(options: ConnectOptions = {}, servers = [first, second]) {
   const byPort = new Map(servers.map((server, i) => [i + 1, server]));
   return connectNetwork(networkOf(memory, byPort), {
@@ -43,25 +43,25 @@ function connect(options: ConnectOptions = {}, servers = [first, second]) {
   });
 }
 
-/** How often a transaction was proposed to a server. */
+/** Returns the number of transactions that were proposed to a server. */
 const proposalsTo = ({ calls }: MemoryServer) => calls.filter((name) => name === "ClientTxPropose").length;
 
-/** What a call is refused with. */
+/** Returns the error with which a call rejects. */
 async function refusal(call: Promise<unknown>): Promise<SdkError> {
   const error = await call.then(
     () => undefined,
     (reason: unknown) => reason,
   );
   if (error instanceof SdkError) return error;
-  throw new Error("it was no refusal of the wallet's", { cause: error });
+  throw new Error("expected an SdkError", { cause: error });
 }
 
 const failWith = (code: Code, headers?: HeadersInit) => () => {
   throw new ConnectError("as asked", code, headers);
 };
 
-describe("a connection to a network", () => {
-  test("is all that a wallet needs, and keeps to one server as long as that answers", async () => {
+describe("a network connection", () => {
+  test("supports a wallet, and uses the same server for as long as it responds", async () => {
     await using connection = connect();
     const wallet = new Wallet({ account, ledger: connection });
     await wallet.sync();
@@ -73,7 +73,7 @@ describe("a connection to a network", () => {
     }
   });
 
-  test("reads elsewhere when a server fails", async () => {
+  test("retries a read on another server when one fails", async () => {
     await using connection = connect();
     await connection.networkState();
     for (const server of [first, second]) server.onCall = failWith(Code.Unavailable);
@@ -106,7 +106,7 @@ describe("a connection to a network", () => {
     },
   );
 
-  test("proposes once, to a node that has proved itself, and again to another", async () => {
+  test("proposes once to an attested node, and sends a repeated proposal to another node", async () => {
     await using connection = connect();
     const taken = { accepted: false, result: "TxFeeError" };
     first.onCall = failWith(Code.Unavailable);
@@ -130,7 +130,7 @@ describe("a connection to a network", () => {
     expect([proposalsTo(first), proposalsTo(second)]).toEqual(before);
   });
 
-  test("asks for credentials when it needs them, and for new ones where a service refuses", async () => {
+  test("requests credentials lazily, and refreshes them if a service rejects them", async () => {
     let valid = "1";
     first.onCall = (_method, { requestHeader }) => {
       if (requestHeader.get("authorization") === `Basic ${btoa(`ann:${valid}`)}`) return;
@@ -149,18 +149,18 @@ describe("a connection to a network", () => {
     const handshakes = () => first.calls.filter((name) => name === "Auth").length;
     const before = handshakes();
     valid = "2";
-    // The very message that was refused is taken then, for the session goes on.
+    // The session survives, so the rejected message is accepted when it is resent.
     expect(await connection.propose(tx)).toMatchObject({ result: "TxFeeError" });
     expect([asked.length, handshakes()]).toEqual([3, before]);
   });
 
-  test("says what is wrong, and what to do", async () => {
+  test("reports each failure with its fix", async () => {
     await using connection = connect({}, [first]);
     first.onCall = failWith(Code.Unauthenticated);
     expect(await refusal(connection.provenTxOuts([0n]))).toMatchObject({
       code: "Unauthenticated",
       message:
-        "Fog ledger at insecure-fog-ledger://127.0.0.1:1/ does not take the credentials: as asked; sign in anew",
+        "Fog ledger at insecure-fog-ledger://127.0.0.1:1/ rejected the credentials: as asked; sign in again",
       retryable: false,
       data: { service: "fogLedger", uri: "insecure-fog-ledger://127.0.0.1:1/" },
     });
@@ -173,13 +173,13 @@ describe("a connection to a network", () => {
     const limited = await refusal(connection.provenTxOuts([0n]));
     expect(limited).toMatchObject({ code: "RateLimited", retryable: true });
     expect(limited.data.retryAfterMs).toBeGreaterThan(50_000);
-    // It is left alone for as long as it wants.
+    // The client sends no requests until the server's retry delay has passed.
     const count = first.calls.length;
     expect((await refusal(connection.provenTxOuts([0n]))).code).toBe("RateLimited");
     expect(first.calls).toHaveLength(count);
   });
 
-  test("trusts the programs that the description names, wherever they run", async () => {
+  test("trusts the enclaves in the network description, on any server", async () => {
     const other = await MemoryServer.start(memory, 7);
     const network = networkOf(memory, new Map([[1, first]]));
     const transport = ({ port }: { readonly port: number }) =>
@@ -195,7 +195,7 @@ describe("a connection to a network", () => {
       data: { found: `MRENCLAVE ${found}` },
     });
     expect(error.message).toMatch(/^Fog ledger at .* found MRENCLAVE [0-9a-f]{64}, expected [0-9a-f]{64};/);
-    // An upgrade goes from server to server, and chance begins with the one that is not trusted yet.
+    // During a rolling upgrade, the random choice may start with a server that is not trusted yet.
     vi.spyOn(Math, "random").mockReturnValueOnce(0).mockReturnValueOnce(0).mockReturnValueOnce(0);
     await using connection = connectNetwork(
       { ...network, fogLedger: [...uris, ...network.fogLedger] },
@@ -204,7 +204,7 @@ describe("a connection to a network", () => {
     expect(await connection.provenTxOuts([0n])).toHaveLength(1);
   });
 
-  test("tells which enclave proved itself, and why another did not", async () => {
+  test("reports which enclaves passed attestation, and why others failed", async () => {
     const other = await MemoryServer.start(memory, 7);
     const network = networkOf(memory, new Map([[1, first]]));
     const checks: EnclaveCheck[] = [];
@@ -236,7 +236,7 @@ describe("a connection to a network", () => {
     });
   });
 
-  test("ends with what waits for it, and can be closed again", async () => {
+  test("rejects pending calls when it is closed, and can be closed twice", async () => {
     const connection = connect({}, [first]);
     first.onCall = failWith(Code.Unavailable);
     const waiting = refusal(connection.networkState());

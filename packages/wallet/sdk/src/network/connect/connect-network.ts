@@ -30,26 +30,36 @@ import { NetworkServices, type ServicesOptions } from "./network-services.ts";
 import type { Endpoint, ReadOptions, Service } from "./service.ts";
 import { remedyFor, serviceError } from "./service-error.ts";
 
-/** How the one server that tells a Fog's key is asked. */
+/** The retry policy for Fog report servers, which have no fallback server. */
 const REPORT_POLICY: RetryPolicy = { delays: fibonacciDelays(200), maxAttempts: 3 };
 
 export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions, "onProblem"> {}
 
 /**
- * Connects to a network as a wallet needs it. Nothing is sent before the first call.
+ * Returns a wallet connection to a network. Nothing is sent until the first call.
  *
- * @throws WireError for a URI that is none of its service; AttestationError `InvalidTrust` where the description trusts no enclave of a
- * service that it has
+ * @throws WireError if a URI is not valid for its service. AttestationError `InvalidTrust` if the network description
+ * lists a service without a trusted enclave.
+ * @example
+ * ```ts
+ * import { connectNetwork, testnet } from "mobilecoin-ts/sdk";
+ *
+ * await using network = connectNetwork(testnet, {
+ *   onEndpoint: ({ uri, healthy }) => console.log(uri, healthy ? "is up" : "is down"),
+ * });
+ * const { blockCount, minimumFees } = await network.networkState();
+ * console.log(blockCount, minimumFees.get(0n));
+ * ```
  */
 export function connectNetwork(network: Network, options: ConnectOptions = {}): NetworkConnection {
   return new NetworkConnection(network, options);
 }
 
 /**
- * A wallet's connection to a network with Fog, made by `connectNetwork`. Reads that fail are tried again, at another server where
- * there is one; transactions are proposed once, for only who pays knows when to propose again.
+ * A wallet's connection to a network with Fog. Create one with `connectNetwork`. Failed reads are retried, on another
+ * server if there is one. Transactions are proposed only once, because only the payer knows when to propose them again.
  *
- * Calls throw as `serviceError` and `FogNetwork` tell.
+ * Methods throw the errors of `serviceError` and `FogNetwork`.
  */
 export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly network: Network;
@@ -96,7 +106,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     return this.#access.watchAccount(outputs);
   }
 
-  /** What a consensus node tells about the chain; no Fog is asked. */
+  /** Returns the latest block index, block version and fees from a consensus node, without contacting Fog. */
   lastBlockInfo(options?: CallOptions): Promise<LastBlockInfo> {
     return this.#nodes.read((node) => node.lastBlockInfo(options), options);
   }
@@ -110,9 +120,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   }
 
   /**
-   * Proposes a transaction to one node, which has proved itself before. One that was proposed already goes to another node.
+   * Proposes a transaction to one attested node. A repeated proposal goes to a different node.
    *
-   * @throws SdkError whose `data.taken` is `no` where no node can have taken it, else `NodeUnavailable`
+   * @throws SdkError with `data.taken` set to `no` if no node can have accepted the transaction, and `NodeUnavailable`
+   * otherwise.
    */
   propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     return this.#access.propose(tx, options);
@@ -134,7 +145,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     return this.#access.txOutIndex(publicKey);
   }
 
-  /** Ends all calls and connections. A proposal that is under way may have been taken all the same. */
+  /** Cancels all calls and closes all connections. A proposal that is in flight may still be accepted. */
   async close(): Promise<void> {
     this.#services.close();
   }
@@ -147,7 +158,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     const endpoint = await this.#attestedNode({ signal, elsewhere: attempt > 0 });
     try {
       const outcome = await endpoint.client.propose(tx, { signal });
-      // It stays behind the ledger that the transaction was built from: the next question is for another.
+      // The node lags behind the ledger that the transaction was built from, so use another node next time.
       if (!outcome.accepted && outcome.result === "LedgerTxOutIndexOutOfBounds") endpoint.health.failed();
       return outcome;
     } catch (error) {
@@ -157,7 +168,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     }
   }
 
-  /** A node that has a session with the wallet. Nothing was proposed where there is none, and the error says so. */
+  /** Returns a node with an attested session. If there is none, the error reports that nothing was proposed. */
   async #attestedNode(options: ReadOptions): Promise<Endpoint<ConsensusConnection>> {
     try {
       return await this.#nodes.read(async (node, endpoint) => {
@@ -186,7 +197,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   }
 }
 
-/** A method of an enclave at whichever server is the one to ask. */
+/** Wraps an enclave method so that each call goes to the service's currently preferred server. */
 function enclaveCall<Client>(
   service: Service<Client>,
   methodOf: (client: Client) => EnclaveCall,
@@ -194,7 +205,7 @@ function enclaveCall<Client>(
   return (request, options) => service.read((client) => methodOf(client)(request, options), options);
 }
 
-/** The same for what is asked without an enclave. */
+/** Returns a transport that sends each unattested call to the service's currently preferred server. */
 function readsOf<Client>(service: Service<Client>, transportOf: (client: Client) => Transport): Transport {
   return {
     unary: (method, signal, ...rest) =>

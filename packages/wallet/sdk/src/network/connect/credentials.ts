@@ -2,13 +2,15 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { basicAuthorization } from "@mobilecoin-ts/wire";
 
-/** What an operator gave the app, or the user, to call a service with. */
+/** The credentials that an operator issued to the app or the user for a service. */
 export interface Credentials {
   readonly username: string;
   readonly password: string;
 }
 
-/** The credentials for one service: asked for when they are needed first, and anew when it does not take them. */
+/**
+ * Caches the credentials of one service. They are requested on first use, and refreshed if the service rejects them.
+ */
 export class CredentialKeeper {
   readonly #ask: () => Credentials | Promise<Credentials>;
   #authorization: Promise<string> | undefined;
@@ -18,8 +20,8 @@ export class CredentialKeeper {
   }
 
   /**
-   * Makes a call with an `authorization` header, and where that is refused, the very same call once more with a new one. A service
-   * that refuses has not looked at the message: an attested session goes on, and with it whatever is under way.
+   * Makes a call with an `authorization` header. If the service rejects it, repeats the identical call once with fresh
+   * credentials. A service does not process a message that fails authentication, so an attested session remains valid.
    */
   async use<T>(call: (authorization: string) => Promise<T>): Promise<T> {
     const used = this.#current();
@@ -28,7 +30,7 @@ export class CredentialKeeper {
       return await call(authorization);
     } catch (error) {
       if (!(error instanceof ConnectError && error.code === Code.Unauthenticated)) throw error;
-      // Another call may have asked for new ones meanwhile.
+      // A concurrent call may already have refreshed the credentials.
       if (this.#authorization === used) this.#authorization = undefined;
       return call(await this.#current());
     }
@@ -41,7 +43,7 @@ export class CredentialKeeper {
 
   #make(): Promise<string> {
     const made = this.#askOnce();
-    // What could not be had is asked for again by the next call.
+    // Do not cache a failure, so that the next call requests the credentials again.
     made.catch(() => {
       if (this.#authorization === made) this.#authorization = undefined;
     });
@@ -53,7 +55,7 @@ export class CredentialKeeper {
       const { username, password } = await this.#ask();
       return basicAuthorization(username, password);
     } catch (cause) {
-      const reason = `the app has no credentials: ${reasonOf(cause)}`;
+      const reason = `the credentials callback failed: ${reasonOf(cause)}`;
       throw new ConnectError(reason, Code.Unauthenticated, undefined, undefined, cause);
     }
   }

@@ -8,38 +8,41 @@ import {
 } from "@mobilecoin-ts/attestation";
 import type { NetworkEnclave } from "../network.ts";
 
-/** What an enclave has proved about itself by evidence that holds. */
+/** The properties of an enclave that its verified attestation evidence proves. */
 export interface EnclaveProof {
-  /** Measurement of the program, 32 bytes (MRENCLAVE). */
+  /** The enclave's measurement (MRENCLAVE), 32 bytes. */
   readonly mrEnclave: Uint8Array;
-  /** Hash of the key that signed the program, 32 bytes (MRSIGNER). */
+  /** The hash of the key that signed the enclave (MRSIGNER), 32 bytes. */
   readonly mrSigner: Uint8Array;
   readonly productId: number;
   readonly securityVersion: number;
   /** The trusted identity that it matched. */
   readonly identity: TrustedIdentity;
-  /** Of the machine, as Intel judges it; `identity` allows it. */
+  /** The platform's TCB status according to Intel. `identity` permits this status. */
   readonly tcbStatus: TcbStatus;
-  /** Ids of Intel's advisories that the machine is subject to; `identity` allows all. */
+  /** The ids of the Intel security advisories that apply to the platform. `identity` permits all of them. */
   readonly advisories: readonly string[];
 }
 
-/** Why evidence does not count. */
+/** The reason why attestation evidence was rejected. */
 export interface EnclaveRefusal {
   readonly code: AttestationErrorCode;
-  /** The step of verification that failed: `identity`, `quote`, `TCB info`. */
+  /** The verification step that failed, such as `identity`, `quote` or `TCB info`. */
   readonly step: string;
   readonly found?: string;
   readonly wanted?: string;
 }
 
-/** One look at an enclave's evidence, before anything is sent to it or encrypted for it. */
+/**
+ * The result of verifying an enclave's evidence, which happens before anything is sent to the enclave or encrypted for
+ * it.
+ */
 export interface EnclaveCheck {
   readonly enclave: NetworkEnclave;
-  /** The server's; of `fogIngest` that of the report server, which may be of the Fog of whoever is paid. */
+  /** The server's URI. For `fogIngest` it is the report server's URI, which may belong to a recipient's Fog service. */
   readonly uri: string;
   readonly time: Date;
-  /** What evidence has to rest on. A development root proves nothing about hardware. */
+  /** The kind of root that the evidence must chain to. A development root proves nothing about the hardware. */
   readonly root: AttestationRoot["kind"];
   /** The identities that the enclave was compared with. */
   readonly trusted: readonly TrustedIdentity[];
@@ -48,7 +51,7 @@ export interface EnclaveCheck {
     | { readonly isProven: false; readonly refusal: EnclaveRefusal };
 }
 
-/** How a look at evidence ended, from what the verifier gave or threw. */
+/** Converts the verifier's result or error to an outcome. */
 export function outcomeOf(result: VerifiedEvidence | AttestationError): EnclaveCheck["outcome"] {
   if (result instanceof AttestationError) return { isProven: false, refusal: refusalOf(result) };
   const { reportBody, identity, tcbStatus, advisories } = result;

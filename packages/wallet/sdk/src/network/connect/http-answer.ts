@@ -2,20 +2,20 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { concat } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 
-/** Longest body of a refusal that is read, and longest reason that is passed on. */
+/** The limits on the size of an error response and on the length of the reason that is reported. */
 const MAX_REFUSAL_BYTES = 64 * 1024;
 const MAX_REASON_LENGTH = 300;
 
-/** Seconds until a server may be asked again that has had enough and names no time. */
+/** The delay in seconds after a rate-limit response that has no `Retry-After` header. */
 const USUAL_RETRY_AFTER = "1";
 
-/** `google.rpc.Status`, whose details nobody here makes use of. */
+/** The codec for `google.rpc.Status`. It omits the `details` field, which is unused. */
 const statusCodec: Codec<{ readonly code: number; readonly message: string }> = message("Status", {
   code: f.uint32(1),
   message: f.string(2),
 });
 
-/** What a status of HTTP means where the service itself did not answer. */
+/** The RPC codes for HTTP statuses that come from a proxy or gateway instead of the service. */
 const CODES: ReadonlyMap<number, Code> = new Map([
   [401, Code.Unauthenticated],
   [404, Code.Unimplemented],
@@ -38,11 +38,15 @@ export function isBlocked({ code, rawMessage }: ConnectError): boolean {
   return code === Code.FailedPrecondition && rawMessage.endsWith(BLOCKED_HINT);
 }
 
-/** Reads an answer to its end. @throws ConnectError `ResourceExhausted` where it is longer than allowed */
+/**
+ * Reads a response body in full.
+ *
+ * @throws ConnectError `ResourceExhausted` if the body exceeds `maxBytes`.
+ */
 export async function readBody(response: Response, maxBytes: number): Promise<Uint8Array> {
   const refuseOver = (length: number) => {
     if (length <= maxBytes) return;
-    throw new ConnectError(`the answer has more than ${maxBytes} bytes`, Code.ResourceExhausted);
+    throw new ConnectError(`the response exceeds the limit of ${maxBytes} bytes`, Code.ResourceExhausted);
   };
   refuseOver(Number(response.headers.get("content-length")));
   const reader = response.body?.getReader?.();
@@ -62,7 +66,7 @@ export async function readBody(response: Response, maxBytes: number): Promise<Ui
   }
 }
 
-/** The failure that an answer stands for whose status is not 200; its headers are the error's metadata. */
+/** Converts a response whose status is not 200 to an error. The response headers become the error's metadata. */
 export async function refusalOf(response: Response): Promise<ConnectError> {
   const { status } = response;
   const headers = new Headers(response.headers);
@@ -72,7 +76,7 @@ export async function refusalOf(response: Response): Promise<ConnectError> {
     const reason = "the server responded with a redirect, which is never followed (check the service URI)";
     return new ConnectError(reason, Code.Unavailable, headers);
   }
-  // A gateway says in the service's words that there is no such method.
+  // Ignore the body of a 404: a gateway reports an unknown method in the same format as a service error.
   if (told !== undefined && status !== 404) {
     return new ConnectError(told.message.slice(0, MAX_REASON_LENGTH), told.code, headers);
   }

@@ -1,13 +1,13 @@
 import { CookieJar } from "@mobilecoin-ts/wire";
 
 /**
- * Requests of one session, which a load balancer leads to one server by cookies. Browsers keep those themselves and let no
- * program see them; Node.js and React Native leave them to it.
+ * Sends the requests of one session, which a load balancer pins to one server with cookies. Browsers manage cookies and
+ * hide them from scripts. In Node.js and React Native, this class manages them.
  */
 export class HttpRequests {
   readonly #fetch: typeof fetch;
   readonly #cookies = new CookieJar();
-  /** How a browser is to handle cookies, once it is known. */
+  /** The browser's credentials mode for this server, once it is known. */
   #mode: RequestCredentials | undefined;
 
   constructor(request?: typeof fetch) {
@@ -26,8 +26,9 @@ export class HttpRequests {
       return response;
     } catch (error) {
       if (init.signal?.aborted === true) throw error;
-      // A server that all pages may call must get no cookies: the browser finds out before it sends anything, and does not
-      // tell that this was the reason. A session begins with a call that may be made twice.
+      // Browsers refuse to send cookies to a server that allows all origins. The preflight fails before the request is
+      // sent, and the error does not reveal why, so retry without cookies. The first call of a session is safe to
+      // repeat.
       const response = await this.#fetch(url, { ...request, credentials: "omit" });
       this.#mode = "omit";
       return response;
@@ -47,7 +48,7 @@ export class HttpRequests {
   }
 }
 
-/** Whether the platform has cookies of its own: then a program may set none. */
+/** Returns whether the platform manages cookies itself, in which case scripts cannot set the `cookie` header. */
 function keepsCookies(url: string): boolean {
   return !new Request(url, { headers: { cookie: "a=b" } }).headers.has("cookie");
 }

@@ -21,7 +21,7 @@ const ANSWER = new Uint8Array(
   }),
 );
 
-/** A client whose requests are answered by a function, and the requests. */
+/** Returns a client whose requests are handled by a function, and the list of its requests. */
 function clientOf(answer: (request: Request, init: RequestInit) => Response | Promise<Response>) {
   const transport = httpTransport(uri, {
     maxResponseBytes: 1000,
@@ -32,7 +32,7 @@ function clientOf(answer: (request: Request, init: RequestInit) => Response | Pr
 
 afterEach(() => void vi.unstubAllGlobals());
 
-test("a call is a request as phones make it, and keeps its cookies until the session ends", async () => {
+test("sends requests in the format of the mobile SDKs, and retains cookies until the session ends", async () => {
   const cookies: (string | null)[] = [];
   const { transport, client } = clientOf(async ({ url, method, headers }) => {
     expect([method, url]).toEqual([
@@ -53,7 +53,7 @@ test("a call is a request as phones make it, and keeps its cookies until the ses
 
 test.each([
   [
-    "the service's own refusal",
+    "an error from the service",
     403,
     status(Code.PermissionDenied, "no session"),
     Code.PermissionDenied,
@@ -69,28 +69,34 @@ test.each([
     "HTTP status 404",
   ],
   ["a gateway that reaches no server", 502, "", Code.Unavailable, "HTTP status 502"],
-  ["a page in place of an answer", 200, "<html>", Code.DataLoss, /^the answer is no LastBlockInfoResponse/],
   [
-    "too long an answer",
+    "an HTML page instead of a response",
+    200,
+    "<html>",
+    Code.DataLoss,
+    /^the response is not a valid LastBlockInfoResponse/,
+  ],
+  [
+    "an oversized response",
     200,
     new Uint8Array(1001),
     Code.ResourceExhausted,
-    "the answer has more than 1000 bytes",
+    "the response exceeds the limit of 1000 bytes",
   ],
-])("%s is told apart", async (_, httpStatus, body, code, rawMessage) => {
+])("classifies %s", async (_, httpStatus, body, code, rawMessage) => {
   const { client } = clientOf(() => new Response(body, { status: httpStatus }));
   const error = await client.getLastBlockInfo({}).catch((reason: unknown) => reason);
   expect(error).toBeInstanceOf(ConnectError);
   expect(error).toMatchObject({ code, rawMessage: expect.stringMatching(rawMessage) });
 });
 
-test("whoever has had too many requests says for how long, or a second", async () => {
+test("a rate-limit response specifies a retry delay, which defaults to one second", async () => {
   const { client } = clientOf(() => new Response("", { status: 429 }));
   const error = ConnectError.from(await client.getLastBlockInfo({}).catch((reason: unknown) => reason));
   expect([error.code, error.metadata.get("retry-after")]).toEqual([Code.ResourceExhausted, "1"]);
 });
 
-test("a server that does not answer costs no more than the time that a call has", async () => {
+test("a call to an unresponsive server times out", async () => {
   const { transport, client } = clientOf(
     (_, { signal }) =>
       new Promise((_resolve, reject) => signal?.addEventListener("abort", () => reject(signal.reason))),
@@ -105,8 +111,8 @@ test("a server that does not answer costs no more than the time that a call has"
   await expect(client.getLastBlockInfo({})).rejects.toMatchObject(closed);
 });
 
-test("a browser keeps the cookies, unless the server takes none", async () => {
-  // As browsers do: programs may set no cookie.
+test("lets the browser send cookies, unless the server does not allow them", async () => {
+  // Like a browser, prevent scripts from setting cookies.
   vi.stubGlobal(
     "Request",
     class extends Request {

@@ -12,24 +12,27 @@ const TIMEOUT_MS = 30_000;
 const MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
 
 export interface HttpTransportOptions {
-  /** Makes the requests; the platform's unless given. */
+  /** The function that sends requests. Defaults to the global `fetch`. */
   readonly fetch?: typeof fetch;
-  /** Longest answer that is read; 32 MiB unless given. */
+  /** The maximum size of a response in bytes. Defaults to 32 MiB. */
   readonly maxResponseBytes?: number;
-  /** Milliseconds for a call that sets no time itself; 30 000 unless given. */
+  /** The timeout in milliseconds for calls that do not set their own. Defaults to 30,000. */
   readonly timeoutMs?: number;
 }
 
 export interface HttpTransport extends Transport, Disposable {
-  /** Forgets cookies: to be called when an attested session is dropped. Those that a browser keeps stay. */
+  /**
+   * Clears the session's cookies, except those that a browser manages. Call this when an attested session is dropped.
+   */
   clearCookies(): void;
-  /** Ends all calls; later ones fail with UNAVAILABLE. */
+  /** Cancels all calls. Later calls fail with UNAVAILABLE. */
   close(): void;
 }
 
 /**
- * Calls a service by plain HTTP, one message there and one back, as phones do (07 section 2.12). The public networks have
- * gateways for it; the servers of this project answer by themselves. Works wherever there is `fetch`.
+ * Returns a transport that makes unary calls over plain HTTP, as the mobile SDKs do (07 section 2.12). The public
+ * networks provide gateways for this protocol, and this project's servers support it natively. It works on any platform
+ * that has `fetch`.
  */
 export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {}): HttpTransport {
   const { maxResponseBytes = MAX_RESPONSE_BYTES, timeoutMs: usualTimeoutMs = TIMEOUT_MS } = options;
@@ -79,7 +82,7 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
             };
           } catch (error) {
             throw new ConnectError(
-              `the answer is no ${method.output.name}: ${reasonOf(error)}`,
+              `the response is not a valid ${method.output.name}: ${reasonOf(error)}`,
               Code.DataLoss,
               answer.header,
               undefined,
@@ -89,7 +92,10 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
         },
       }),
     stream: async () => {
-      throw new ConnectError("plain HTTP has no streams; connect by gRPC", Code.Unimplemented);
+      throw new ConnectError(
+        "the HTTP transport does not support streaming; use gRPC instead",
+        Code.Unimplemented,
+      );
     },
     clearCookies: () => requests.clearCookies(),
     close: () => closing.close(),
@@ -107,7 +113,7 @@ function headersOf(uri: ServiceUri, given: HeadersInit | undefined): Headers {
   return headers;
 }
 
-/** Node.js hides why a request failed in the cause. */
+/** Returns the reason for a failed request, which Node.js reports in the error's `cause`. */
 function describe(error: unknown): string {
   const cause = error instanceof Error ? error.cause : undefined;
   return cause instanceof Error && cause.message !== "" ? cause.message : reasonOf(error);

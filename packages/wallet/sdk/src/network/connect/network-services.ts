@@ -21,18 +21,18 @@ import { type ServiceTransport, watchedTransport } from "./service-transport.ts"
 
 export interface ServicesOptions {
   /**
-   * Asked for a service's credentials when it is first called, and anew when it does not take them. Without it servers get those
-   * that their URI has.
+   * Returns the credentials for a service. It is called before the first request, and again if the service rejects
+   * them. Defaults to the credentials in each server's URI.
    */
   readonly credentials?: (service: ServiceName) => Credentials | Promise<Credentials>;
   /**
-   * Makes the transport to a server, one for each session; `httpTransport` unless given. It is disposed of with the connection,
-   * where it can be. Programs for Node.js may bring `grpcTransport` of the service package.
+   * Creates the transport for each session with a server. Defaults to `httpTransport`. A disposable transport is
+   * disposed of when the connection closes. Node.js applications can use `grpcTransport` from the service package.
    */
   readonly transport?: (uri: ServiceUri) => ServiceTransport;
-  /** Told when a server is given up for a while, and when it answers again. */
+  /** Called when a server is marked unhealthy, and when it recovers. */
   readonly onEndpoint?: (event: { readonly uri: string; readonly healthy: boolean }) => void;
-  /** Told whenever the evidence of an enclave was looked at: by which program a server proved itself, or why it is not believed. */
+  /** Called after each attestation check, with the enclave's verified identity or the reason why it was rejected. */
   readonly onEnclave?: (check: EnclaveCheck) => void;
 }
 
@@ -42,7 +42,7 @@ const KINDS: Readonly<Record<ServiceName, ServiceKind>> = {
   fogLedger: "fogLedger",
 };
 
-/** Makes the services of a network, and ends them. */
+/** Opens and closes the clients for a network's services. */
 export class NetworkServices {
   readonly closing: Closing;
   readonly #network: Network;
@@ -60,11 +60,11 @@ export class NetworkServices {
   }
 
   /**
-   * A service, at all servers that the network has for it.
+   * Opens a service on all servers that the network lists for it.
    *
-   * @param connect makes the client of a server. Every session has a transport of its own, for a load balancer keeps it at one
-   * server by cookies, which are cleared when it is lost.
-   * @throws WireError for a URI that is none of the service; AttestationError `InvalidTrust`
+   * @param connect Creates the client for one server. Each session has its own transport, because a load balancer pins
+   * the session to a server with cookies, which are cleared when the session is lost.
+   * @throws WireError if a URI is not valid for the service. AttestationError `InvalidTrust`.
    */
   open<Client>(name: ServiceName, connect: (session: () => FogEndpoint) => Client): Service<Client> {
     const { chainId, trust } = this.#network;
@@ -87,7 +87,7 @@ export class NetworkServices {
     return new Service({ name, endpoints, clock: systemClock, random: Math.random, closing: this.closing });
   }
 
-  /** The keys of Fogs, as their report servers tell them. These may be anybody's, so they get no credentials. */
+  /** Returns a source of Fog keys. Report servers may belong to third parties, so they receive no credentials. */
   openReports(): ReportSource {
     return new ReportSource({
       identities: this.#network.trust.fogIngest,
@@ -104,13 +104,13 @@ export class NetworkServices {
     });
   }
 
-  /** Ends every call and connection. */
+  /** Cancels all calls and closes all connections. */
   close(): void {
     this.closing.close();
     for (const transport of this.#transports) this.#end(transport);
   }
 
-  /** The same verifier, which tells how each look ended. */
+  /** Wraps a verifier so that it reports each result to `onEnclave`. */
   #told(enclave: NetworkEnclave, uri: string, verify: EvidenceVerifier): EvidenceVerifier {
     return (...evidence) => {
       try {

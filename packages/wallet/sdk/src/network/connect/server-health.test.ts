@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ServerHealth } from "./server-health.ts";
 
-test("a server is given up after three failures in a row, for a time that grows, until it answers", () => {
+test("a server is avoided after three consecutive failures, with growing backoff, until it responds", () => {
   let now = 0;
   const changes: boolean[] = [];
   const health = new ServerHealth({ now: () => now, sleep: async () => {} }, (healthy) =>
@@ -27,7 +27,7 @@ test("a server is given up after three failures in a row, for a time that grows,
   expect([changes, health.isGood]).toEqual([[false, true], true]);
 });
 
-test("a server that has had enough is left alone for as long as it wants", () => {
+test("a server that rate limits the client is avoided for the requested time", () => {
   let now = 0;
   const health = new ServerHealth({ now: () => now, sleep: async () => {} }, () => {});
   health.failed(7_000);

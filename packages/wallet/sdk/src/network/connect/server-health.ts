@@ -1,26 +1,26 @@
 import { type Clock, growingPause } from "@mobilecoin-ts/runtime";
 
-/** What the latest call counts for in the averages. */
+/** The weight of the latest call in the moving averages. */
 const WEIGHT = 0.3;
-/** What a failed call costs a user, in place of its time. */
+/** The latency penalty for a failed call. */
 const FAILURE_COST_MS = 10_000;
-/** Failures in a row after which a server is left alone while there are others. */
+/** The number of consecutive failures after which other servers are preferred. */
 const PATIENCE = 3;
 const FIRST_REST_MS = 1_000;
 const LONGEST_REST_MS = 60_000;
 
-/** How well a server answers. */
+/** Tracks a server's latency and failures. */
 export class ServerHealth {
   readonly #clock: Clock;
   readonly #onChange: (healthy: boolean) => void;
   #latencyMs: number | undefined;
-  /** Of calls, from 0 to 1. */
+  /** The moving average of the fraction of calls that failed, from 0 to 1. */
   #failureRate = 0;
   #failuresInARow = 0;
   #restsUntil = Number.NEGATIVE_INFINITY;
   #busyUntil = Number.NEGATIVE_INFINITY;
 
-  /** @param onChange told when the server is given up for a while, and when it answers again */
+  /** @param onChange Called when the server is marked unhealthy, and when it recovers. */
   constructor(clock: Clock, onChange: (healthy: boolean) => void) {
     this.#clock = clock;
     this.#onChange = onChange;
@@ -35,7 +35,7 @@ export class ServerHealth {
     if (wasGivenUp) this.#onChange(true);
   }
 
-  /** @param retryAfterMs for how long the server itself wants to be left alone */
+  /** Records a failed call. `retryAfterMs` is the delay that the server requested. */
   failed(retryAfterMs = 0): void {
     const now = this.#clock.now();
     this.#failureRate = averaged(this.#failureRate, 1);
@@ -47,17 +47,20 @@ export class ServerHealth {
     if (this.#failuresInARow === PATIENCE) this.#onChange(false);
   }
 
-  /** Whether there is no reason to look for another server. */
+  /** Whether the last call succeeded and the server is not rate limiting the client. */
   get isGood(): boolean {
     return this.#failuresInARow === 0 && this.busyMs === 0;
   }
 
-  /** How long the server is still to be left alone, by its own wish. */
+  /** The remainder of the delay that the server requested, in milliseconds. */
   get busyMs(): number {
     return Math.max(0, this.#busyUntil - this.#clock.now());
   }
 
-  /** What a call is likely to cost, milliseconds; nothing where none was made yet, and most while the server is given up. */
+  /**
+   * The expected cost of a call in milliseconds. It is 0 for an unused server, and highest while the server is in
+   * backoff.
+   */
   get expectedMs(): number {
     const restMs = Math.max(0, this.#restsUntil - this.#clock.now());
     const callMs = (this.#latencyMs ?? 0) + this.#failureRate * FAILURE_COST_MS;

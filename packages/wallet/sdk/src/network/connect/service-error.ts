@@ -7,10 +7,10 @@ import { isBlocked } from "./http-answer.ts";
 /** The services of a network that a wallet calls. */
 export type ServiceName = "consensus" | "fogView" | "fogLedger";
 
-/** Whom a call went to. */
+/** The server that received a call. */
 export interface Server {
   readonly service: ServiceName;
-  /** Without credentials. */
+  /** The server's URI, without credentials. */
   readonly uri: string;
 }
 
@@ -20,7 +20,7 @@ const NAMES: Readonly<Record<ServiceName, string>> = {
   fogLedger: "Fog ledger",
 };
 
-/** What may help after a failed read: the same anywhere, the same at another server only, or nothing. */
+/** How to handle a failed read: retry on any server, retry only on a different server, or give up. */
 export type Remedy = "again" | "elsewhere" | "none";
 
 const REMEDIES: ReadonlyMap<Code, Remedy> = new Map([
@@ -44,20 +44,20 @@ export function remedyFor(error: unknown): Remedy {
   return REMEDIES.get(error.code) ?? "none";
 }
 
-/** Milliseconds for which a server wants to be left alone, where it says so. */
+/** Returns the retry delay that a server requested in milliseconds, if any. */
 export function patienceAskedBy(error: unknown): number | undefined {
   return error instanceof ConnectError ? retryAfterOf(error.metadata) : undefined;
 }
 
-/** A refusal because of too many requests, as a server says it. */
+/** Returns a rate-limit error in the form that a server sends. */
 export function tooManyRequests(retryAfterMs: number): ConnectError {
   const headers = { "retry-after": String(Math.ceil(retryAfterMs / 1000)) };
   return new ConnectError("too many requests", Code.ResourceExhausted, headers);
 }
 
 /**
- * The wallet's error for a read that failed for good, or for a proposal that a node cannot have acted on. What a server says of
- * the request itself, as that it asks for too much, stays as it is.
+ * Returns the `SdkError` for a read that will not be retried, or for a proposal that the node cannot have acted on.
+ * Errors about the request itself, such as exceeding a size limit, are returned unchanged.
  */
 export function serviceError(error: unknown, { service, uri }: Server): unknown {
   const place = `${NAMES[service]} at ${uri}`;
@@ -71,13 +71,17 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
   if (error instanceof AttestationError) {
     const refused = refusedIdentity(error);
     if (refused === undefined) {
-      return failure("BadAnswer", `makes no attested session: ${error.message}; try again later`, true);
+      return failure(
+        "BadAnswer",
+        `could not establish an attested session: ${error.message}; retry later`,
+        true,
+      );
     }
     const { found, expected } = refused;
     return failure(
       "AttestationRefused",
-      `does not prove to run a program that is trusted: found ${found}, expected ${expected}; ` +
-        "update the network's description or the app, and send it nothing until then",
+      `is not running a trusted enclave: found ${found}, expected ${expected}; ` +
+        "update the network description or the app before using this server",
       false,
       refused,
     );
@@ -87,26 +91,26 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
   if (isBlocked(error)) return failure("ServiceUnavailable", `denied access with ${reason}`, false);
   switch (code) {
     case Code.Unauthenticated:
-      return failure("Unauthenticated", `does not take the credentials: ${reason}; sign in anew`, false);
+      return failure("Unauthenticated", `rejected the credentials: ${reason}; sign in again`, false);
     case Code.ResourceExhausted: {
       const retryAfterMs = patienceAskedBy(error);
       if (retryAfterMs === undefined) return error;
       const seconds = Math.ceil(retryAfterMs / 1000);
-      const text = `has had too many requests; try again in ${seconds} s`;
+      const text = `is rate limiting requests; retry in ${seconds} s`;
       return failure("RateLimited", text, true, { retryAfterMs });
     }
     case Code.Unimplemented:
       return failure(
         "OutdatedClient",
-        `does not know the call (${reason}); update the app, or look whether the URI is right`,
+        `does not support this method (${reason}); update the app, or check the URI`,
         false,
       );
     case Code.DataLoss:
-      return failure("BadAnswer", `answered what cannot be read: ${reason}; try again later`, true);
+      return failure("BadAnswer", `returned a malformed response: ${reason}; retry later`, true);
     case Code.FailedPrecondition:
       return failure(
         "ServiceUnavailable",
-        `turns the wallet away: ${reason}; look whether the URI is of this network`,
+        `rejected the request: ${reason}; check that the URI belongs to this network`,
         false,
       );
     case Code.Canceled:
@@ -118,13 +122,13 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
     default:
       return failure(
         "ServiceUnavailable",
-        `does not answer: ${reason}; look at the connection to the internet, or try again later`,
+        `is not responding: ${reason}; check the internet connection, or retry later`,
         true,
       );
   }
 }
 
-/** What evidence says, and what was wanted, from wherever in the chain of causes it was refused. */
+/** Returns the actual and expected identities from the first error in the chain of causes that has them. */
 function refusedIdentity(
   error: AttestationError,
 ): { readonly found: string; readonly expected: string } | undefined {
@@ -135,13 +139,13 @@ function refusedIdentity(
   return undefined;
 }
 
-/** The error of a network that does not have a service. */
+/** Returns the error for a service that the network does not provide. */
 export function noServer(service: ServiceName): SdkError {
-  const text = `the network's description names no server for ${NAMES[service]}; take one that does`;
+  const text = `the network description does not list a server for ${NAMES[service]}; use a description that does`;
   return new SdkError("ServiceUnavailable", text, { data: { service, uri: "", taken: "no" } });
 }
 
-/** For reads that the end of a connection overtakes. */
+/** Returns the error for a read that was interrupted because the connection closed. */
 export function closedError(network: string): SdkError {
   return new SdkError("ServiceUnavailable", `the connection to the network ${network} was closed`, {
     data: { service: "", uri: "", taken: "no" },

@@ -5,7 +5,7 @@ import type { CredentialKeeper } from "./credentials.ts";
 import type { ServerHealth } from "./server-health.ts";
 import { patienceAskedBy, remedyFor } from "./service-error.ts";
 
-/** A way to a server. It is disposed of, and its cookies are cleared, where it can be. */
+/** A transport to a server, with optional methods to dispose of it and to clear its cookies. */
 export type ServiceTransport = Transport & Partial<Disposable> & { readonly clearCookies?: () => void };
 
 export interface WatchOptions {
@@ -14,7 +14,7 @@ export interface WatchOptions {
   readonly credentials: CredentialKeeper | undefined;
 }
 
-/** Authenticates all calls, and notes how the server answers them. */
+/** Wraps a transport so that it authenticates each call and records the server's health. */
 export function watchedTransport(transport: ServiceTransport, options: WatchOptions): ServiceTransport {
   const { clock, health, credentials } = options;
   return {

@@ -11,14 +11,14 @@ import {
   tooManyRequests,
 } from "./service-error.ts";
 
-/** Failures that a read bears where trying again may help at any server. */
+/** The maximum number of attempts for a read that fails with transient errors. */
 const MAX_FAILURES = 3;
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 2_000;
-/** Longest that a read waits for a server that has had too many requests. */
+/** The maximum time that a read waits for a server that is rate limiting the client. */
 const MAX_WAIT_MS = 5_000;
 
-/** One of the servers of a service, and what it is asked by. */
+/** One of a service's servers, with its client. */
 export interface Endpoint<Client> extends Server {
   readonly client: Client;
   readonly health: ServerHealth;
@@ -28,18 +28,22 @@ export interface ServiceOptions<Client> {
   readonly name: ServiceName;
   readonly endpoints: readonly Endpoint<Client>[];
   readonly clock: Clock;
-  /** Uniform in [0, 1): spreads wallets over servers and time. No secret hangs on it. */
+  /**
+   * Returns a uniform value in [0, 1) for load balancing and jitter. It does not need to be cryptographically secure.
+   */
   readonly random: () => number;
   readonly closing: Closing;
 }
 
 export interface ReadOptions {
   readonly signal?: AbortSignal | undefined;
-  /** Asks another server than the last time, where there is one. */
+  /** Whether to use a different server than the previous call did, if there is one. */
   readonly elsewhere?: boolean;
 }
 
-/** A service that several servers offer. One is kept to as long as it answers well, for sessions are with a server. */
+/**
+ * A service with several servers. Sessions are tied to a server, so the same one is used for as long as it is healthy.
+ */
 export class Service<Client> {
   readonly #options: ServiceOptions<Client>;
   readonly #endpoints: readonly Endpoint<Client>[];
@@ -53,9 +57,9 @@ export class Service<Client> {
   }
 
   /**
-   * Reads something, and again, elsewhere if possible, where that may help.
+   * Performs a read and retries it if that may help, on another server if possible.
    *
-   * @throws as `serviceError`; the signal's reason
+   * @throws The errors of `serviceError`, or the signal's reason.
    */
   read<T>(
     ask: (client: Client, endpoint: Endpoint<Client>) => Promise<T>,
@@ -83,7 +87,7 @@ export class Service<Client> {
         return await ask(client, endpoint);
       } catch (error) {
         if (signal?.aborted === true) throw signal.reason ?? error;
-        // The transport has noted all others.
+        // The transport has already recorded all other kinds of failure.
         if (error instanceof AttestationError) health.failed();
         const remedy = closing.isClosed ? "none" : remedyFor(error);
         if (remedy === "again") failures++;

@@ -4,20 +4,23 @@ import { RecordCipher } from "../record-cipher.ts";
 import { SealedStore, type StoreDamage } from "../sealed-store.ts";
 import type { Store } from "../store.ts";
 
-/** One thing that every store has to do; it rejects where the store does not. */
+/** A conformance check that every store must pass. */
 export interface StoreCheck {
   readonly name: string;
-  /** @param open opens one and the same place, empty at first, for one more user */
+  /**
+   * Runs the check, and rejects if it fails. Each call to `open` must return a new handle to the same, initially empty,
+   * storage.
+   */
   readonly run: (open: () => Store) => Promise<void>;
 }
 
 const SECRET = new Uint8Array(32).fill(7);
 const LARGE_LENGTH = 1_000_000;
 
-/** What a wallet asks of its store, for any test runner and any platform. */
+/** The conformance checks for a custom `Store`. They work with any test runner and on any platform. */
 export const storeChecks: readonly StoreCheck[] = [
   {
-    name: "keeps bytes by name, and tells names in order",
+    name: "stores bytes by name, and lists names in order",
     async run(open) {
       const store = open();
       expectSame(await store.get("a"), undefined);
@@ -40,7 +43,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "refuses names that some systems cannot keep apart",
+    name: "rejects names that are not portable",
     async run(open) {
       const store = open();
       for (const name of ["", "A", "a/b", "é", "a".repeat(129)]) {
@@ -54,7 +57,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "changes nothing where the change throws",
+    name: "changes nothing if the callback throws",
     async run(open) {
       const store = open();
       await store.update("a", () => utf8("before"));
@@ -64,14 +67,14 @@ export const storeChecks: readonly StoreCheck[] = [
           throw refusal;
         })
         .catch((error: unknown) => error);
-      if (thrown !== refusal) throw new Error(`expected the error of the change, got ${thrown}`);
+      if (thrown !== refusal) throw new Error(`expected the callback's error, got ${thrown}`);
       expectSame(await store.get("a"), utf8("before"));
       expectSame(await store.update("a", () => utf8("after")), utf8("after"));
       await store.close();
     },
   },
   {
-    name: "hands out bytes that are the caller's own",
+    name: "does not share buffers with the caller",
     async run(open) {
       const store = open();
       const given = utf8("-abc-").subarray(1, 4);
@@ -83,7 +86,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "lets two users count together without losing one",
+    name: "loses no updates from two concurrent users",
     async run(open) {
       const users = [open(), open()];
       const sealed = users.map((store) => new SealedStore({ store, secret: SECRET }));
@@ -98,7 +101,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "keeps large records, and writes only what changed of them",
+    name: "stores large records, and rewrites only the parts that changed",
     async run(open) {
       const [store, other] = [open(), open()];
       const damages: StoreDamage[] = [];
@@ -115,7 +118,7 @@ export const storeChecks: readonly StoreCheck[] = [
       const after = await parts();
       expectSame(after.size, before.size);
       expectSame([...after].filter((part) => before.has(part)).length, before.size - 1);
-      // Both at once: one has to begin again, and nothing of its first try stays.
+      // With concurrent updates, one writer has to retry, and its first attempt must leave no parts behind.
       await Promise.all([sealed, beside].map((one) => one.update("state", "", addOneTo)));
       large[0] = (large[0] ?? 0) + 2;
       expectSame(await sealed.get("state", ""), large);
@@ -132,7 +135,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "encodes and writes only new pieces of a long content, and is right beside others",
+    name: "encodes and writes only the new pieces of a large record, even after another writer changed it",
     async run(open) {
       const [store, other] = [open(), open()];
       const [sealed, beside] = [store, other].map((one) => new SealedStore({ store: one, secret: SECRET }));
@@ -153,7 +156,7 @@ export const storeChecks: readonly StoreCheck[] = [
       await sealed!.replace("state", "", pieces);
       expectSame(encoded, [7]);
       expectSame(await beside!.get("state", ""), contentOf([1, 7, 3, 4, 5, 6]));
-      // What somebody else has put there instead is no piece of one's own.
+      // After another writer replaces the record, the pieces that were stored earlier cannot be reused.
       await beside!.update("state", "", () => utf8("short"));
       await sealed!.replace("state", "", pieces);
       expectSame(await beside!.get("state", ""), contentOf([1, 7, 3, 4, 5, 6]));
@@ -164,7 +167,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "keeps wallets, kinds and ids apart, and tells none of them",
+    name: "separates wallets, kinds and ids, and reveals none of them",
     async run(open) {
       const store = open();
       const sealed = new SealedStore({ store, secret: SECRET });
@@ -178,13 +181,13 @@ export const storeChecks: readonly StoreCheck[] = [
       expectSame(await other.get("state", "order-1"), undefined);
       for (const name of await store.names("")) {
         const record = name + text((await store.get(name)) ?? new Uint8Array(0));
-        if (/payment|state|order|one|two|three|four/.test(record)) throw new Error(`${name} tells too much`);
+        if (/payment|state|order|one|two|three|four/.test(record)) throw new Error(`${name} leaks plaintext`);
       }
       await store.close();
     },
   },
   {
-    name: "puts damaged, truncated, swapped and foreign records aside, and goes on without them",
+    name: "quarantines damaged, truncated, swapped and unrelated records, and continues without them",
     async run(open) {
       const store = open();
       const damages: StoreDamage[] = [];
@@ -204,7 +207,7 @@ export const storeChecks: readonly StoreCheck[] = [
       for (const [index, spoil] of spoilt.entries()) {
         await sealed.update("state", "", () => utf8("as it was"));
         const name = (await store.names("")).find((one) => one !== other && !one.startsWith("damaged-"));
-        if (name === undefined) throw new Error("the record is not there");
+        if (name === undefined) throw new Error("the record is missing");
         const bytes = spoil((await store.get(name)) ?? new Uint8Array(0));
         await store.update(name, () => bytes);
         if (index % 2 === 0) expectSame(await sealed.get("state", ""), undefined);
@@ -221,7 +224,7 @@ export const storeChecks: readonly StoreCheck[] = [
     },
   },
   {
-    name: "refuses a record of a later version, and leaves it as it is",
+    name: "rejects a record from a newer version without modifying it",
     async run(open) {
       const store = open();
       const sealed = new SealedStore({ store, secret: SECRET });
@@ -264,7 +267,7 @@ function text(bytes: Uint8Array): string {
 function expectSame(found: unknown, expected: unknown): void {
   if (found instanceof Uint8Array && expected instanceof Uint8Array) {
     if (equalBytes(found, expected)) return;
-    throw new Error(`expected ${expected.length} other bytes, got ${found.length}`);
+    throw new Error(`the bytes differ: expected ${expected.length} bytes, got ${found.length}`);
   }
   const [was, should] = [found, expected].map((value) => JSON.stringify(value));
   if (was !== should) throw new Error(`expected ${should}, got ${was}`);
