@@ -76,14 +76,14 @@ async function use(wallet: PageWallet): Promise<void> {
 
   // Use one key per intended payment, so that a double click or a retry after an error pays only once.
   let idempotencyKey = crypto.randomUUID();
-  const meanAnother = () => {
+  const renewKey = () => {
     idempotencyKey = crypto.randomUUID();
   };
-  find("pay").addEventListener("input", meanAnother);
+  find("pay").addEventListener("input", renewKey);
   on("pay", "submit", async () => {
     const amount = amountInput.value === "" ? {} : { amount: parseTokenAmount(amountInput.value) };
     const payment = await wallet.pay({ to: inputs.to.value, ...amount }, { idempotencyKey });
-    meanAnother();
+    renewKey();
     inputs.to.value = "";
     amountInput.value = "";
     return `Sent ${formatTokenAmount(payment.amount)}.`;

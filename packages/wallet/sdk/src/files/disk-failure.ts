@@ -2,20 +2,20 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 
 /** Converts a file system error to an `SdkError` that explains how to fix it. */
-export function diskFailure(folder: string, cause: unknown): SdkError {
+export function diskFailure(directory: string, cause: unknown): SdkError {
   if (cause instanceof SdkError) return cause;
-  const options = { cause, data: { folder } };
+  const options = { cause, data: { folder: directory } };
   const reason = reasonOf(cause);
   if (/\b(ENOSPC|EDQUOT)\b|no space left|disk quota/i.test(reason)) {
     return new SdkError(
       "StoreFull",
-      `no space left for the wallet store in ${folder}: free some disk space and retry`,
+      `no space left for the wallet store in ${directory}: free some disk space and retry`,
       { ...options, retryable: true },
     );
   }
   return new SdkError(
     "StoreUnavailable",
-    `cannot access the wallet store in ${folder} (${reason}): check that the disk is healthy and has free space, and that this process can read and write the directory`,
+    `cannot access the wallet store in ${directory} (${reason}): check that the disk is healthy and has free space, and that this process can read and write the directory`,
     options,
   );
 }

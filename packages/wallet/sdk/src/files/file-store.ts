@@ -2,7 +2,7 @@ import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { diskFailure } from "./disk-failure.ts";
-import { FolderTurns, syncFolder } from "./folder-turns.ts";
+import { DirectoryLock, syncDirectory } from "./folder-turns.ts";
 
 const ENDING = ".record";
 /** The temporary file to which the lock holder writes a record before renaming it. */
@@ -24,17 +24,17 @@ const NEXT_FILE = "next";
  * await store.close();
  * ```
  */
-export function fileStore(folder: string): Store {
-  return new FileStore(resolve(folder));
+export function fileStore(directory: string): Store {
+  return new FileStore(resolve(directory));
 }
 
 class FileStore implements Store {
-  readonly #folder: string;
-  readonly #turns: FolderTurns;
+  readonly #directory: string;
+  readonly #lock: DirectoryLock;
 
-  constructor(folder: string) {
-    this.#folder = folder;
-    this.#turns = new FolderTurns(folder);
+  constructor(directory: string) {
+    this.#directory = directory;
+    this.#lock = new DirectoryLock(directory);
   }
 
   async get(name: string): Promise<Uint8Array | undefined> {
@@ -44,7 +44,7 @@ class FileStore implements Store {
       return new Uint8Array(buffer, byteOffset, length);
     } catch (cause) {
       if (isMissing(cause)) return undefined;
-      throw diskFailure(this.#folder, cause);
+      throw diskFailure(this.#directory, cause);
     }
   }
 
@@ -53,7 +53,7 @@ class FileStore implements Store {
     change: (current: Uint8Array | undefined) => Uint8Array | undefined,
   ): Promise<Uint8Array | undefined> {
     requireStoreName(name);
-    return this.#turns.run(async () => {
+    return this.#lock.run(async () => {
       const current = await this.get(name);
       const next = change(current);
       if (next !== undefined) await this.#write(name, next);
@@ -64,27 +64,27 @@ class FileStore implements Store {
 
   async names(prefix: string): Promise<readonly string[]> {
     try {
-      return (await readdir(this.#folder))
+      return (await readdir(this.#directory))
         .filter((file) => file.startsWith(prefix) && file.endsWith(ENDING))
         .map((file) => file.slice(0, -ENDING.length))
         .filter((name) => name.startsWith(prefix))
         .sort();
     } catch (cause) {
       if (isMissing(cause)) return [];
-      throw diskFailure(this.#folder, cause);
+      throw diskFailure(this.#directory, cause);
     }
   }
 
   close(): Promise<void> {
-    return this.#turns.close();
+    return this.#lock.close();
   }
 
   #path(name: string): string {
-    return join(this.#folder, name + ENDING);
+    return join(this.#directory, name + ENDING);
   }
 
   async #write(name: string, bytes: Uint8Array): Promise<void> {
-    const next = join(this.#folder, NEXT_FILE);
+    const next = join(this.#directory, NEXT_FILE);
     try {
       {
         await using file = await open(next, "w", 0o600);
@@ -92,19 +92,19 @@ class FileStore implements Store {
         await file.sync();
       }
       await rename(next, this.#path(name));
-      await syncFolder(this.#folder);
+      await syncDirectory(this.#directory);
     } catch (cause) {
       await rm(next, { force: true }).catch(() => {});
-      throw diskFailure(this.#folder, cause);
+      throw diskFailure(this.#directory, cause);
     }
   }
 
   async #remove(name: string): Promise<void> {
     try {
       await rm(this.#path(name));
-      await syncFolder(this.#folder);
+      await syncDirectory(this.#directory);
     } catch (cause) {
-      throw diskFailure(this.#folder, cause);
+      throw diskFailure(this.#directory, cause);
     }
   }
 }

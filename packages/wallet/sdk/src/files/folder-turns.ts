@@ -9,20 +9,20 @@ import { diskFailure } from "./disk-failure.ts";
 const LOCK_FILE = "store.lock";
 
 /** The timeout for acquiring the lock. Other holders normally release it within milliseconds. */
-const PATIENCE_MS = 60_000;
-const LONGEST_PAUSE_MS = 10;
+const LOCK_TIMEOUT_MS = 60_000;
+const MAX_PAUSE_MS = 10;
 
 /**
  * An exclusive lock on a directory, shared by all processes, threads and instances that use it. Waiting does not block
  * the thread.
  */
-export class FolderTurns {
-  readonly #folder: string;
+export class DirectoryLock {
+  readonly #directory: string;
   readonly #queue = new TaskQueue();
   #lock: FileLock | undefined;
 
-  constructor(folder: string) {
-    this.#folder = folder;
+  constructor(directory: string) {
+    this.#directory = directory;
   }
 
   /**
@@ -32,8 +32,8 @@ export class FolderTurns {
    */
   run<T>(task: () => Promise<T>): Promise<T> {
     return this.#queue.run(async () => {
-      const lock = await this.#take().catch((cause) => {
-        throw diskFailure(this.#folder, cause);
+      const lock = await this.#acquire().catch((cause) => {
+        throw diskFailure(this.#directory, cause);
       });
       try {
         return await task();
@@ -53,27 +53,27 @@ export class FolderTurns {
     });
   }
 
-  async #take(): Promise<FileLock> {
+  async #acquire(): Promise<FileLock> {
     this.#lock ??= await this.#open();
     const start = systemClock.now();
     while (!this.#lock.take()) {
-      if (systemClock.now() - start > PATIENCE_MS) {
+      if (systemClock.now() - start > LOCK_TIMEOUT_MS) {
         throw new SdkError(
           "StoreUnavailable",
-          `another process has held the lock on the wallet store in ${this.#folder} for a minute: stop that process if it is stuck, then retry`,
-          { data: { folder: this.#folder }, retryable: true },
+          `another process has held the lock on the wallet store in ${this.#directory} for a minute: stop that process if it is stuck, then retry`,
+          { data: { folder: this.#directory }, retryable: true },
         );
       }
       // Jitter prevents two processes from polling in lockstep.
-      await sleep(Math.random() * LONGEST_PAUSE_MS);
+      await sleep(Math.random() * MAX_PAUSE_MS);
     }
     return this.#lock;
   }
 
   async #open(): Promise<FileLock> {
-    const made = await mkdir(this.#folder, { recursive: true, mode: 0o700 });
-    if (made !== undefined) await syncFolder(dirname(made));
-    return new FileLock(join(this.#folder, LOCK_FILE));
+    const made = await mkdir(this.#directory, { recursive: true, mode: 0o700 });
+    if (made !== undefined) await syncDirectory(dirname(made));
+    return new FileLock(join(this.#directory, LOCK_FILE));
   }
 }
 
@@ -81,8 +81,8 @@ export class FolderTurns {
  * Flushes a directory, so that new and renamed files are durable. Windows does this automatically and cannot open
  * directories.
  */
-export async function syncFolder(folder: string): Promise<void> {
+export async function syncDirectory(directory: string): Promise<void> {
   if (process.platform === "win32") return;
-  await using handle = await open(folder);
+  await using handle = await open(directory);
   await handle.sync();
 }

@@ -5,7 +5,7 @@ import { CodedError } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { diskFailure } from "./disk-failure.ts";
-import { FolderTurns } from "./folder-turns.ts";
+import { DirectoryLock } from "./folder-turns.ts";
 
 /** The name of the only table. It also identifies an LMDB environment as a wallet store. */
 const TABLE = "wallet_records";
@@ -30,8 +30,8 @@ const AFTER_NAMES = "\x7f";
  * await store.close();
  * ```
  */
-export function lmdbStore(folder: string): Store {
-  return new LmdbStore(resolve(folder));
+export function lmdbStore(directory: string): Store {
+  return new LmdbStore(resolve(directory));
 }
 
 interface Opened {
@@ -41,25 +41,25 @@ interface Opened {
 
 /** Opens the record table in a directory. Throws LedgerError or the errors of `lmdb`. */
 export async function openRecords(
-  folder: string,
+  directory: string,
   { readOnly }: { readonly readOnly: boolean },
 ): Promise<Opened> {
   const { hasEnvironment, openEnvironment } = await import("@mobilecoin-ts/ledger-store");
   // Validate the file first, because `lmdb` crashes the process on a corrupt one.
-  hasEnvironment(folder);
-  const root = openEnvironment(folder, { readOnly, maxTables: 1, mark: TABLE });
+  hasEnvironment(directory);
+  const root = openEnvironment(directory, { readOnly, maxTables: 1, mark: TABLE });
   return { root, records: root.openDB({ name: TABLE, keyEncoding: "binary", encoding: "binary" }) };
 }
 
 class LmdbStore implements Store {
-  readonly #folder: string;
+  readonly #directory: string;
   /** LMDB has its own lock, but waiting for it blocks the thread for as long as other writers are busy. */
-  readonly #turns: FolderTurns;
+  readonly #lock: DirectoryLock;
   #opened: Promise<Opened> | undefined;
 
-  constructor(folder: string) {
-    this.#folder = folder;
-    this.#turns = new FolderTurns(folder);
+  constructor(directory: string) {
+    this.#directory = directory;
+    this.#lock = new DirectoryLock(directory);
   }
 
   async get(name: string): Promise<Uint8Array | undefined> {
@@ -95,7 +95,7 @@ class LmdbStore implements Store {
         await root.flushed;
         return committed;
       };
-    const outcome = await this.#run((opened) => this.#turns.run(step(opened)));
+    const outcome = await this.#run((opened) => this.#lock.run(step(opened)));
     if ("error" in outcome) throw outcome.error;
     return outcome.next;
   }
@@ -109,7 +109,7 @@ class LmdbStore implements Store {
   }
 
   async close(): Promise<void> {
-    await this.#turns.close();
+    await this.#lock.close();
     const opened = this.#opened;
     this.#opened = undefined;
     await (await opened?.catch(() => undefined))?.root.close();
@@ -117,7 +117,7 @@ class LmdbStore implements Store {
 
   async #run<T>(work: (opened: Opened) => T | Promise<T>): Promise<T> {
     try {
-      this.#opened ??= this.#turns.run(() => this.#open());
+      this.#opened ??= this.#lock.run(() => this.#open());
       return await work(await this.#opened);
     } catch (cause) {
       throw this.#failure(cause);
@@ -126,7 +126,7 @@ class LmdbStore implements Store {
 
   async #open(): Promise<Opened> {
     try {
-      return await openRecords(this.#folder, { readOnly: false });
+      return await openRecords(this.#directory, { readOnly: false });
     } catch (cause) {
       this.#opened = undefined;
       throw cause;
@@ -136,25 +136,25 @@ class LmdbStore implements Store {
   #failure(cause: unknown): SdkError {
     const refusal = cause instanceof CodedError ? cause : undefined;
     const code = refusal?.code;
-    const options = { cause, data: { folder: this.#folder } };
+    const options = { cause, data: { folder: this.#directory } };
     if (code === "Corrupt" || /MDB_(CORRUPTED|PAGE_NOTFOUND|INVALID)/.test(String(cause))) {
       return new SdkError(
         "StoreDamaged",
-        `the wallet store in ${this.#folder} is damaged: restore it from a backup, or check the outcome of any pending payments and then move the directory away so that the wallet rescans`,
+        `the wallet store in ${this.#directory} is damaged: restore it from a backup, or check the outcome of any pending payments and then move the directory away so that the wallet rescans`,
         options,
       );
     }
     if (code === "VersionIncompatible") {
       return new SdkError(
         "StoreTooNew",
-        `the wallet store in ${this.#folder} uses the data format of a different LMDB version: update the application, or use another directory`,
+        `the wallet store in ${this.#directory} uses the data format of a different LMDB version: update the application, or use another directory`,
         options,
       );
     }
     if (code === "ForeignDatabase" || code === "CannotLock") {
       return new SdkError("StoreUnavailable", refusal?.message ?? "", options);
     }
-    return diskFailure(this.#folder, cause);
+    return diskFailure(this.#directory, cause);
   }
 }
 

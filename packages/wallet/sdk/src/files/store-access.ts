@@ -13,10 +13,10 @@ import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 
 /** The highest token id that test ledgers use for outputs of tokens that were never minted. */
-const USUAL_TOKEN_ID = 2n ** 32n - 1n;
+const MAX_TEST_TOKEN_ID = 2n ** 32n - 1n;
 
 /** The number of blocks to read before yielding to the event loop. */
-const BLOCKS_PER_TURN = 64;
+const BLOCKS_PER_YIELD = 64;
 
 /** The read side of `LedgerAccess` for a local ledger. Subclasses implement the calls that need a consensus node. */
 export abstract class StoreAccess implements LedgerAccess {
@@ -38,7 +38,7 @@ export abstract class StoreAccess implements LedgerAccess {
       // New tokens are created only by minting, so the mint configurations bound the token ids.
       highestTokenId: [...store.allActiveMintConfigs().keys()].reduce(
         (a, b) => (a > b ? a : b),
-        USUAL_TOKEN_ID,
+        MAX_TEST_TOKEN_ID,
       ),
     };
   }
@@ -48,7 +48,7 @@ export abstract class StoreAccess implements LedgerAccess {
   async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
     for (let index = from; index < to; index++) {
       yield scannedBlock(this.store, index);
-      if (Number(index - from) % BLOCKS_PER_TURN === BLOCKS_PER_TURN - 1) await new Promise(setImmediate);
+      if (Number(index - from) % BLOCKS_PER_YIELD === BLOCKS_PER_YIELD - 1) await new Promise(setImmediate);
     }
   }
 

@@ -15,8 +15,8 @@ const BATCH_SIZE = 1_000;
  * Yields a consistent snapshot of all records in an `lmdbStore` directory, which may be in use. Throws the errors of
  * `lmdb`.
  */
-export async function* readLmdbStore(folder: string): AsyncGenerator<StoredRecord> {
-  const { root, records } = await openRecords(resolve(folder), { readOnly: true });
+export async function* readLmdbStore(directory: string): AsyncGenerator<StoredRecord> {
+  const { root, records } = await openRecords(resolve(directory), { readOnly: true });
   try {
     const transaction = records.useReadTransaction();
     try {
@@ -32,8 +32,8 @@ export async function* readLmdbStore(folder: string): AsyncGenerator<StoredRecor
 }
 
 /** Writes records to an `lmdbStore` directory that is not in use yet. Resolves when they are durable. */
-export async function fillLmdbStore(folder: string, records: AsyncIterable<StoredRecord>): Promise<void> {
-  const opened = await openRecords(resolve(folder), { readOnly: false });
+export async function fillLmdbStore(directory: string, records: AsyncIterable<StoredRecord>): Promise<void> {
+  const opened = await openRecords(resolve(directory), { readOnly: false });
   let batch: StoredRecord[] = [];
   const write = () => {
     opened.root.transactionSync(() => {

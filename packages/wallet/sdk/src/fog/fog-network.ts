@@ -58,7 +58,7 @@ export class FogNetwork implements FogAccess {
    */
   async networkState(options?: CallOptions): Promise<NetworkState> {
     const [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([
-      asked(() => this.#options.fogLedger.checkKeyImages([], options)),
+      withFogErrors(() => this.#options.fogLedger.checkKeyImages([], options)),
       this.#options.consensus.lastBlockInfo(options),
     ]);
     return {
@@ -77,7 +77,7 @@ export class FogNetwork implements FogAccess {
    */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
     const { clock = systemClock } = this.#options;
-    return asked(async () => {
+    return withFogErrors(async () => {
       for (let tried = 0; ; tried++) {
         try {
           return await this.#options.fogLedger.provenTxOuts(indices, options);
@@ -110,7 +110,7 @@ export class FogNetwork implements FogAccess {
    * @throws SdkError `FogUnavailable`.
    */
   spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
-    return asked(async () => {
+    return withFogErrors(async () => {
       const { spendings, blockCount: covered } = await this.#options.fogLedger.checkKeyImages([keyImage]);
       const key = bytesToHex(keyImage);
       if (!spendings.has(key)) throw new FogError("BadAnswer", "Fog ledger could not look up a key image");
@@ -127,7 +127,7 @@ export class FogNetwork implements FogAccess {
    * @throws SdkError `FogUnavailable`.
    */
   txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
-    return asked(async () => {
+    return withFogErrors(async () => {
       const { fogLedger } = this.#options;
       const [startBlock] = (await fogLedger.findTxOuts([publicKey])).blockIndices;
       if (startBlock === undefined) return undefined;
@@ -141,9 +141,9 @@ export class FogNetwork implements FogAccess {
   }
 }
 
-async function asked<T>(ask: () => Promise<T>): Promise<T> {
+async function withFogErrors<T>(request: () => Promise<T>): Promise<T> {
   try {
-    return await ask();
+    return await request();
   } catch (error) {
     throw fogUnavailable(error);
   }

@@ -3,7 +3,7 @@ import { FogError } from "@mobilecoin-ts/fog";
 import { SdkError } from "../error.ts";
 
 /** The status codes with which a server or proxy rejects a request without processing it. */
-const TURNED_AWAY: ReadonlySet<Code> = new Set([
+const NOT_PROCESSED_CODES: ReadonlySet<Code> = new Set([
   Code.Unauthenticated,
   Code.PermissionDenied,
   Code.FailedPrecondition,
@@ -26,7 +26,7 @@ const NEVER_CONNECTED: ReadonlySet<unknown> = new Set([
  */
 export function nodeUnavailable(error: unknown, wasSent: boolean): unknown {
   if (!(error instanceof ConnectError)) return error;
-  const isRefusal = TURNED_AWAY.has(error.code);
+  const isRefusal = NOT_PROCESSED_CODES.has(error.code);
   const mayBeTaken = wasSent && !isRefusal && !neverConnected(error);
   return new SdkError("NodeUnavailable", `the request to the consensus node failed: ${error.rawMessage}`, {
     cause: error,
@@ -38,7 +38,7 @@ export function nodeUnavailable(error: unknown, wasSent: boolean): unknown {
 /** Converts a failed Fog request into an `SdkError`, and returns any other error unchanged. */
 export function fogUnavailable(error: unknown): unknown {
   if (!(error instanceof ConnectError || error instanceof FogError)) return error;
-  const isRefusal = error instanceof ConnectError && TURNED_AWAY.has(error.code);
+  const isRefusal = error instanceof ConnectError && NOT_PROCESSED_CODES.has(error.code);
   const reason = error instanceof ConnectError ? error.rawMessage : error.message;
   return new SdkError("FogUnavailable", `the request to Fog failed: ${reason}`, {
     cause: error,

@@ -10,7 +10,7 @@ import { sumOf } from "./inputs.ts";
  * The target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
  * be sent at once and payments can run concurrently. Payments consolidate the smallest outputs beyond this number.
  */
-const KEPT_OUTPUTS = MAX_INPUTS;
+const TARGET_OUTPUT_COUNT = MAX_INPUTS;
 
 /**
  * The range proof size that consolidation may fill. A proof covers the inputs, the payment and the change, and its cost
@@ -115,7 +115,7 @@ function worthMerging(
   const most =
     Math.min(room, MAX_INPUTS, Number(txOutCount / BigInt(2 * RING_SIZE)) + otherInputs) - otherInputs;
   // The change adds one output to those that remain.
-  const count = Math.min(most - chosen.length, others.length + 1 - KEPT_OUTPUTS);
+  const count = Math.min(most - chosen.length, others.length + 1 - TARGET_OUTPUT_COUNT);
   if (count <= 0) return [];
   let change = sumOf(chosen) - amount - fee;
   return smallest(others, count).filter((output) => {

@@ -16,15 +16,15 @@ export async function* checkedBlocks(
   blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,
   checker: OutputChecker,
 ): AsyncGenerator<readonly CheckedBlock[]> {
-  const underWay: Promise<readonly CheckedBlock[]>[] = [];
+  const inFlight: Promise<readonly CheckedBlock[]>[] = [];
   for await (const batch of batchesOf(blocks, checker.batchSize)) {
     const checked = checkBatch(batch, checker);
     // Prevent an unhandled rejection if the batch fails before it is awaited.
     checked.catch(() => {});
-    underWay.push(checked);
-    if (underWay.length >= checker.batchesAhead) yield await underWay.shift()!;
+    inFlight.push(checked);
+    if (inFlight.length >= checker.batchesAhead) yield await inFlight.shift()!;
   }
-  for (const checked of underWay) yield await checked;
+  for (const checked of inFlight) yield await checked;
 }
 
 async function* batchesOf(

@@ -22,23 +22,23 @@ export interface OutputChecker extends Disposable {
 }
 
 /** The time after which a scan yields to the event loop, in milliseconds. */
-const LONGEST_TURN_MS = 20;
+const YIELD_INTERVAL_MS = 20;
 
 /** Checks outputs on the calling thread, and periodically yields to the event loop. */
 export class InlineChecker implements OutputChecker {
   readonly batchSize = 128;
   readonly batchesAhead = 1;
   readonly #options: CheckOptions;
-  #turnBegan = performance.now();
+  #lastYieldAt = performance.now();
 
   constructor(options: CheckOptions) {
     this.#options = options;
   }
 
   async check(blocks: readonly ScannedBlock[]): Promise<CheckedOutputs> {
-    if (performance.now() - this.#turnBegan > LONGEST_TURN_MS) {
+    if (performance.now() - this.#lastYieldAt > YIELD_INTERVAL_MS) {
       await sleep(0);
-      this.#turnBegan = performance.now();
+      this.#lastYieldAt = performance.now();
     }
     return checkHere(blocks, this.#options);
   }

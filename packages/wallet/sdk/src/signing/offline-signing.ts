@@ -9,7 +9,7 @@ import { keyImageRequestOf, readSignedPayment } from "./signer-files.ts";
 /**
  * The default lifetime in blocks of a payment that is signed offline. It is about half of the maximum that nodes allow.
  */
-const CARRIED_TOMBSTONE_DISTANCE = 10_000n;
+const OFFLINE_TOMBSTONE_DISTANCE = 10_000n;
 
 /** Implements `OpenWallet.keyImageRequest`. */
 export async function requestKeyImages({
@@ -26,7 +26,7 @@ export async function requestKeyImages({
 export async function prepareUnsigned(
   { pipeline, source }: PaymentContext,
   intent: Intent,
-  tombstoneDistance = CARRIED_TOMBSTONE_DISTANCE,
+  tombstoneDistance = OFFLINE_TOMBSTONE_DISTANCE,
 ): Promise<PaymentRecord> {
   if (tombstoneDistance < 1n || tombstoneDistance > MAX_TOMBSTONE_BLOCKS) {
     throw new SdkError(

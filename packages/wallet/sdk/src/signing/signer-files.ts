@@ -18,7 +18,7 @@ import { signedPayment } from "../payments/build.ts";
 import type { PaymentEvent, PaymentRecord } from "../payments/state.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import { questionsFor } from "../sync/unverified-outputs.ts";
+import { keyImageQueriesFor } from "../sync/unverified-outputs.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
@@ -29,7 +29,7 @@ import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
 /** Returns the file that requests the key images of these outputs. */
 export function keyImageRequestOf(keys: AccountKeys, outputs: readonly UnverifiedTxOut[]): string {
-  return txoSyncRequestFile.format({ accountId: accountIdOf(keys), txos: questionsFor(outputs) });
+  return txoSyncRequestFile.format({ accountId: accountIdOf(keys), txos: keyImageQueriesFor(outputs) });
 }
 
 /**

@@ -10,7 +10,7 @@ const TABLE = "records";
  * The names of the errors with which browsers abort a transaction after losing the file that holds a large record. Such
  * a record is read as empty, so that it is treated as damaged.
  */
-const NAMES_OF_LOSS = ["NotReadableError", "NotFoundError"];
+const LOST_RECORD_ERRORS = ["NotReadableError", "NotFoundError"];
 const LOST = new Error("the browser has lost the record");
 
 /**
@@ -234,7 +234,7 @@ function readRecord(
     }
   };
   request.onerror = () => {
-    if (NAMES_OF_LOSS.some((name) => isNamed(request.error, name))) giveUp(LOST);
+    if (LOST_RECORD_ERRORS.some((name) => isNamed(request.error, name))) giveUp(LOST);
   };
 }
 

@@ -48,7 +48,7 @@ export class SealedStore {
   readonly #cipher: RecordCipher;
   readonly #parts: RecordParts;
   readonly #onDamage: (damage: StoreDamage) => void;
-  readonly #turns = new TaskQueue();
+  readonly #queue = new TaskQueue();
   /** For each kind, the sealed record that this object last wrote, or read with `get`. */
   readonly #seen = new Map<string, Uint8Array | undefined>();
 
@@ -72,7 +72,7 @@ export class SealedStore {
    */
   update(kind: string, id: string, change: Change): Promise<Uint8Array | undefined> {
     const name = this.#cipher.name(kind, id);
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       for (;;) {
         const found = await this.#read(kind, name);
         const next = change(found?.content);
@@ -96,7 +96,7 @@ export class SealedStore {
   ): Promise<void> {
     const name = this.#cipher.name(kind, id);
     const next = pieces.length > FEW_PIECES ? pieces : concat(...pieces.map((piece) => piece.encode()));
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       for (;;) {
         const sealed = await this.#store.get(name);
         if (keeps !== undefined && !isSame(sealed, this.#seen.get(kind))) {
@@ -105,7 +105,7 @@ export class SealedStore {
           if (found?.content !== undefined && keeps(found.content)) return;
         }
         const opened = sealed && (await this.#cipher.open(name, sealed));
-        if (sealed !== undefined && opened === undefined) await this.#putAside(kind, name, sealed);
+        if (sealed !== undefined && opened === undefined) await this.#quarantine(kind, name, sealed);
         else if (await this.#write(kind, name, sealed && opened && { sealed, opened }, next)) return;
       }
     });
@@ -172,11 +172,11 @@ export class SealedStore {
         // Missing parts are not damage if the record was replaced in the meantime.
         if (!isSame(await this.#store.get(name), sealed)) continue;
       }
-      await this.#putAside(kind, name, sealed);
+      await this.#quarantine(kind, name, sealed);
     }
   }
 
-  async #putAside(kind: string, name: string, damaged: Uint8Array): Promise<void> {
+  async #quarantine(kind: string, name: string, damaged: Uint8Array): Promise<void> {
     // Name the copy after its content, so that an interrupted or concurrent quarantine stores it only once.
     const keptAs = `damaged-${name}-${bytesToHex(blake2b256("", damaged).subarray(0, 8))}`;
     await this.#store.update(keptAs, () => damaged);

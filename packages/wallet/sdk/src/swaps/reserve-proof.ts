@@ -70,7 +70,7 @@ export async function verifyReserve(
 ): Promise<ReserveStatus> {
   try {
     const offer = readOffer(proof);
-    const why = whyNoProof(offer);
+    const why = invalidProofReason(offer);
     if (why !== undefined) return { state: "invalid", why };
     const [globalIndex] = offer.txOutGlobalIndices;
     const [output] = offer.txIn.ring;
@@ -89,7 +89,7 @@ export async function verifyReserve(
   }
 }
 
-function whyNoProof({
+function invalidProofReason({
   txIn,
   pseudoOutputAmount,
   requiredOutputAmounts,

@@ -175,7 +175,7 @@ export class Swaps {
             : Promise.reject(error),
         );
       });
-    return this.#telling(taken, terms, payOrFind).catch((error: unknown) => {
+    return this.#withOfferState(taken, terms, payOrFind).catch((error: unknown) => {
       throw shortByRing(error, this.#core, taken, terms) ?? error;
     });
   }
@@ -203,7 +203,7 @@ export class Swaps {
     await this.#earmarks.refresh();
     if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
     const intent = sweepIntent("cancelSwap", own, () => historyMemos(account));
-    return this.#telling(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
+    return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
   }
 
   async #requireOpen(offer: SignedContingentInput, terms: SwapTerms): Promise<void> {
@@ -215,7 +215,7 @@ export class Swaps {
    * Runs `pay`. If it fails because the offer's input was spent, throws an error that reports the offer's state
    * instead.
    */
-  async #telling(
+  async #withOfferState(
     offer: SignedContingentInput,
     terms: SwapTerms,
     pay: () => Promise<Payment>,

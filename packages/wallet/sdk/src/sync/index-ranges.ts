@@ -16,8 +16,8 @@ export class IndexRanges {
   /** Adds a range, and returns the parts of it that were not in the set, in order. */
   add({ from, to }: IndexRange): IndexRange[] {
     if (from >= to) return [];
-    const first = this.#firstThat((range) => range.to >= from);
-    const end = this.#firstThat((range) => range.from > to);
+    const first = this.#findFirst((range) => range.to >= from);
+    const end = this.#findFirst((range) => range.from > to);
     const touching = this.#ranges.slice(first, end);
     const added: IndexRange[] = [];
     let next = from;
@@ -36,7 +36,7 @@ export class IndexRanges {
   }
 
   /** Returns the index of the first range that satisfies a monotonic predicate, using binary search. */
-  #firstThat(holds: (range: IndexRange) => boolean): number {
+  #findFirst(holds: (range: IndexRange) => boolean): number {
     let low = 0;
     let high = this.#ranges.length;
     while (low < high) {

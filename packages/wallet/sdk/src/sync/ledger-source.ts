@@ -13,7 +13,7 @@ import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /** The number of outputs below which scanning is faster than starting threads. */
-const WORTH_THREADS = 20_000n;
+const MIN_OUTPUTS_FOR_THREADS = 20_000n;
 
 /** Scans every block for an account's outputs. */
 export class LedgerSource implements AccountSource {
@@ -72,7 +72,7 @@ export class LedgerSource implements AccountSource {
   #checkerFor({ txOutCount, highestTokenId }: LedgerHeights): OutputChecker {
     const { scanThreads } = this.#ledger;
     const options = { viewPrivateKey: this.#viewPrivateKey, highestTokenId };
-    return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > WORTH_THREADS
+    return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > MIN_OUTPUTS_FOR_THREADS
       ? new ThreadChecker(options, scanThreads)
       : new InlineChecker(options);
   }

@@ -3,7 +3,7 @@ import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
-import { questionsFor } from "./unverified-outputs.ts";
+import { keyImageQueriesFor } from "./unverified-outputs.ts";
 
 /**
  * Requests the key images of unverified outputs from a signer.
@@ -15,7 +15,7 @@ export async function askKeyImages(
   outputs: OwnedOutputs,
   signal: AbortSignal | undefined,
 ): Promise<readonly SyncedTxo[]> {
-  const asked = questionsFor(outputs.unverified);
+  const asked = keyImageQueriesFor(outputs.unverified);
   if (signer?.keyImages === undefined || asked.length === 0) return [];
   let keyImages: readonly Uint8Array[];
   try {

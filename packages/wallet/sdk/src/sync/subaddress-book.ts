@@ -14,7 +14,7 @@ export type Subaddresses = bigint | IndexRange;
 export const GAP_LIMIT = 100n;
 
 /** The maximum size of one range. Each subaddress takes a few hundred bytes, and about 20 microseconds to derive. */
-const MAX_ASKED_FOR = 10_000_000n;
+const MAX_RANGE_SIZE = 10_000_000n;
 
 const INDEX_LIMIT = 1n << 64n;
 
@@ -75,8 +75,8 @@ export class SubaddressBook {
         `invalid subaddress range from ${range.from} to ${range.to}: expected 0 <= from <= to <= 2^64`,
       );
     }
-    if (range.to - range.from > MAX_ASKED_FOR) {
-      throw new RangeError(`cannot track more than ${MAX_ASKED_FOR} subaddresses in one range`);
+    if (range.to - range.from > MAX_RANGE_SIZE) {
+      throw new RangeError(`cannot track more than ${MAX_RANGE_SIZE} subaddresses in one range`);
     }
     return this.extend(range);
   }

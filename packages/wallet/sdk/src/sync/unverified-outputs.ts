@@ -10,7 +10,7 @@ export interface SubaddressTxOut {
 }
 
 /** Returns the data that a signer needs to compute the key images of these outputs. */
-export function questionsFor(outputs: readonly UnverifiedTxOut[]): readonly UnsyncedTxo[] {
+export function keyImageQueriesFor(outputs: readonly UnverifiedTxOut[]): readonly UnsyncedTxo[] {
   return outputs.map(({ txOut: { publicKey: txOutPublicKey }, subaddressIndex: subaddress }) => {
     return { txOutPublicKey, subaddress };
   });

@@ -3,7 +3,7 @@ import { syncTxos } from "@mobilecoin-ts/transaction/offline";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
-import { questionsFor } from "./unverified-outputs.ts";
+import { keyImageQueriesFor } from "./unverified-outputs.ts";
 import { WalletState } from "./wallet-state.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
@@ -16,7 +16,7 @@ async function read(ledger: MemoryLedger, state: WalletState): Promise<void> {
 
 /** Returns the key images that a signer would supply for the first few outputs. */
 function keyImagesOf(state: WalletState, count?: number) {
-  const txos = questionsFor(state.unverified.slice(0, count));
+  const txos = keyImageQueriesFor(state.unverified.slice(0, count));
   return syncTxos(account, { accountId: new Uint8Array(32), txos }).txos;
 }
 

@@ -93,7 +93,7 @@ export class WalletState extends OwnedOutputs {
     this.#verifiedCount = known.verifiedCount;
     this.#firstPublicKey = known.firstPublicKey;
     this.#firstBlock = startOf(known, start);
-    for (const output of known.unclaimed) this.#putAside(output);
+    for (const output of known.unclaimed) this.#addUnclaimed(output);
     // If the spend key is available now, these are verified immediately. Release 9ddaf5b lists locks among them.
     this.#ownAll(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
@@ -199,7 +199,7 @@ export class WalletState extends OwnedOutputs {
       const found = { txOut: block.outputs[position]!, globalIndex, blockIndex, receivedAt, ...secrets };
       const subaddressIndex = this.#subaddresses.find(spendPublicKey);
       if (subaddressIndex !== undefined) this.#own(found, subaddressIndex);
-      else this.#putAside({ ...found, spendPublicKey: spendPublicKey.slice() });
+      else this.#addUnclaimed({ ...found, spendPublicKey: spendPublicKey.slice() });
     }
   }
 
@@ -248,7 +248,7 @@ export class WalletState extends OwnedOutputs {
     this.putUnverified(this.#unverified.add(output));
   }
 
-  #putAside(output: UnclaimedTxOut): void {
+  #addUnclaimed(output: UnclaimedTxOut): void {
     this.putUnclaimed(output);
     const spendPublicKey = bytesToHex(output.spendPublicKey);
     const others = this.#unclaimed.get(spendPublicKey);

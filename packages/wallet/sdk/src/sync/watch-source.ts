@@ -33,7 +33,7 @@ export class WatchSource implements AccountSource {
 
   async sync({ signal, onProgress }: SyncOptions): Promise<void> {
     try {
-      const spent = await this.#askSpent(signal);
+      const spent = await this.#querySpends(signal);
       const of = this.#blockCount;
       for await (const blocks of fogBlocks(this.#ledger, this.outputs.blockCount, of, signal)) {
         for (const block of blocks) {
@@ -52,7 +52,7 @@ export class WatchSource implements AccountSource {
 
   async learnSpent(): Promise<void> {
     try {
-      await this.#askSpent(undefined);
+      await this.#querySpends(undefined);
     } catch (error) {
       throw fogUnavailable(error);
     }
@@ -70,7 +70,7 @@ export class WatchSource implements AccountSource {
   }
 
   /** Queries the unspent outputs' key images. Notes the spends in blocks that were read, and returns all spends. */
-  async #askSpent(signal: AbortSignal | undefined): Promise<ReadonlyMap<string, Spending>> {
+  async #querySpends(signal: AbortSignal | undefined): Promise<ReadonlyMap<string, Spending>> {
     const { blockCount, spent } = await this.#query(
       this.outputs.unspent().map(({ keyImage }) => keyImage),
       signal,

@@ -716,7 +716,7 @@ export class OpenWallet implements AsyncDisposable {
   #publishSnapshot(): void {
     this.#snapshot = undefined;
     const { events } = this.#options;
-    if (events.isHeard) events.emit({ type: "snapshot", snapshot: this.snapshot });
+    if (events.hasListeners) events.emit({ type: "snapshot", snapshot: this.snapshot });
   }
 
   #intentOf(to: Payee | readonly Payee[], options: PayOptions, spendsUnverified = false): Intent {

@@ -20,7 +20,7 @@ export type WalletEvent =
 export class EventHub {
   readonly #listeners = new Set<(event: WalletEvent) => void>();
 
-  get isHeard(): boolean {
+  get hasListeners(): boolean {
     return this.#listeners.size > 0;
   }
 
@@ -55,7 +55,7 @@ export class EventQueue implements Disposable {
   }
 
   push(event: WalletEvent): void {
-    const matter = matterOf(event);
+    const matter = subjectOf(event);
     this.#waiting.delete(matter);
     this.#waiting.set(matter, event);
     this.#wake?.();
@@ -86,7 +86,7 @@ export class EventQueue implements Disposable {
   }
 }
 
-function matterOf(event: WalletEvent): string {
+function subjectOf(event: WalletEvent): string {
   if (event.type === "payment") return `payment ${event.payment.id}`;
   if (event.type === "enclave") return `enclave ${event.check.enclave} ${event.check.uri}`;
   return event.type === "endpoint" ? `endpoint ${event.uri}` : event.type;

@@ -73,21 +73,24 @@ const ROOT = 0;
  */
 export class Link {
   readonly #end: ChannelEnd;
-  readonly #given = new Map<number, { readonly work: AnyFunction; readonly receiver?: object | undefined }>();
+  readonly #exported = new Map<
+    number,
+    { readonly work: AnyFunction; readonly receiver?: object | undefined }
+  >();
   readonly #calls = new Map<number, Call>();
   readonly #signalIds = new WeakMap<AbortSignal, number>();
   readonly #controllers = new Map<number, AbortController>();
   /** The abort reasons that were received from the other side. */
   readonly #reasons = new WeakSet<object>();
-  readonly #takenAreGone = new FinalizationRegistry<number>((id) => this.#post({ kind: "release", id }));
-  readonly #signalsAreGone = new FinalizationRegistry<number>((id) => this.#post({ kind: "forget", id }));
+  readonly #functionFinalizer = new FinalizationRegistry<number>((id) => this.#post({ kind: "release", id }));
+  readonly #signalFinalizer = new FinalizationRegistry<number>((id) => this.#post({ kind: "forget", id }));
   #lastId = ROOT;
   #closedBy: { readonly reason: unknown } | undefined;
 
   /** @param root The function that the other side calls through `begin`. */
   constructor(end: ChannelEnd, root?: AnyFunction) {
     this.#end = end;
-    if (root !== undefined) this.#given.set(ROOT, { work: root });
+    if (root !== undefined) this.#exported.set(ROOT, { work: root });
     // Both ends run the same version of this file.
     end.addEventListener("message", ({ data }) => this.#receive(data as Message));
     end.start();
@@ -146,7 +149,7 @@ export class Link {
         this.#controllers.delete(message.id);
         return;
       case "release":
-        this.#given.delete(message.id);
+        this.#exported.delete(message.id);
     }
   }
 
@@ -165,7 +168,7 @@ export class Link {
   }
 
   async #answer(call: number, id: number, args: readonly Packed[]): Promise<void> {
-    const { work, receiver } = this.#given.get(id) ?? {};
+    const { work, receiver } = this.#exported.get(id) ?? {};
     const reply = (outcome: Outcome) =>
       this.#post({ ...outcome, call, receiver: receiver && this.#packState(receiver) });
     try {
@@ -183,7 +186,7 @@ export class Link {
    */
   #pack(value: unknown, signals: AbortSignal[] = [], receiver?: object): Packed {
     const pack = (part: unknown) => this.#pack(part, signals);
-    if (typeof value === "function") return this.#give(value as AnyFunction, receiver);
+    if (typeof value === "function") return this.#exportFunction(value as AnyFunction, receiver);
     if (typeof value !== "object" || value === null) return value as Plain;
     if (ArrayBuffer.isView(value) || value instanceof Date) return value;
     if (Array.isArray(value)) return { kind: "list", items: value.map(pack) };
@@ -256,15 +259,15 @@ export class Link {
     return copy;
   }
 
-  #give(work: AnyFunction, receiver: object | undefined): Packed {
+  #exportFunction(work: AnyFunction, receiver: object | undefined): Packed {
     const id = ++this.#lastId;
-    this.#given.set(id, { work, receiver });
+    this.#exported.set(id, { work, receiver });
     return { kind: "function", id };
   }
 
   #takeFunction(id: number, copy: object | undefined): AnyFunction {
     const taken = (...args: readonly unknown[]) => this.#call(id, args, copy);
-    this.#takenAreGone.register(taken, id);
+    this.#functionFinalizer.register(taken, id);
     return taken;
   }
 
@@ -273,15 +276,15 @@ export class Link {
     if (id === undefined) {
       id = ++this.#lastId;
       this.#signalIds.set(signal, id);
-      this.#signalsAreGone.register(signal, id);
+      this.#signalFinalizer.register(signal, id);
       const abort = { kind: "abort", id } as const;
       signal.addEventListener("abort", () => this.#post({ ...abort, reason: this.#pack(signal.reason) }));
     }
     return { kind: "signal", id, ...(signal.aborted ? { reason: this.#pack(signal.reason) } : {}) };
   }
 
-  #takeSignal(id: number, told: { readonly reason?: Packed }): AbortSignal {
-    if ("reason" in told) return AbortSignal.abort(this.#noteReason(told.reason));
+  #takeSignal(id: number, received: { readonly reason?: Packed }): AbortSignal {
+    if ("reason" in received) return AbortSignal.abort(this.#noteReason(received.reason));
     const controller = this.#controllers.get(id) ?? new AbortController();
     this.#controllers.set(id, controller);
     return controller.signal;

@@ -4,7 +4,7 @@ import type { EventOptions } from "../wallet/event-stream.ts";
 import { Link } from "./link.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
-import { type ServedWallet, type ToldEvent, type ToldState, WALLET_WANTED } from "./served-wallet.ts";
+import { type ReceivedEvent, type ReceivedState, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
 
 /**
  * Opens a wallet in a web worker, so that cryptography never blocks the page. The result has the methods of
@@ -50,8 +50,8 @@ async function walletBehind(
   let state: ReturnType<typeof stateOf>;
   const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
   // The result is the return value of `serveWallet`.
-  const { methods, state: first } = (await link.begin(wanted, (told: ToldState) => {
-    state = stateOf(told);
+  const { methods, state: first } = (await link.begin(wanted, (received: ReceivedState) => {
+    state = stateOf(received);
   })) as ServedWallet;
   state = stateOf(first);
 
@@ -91,11 +91,11 @@ async function walletBehind(
   return wallet;
 }
 
-function stateOf({ snapshot, ...told }: ToldState) {
-  return { ...told, snapshot: new PageSnapshot(snapshot) };
+function stateOf({ snapshot, ...received }: ReceivedState) {
+  return { ...received, snapshot: new PageSnapshot(snapshot) };
 }
 
-function eventOf(event: ToldEvent) {
+function eventOf(event: ReceivedEvent) {
   return event.type === "snapshot" ? { ...event, snapshot: new PageSnapshot(event.snapshot) } : event;
 }
 

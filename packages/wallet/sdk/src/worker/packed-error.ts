@@ -10,7 +10,7 @@ export interface PackedError<Packed> {
 }
 
 /** A copy of a coded error from a package other than the SDK, with the original name, code and data. */
-class ToldError extends CodedError<string> {}
+class RemoteError extends CodedError<string> {}
 
 export function packError<Packed>(error: Error, pack: (part: unknown) => Packed): PackedError<Packed> {
   const { name, message } = error;
@@ -32,7 +32,7 @@ export function unpackError<Packed>(
     const options: CodedErrorOptions = { ...coded, ...cause };
     return name === "SdkError"
       ? new SdkError(coded.code as SdkErrorCode, message, options)
-      : new ToldError(name, coded.code, message, options);
+      : new RemoteError(name, coded.code, message, options);
   }
   if (name === "RangeError") return new RangeError(message, cause);
   if (name === "TypeError") return new TypeError(message, cause);

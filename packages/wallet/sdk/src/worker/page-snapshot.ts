@@ -1,6 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { type Balance, type Freshness, NO_BALANCE, type Snapshot } from "../sync/snapshot.ts";
-import type { PageTxOut, ToldSnapshot } from "./served-wallet.ts";
+import type { PageTxOut, ReceivedSnapshot } from "./served-wallet.ts";
 
 /**
  * The page's view of a `Snapshot`. Balances are available synchronously. Members that need the full output list query
@@ -11,14 +11,14 @@ export class PageSnapshot {
   readonly freshness: Freshness;
   readonly coverage: Snapshot["coverage"];
   readonly balances: Snapshot["balances"];
-  readonly #told: ToldSnapshot;
+  readonly #remote: ReceivedSnapshot;
 
-  constructor(told: ToldSnapshot) {
-    this.blockCount = told.blockCount;
-    this.freshness = told.freshness;
-    this.coverage = told.coverage;
-    this.balances = told.balances;
-    this.#told = told;
+  constructor(received: ReceivedSnapshot) {
+    this.blockCount = received.blockCount;
+    this.freshness = received.freshness;
+    this.coverage = received.coverage;
+    this.balances = received.balances;
+    this.#remote = received;
   }
 
   /** Returns the balance of a token. See `Snapshot.balance`. */
@@ -28,26 +28,26 @@ export class PageSnapshot {
 
   /** The account's outputs. See `Snapshot.outputs`. */
   get outputs(): Promise<readonly PageTxOut[]> {
-    return this.#told.outputs();
+    return this.#remote.outputs();
   }
 
   /** Returns the balances of each subaddress. See `Snapshot.balancesBySubaddress`. */
   balancesBySubaddress(): Promise<ReturnType<Snapshot["balancesBySubaddress"]>> {
-    return this.#told.balancesBySubaddress();
+    return this.#remote.balancesBySubaddress();
   }
 
   /** Returns the account's history. See `Snapshot.activity`. */
   activity(contacts?: ReadonlyMap<string, PublicAddress>): Promise<ReturnType<Snapshot["activity"]>> {
-    return this.#told.activity(contacts);
+    return this.#remote.activity(contacts);
   }
 
   /** Returns the payments for each payment request. See `Snapshot.paidRequests`. */
   paidRequests(): Promise<ReturnType<Snapshot["paidRequests"]>> {
-    return this.#told.paidRequests();
+    return this.#remote.paidRequests();
   }
 
   /** Returns the snapshot at an earlier block count. See `Snapshot.at`. */
   async at(blockCount: bigint): Promise<PageSnapshot> {
-    return new PageSnapshot(await this.#told.at(blockCount));
+    return new PageSnapshot(await this.#remote.at(blockCount));
   }
 }

@@ -45,8 +45,8 @@ export function serveWallets(
   const ownFor = typeof own === "function" ? own : async () => own;
   scope.addEventListener("message", ({ data, ports: [port] }) => {
     if (data !== WALLET_WANTED || port === undefined) return;
-    new Link(port, async (wanted: PageWalletOptions, tell: (state: Fields) => void) =>
-      serveWallet(wanted, await ownFor(wanted), tell),
+    new Link(port, async (wanted: PageWalletOptions, sendState: (state: Fields) => void) =>
+      serveWallet(wanted, await ownFor(wanted), sendState),
     );
   });
 }
@@ -55,7 +55,7 @@ export function serveWallets(
 async function serveWallet(
   { network, store: name, ...wanted }: PageWalletOptions,
   own: OwnOptions,
-  tell: (state: Fields) => void,
+  sendState: (state: Fields) => void,
 ): Promise<{ readonly methods: Fields; readonly state: Fields }> {
   const store = name === undefined ? undefined : indexedDbStore(name);
   const events = new EventHub();
@@ -66,19 +66,19 @@ async function serveWallet(
     network: own.network ?? (typeof network === "string" ? await localNetwork({ url: network }) : network),
   };
   const wallet = await openWalletWith(options, events);
-  let told = wallet.snapshot;
-  const tellChange = () => {
-    if (wallet.snapshot === told) return;
-    told = wallet.snapshot;
-    tell(stateOf(wallet));
+  let lastSent = wallet.snapshot;
+  const notifyChange = () => {
+    if (wallet.snapshot === lastSent) return;
+    lastSent = wallet.snapshot;
+    sendState(stateOf(wallet));
   };
-  const stop = events.watch(tellChange);
+  const stop = events.watch(notifyChange);
   /** Wraps a method so that the page receives the updated state before the result. */
-  const telling =
+  const notifying =
     (method: Method): Method =>
     async (...args) => {
       const answer = await method(...args);
-      tellChange();
+      notifyChange();
       return answer;
     };
   let isWarm = false;
@@ -92,7 +92,7 @@ async function serveWallet(
   const methodsOf = (thing: object): Readonly<Record<string, Method>> =>
     Object.fromEntries(
       Object.entries(fieldsOf(thing)).flatMap(([field, value]) =>
-        typeof value === "function" ? [[field, telling(value as Method)]] : [],
+        typeof value === "function" ? [[field, notifying(value as Method)]] : [],
       ),
     );
   return {
@@ -100,11 +100,11 @@ async function serveWallet(
       ...methodsOf(wallet),
       gifts: methodsOf(wallet.gifts),
       swaps: methodsOf(wallet.swaps),
-      sync: telling(async (how: Parameters<OpenWallet["sync"]>[0]) => {
+      sync: notifying(async (how: Parameters<OpenWallet["sync"]>[0]) => {
         await wallet.sync(how);
         warmUp();
       }),
-      recover: telling(async (how: Parameters<OpenWallet["recover"]>[0]) => {
+      recover: notifying(async (how: Parameters<OpenWallet["recover"]>[0]) => {
         await wallet.recover(how);
       }),
       events: (how: Parameters<OpenWallet["events"]>[0]) => {

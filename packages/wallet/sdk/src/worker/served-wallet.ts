@@ -21,27 +21,27 @@ export interface SentSnapshot extends Pick<Snapshot, "blockCount" | "freshness" 
 }
 
 /** A `SentSnapshot` as the page receives it. */
-export type ToldSnapshot = FromWorker<SentSnapshot>;
+export type ReceivedSnapshot = FromWorker<SentSnapshot>;
 
-type Told<T> = T extends { readonly snapshot: unknown }
-  ? Omit<T, "snapshot"> & { readonly snapshot: ToldSnapshot }
+type Received<T> = T extends { readonly snapshot: unknown }
+  ? Omit<T, "snapshot"> & { readonly snapshot: ReceivedSnapshot }
   : T;
 
 /** The wallet's synchronous properties, which the worker sends to the page after each change. */
-export type ToldState = Told<Pick<PageWallet, "address" | "openPayments" | "rebuilt" | "snapshot">>;
+export type ReceivedState = Received<Pick<PageWallet, "address" | "openPayments" | "rebuilt" | "snapshot">>;
 
-export type ToldEvent = Told<FromWorker<WalletEvent>>;
+export type ReceivedEvent = Received<FromWorker<WalletEvent>>;
 
 /** An open wallet as the page receives it. */
 export interface ServedWallet {
   readonly methods: Omit<
     PageWallet,
-    keyof ToldState | "events" | "merge" | "recover" | "sync" | typeof Symbol.asyncDispose
+    keyof ReceivedState | "events" | "merge" | "recover" | "sync" | typeof Symbol.asyncDispose
   > & {
     readonly merge: (...how: Parameters<PageWallet["merge"]>) => Promise<ReturnType<PageWallet["merge"]>>;
     readonly sync: (...how: Parameters<PageWallet["sync"]>) => Promise<void>;
     readonly recover: (...how: Parameters<PageWallet["recover"]>) => Promise<void>;
-    readonly events: (...how: Parameters<PageWallet["events"]>) => Promise<AsyncGenerator<ToldEvent>>;
+    readonly events: (...how: Parameters<PageWallet["events"]>) => Promise<AsyncGenerator<ReceivedEvent>>;
   };
-  readonly state: ToldState;
+  readonly state: ReceivedState;
 }

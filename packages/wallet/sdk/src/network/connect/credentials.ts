@@ -11,12 +11,12 @@ export interface Credentials {
 /**
  * Caches the credentials of one service. They are requested on first use, and refreshed if the service rejects them.
  */
-export class CredentialKeeper {
-  readonly #ask: () => Credentials | Promise<Credentials>;
+export class CredentialCache {
+  readonly #getCredentials: () => Credentials | Promise<Credentials>;
   #authorization: Promise<string> | undefined;
 
   constructor(ask: () => Credentials | Promise<Credentials>) {
-    this.#ask = ask;
+    this.#getCredentials = ask;
   }
 
   /**
@@ -37,12 +37,12 @@ export class CredentialKeeper {
   }
 
   #current(): Promise<string> {
-    this.#authorization ??= this.#make();
+    this.#authorization ??= this.#refresh();
     return this.#authorization;
   }
 
-  #make(): Promise<string> {
-    const made = this.#askOnce();
+  #refresh(): Promise<string> {
+    const made = this.#fetchAuthorization();
     // Do not cache a failure, so that the next call requests the credentials again.
     made.catch(() => {
       if (this.#authorization === made) this.#authorization = undefined;
@@ -50,9 +50,9 @@ export class CredentialKeeper {
     return made;
   }
 
-  async #askOnce(): Promise<string> {
+  async #fetchAuthorization(): Promise<string> {
     try {
-      const { username, password } = await this.#ask();
+      const { username, password } = await this.#getCredentials();
       return basicAuthorization(username, password);
     } catch (cause) {
       const reason = `the credentials callback failed: ${reasonOf(cause)}`;

@@ -3,11 +3,11 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 
 /** The limits on the size of an error response and on the length of the reason that is reported. */
-const MAX_REFUSAL_BYTES = 64 * 1024;
+const MAX_ERROR_BYTES = 64 * 1024;
 const MAX_REASON_LENGTH = 300;
 
 /** The delay in seconds after a rate-limit response that has no `Retry-After` header. */
-const USUAL_RETRY_AFTER = "1";
+const DEFAULT_RETRY_AFTER = "1";
 
 /** The codec for `google.rpc.Status`. It omits the `details` field, which is unused. */
 const statusCodec: Codec<{ readonly code: number; readonly message: string }> = message("Status", {
@@ -44,16 +44,16 @@ export function isBlocked({ code, rawMessage }: ConnectError): boolean {
  * @throws ConnectError `ResourceExhausted` if the body exceeds `maxBytes`.
  */
 export async function readBody(response: Response, maxBytes: number): Promise<Uint8Array> {
-  const refuseOver = (length: number) => {
+  const checkLength = (length: number) => {
     if (length <= maxBytes) return;
     throw new ConnectError(`the response exceeds the limit of ${maxBytes} bytes`, Code.ResourceExhausted);
   };
-  refuseOver(Number(response.headers.get("content-length")));
+  checkLength(Number(response.headers.get("content-length")));
   const reader = response.body?.getReader?.();
   if (reader === undefined) {
     // React Native has no streams.
     const whole = new Uint8Array(await response.arrayBuffer());
-    refuseOver(whole.length);
+    checkLength(whole.length);
     return whole;
   }
   const parts: Uint8Array[] = [];
@@ -61,7 +61,7 @@ export async function readBody(response: Response, maxBytes: number): Promise<Ui
     const { done, value } = await reader.read();
     if (done) return concat(...parts);
     length += value.length;
-    refuseOver(length);
+    checkLength(length);
     parts.push(value);
   }
 }
@@ -70,21 +70,21 @@ export async function readBody(response: Response, maxBytes: number): Promise<Ui
 export async function refusalOf(response: Response): Promise<ConnectError> {
   const { status } = response;
   const headers = new Headers(response.headers);
-  const told = statusIn(await readBody(response, MAX_REFUSAL_BYTES).catch(() => new Uint8Array(0)));
+  const rpcStatus = statusIn(await readBody(response, MAX_ERROR_BYTES).catch(() => new Uint8Array(0)));
   // Browsers hide the status of a redirect. The server may have processed the request, so the code must not imply a rejection.
   if (response.type === "opaqueredirect" || (status >= 300 && status < 400)) {
     const reason = "the server responded with a redirect, which is never followed (check the service URI)";
     return new ConnectError(reason, Code.Unavailable, headers);
   }
   // Ignore the body of a 404: a gateway reports an unknown method in the same format as a service error.
-  if (told !== undefined && status !== 404) {
-    return new ConnectError(told.message.slice(0, MAX_REASON_LENGTH), told.code, headers);
+  if (rpcStatus !== undefined && status !== 404) {
+    return new ConnectError(rpcStatus.message.slice(0, MAX_REASON_LENGTH), rpcStatus.code, headers);
   }
   // `Unauthenticated` would refresh the credentials and `PermissionDenied` would start a new attested session. Neither helps here.
   if (BLOCKED_STATUSES.includes(status)) {
     return new ConnectError(`HTTP status ${status}: ${BLOCKED_HINT}`, Code.FailedPrecondition, headers);
   }
-  if (status === 429 && !headers.has("retry-after")) headers.set("retry-after", USUAL_RETRY_AFTER);
+  if (status === 429 && !headers.has("retry-after")) headers.set("retry-after", DEFAULT_RETRY_AFTER);
   const code = CODES.get(status) ?? (status < 500 ? Code.InvalidArgument : Code.Unavailable);
   return new ConnectError(`HTTP status ${status}`, code, headers);
 }

@@ -18,7 +18,7 @@ export class HttpRequests {
   async post(url: string, init: RequestInit & { readonly headers: Headers }): Promise<Response> {
     // Following a redirect could leak credentials. The "error" mode would also prevent that, but workerd does not support it.
     const request = { ...init, method: "POST", redirect: "manual" } as const;
-    if (!keepsCookies(url)) return this.#postWithCookies(url, request);
+    if (!managesCookies(url)) return this.#postWithCookies(url, request);
     if (this.#mode !== undefined) return this.#fetch(url, { ...request, credentials: this.#mode });
     try {
       const response = await this.#fetch(url, { ...request, credentials: "include" });
@@ -49,6 +49,6 @@ export class HttpRequests {
 }
 
 /** Returns whether the platform manages cookies itself, in which case scripts cannot set the `cookie` header. */
-function keepsCookies(url: string): boolean {
+function managesCookies(url: string): boolean {
   return !new Request(url, { headers: { cookie: "a=b" } }).headers.has("cookie");
 }

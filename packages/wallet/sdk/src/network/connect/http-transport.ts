@@ -35,7 +35,7 @@ export interface HttpTransport extends Transport, Disposable {
  * that has `fetch`.
  */
 export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {}): HttpTransport {
-  const { maxResponseBytes = MAX_RESPONSE_BYTES, timeoutMs: usualTimeoutMs = TIMEOUT_MS } = options;
+  const { maxResponseBytes = MAX_RESPONSE_BYTES, timeoutMs: defaultTimeoutMs = TIMEOUT_MS } = options;
   const baseUrl = `${uri.useTls ? "https" : "http"}://${uri.address}/gw`;
   const requests = new HttpRequests(options.fetch);
   const closing = new Closing(
@@ -57,7 +57,7 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     unary: (method, signal, timeoutMs, header, input, contextValues) =>
       runUnaryCall({
         ...(signal === undefined ? {} : { signal }),
-        timeoutMs: timeoutMs ?? usualTimeoutMs,
+        timeoutMs: timeoutMs ?? defaultTimeoutMs,
         req: {
           stream: false,
           service: method.parent,

@@ -11,7 +11,7 @@ import { systemClock } from "@mobilecoin-ts/runtime";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import type { Network, NetworkEnclave } from "../network.ts";
 import { Closing } from "./closing.ts";
-import { CredentialKeeper, type Credentials } from "./credentials.ts";
+import { CredentialCache, type Credentials } from "./credentials.ts";
 import { type EnclaveCheck, outcomeOf } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
 import { ServerHealth } from "./server-health.ts";
@@ -70,12 +70,12 @@ export class NetworkServices {
     const { chainId, trust } = this.#network;
     const uris = this.#network[name].map((uri) => new ServiceUri(KINDS[name], uri));
     const { credentials: ask, onEndpoint } = this.#options;
-    const credentials = ask === undefined ? undefined : new CredentialKeeper(() => ask(name));
+    const credentials = ask === undefined ? undefined : new CredentialCache(() => ask(name));
     const trusted = { identities: trust[name], root: this.#root, time: () => new Date(), chainId };
     const endpoints = uris.map((uri) => {
       const server = { service: name, uri: String(uri) };
       const health = new ServerHealth(systemClock, (healthy) => onEndpoint?.({ uri: server.uri, healthy }));
-      const verify = this.#told(name, server.uri, evidenceVerifier(trusted));
+      const verify = this.#reportingVerifier(name, server.uri, evidenceVerifier(trusted));
       const client = connect(() => ({
         transport: watchedTransport(this.#transportTo(uri), { clock: systemClock, health, credentials }),
         responderId: uri.responderId,
@@ -92,7 +92,7 @@ export class NetworkServices {
     return new ReportSource({
       identities: this.#network.trust.fogIngest,
       root: this.#root,
-      onEvidence: (url, result) => this.#tell("fogIngest", url, result),
+      onEvidence: (url, result) => this.#reportCheck("fogIngest", url, result),
       connect: (url) => {
         const transport = this.#transportTo(new ServiceUri("fogReport", url));
         return {
@@ -111,20 +111,20 @@ export class NetworkServices {
   }
 
   /** Wraps a verifier so that it reports each result to `onEnclave`. */
-  #told(enclave: NetworkEnclave, uri: string, verify: EvidenceVerifier): EvidenceVerifier {
+  #reportingVerifier(enclave: NetworkEnclave, uri: string, verify: EvidenceVerifier): EvidenceVerifier {
     return (...evidence) => {
       try {
         const verified = verify(...evidence);
-        this.#tell(enclave, uri, verified);
+        this.#reportCheck(enclave, uri, verified);
         return verified;
       } catch (error) {
-        if (error instanceof AttestationError) this.#tell(enclave, uri, error);
+        if (error instanceof AttestationError) this.#reportCheck(enclave, uri, error);
         throw error;
       }
     };
   }
 
-  #tell(enclave: NetworkEnclave, uri: string, result: VerifiedEvidence | AttestationError): void {
+  #reportCheck(enclave: NetworkEnclave, uri: string, result: VerifiedEvidence | AttestationError): void {
     this.#options.onEnclave?.({
       ...{ enclave, uri, time: new Date(), root: this.#root.kind },
       trusted: this.#network.trust[enclave],

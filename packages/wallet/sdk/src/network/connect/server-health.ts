@@ -5,9 +5,9 @@ const WEIGHT = 0.3;
 /** The latency penalty for a failed call. */
 const FAILURE_COST_MS = 10_000;
 /** The number of consecutive failures after which other servers are preferred. */
-const PATIENCE = 3;
-const FIRST_REST_MS = 1_000;
-const LONGEST_REST_MS = 60_000;
+const UNHEALTHY_THRESHOLD = 3;
+const INITIAL_BACKOFF_MS = 1_000;
+const MAX_BACKOFF_MS = 60_000;
 
 /** Tracks a server's latency and failures. */
 export class ServerHealth {
@@ -16,8 +16,8 @@ export class ServerHealth {
   #latencyMs: number | undefined;
   /** The moving average of the fraction of calls that failed, from 0 to 1. */
   #failureRate = 0;
-  #failuresInARow = 0;
-  #restsUntil = Number.NEGATIVE_INFINITY;
+  #consecutiveFailures = 0;
+  #backoffUntil = Number.NEGATIVE_INFINITY;
   #busyUntil = Number.NEGATIVE_INFINITY;
 
   /** @param onChange Called when the server is marked unhealthy, and when it recovers. */
@@ -29,27 +29,28 @@ export class ServerHealth {
   answered(latencyMs: number): void {
     this.#latencyMs = averaged(this.#latencyMs ?? latencyMs, latencyMs);
     this.#failureRate = averaged(this.#failureRate, 0);
-    const wasGivenUp = this.#failuresInARow >= PATIENCE;
-    this.#failuresInARow = 0;
-    this.#restsUntil = Number.NEGATIVE_INFINITY;
-    if (wasGivenUp) this.#onChange(true);
+    const wasUnhealthy = this.#consecutiveFailures >= UNHEALTHY_THRESHOLD;
+    this.#consecutiveFailures = 0;
+    this.#backoffUntil = Number.NEGATIVE_INFINITY;
+    if (wasUnhealthy) this.#onChange(true);
   }
 
   /** Records a failed call. `retryAfterMs` is the delay that the server requested. */
   failed(retryAfterMs = 0): void {
     const now = this.#clock.now();
     this.#failureRate = averaged(this.#failureRate, 1);
-    this.#failuresInARow++;
+    this.#consecutiveFailures++;
     this.#busyUntil = Math.max(this.#busyUntil, now + retryAfterMs);
-    if (this.#failuresInARow < PATIENCE) return;
-    this.#restsUntil =
-      now + growingPause(this.#failuresInARow - PATIENCE + 1, FIRST_REST_MS, LONGEST_REST_MS);
-    if (this.#failuresInARow === PATIENCE) this.#onChange(false);
+    if (this.#consecutiveFailures < UNHEALTHY_THRESHOLD) return;
+    this.#backoffUntil =
+      now +
+      growingPause(this.#consecutiveFailures - UNHEALTHY_THRESHOLD + 1, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+    if (this.#consecutiveFailures === UNHEALTHY_THRESHOLD) this.#onChange(false);
   }
 
   /** Whether the last call succeeded and the server is not rate limiting the client. */
   get isGood(): boolean {
-    return this.#failuresInARow === 0 && this.busyMs === 0;
+    return this.#consecutiveFailures === 0 && this.busyMs === 0;
   }
 
   /** The remainder of the delay that the server requested, in milliseconds. */
@@ -62,9 +63,9 @@ export class ServerHealth {
    * backoff.
    */
   get expectedMs(): number {
-    const restMs = Math.max(0, this.#restsUntil - this.#clock.now());
+    const restMs = Math.max(0, this.#backoffUntil - this.#clock.now());
     const callMs = (this.#latencyMs ?? 0) + this.#failureRate * FAILURE_COST_MS;
-    return callMs + this.busyMs + (restMs > 0 ? LONGEST_REST_MS + restMs : 0);
+    return callMs + this.busyMs + (restMs > 0 ? MAX_BACKOFF_MS + restMs : 0);
   }
 }
 

@@ -40,12 +40,12 @@ const REMEDIES: ReadonlyMap<Code, Remedy> = new Map([
 export function remedyFor(error: unknown): Remedy {
   if (error instanceof AttestationError) return refusedIdentity(error) === undefined ? "again" : "elsewhere";
   if (!(error instanceof ConnectError)) return "none";
-  if (patienceAskedBy(error) !== undefined) return "again";
+  if (requestedRetryDelay(error) !== undefined) return "again";
   return REMEDIES.get(error.code) ?? "none";
 }
 
 /** Returns the retry delay that a server requested in milliseconds, if any. */
-export function patienceAskedBy(error: unknown): number | undefined {
+export function requestedRetryDelay(error: unknown): number | undefined {
   return error instanceof ConnectError ? retryAfterOf(error.metadata) : undefined;
 }
 
@@ -93,7 +93,7 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
     case Code.Unauthenticated:
       return failure("Unauthenticated", `rejected the credentials: ${reason}; sign in again`, false);
     case Code.ResourceExhausted: {
-      const retryAfterMs = patienceAskedBy(error);
+      const retryAfterMs = requestedRetryDelay(error);
       if (retryAfterMs === undefined) return error;
       const seconds = Math.ceil(retryAfterMs / 1000);
       const text = `is rate limiting requests; retry in ${seconds} s`;

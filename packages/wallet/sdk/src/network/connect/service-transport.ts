@@ -1,9 +1,9 @@
 import type { Transport } from "@connectrpc/connect";
 import { isSessionLost } from "@mobilecoin-ts/connection";
 import type { Clock } from "@mobilecoin-ts/runtime";
-import type { CredentialKeeper } from "./credentials.ts";
+import type { CredentialCache } from "./credentials.ts";
 import type { ServerHealth } from "./server-health.ts";
-import { patienceAskedBy, remedyFor } from "./service-error.ts";
+import { remedyFor, requestedRetryDelay } from "./service-error.ts";
 
 /** A transport to a server, with optional methods to dispose of it and to clear its cookies. */
 export type ServiceTransport = Transport & Partial<Disposable> & { readonly clearCookies?: () => void };
@@ -11,7 +11,7 @@ export type ServiceTransport = Transport & Partial<Disposable> & { readonly clea
 export interface WatchOptions {
   readonly clock: Clock;
   readonly health: ServerHealth;
-  readonly credentials: CredentialKeeper | undefined;
+  readonly credentials: CredentialCache | undefined;
 }
 
 /** Wraps a transport so that it authenticates each call and records the server's health. */
@@ -29,7 +29,7 @@ export function watchedTransport(transport: ServiceTransport, options: WatchOpti
           return answer;
         } catch (error) {
           const isAboutServer = remedyFor(error) !== "none" && !isSessionLost(error);
-          if (isAboutServer && signal?.aborted !== true) health.failed(patienceAskedBy(error));
+          if (isAboutServer && signal?.aborted !== true) health.failed(requestedRetryDelay(error));
           throw error;
         }
       };

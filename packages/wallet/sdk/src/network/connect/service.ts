@@ -14,7 +14,7 @@ import {
 /** The maximum number of attempts for a read that fails with transient errors. */
 const MAX_FAILURES = 3;
 const FIRST_PAUSE_MS = 100;
-const LONGEST_PAUSE_MS = 2_000;
+const MAX_PAUSE_MS = 2_000;
 /** The maximum time that a read waits for a server that is rate limiting the client. */
 const MAX_WAIT_MS = 5_000;
 
@@ -73,15 +73,15 @@ export class Service<Client> {
     { signal, elsewhere = false }: ReadOptions,
   ): Promise<T> {
     const { clock, random, closing } = this.#options;
-    const passedOver = new Set<Endpoint<Client>>();
-    if (elsewhere && this.#current !== undefined && this.#endpoints.length > 1) passedOver.add(this.#current);
+    const excludedEndpoints = new Set<Endpoint<Client>>();
+    if (elsewhere && this.#current !== undefined && this.#endpoints.length > 1)
+      excludedEndpoints.add(this.#current);
     for (let failures = 0; ; ) {
-      const endpoint = this.#choose(passedOver);
+      const endpoint = this.#choose(excludedEndpoints);
       const { client, health } = endpoint;
       if (health.busyMs > MAX_WAIT_MS) throw serviceError(tooManyRequests(health.busyMs), endpoint);
       try {
-        const pauseMs =
-          failures === 0 ? 0 : random() * growingPause(failures, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
+        const pauseMs = failures === 0 ? 0 : random() * growingPause(failures, FIRST_PAUSE_MS, MAX_PAUSE_MS);
         const waitMs = Math.max(pauseMs, health.busyMs);
         if (waitMs > 0) await clock.sleep(waitMs, signal);
         return await ask(client, endpoint);
@@ -91,16 +91,16 @@ export class Service<Client> {
         if (error instanceof AttestationError) health.failed();
         const remedy = closing.isClosed ? "none" : remedyFor(error);
         if (remedy === "again") failures++;
-        if (remedy === "elsewhere") passedOver.add(endpoint);
-        const isLast = failures === MAX_FAILURES || passedOver.size === this.#endpoints.length;
+        if (remedy === "elsewhere") excludedEndpoints.add(endpoint);
+        const isLast = failures === MAX_FAILURES || excludedEndpoints.size === this.#endpoints.length;
         if (remedy === "none" || isLast) throw serviceError(error, endpoint);
       }
     }
   }
 
-  #choose(passedOver: ReadonlySet<Endpoint<Client>>): Endpoint<Client> {
-    if (this.#current?.health.isGood === true && !passedOver.has(this.#current)) return this.#current;
-    const [first, ...others] = this.#endpoints.filter((endpoint) => !passedOver.has(endpoint));
+  #choose(excludedEndpoints: ReadonlySet<Endpoint<Client>>): Endpoint<Client> {
+    if (this.#current?.health.isGood === true && !excludedEndpoints.has(this.#current)) return this.#current;
+    const [first, ...others] = this.#endpoints.filter((endpoint) => !excludedEndpoints.has(endpoint));
     if (first === undefined) throw noServer(this.#options.name);
     const best = others.reduce((a, b) => (b.health.expectedMs < a.health.expectedMs ? b : a), first);
     this.#current = best;
