@@ -61,11 +61,11 @@ function collect(failure: unknown, indent: number, label: string, lines: Line[],
   }
   const message = messageOf(failure);
   // A message may already include its cause, for readers who see only the message.
-  const isTold = message === "" || lines.some(({ text }) => text.includes(message));
-  if (!isTold) lines.push({ indent, text: `${label}${message}${codeOf(failure, message)}` });
+  const isAlreadyShown = message === "" || lines.some(({ text }) => text.includes(message));
+  if (!isAlreadyShown) lines.push({ indent, text: `${label}${message}${codeOf(failure, message)}` });
   if (failure instanceof AggregateError) {
     for (const error of failure.errors) {
-      collect(error, isTold ? indent : indent + 1, isTold ? label : ITEM, lines, seen);
+      collect(error, isAlreadyShown ? indent : indent + 1, isAlreadyShown ? label : ITEM, lines, seen);
     }
   }
   if (failure instanceof Error && failure.cause !== undefined) {

@@ -25,7 +25,7 @@ export class ConsensusTool {
   }
 
   status(uris: readonly string[]): Promise<void> {
-    return this.#overNodes(uris, async (nodes, signal) => {
+    return this.#withNodes(uris, async (nodes, signal) => {
       for (const { uri, client } of nodes) {
         const info = await client.lastBlockInfo(signal).catch((cause: unknown) => {
           signal.throwIfAborted();
@@ -40,7 +40,7 @@ export class ConsensusTool {
     uris: readonly string[],
     { index, period }: WaitOptions & { readonly index: bigint },
   ): Promise<void> {
-    return this.#overNodes(uris, async (nodes, signal) => {
+    return this.#withNodes(uris, async (nodes, signal) => {
       for (;;) {
         const last = await lastIndices(this.#terminal, nodes, signal);
         if (last?.every((reached) => reached >= index)) return;
@@ -53,7 +53,7 @@ export class ConsensusTool {
     uris: readonly string[],
     { period, beyondBlock }: WaitOptions & { readonly beyondBlock?: bigint },
   ): Promise<void> {
-    return this.#overNodes(uris, async (nodes, signal) => {
+    return this.#withNodes(uris, async (nodes, signal) => {
       let before: readonly bigint[] | undefined;
       for (;;) {
         const last = await lastIndices(this.#terminal, nodes, signal);
@@ -73,7 +73,7 @@ export class ConsensusTool {
     printScpLog(this.#terminal, folder, slot);
   }
 
-  async #overNodes(
+  async #withNodes(
     uris: readonly string[],
     use: (nodes: readonly NodeConnection[], signal: AbortSignal) => Promise<void>,
   ): Promise<void> {

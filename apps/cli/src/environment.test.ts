@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Command } from "commander";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { collectList, letVariablesSayNo, logOption, withEnvironment } from "./environment.ts";
+import { allowFalseVariables, collectList, logOption, withEnvironment } from "./environment.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -12,7 +12,7 @@ function optionsOf(...words: string[]): Record<string, unknown> {
     .requiredOption("--file <file...>", "", collectList())
     .option("--keep", "")
     .addOption(logOption());
-  letVariablesSayNo(command);
+  allowFalseVariables(command);
   return command.exitOverride().parse(words, { from: "user" }).opts();
 }
 

@@ -22,12 +22,12 @@ export function withEnvironment(
 }
 
 /** Lets environment variables turn boolean flags off. By default, commander treats any value as true. */
-export function letVariablesSayNo(command: Command): void {
+export function allowFalseVariables(command: Command): void {
   for (const option of command.options) {
     const isFlag = !option.required && !option.optional;
     if (isFlag && NO.test(process.env[option.envVar ?? ""]?.trim() ?? "yes")) delete option.envVar;
   }
-  for (const inner of command.commands) letVariablesSayNo(inner);
+  for (const inner of command.commands) allowFalseVariables(inner);
 }
 
 /** Treats blank variables as unset, because container templates define every variable whether or not it has a value. */
@@ -64,8 +64,8 @@ export function collectList(parse: (text: string) => string = (text) => text) {
 }
 
 /** Returns `--log`, which falls back to `RUST_LOG` and then `MC_LOG` (04 section 2.15). */
-export function logOption(byDefault = "info"): Option {
+export function logOption(defaultValue = "info"): Option {
   return new Option("--log <filter>", "log filter, such as info,mc_consensus=debug")
     .env(process.env.RUST_LOG === undefined ? "MC_LOG" : "RUST_LOG")
-    .default(byDefault);
+    .default(defaultValue);
 }

@@ -59,9 +59,9 @@ export function requireFreeOutput(path: string, rule: OutputRule): void {
     });
   }
   if (rule.overwrite === true || target.size === 0n || isOwnResult(path, target, rule)) return;
-  const orSaySo = "overwrite" in rule ? ", or add --overwrite to replace it" : "";
+  const overwriteHint = "overwrite" in rule ? ", or add --overwrite to replace it" : "";
   throw new CliError(`${path} already exists and is not earlier output of this command`, {
-    advice: `choose another output file${orSaySo}; nothing was changed`,
+    advice: `choose another output file${overwriteHint}; nothing was changed`,
   });
 }
 
@@ -94,13 +94,13 @@ function replace(path: string, content: string | Uint8Array, old: BigIntStats): 
     renameSync(next, path);
   } catch (cause) {
     rmSync(next, { force: true });
-    if (!isRefusalOfFolder(cause)) throw cause;
+    if (!isRenameForbidden(cause)) throw cause;
     // A bind-mounted file or one owned by another user can only be written in place.
     writeFileSync(path, content, { flush: true });
   }
 }
 
-function isRefusalOfFolder(error: unknown): boolean {
+function isRenameForbidden(error: unknown): boolean {
   const code = error instanceof Error && "code" in error ? error.code : undefined;
   return code === "EACCES" || code === "EPERM" || code === "EBUSY" || code === "EROFS";
 }

@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { expect, test } from "vitest";
-import { refuseRepeatedOptions, refuseStrayOptions } from "./overridden-options.ts";
+import { rejectRepeatedOptions, rejectStrayOptions } from "./overridden-options.ts";
 
 function run(line: string): string {
   let said = "";
@@ -17,10 +17,10 @@ function run(line: string): string {
     .command("status")
     .option("--folder <folder>")
     .action(() => say("status"));
-  refuseRepeatedOptions(program.command("pay").option("--amount <n>").option("--key <key...>")).action(() =>
+  rejectRepeatedOptions(program.command("pay").option("--amount <n>").option("--key <key...>")).action(() =>
     say("pay"),
   );
-  refuseStrayOptions(program);
+  rejectStrayOptions(program);
   try {
     program.parse(line.split(" "), { from: "user" });
   } catch {

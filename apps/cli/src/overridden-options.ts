@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 
 /** Rejects a parent command's options if the subcommand being run would silently ignore them. */
-export function refuseStrayOptions(program: Command): void {
+export function rejectStrayOptions(program: Command): void {
   program.hook("preAction", (_program, called) => {
     for (let above = called.parent; above !== null; above = above.parent) {
       const stray = above.options.find(
@@ -16,7 +16,7 @@ export function refuseStrayOptions(program: Command): void {
 }
 
 /** Allows subcommand options to appear before the subcommand name, where reference scripts put them. */
-export function takeOptionsBefore(tool: Command, ...flags: readonly string[]): void {
+export function allowOptionsBeforeSubcommand(tool: Command, ...flags: readonly string[]): void {
   const before = flags.map((text) => new Option(text, "equivalent to the subcommand's option").hideHelp());
   for (const option of before) tool.addOption(option);
   tool.hook("preSubcommand", (_tool, called) => {
@@ -36,7 +36,7 @@ export function takeOptionsBefore(tool: Command, ...flags: readonly string[]): v
  * Rejects options that are passed twice with different values, for commands that move money. In other commands the last
  * value wins, so that scripts can override inherited options.
  */
-export function refuseRepeatedOptions(command: Command): Command {
+export function rejectRepeatedOptions(command: Command): Command {
   for (const option of command.options) {
     if (option.variadic) continue;
     let before: { readonly value: unknown } | undefined;

@@ -1,11 +1,11 @@
 import { Command, CommanderError } from "commander";
 import type { CommandContext } from "./command-context.ts";
 import type { CommandEntry } from "./command-entry.ts";
-import { letVariablesSayNo } from "./environment.ts";
-import { tellIdleOptions } from "./idle-option.ts";
-import { refuseStrayOptions } from "./overridden-options.ts";
+import { allowFalseVariables } from "./environment.ts";
+import { reportIgnoredOptions } from "./idle-option.ts";
+import { rejectStrayOptions } from "./overridden-options.ts";
 import { REFERENCE_COMMANDS } from "./reference/commands.ts";
-import { ownCommand } from "./reference/programs.ts";
+import { resolveCommand } from "./reference/programs.ts";
 import { readUserPaths } from "./user-path.ts";
 
 const VERSION = "0.1.0";
@@ -219,9 +219,9 @@ export async function buildProgram(words: readonly string[], context: CommandCon
   }
   await REFERENCE_COMMANDS.find(({ name }) => name === named)?.add(program, context);
   readUserPaths(program);
-  letVariablesSayNo(program);
-  tellIdleOptions(program, context.terminal);
-  refuseStrayOptions(program);
+  allowFalseVariables(program);
+  reportIgnoredOptions(program, context.terminal);
+  rejectStrayOptions(program);
   return program;
 }
 
@@ -231,7 +231,7 @@ export async function buildProgram(words: readonly string[], context: CommandCon
  */
 export async function runWords(words: readonly string[], context: CommandContext): Promise<void> {
   try {
-    using own = ownCommand(words);
+    using own = resolveCommand(words);
     const program = await buildProgram(own.words, context);
     await program.parseAsync([...own.words], { from: "user" });
   } catch (error) {

@@ -4,10 +4,10 @@ import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 
 const FILE_URL = /^file:\/\//i;
-const URL_OF_SERVER = /^(?!file:)[a-z][a-z0-9+.-]+:\/\//i;
+const SERVER_URL = /^(?!file:)[a-z][a-z0-9+.-]+:\/\//i;
 
 /** The placeholder names that mark a value as a path. An archive may also be a URL, and evidence may be a node URI. */
-const NAMES_OF_PATHS = /^(path|file|folder|ledger|archive|evidence)s?$/;
+const PATH_PLACEHOLDERS = /^(path|file|folder|ledger|archive|evidence)s?$/;
 
 /**
  * Resolves a user-supplied location to an absolute path. Accepts paths relative to the working directory, a leading `~`
@@ -17,7 +17,7 @@ const NAMES_OF_PATHS = /^(path|file|folder|ledger|archive|evidence)s?$/;
  * @throws TypeError if a `file:` URL refers to another host.
  */
 export function userPath(text: string): string {
-  if (URL_OF_SERVER.test(text)) return text;
+  if (SERVER_URL.test(text)) return text;
   if (FILE_URL.test(text)) return fileURLToPath(plainFileUrl(text));
   return /^~(?=$|\/)/.test(text) ? join(homedir(), text.slice(1)) : resolve(text);
 }
@@ -36,13 +36,13 @@ function plainFileUrl(text: string): string {
  */
 export function readUserPaths(command: Command): void {
   for (const argument of command.registeredArguments) {
-    if (argument.parseArg !== undefined || !NAMES_OF_PATHS.test(argument.name())) continue;
+    if (argument.parseArg !== undefined || !PATH_PLACEHOLDERS.test(argument.name())) continue;
     if (argument.variadic) argument.argParser(collectPaths(undefined));
     else argument.argParser(userPath);
   }
   for (const option of command.options) {
     const [, valueName = ""] = /[<[]([a-z]+)(?:\.\.\.)?[\]>]/.exec(option.flags) ?? [];
-    if (option.parseArg !== undefined || !NAMES_OF_PATHS.test(valueName)) continue;
+    if (option.parseArg !== undefined || !PATH_PLACEHOLDERS.test(valueName)) continue;
     if (option.variadic) option.argParser(collectPaths(option.defaultValue));
     else option.argParser(userPath);
   }
@@ -50,9 +50,9 @@ export function readUserPaths(command: Command): void {
 }
 
 /** Returns a parser that collects paths. The first value replaces the default. */
-function collectPaths(byDefault: unknown) {
+function collectPaths(defaultValue: unknown) {
   return (text: string, before: readonly string[] | undefined): readonly string[] => [
-    ...(before === undefined || before === byDefault ? [] : before),
+    ...(before === undefined || before === defaultValue ? [] : before),
     userPath(text),
   ];
 }

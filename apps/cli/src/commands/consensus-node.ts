@@ -35,7 +35,7 @@ import {
   adminOption,
   authenticatorOf,
   corsOption,
-  MOST,
+  MAX_INTEGER_OPTION,
   type TokenOptions,
 } from "./server-options.ts";
 import { required, uriOf } from "./service-options.ts";
@@ -147,7 +147,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
       new Option("--client-tracking-capacity <n>", "maximum number of client sessions to track")
         .env("MC_CLIENT_TRACKING_CAPACITY")
         .default(10_000)
-        .argParser(parseWholeNumber(1, MOST)),
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     )
     .addOption(
       new Option(
@@ -207,7 +207,7 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
   };
   const start = async (keep: <T extends Closeable>(part: T) => T, stop: AbortSignal): Promise<void> => {
     if (options.originBlockPath !== undefined) {
-      await takeOrigin(options.ledgerPath, options.originBlockPath, stop, say);
+      await initializeFromOrigin(options.ledgerPath, options.originBlockPath, stop, say);
     }
     const store = keep(LedgerStore.open(options.ledgerPath, { create: true }));
     const { adminListenUri, enclaveWorkers, mintingTrustRoot, scpDebugDump, corsOrigins } = options;
@@ -244,17 +244,17 @@ async function runConsensusNode(options: NodeOptions, say: (line: string) => voi
     );
   };
   // Ignore startup errors if the operator has already asked the node to stop.
-  const unlessStopped = (stop: AbortSignal) => (error: unknown) => {
+  const ignoreIfStopped = (stop: AbortSignal) => (error: unknown) => {
     if (!stop.aborted) throw error;
   };
-  await gracefulRun((keep, stop) => start(keep, stop).catch(unlessStopped(stop)), {
+  await gracefulRun((keep, stop) => start(keep, stop).catch(ignoreIfStopped(stop)), {
     logger,
     stop: failed.signal,
   });
 }
 
 /** Initializes an empty ledger with a copy of another ledger. */
-async function takeOrigin(
+async function initializeFromOrigin(
   ledger: string,
   origin: string,
   signal: AbortSignal,

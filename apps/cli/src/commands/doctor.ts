@@ -4,7 +4,7 @@ import { CliError } from "../cli-error.ts";
 import type { CommandContext } from "../command-context.ts";
 import { checkOptions } from "../doctor/check-options.ts";
 import { Findings } from "../doctor/findings.ts";
-import { ownCommand } from "../reference/programs.ts";
+import { resolveCommand } from "../reference/programs.ts";
 import { uriOf } from "./service-options.ts";
 import { addJsonOption, examples } from "./shared-options.ts";
 
@@ -45,11 +45,11 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
       const findings = new Findings();
       if (URI.test(words[0] ?? "")) await checkAddresses(findings, words);
       else {
-        using own = ownCommand(words);
+        using own = resolveCommand(words);
         await checkConfiguration(findings, await build(own.words, context), own.words);
       }
       findings.print(context.terminal, json);
-      if (!findings.isWell) process.exitCode = PROBLEMS_FOUND;
+      if (!findings.isHealthy) process.exitCode = PROBLEMS_FOUND;
     });
 }
 

@@ -23,7 +23,7 @@ const GRAMINE_OPTIONS = {
 } as const;
 
 /** The variable that names the default parent directory for the state of simulated enclaves. */
-const SIMULATION_FOLDER = "MC_SIMULATION_DIR";
+const SIMULATION_DIR_VARIABLE = "MC_SIMULATION_DIR";
 
 /** The options that control how a server's enclave runs. */
 export interface EnclaveOptions {
@@ -86,7 +86,7 @@ export function addEnclaveOptions(command: Command): Command {
  */
 export async function enclaveSite(options: EnclaveOptions, chainId: string): Promise<EnclaveSite> {
   const { enclaveMode: kind, developmentRoot, sealFolder, gramineManifest, pccsUrl, pccsCa } = options;
-  refuseOptionsOf(kind === "gramine" ? SIMULATION_OPTIONS : GRAMINE_OPTIONS, options);
+  rejectOptionsOfOtherMode(kind === "gramine" ? SIMULATION_OPTIONS : GRAMINE_OPTIONS, options);
   if (kind === "gramine") {
     const name = required(gramineManifest, "--gramine-manifest", kind);
     const file = `${name}.manifest.sgx`;
@@ -103,7 +103,7 @@ export async function enclaveSite(options: EnclaveOptions, chainId: string): Pro
   }
   // Reject simulated enclaves on public networks before creating any files.
   requireRootForChain({ der: new Uint8Array(0), kind: "development" }, chainId);
-  const folder = process.env[SIMULATION_FOLDER];
+  const folder = process.env[SIMULATION_DIR_VARIABLE];
   const within = (name: string) => (folder === undefined ? undefined : join(userPath(folder), name));
   const root = required(developmentRoot ?? within("attestation"), "--development-root", kind);
   return {
@@ -120,7 +120,7 @@ function collateralService(url: string | undefined, caFile: string | undefined) 
 }
 
 /** Rejects options for another enclave mode, which suggest that the operator expects a different kind of enclave. */
-function refuseOptionsOf(
+function rejectOptionsOfOtherMode(
   others: Readonly<Partial<Record<keyof EnclaveOptions, string>>>,
   options: EnclaveOptions,
 ): void {

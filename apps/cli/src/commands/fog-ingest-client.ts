@@ -45,7 +45,7 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
       .addOption(uriOption().env("MC_URI"))
       .addOption(retryOption("--retry-seconds <s>").env("MC_RETRY_SECONDS").default(10));
   const summaryOf = async (command: Command, call: (client: IngestClient) => Promise<IngestSummary>) => {
-    const summary = await steer(tool, command, call);
+    const summary = await callIngestServer(tool, command, call);
     print(terminal, describeSummary(summary));
   };
 
@@ -88,11 +88,11 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
         .makeOptionMandatory(),
     )
     .action(async ({ key }: { readonly key: Uint8Array }, command: Command) => {
-      await steer(tool, command, (client) => client.reportLostIngressKey(key));
+      await callIngestServer(tool, command, (client) => client.reportLostIngressKey(key));
     });
   add("get-missed-block-ranges", "print the block ranges that wallets must scan themselves").action(
     async (_: ConnectionOptions, command: Command) => {
-      const ranges = await steer(tool, command, (client) => client.missedBlockRanges());
+      const ranges = await callIngestServer(tool, command, (client) => client.missedBlockRanges());
       print(
         terminal,
         ranges.map(({ startBlock, endBlock }) => sorted({ start_block: startBlock, end_block: endBlock })),
@@ -118,7 +118,7 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
     )
     .addOption(new Option("-r, --include-retired", "include retired keys").env("MC_INCLUDE_RETIRED"))
     .action(async (filter: RecordOptions, command: Command) => {
-      const records = await steer(tool, command, (client) => client.ingressKeyRecords(filter));
+      const records = await callIngestServer(tool, command, (client) => client.ingressKeyRecords(filter));
       const described = records.map((record) =>
         sorted({
           ingress_public_key: hexOf(record.ingressPublicKey?.data),
@@ -147,7 +147,7 @@ function retryOption(flags: string): Option {
 }
 
 /** Calls the server that is specified in the options of either the parent command or the subcommand. */
-async function steer<T>(
+async function callIngestServer<T>(
   tool: Command,
   command: Command,
   call: (client: IngestClient) => Promise<T>,

@@ -9,7 +9,7 @@ import { type Command, Option } from "commander";
 import type { CommandContext } from "../command-context.ts";
 import { collectList } from "../environment.ts";
 import { addBlockSourceOptions, type BlockSourceOptions, openBlockSource } from "./block-source-options.ts";
-import { MOST } from "./server-options.ts";
+import { MAX_INTEGER_OPTION } from "./server-options.ts";
 import { required } from "./service-options.ts";
 import {
   addRouterOrStoreOptions,
@@ -88,7 +88,7 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
     .addOption(
       new Option("--query-retries <n>", "maximum number of attempts to query a store that does not respond")
         .default(3)
-        .argParser(parseWholeNumber(1, MOST)),
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     );
   addRouterOrStoreOptions(addBlockSourceOptions(command), "fogLedger")
     .addHelpText(
@@ -157,13 +157,13 @@ function addMapOptions(command: Command): Command {
       new Option("--omap-capacity <n>", "maximum number of key images in the oblivious map")
         .env("MC_OMAP_CAPACITY")
         .default(1_048_576)
-        .argParser(parseWholeNumber(1, MOST)),
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     )
     .addOption(
       new Option("--poll_interval_ms <ms>", "milliseconds between checks for new blocks")
         .env("MC_POLL_INTERVAL_MS")
         .default(250)
-        .argParser(parseWholeNumber(1, MOST)),
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     );
 }
 

@@ -30,7 +30,7 @@ const ACCESS_LISTS = [
  * How long `--once` retries a failing store. Without `--once`, a store that has responded before is retried
  * indefinitely.
  */
-const ONCE_PATIENCE_MS = 60_000;
+const ONCE_RETRY_LIMIT_MS = 60_000;
 
 interface DistributionOptions {
   readonly ledgerPath: string;
@@ -108,7 +108,7 @@ async function distribute(options: DistributionOptions, terminal: CommandContext
     destination: openDestination(destination, {
       log: logger,
       ...(acl === undefined ? {} : { accessList: acl }),
-      ...(once ? { giveUpAfterMs: ONCE_PATIENCE_MS } : {}),
+      ...(once ? { giveUpAfterMs: ONCE_RETRY_LIMIT_MS } : {}),
     }),
     mergeBuckets: options.mergeBuckets,
     log: logger,

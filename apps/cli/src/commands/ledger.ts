@@ -35,10 +35,10 @@ import {
   type SharedOptions,
 } from "./shared-options.ts";
 
-const GO_ON = "run the same command again to resume";
-const MOST_THREADS = 256;
+const RESUME_ADVICE = "run the same command again to resume";
+const MAX_THREADS = 256;
 /** How long to retry a failing object store. */
-const STORE_PATIENCE_MS = 60_000;
+const STORE_RETRY_LIMIT_MS = 60_000;
 
 /** Adds `mobilecoin ledger` and its subcommands. */
 export function addLedgerCommands(program: Command, context: CommandContext): void {
@@ -62,10 +62,10 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     .option(
       "--threads <n>",
       "number of threads for verifying a ledger directory (default: the number of cores)",
-      parseWholeNumber(1, MOST_THREADS),
+      parseWholeNumber(1, MAX_THREADS),
     )
     .action(async (paths: readonly string[], options: VerifyOptions) => {
-      requireOnePlace(paths[0], options);
+      requireSingleSource(paths[0], options);
       using progress = new Progress();
       const summary = await interruptible("run the same command to start over", (signal) =>
         verify(context, paths, options, signal, (line) => progress.show(line)),
@@ -94,7 +94,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       examples("mobilecoin ledger show latest", "mobilecoin ledger show 3 path/to/ledger --json"),
     )
     .action(async (which: string, folder: string | undefined, options: SharedOptions) => {
-      requireOnePlace(folder, options);
+      requireSingleSource(folder, options);
       const data = await blockAt(context, which, folder, options);
       if (options.json) return printJson(terminal, describeBlock(data));
       for (const [name, value] of Object.entries(describeBlock(data))) {
@@ -121,12 +121,12 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
         folder: string | undefined,
         options: SharedOptions & { mergeBuckets: string },
       ) => {
-        requireOnePlace(folder, options);
+        requireSingleSource(folder, options);
         await using store = await openLedger(context, folder, options);
         using progress = new Progress();
         const mergeBuckets = options.mergeBuckets.split(",").filter(Boolean).map(readIndex);
         const show = (index: bigint) => progress.show(`block ${index} of ${store.blockCount()} written`);
-        const written = await interruptible(GO_ON, (signal) =>
+        const written = await interruptible(RESUME_ADVICE, (signal) =>
           isAbsolute(archive)
             ? exportArchive(store, archive, {
                 signal,
@@ -135,7 +135,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
               })
             : new LedgerPublisher({
                 store,
-                destination: openDestination(archive, { giveUpAfterMs: STORE_PATIENCE_MS }),
+                destination: openDestination(archive, { giveUpAfterMs: STORE_RETRY_LIMIT_MS }),
                 mergeBuckets,
                 onPublished: show,
               }).publishNew(signal),
@@ -163,10 +163,11 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       const fetcher = archiveFetcher(archives.map(archiveUrl));
       using progress = new Progress();
       // Check the archives first, so that a typo does not leave an empty ledger behind.
-      if (!isLedgerFolder(folder)) await interruptible(GO_ON, (signal) => requireOrigin(fetcher, signal));
+      if (!isLedgerDirectory(folder))
+        await interruptible(RESUME_ADVICE, (signal) => requireOrigin(fetcher, signal));
       await using store = LedgerStore.open(folder, { create: true });
       const before = store.blockCount();
-      const appended = await interruptible(GO_ON, (signal) =>
+      const appended = await interruptible(RESUME_ADVICE, (signal) =>
         importArchive(store, fetcher, {
           signal,
           ...(blockCount === undefined ? {} : { blockCount }),
@@ -192,11 +193,11 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     .addHelpText("after", examples("mobilecoin ledger convert /var/lib/consensus/ledger ./ledger"))
     .action(async (origin: string, folder: string) => {
       printLine(terminal, `Converting ${origin}. This takes several minutes for a long chain.`);
-      const isMade = await interruptible(
+      const wasCreated = await interruptible(
         "nothing was changed; run the same command to start over",
         (signal) => copyOriginLedger(folder, origin, { signal }),
       );
-      if (!isMade) {
+      if (!wasCreated) {
         throw new CliError(`${folder} already contains a ledger`, {
           advice: "choose a directory that does not exist; nothing was changed",
         });
@@ -209,7 +210,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     });
 }
 
-function requireOnePlace(place: string | undefined, { dataDir }: SharedOptions): void {
+function requireSingleSource(place: string | undefined, { dataDir }: SharedOptions): void {
   if (place === undefined || dataDir === undefined) return;
   throw new CliError(`${place} and --data-dir ${dataDir} specify two different sources`, {
     advice: "pass only one of them",
@@ -221,11 +222,11 @@ async function openLedger(
   folder: string | undefined,
   options: SharedOptions,
 ): Promise<LedgerStore> {
-  return LedgerStore.open(folder ?? (await ownLedgerFolder(context, options)), { readOnly: true });
+  return LedgerStore.open(folder ?? (await devnetLedgerDirectory(context, options)), { readOnly: true });
 }
 
 /** Returns the ledger directory of the local network. */
-async function ownLedgerFolder(context: CommandContext, options: SharedOptions): Promise<string> {
+async function devnetLedgerDirectory(context: CommandContext, options: SharedOptions): Promise<string> {
   const dataDir = dataDirFor(context, options.dataDir);
   if (!hasNetworkPlan(dataDir)) {
     throw new CliError(`there is no ledger in ${dataDir}`, {
@@ -250,7 +251,7 @@ async function blockAt(
       advice: "specify the block by its index",
     });
   }
-  const data = await interruptible(GO_ON, (signal) =>
+  const data = await interruptible(RESUME_ADVICE, (signal) =>
     archiveFetcher([archiveUrl(folder)], { mergeBuckets: [] }).block(readIndex(which), { signal }),
   );
   if (data === undefined) throw new CliError(`there is no block ${which} in the archive ${folder}`);
@@ -281,7 +282,7 @@ async function verify(
     return verifyBlocks(readArchiveFiles(paths));
   if (first !== undefined && isArchive(first))
     return verifyBlocks(archiveFetcher([archiveUrl(first)]).blocks(0n, { signal }));
-  if (first !== undefined && !isLedgerFolder(first)) {
+  if (first !== undefined && !isLedgerDirectory(first)) {
     throw new CliError(
       existsSync(first)
         ? `${first} contains neither a ledger nor an archive`
@@ -289,7 +290,7 @@ async function verify(
       { advice: "check the path" },
     );
   }
-  return verifyLedgerFolder(first ?? (await ownLedgerFolder(context, options)), {
+  return verifyLedgerFolder(first ?? (await devnetLedgerDirectory(context, options)), {
     ...(options.threads === undefined ? {} : { threads: options.threads }),
     signal,
     onProgress: (share, { txOuts }) => show(`${Math.floor(100 * share)} %: ${txOuts} outputs verified`),
@@ -301,7 +302,7 @@ async function requireOrigin(archives: ArchiveFetcher, signal: AbortSignal): Pro
   if ((await archives.block(0n, { signal })) === undefined) await archives.requireEnd(0n, { signal });
 }
 
-function isLedgerFolder(path: string): boolean {
+function isLedgerDirectory(path: string): boolean {
   return existsSync(join(path, "data.mdb"));
 }
 

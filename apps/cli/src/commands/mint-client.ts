@@ -15,7 +15,7 @@ import type {
   TxFileOptions,
 } from "../mint/mint-options.ts";
 import { addOverwriteOption } from "../output-file.ts";
-import { refuseRepeatedOptions } from "../overridden-options.ts";
+import { rejectRepeatedOptions } from "../overridden-options.ts";
 import { userPath } from "../user-path.ts";
 import { examples } from "./shared-options.ts";
 
@@ -40,7 +40,7 @@ const ENVIRONMENT = {
 };
 
 /** Per-subcommand overrides of the environment variable names. */
-const OWN_VARIABLES: Readonly<Record<string, object>> = {
+const SUBCOMMAND_VARIABLES: Readonly<Record<string, object>> = {
   "submit-mint-config-tx": { "--tx-file": "MC_MINTING_CONFIG_TX_FILES" },
   "submit-mint-tx": { "--tx-file": "MC_MINTING_TX_FILES" },
   "sign-governors": { "--signing-key": "MC_MINTING_SIGNING_KEY" },
@@ -64,7 +64,7 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
       ),
     );
   const add = (name: string): Command =>
-    withEnvironment(mint.command(name), { ...ENVIRONMENT, ...OWN_VARIABLES[name] });
+    withEnvironment(mint.command(name), { ...ENVIRONMENT, ...SUBCOMMAND_VARIABLES[name] });
 
   withNode(withSigning(withConfigFile(add("generate-and-submit-mint-config-tx"))))
     .description("create, sign and submit a transaction that replaces a token's mint configurations")
@@ -176,7 +176,7 @@ function withNonceAndTombstone(command: Command): Command {
 }
 
 function withMint(command: Command): Command {
-  return refuseRepeatedOptions(
+  return rejectRepeatedOptions(
     withNonceAndTombstone(
       command
         .requiredOption("--recipient <code>", "address code of the recipient")

@@ -11,7 +11,7 @@ const MAX_OUTPUTS = 10_000;
 
 /** Adds the `mobilecoin network` subcommands that create the files for a new network. */
 export function addNewNetworkCommands(network: Command, terminal: Terminal): void {
-  const load = async () => new (await import("../new-network/network-maker.ts")).NetworkMaker(terminal);
+  const load = async () => new (await import("../new-network/network-maker.ts")).NetworkGenerator(terminal);
 
   network
     .command("new-key <files...>")

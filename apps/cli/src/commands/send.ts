@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../command-context.ts";
-import { refuseRepeatedOptions } from "../overridden-options.ts";
+import { rejectRepeatedOptions } from "../overridden-options.ts";
 import type { SendOptions } from "../wallet/send-payment.ts";
 import { addDataDirOption, addFogOptions, addJsonOption, examples } from "./shared-options.ts";
 
@@ -35,7 +35,7 @@ export function addSendCommand(program: Command, context: CommandContext): void 
     .action(async (options: SendOptions) =>
       (await import("../wallet/send-payment.ts")).sendPayment(context, options),
     );
-  refuseRepeatedOptions(send);
+  rejectRepeatedOptions(send);
 }
 
 function parseIdempotencyKey(text: string): string {

@@ -22,12 +22,15 @@ import { parseWholeNumber } from "./shared-options.ts";
 // its scripts and Helm charts keep working.
 
 /** The upper bound for counts and durations that have no meaningful limit. */
-export const MOST = 999_999_999;
+export const MAX_INTEGER_OPTION = 999_999_999;
 
 /** Returns a factory for integer options with a minimum of `least`, an environment variable and a default. */
 export function numberOptions(least: number) {
-  return (flags: string, description: string, variable: string, byDefault: number): Option =>
-    new Option(flags, description).env(variable).default(byDefault).argParser(parseWholeNumber(least, MOST));
+  return (flags: string, description: string, variable: string, defaultValue: number): Option =>
+    new Option(flags, description)
+      .env(variable)
+      .default(defaultValue)
+      .argParser(parseWholeNumber(least, MAX_INTEGER_OPTION));
 }
 
 export interface ServerOptions {
@@ -113,7 +116,7 @@ export function addTokenOptions(command: Command): Command {
       )
         .env("MC_CLIENT_AUTH_TOKEN_MAX_LIFETIME")
         .default(86_400)
-        .argParser(parseWholeNumber(1, MOST)),
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     );
 }
 

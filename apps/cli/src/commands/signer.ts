@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../command-context.ts";
-import { IdleOption } from "../idle-option.ts";
+import { IgnoredOption } from "../idle-option.ts";
 import { addOverwriteOption } from "../output-file.ts";
-import { takeOptionsBefore } from "../overridden-options.ts";
+import { allowOptionsBeforeSubcommand } from "../overridden-options.ts";
 import type { SignerOptions, SignerRequestOptions, SignTxOptions } from "../signer-files.ts";
 import { printLine } from "../terminal.ts";
 import { userPath } from "../user-path.ts";
@@ -37,7 +37,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
     .command("import <phrase...>")
     .description("create a secrets file from an existing recovery phrase")
     .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
-    .addOption(new IdleOption("-n, --name <name>", "secrets files do not store a name"))
+    .addOption(new IgnoredOption("-n, --name <name>", "secrets files do not store a name"))
     .action(async (words: readonly string[], { output }: SignerOptions) =>
       (await files()).importSecrets(output, words.join(" ")),
     );
@@ -71,7 +71,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       printLine(context.terminal, `The signed transaction is in ${options.output}.`);
     });
 
-  takeOptionsBefore(signer, "-s, --secret-file <file>", "-a, --account-secrets-file <file>");
+  allowOptionsBeforeSubcommand(signer, "-s, --secret-file <file>", "-a, --account-secrets-file <file>");
 }
 
 function parseSubaddresses(text: string, earlier: readonly bigint[] = []): readonly bigint[] {

@@ -5,21 +5,21 @@ import {
 } from "@mobilecoin-ts/wallet-service";
 import type { Command } from "commander";
 import { printLine, printTable, type Terminal } from "../terminal.ts";
-import { readForeignWallet } from "../wallet-service/foreign-wallet.ts";
+import { readWalletToMigrate } from "../wallet-service/foreign-wallet.ts";
 import { readNewPassphrase, readPassphrases, tryPassphrases } from "../wallet-service/passphrase.ts";
 
 /** The options inherited from the `wallet-service` command. */
-interface FolderOptions {
+interface WalletDirectoryOptions {
   readonly walletDb: string;
   readonly passphraseFile?: string;
 }
 
-interface PassphraseOptions extends FolderOptions {
+interface PassphraseOptions extends WalletDirectoryOptions {
   readonly newPassphraseFile?: string;
 }
 
 /** Adds the commands that back up, restore and re-encrypt a wallet directory, and that preview a migration. */
-export function addWalletServiceKeepingCommands(service: Command, terminal: Terminal): void {
+export function addMaintenanceCommands(service: Command, terminal: Terminal): void {
   // The parent command defines options with the same names and receives their values.
   const add = (name: string, description: string) =>
     service
@@ -29,13 +29,13 @@ export function addWalletServiceKeepingCommands(service: Command, terminal: Term
   add("backup", "back up the wallet store to one encrypted file, even while the service is running")
     .argument("<file>", "backup file; an existing file is replaced only once the new backup is complete")
     .action(async (file: string, _options: unknown, command: Command) => {
-      const { walletDb } = command.optsWithGlobals<FolderOptions>();
+      const { walletDb } = command.optsWithGlobals<WalletDirectoryOptions>();
       printLine(terminal, `${await backUpWalletService(walletDb, file)} records in ${file}`);
     });
   add("restore", "restore a backup into a directory that has no wallet")
     .argument("<file>", "backup file to restore")
     .action(async (file: string, _options: unknown, command: Command) => {
-      const { walletDb } = command.optsWithGlobals<FolderOptions>();
+      const { walletDb } = command.optsWithGlobals<WalletDirectoryOptions>();
       await restoreWalletService(file, walletDb);
       printLine(terminal, `restored to ${walletDb}`);
     });
@@ -65,7 +65,7 @@ export function addWalletServiceKeepingCommands(service: Command, terminal: Term
 }
 
 async function preview(path: string, terminal: Terminal): Promise<void> {
-  using wallet = await readForeignWallet(path);
+  using wallet = await readWalletToMigrate(path);
   const { accounts, gifts, monitors } = wallet;
   printLine(terminal, `${accounts.length} accounts, ${gifts.length} gift codes, ${monitors.length} monitors`);
   const rows = accounts.map(({ id, summary }) => [

@@ -16,7 +16,7 @@ import { impliedNetwork } from "../wallet-service/service-network.ts";
 import { uriOf } from "./service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "./shared-options.ts";
 import { addApprovalCommands } from "./wallet-service-approvals.ts";
-import { addWalletServiceKeepingCommands } from "./wallet-service-keeping.ts";
+import { addMaintenanceCommands } from "./wallet-service-keeping.ts";
 import { addWalletServiceKeyCommands } from "./wallet-service-keys.ts";
 import { addWebhookCommands } from "./wallet-service-webhooks.ts";
 
@@ -158,7 +158,7 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
   requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
   // Falling back to a default for one of these would silently open another wallet or ledger.
   ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
-  addWalletServiceKeepingCommands(command, terminal);
+  addMaintenanceCommands(command, terminal);
   addWalletServiceKeyCommands(command, terminal);
   addApprovalCommands(command, terminal);
   addWebhookCommands(command, terminal);

@@ -39,7 +39,7 @@ import { addJsonOption, examples, parseBlockIndex, parseSeconds } from "./shared
 const VIOLATIONS_FOUND = 3;
 /** The exit status when an archive could not be read completely. */
 const SOURCE_FAILED = 1;
-const GO_ON = "progress is saved; run the same command again to resume";
+const RESUME_ADVICE = "progress is saved; run the same command again to resume";
 
 const CONFIG_HELP = `
 Configuration (TOML; paths are relative to its directory):
@@ -189,7 +189,7 @@ async function sync(options: WatchOptions & { readonly json?: boolean }, termina
   const onViolation = (violation: Violation) => found.push(violation);
   const watcher = watcherOf(options, config, { db, nodes, log, onViolation });
   using progress = new Progress();
-  const read = await interruptible(GO_ON, async (signal) => {
+  const read = await interruptible(RESUME_ADVICE, async (signal) => {
     let total = 0;
     for (;;) {
       const blocks = await watcher.syncOnce(signal);

@@ -150,7 +150,7 @@ export function signUnbalanced(unsigned: UnsignedTx, { account }: Actor): Tx {
 }
 
 /** Returns a copy of an unsigned transaction with one bit flipped in the last sibling of its first membership proof. */
-export function withBentProof(unsigned: UnsignedTx): UnsignedTx {
+export function withCorruptedProof(unsigned: UnsignedTx): UnsignedTx {
   const { txPrefix } = unsigned;
   const [input, ...otherInputs] = txPrefix.inputs;
   const [proof, ...otherProofs] = input?.proofs ?? [];

@@ -15,7 +15,7 @@ import {
   signUnbalanced,
   unsignedPayment,
   unspentInput,
-  withBentProof,
+  withCorruptedProof,
   withOtherAmount,
 } from "./attack-transactions.ts";
 import { type Actor, type Cast, secondWallet } from "./cast.ts";
@@ -23,7 +23,7 @@ import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
 import { confirmedByAll } from "./payment-story.ts";
 
 /** Tries attacks that are available to any account owner, and shows the node's responses. */
-export async function tellAttacks(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
+export async function showAttacks(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
   narrator.step("Attacks");
   const attacker = cast.funded[3]!;
   const accomplice = cast.funded[2]!;
@@ -49,7 +49,7 @@ export async function tellAttacks(narrator: Narrator, devnet: Devnet, cast: Cast
 }
 
 /** Proposes a transaction and checks that the node rejects it with `expected`. */
-async function requireRefused(
+async function requireRejected(
   narrator: Narrator,
   devnet: Devnet,
   tx: Tx,
@@ -87,7 +87,7 @@ async function doubleSpend(
   narrator.detail(
     `the first payment is in block ${blockIndex}; the second reveals the same key image ${shortHex(again)}`,
   );
-  await requireRefused(narrator, devnet, second.tx, "ContainsSpentKeyImage");
+  await requireRejected(narrator, devnet, second.tx, "ContainsSpentKeyImage");
 }
 
 async function inflation(
@@ -104,20 +104,20 @@ async function inflation(
   );
   const to = accomplice.wallet.address;
   const inflated = await unsignedPayment(devnet, attacker, [input], [{ to, value: available + extra }]);
-  const refusal = ringCtRefusal(() => signHonestly(inflated, attacker));
+  const refusal = signingError(() => signHonestly(inflated, attacker));
   expectThat(refusal?.code === "ValueNotConserved", "the builder fails with ValueNotConserved");
   narrator.detail(`the builder refuses to sign: ${refusal.code}, ${refusal.message}`);
 
   const forged = signUnbalanced(inflated, attacker);
   narrator.detail("so the attacker signs it anyway, with a genuine range proof and a genuine ring signature");
-  await requireRefused(narrator, devnet, forged, "InvalidTransactionSignature");
+  await requireRejected(narrator, devnet, forged, "InvalidTransactionSignature");
 
   const honest = signHonestly(
     await unsignedPayment(devnet, attacker, [input], [{ to, value: available }]),
     attacker,
   );
   narrator.detail("or signs an honest transaction and then swaps in the larger commitment and masked amount");
-  await requireRefused(narrator, devnet, withOtherAmount(honest, forged), "InvalidTransactionSignature");
+  await requireRejected(narrator, devnet, withOtherAmount(honest, forged), "InvalidTransactionSignature");
 }
 
 async function wrongProof(
@@ -131,11 +131,11 @@ async function wrongProof(
   const input = await unspentInput(devnet, attacker);
   const value = input.value - DEFAULT_MINIMUM_FEE;
   const bent = signHonestly(
-    withBentProof(await unsignedPayment(devnet, attacker, [input], [{ to, value }])),
+    withCorruptedProof(await unsignedPayment(devnet, attacker, [input], [{ to, value }])),
     attacker,
   );
   requireSignatureHolds(narrator, bent);
-  await requireRefused(narrator, devnet, bent, "InvalidTxOutMembershipProof");
+  await requireRejected(narrator, devnet, bent, "InvalidTxOutMembershipProof");
 
   const wealth = parseTokenAmount("5000000");
   narrator.say(
@@ -154,7 +154,7 @@ async function wrongProof(
     `the ledger does not contain ${bytesToHex(invented.txOut.publicKey)}`,
   );
   requireSignatureHolds(narrator, tx);
-  await requireRefused(narrator, devnet, tx, "InvalidTxOutMembershipProof");
+  await requireRejected(narrator, devnet, tx, "InvalidTxOutMembershipProof");
 }
 
 /** Verifies the signature, to show that the node rejects the transaction only because of its membership proof. */
@@ -166,7 +166,7 @@ function requireSignatureHolds(narrator: Narrator, { prefix, signature }: Tx): v
 }
 
 /** Returns the error that prevents signing, or undefined if signing succeeds. */
-function ringCtRefusal(sign: () => Tx): TransactionError | undefined {
+function signingError(sign: () => Tx): TransactionError | undefined {
   try {
     sign();
     return undefined;

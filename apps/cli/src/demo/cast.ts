@@ -29,7 +29,7 @@ export function mobOf({ wallet }: Actor): bigint {
   return wallet.balances().get(MOB_TOKEN_ID) ?? 0n;
 }
 
-export function everybody({ funded, newcomer }: Cast): readonly Actor[] {
+export function allActors({ funded, newcomer }: Cast): readonly Actor[] {
   return [...funded, newcomer];
 }
 
@@ -59,8 +59,8 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
     newcomer,
     contacts: new Map([...funded, newcomer].map(({ name, wallet }) => [name, wallet.address])),
   };
-  const { ms } = await timed(() => Promise.all(everybody(cast).map(({ wallet }) => wallet.sync())));
-  for (const one of everybody(cast)) {
+  const { ms } = await timed(() => Promise.all(allActors(cast).map(({ wallet }) => wallet.sync())));
+  for (const one of allActors(cast)) {
     const code = encodePrintable({ kind: "publicAddress", address: one.wallet.address });
     narrator.say(
       `${one.name.padEnd(9)} ${formatTokenAmount(mobOf(one))} in ${count(one.wallet.outputs.length, "output")}, ` +

@@ -2,11 +2,11 @@ import { DEVNET_FEE_VIEW_KEY, type Devnet } from "@mobilecoin-ts/devnet";
 import { verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import { matchViewKey, TOTAL_MOB, UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
-import { type Cast, everybody, mobOf } from "./cast.ts";
+import { allActors, type Cast, mobOf } from "./cast.ts";
 import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
 /** Verifies the whole ledger, and checks that the balances and fees add up to the total MOB supply. */
-export async function tellClosingBalance(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
+export async function showClosingBalance(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
   narrator.step("The final ledger");
   const { value: summary, ms } = await timed(() => verifyLedger(devnet.store));
   const blocks = devnet.store.blockCount();
@@ -15,10 +15,10 @@ export async function tellClosingBalance(narrator: Narrator, devnet: Devnet, cas
     `${count(summary.blocks, "block")} verified from the origin, with ${count(summary.txOuts, "output")}, ` +
       `${count(summary.keyImages, "key image")}, ${count(summary.signatures, "signature")}: ${milliseconds(ms)}.`,
   );
-  await Promise.all(everybody(cast).map(({ wallet }) => wallet.sync()));
-  for (const one of everybody(cast)) narrator.say(`${one.name.padEnd(9)} ${formatTokenAmount(mobOf(one))}`);
+  await Promise.all(allActors(cast).map(({ wallet }) => wallet.sync()));
+  for (const one of allActors(cast)) narrator.say(`${one.name.padEnd(9)} ${formatTokenAmount(mobOf(one))}`);
   const fees = feesIn(devnet);
-  const sum = everybody(cast).reduce((total, one) => total + mobOf(one), fees);
+  const sum = allActors(cast).reduce((total, one) => total + mobOf(one), fees);
   narrator.say(
     `Total: ${formatTokenAmount(sum)}, including ${formatTokenAmount(fees)} in fees paid to the enclaves' fee recipient.`,
   );

@@ -22,7 +22,7 @@ export interface Paid {
 }
 
 /** Pays the newcomer, who pays part of the amount back. Returns the first payment. */
-export async function tellPayments(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<Paid> {
+export async function showPayments(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<Paid> {
   narrator.step("Private payments");
   const payer = cast.funded[1]!;
   const there = await pay(narrator, devnet, payer, cast.newcomer, parseTokenAmount("1250.25"));

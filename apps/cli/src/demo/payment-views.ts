@@ -8,14 +8,14 @@ import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
 import type { Paid } from "./payment-story.ts";
 
 /** Shows one payment as an outsider, the payer and the payee see it. */
-export function tellViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: Paid): void {
+export function showViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: Paid): void {
   narrator.step("Who can see what in the first payment");
-  tellStranger(narrator, devnet, paid);
-  tellPayer(narrator, cast, paid);
-  tellPayee(narrator, cast, paid);
+  showOutsiderView(narrator, devnet, paid);
+  showPayerView(narrator, cast, paid);
+  showPayeeView(narrator, cast, paid);
 }
 
-function tellStranger(narrator: Narrator, devnet: Devnet, { payment, blockIndex, amount }: Paid): void {
+function showOutsiderView(narrator: Narrator, devnet: Devnet, { payment, blockIndex, amount }: Paid): void {
   const { prefix, signature } = payment.tx;
   narrator.say("An outsider who has the full transaction sees:");
   for (const [i, { proofs }] of prefix.inputs.entries()) {
@@ -24,7 +24,7 @@ function tellStranger(narrator: Narrator, devnet: Devnet, { payment, blockIndex,
     narrator.detail(`spends one of these ${members.length} outputs, by global index: ${members.join(", ")}`);
   }
   narrator.detail(`fee ${formatTokenAmount(prefix.fee)}, expires at block ${prefix.tombstoneBlock}`);
-  for (const [i, output] of prefix.outputs.entries()) tellOutput(narrator, output, `output ${i + 1}`, amount);
+  for (const [i, output] of prefix.outputs.entries()) showOutput(narrator, output, `output ${i + 1}`, amount);
 
   const { keyImages, outputs } = devnet.store.blockContents(blockIndex);
   const recorded = signature.ringSignatures.every(({ keyImage }) =>
@@ -38,7 +38,7 @@ function tellStranger(narrator: Narrator, devnet: Devnet, { payment, blockIndex,
   narrator.say("but neither the rings nor the signatures.");
 }
 
-function tellOutput(
+function showOutput(
   narrator: Narrator,
   { maskedAmount, publicKey, targetKey, eMemo }: TxOut,
   name: string,
@@ -85,7 +85,7 @@ function nameOf(entry: ActivityEntry, expected: Actor): string {
   return `${counterparty.contact} (address hash ${bytesToHex(counterparty.addressHash)})`;
 }
 
-function tellPayer(narrator: Narrator, cast: Cast, paid: Paid): void {
+function showPayerView(narrator: Narrator, cast: Cast, paid: Paid): void {
   const { payer, payee, amount, blockIndex } = paid;
   const entry = entryOf(payer, cast, paid, "sent");
   expectThat(entry.kind === "sent" && entry.amount === amount, "the payer's history shows the amount");
@@ -103,7 +103,7 @@ function tellPayer(narrator: Narrator, cast: Cast, paid: Paid): void {
   );
 }
 
-function tellPayee(narrator: Narrator, cast: Cast, paid: Paid): void {
+function showPayeeView(narrator: Narrator, cast: Cast, paid: Paid): void {
   const { payment, payer, payee, amount } = paid;
   const entry = entryOf(payee, cast, paid, "received");
   expectThat(entry.amount === amount, "the payee's history shows the amount");
@@ -123,12 +123,12 @@ function tellPayee(narrator: Narrator, cast: Cast, paid: Paid): void {
   const bent = Uint8Array.from(payment.confirmationNumber);
   bent[0] = bent[0]! ^ 1;
   const accepted = proves(received, payment.confirmationNumber);
-  const acceptedBent = proves(received, bent);
-  expectThat(accepted && !acceptedBent, "only the payer's confirmation number is valid");
+  const acceptedCorrupted = proves(received, bent);
+  expectThat(accepted && !acceptedCorrupted, "only the payer's confirmation number is valid");
   narrator.detail(
     `confirmation number ${shortHex(payment.confirmationNumber)} provided by the payer: ${accepted ? "valid" : "invalid"};`,
   );
   narrator.detail(
-    `  with one bit flipped: ${acceptedBent ? "valid" : "invalid"}. A valid number proves to the payee who created this output.`,
+    `  with one bit flipped: ${acceptedCorrupted ? "valid" : "invalid"}. A valid number proves to the payee who created this output.`,
   );
 }

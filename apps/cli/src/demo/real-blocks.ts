@@ -14,16 +14,16 @@ import { loadMainNetworkBlocks, type PublishedBlock } from "./vector-blocks.ts";
 export async function verifyRealBlocks(
   narrator: Narrator,
   archives: readonly string[],
-  vectorsFolder: string,
+  vectorsDirectory: string,
 ): Promise<void> {
   narrator.step("Real blocks");
   if (archives.length > 0) await verifyArchives(narrator, archives);
-  const blocks = readVectors(vectorsFolder);
+  const blocks = readVectors(vectorsDirectory);
   if (blocks !== undefined) {
     await verifyPublished(narrator, blocks);
   } else if (archives.length === 0) {
     narrator.say("No real blocks were verified: no archive files were specified, and there are");
-    narrator.say(`no test vectors in ${vectorsFolder}.`);
+    narrator.say(`no test vectors in ${vectorsDirectory}.`);
     narrator.say(
       "Pass archive files with --archive, or set MOBILECOIN_VECTORS to the test vector directory.",
     );

@@ -16,9 +16,9 @@ import { encodeArchiveBlock, sampleLedger } from "@mobilecoin-ts/ledger";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { CliError } from "../cli-error.ts";
 import { runDemo } from "./run-demo.ts";
-import { defaultVectorsFolder } from "./vector-blocks.ts";
+import { defaultVectorsDirectory } from "./vector-blocks.ts";
 
-const vectors = defaultVectorsFolder();
+const vectors = defaultVectorsDirectory();
 const blocksFile = join(vectors, "blocks", "blocks.jsonl");
 
 let folder: string;
@@ -47,7 +47,7 @@ function archiveFiles(): string[] {
   });
 }
 
-function tellsTheStory(): void {
+function expectFullDemo(): void {
   const text = lines.join("\n");
   const codes = [...text.matchAll(/refused: (\w+) \((\d+)\)/g)].map(([, name, code]) => [name, Number(code)]);
   expect(codes).toEqual(
@@ -77,7 +77,7 @@ describe("demo", () => {
     expect(lines.join("\n")).toMatch(
       /17 signatures in .* ms; with one bit of each id flipped, 0 of them are valid/,
     );
-    tellsTheStory();
+    expectFullDemo();
   });
 
   test("reports when no real blocks are available, and leaves no files behind", async () => {
@@ -87,7 +87,7 @@ describe("demo", () => {
     vi.stubEnv("TMPDIR", temporary);
     await runDemo({ archives: [], vectors: folder, print });
     expect(lines.join("\n")).toContain("No real blocks were verified");
-    tellsTheStory();
+    expectFullDemo();
     expect(readdirSync(temporary)).toEqual([]);
   });
 

@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { CliError } from "../cli-error.ts";
-import { tellAttacks } from "./attacks.ts";
+import { showAttacks } from "./attacks.ts";
 import { introduceCast } from "./cast.ts";
-import { tellClosingBalance } from "./closing-balance.ts";
+import { showClosingBalance } from "./closing-balance.ts";
 import { milliseconds, Narrator, timed } from "./narrator.ts";
-import { tellPayments } from "./payment-story.ts";
-import { tellViews } from "./payment-views.ts";
+import { showPayments } from "./payment-story.ts";
+import { showViews } from "./payment-views.ts";
 import { verifyRealBlocks } from "./real-blocks.ts";
-import { defaultVectorsFolder } from "./vector-blocks.ts";
+import { defaultVectorsDirectory } from "./vector-blocks.ts";
 
 export interface DemoOptions {
   /** The archive files of real blocks to verify, in chain order. */
@@ -29,7 +29,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const narrator = new Narrator(options.print);
   const { ms } = await timed(async () => {
     try {
-      await verifyRealBlocks(narrator, options.archives, options.vectors ?? defaultVectorsFolder());
+      await verifyRealBlocks(narrator, options.archives, options.vectors ?? defaultVectorsDirectory());
       await playOnTemporaryNetwork(narrator);
     } catch (cause) {
       if (cause instanceof CliError) throw cause;
@@ -45,10 +45,10 @@ async function playOnTemporaryNetwork(narrator: Narrator): Promise<void> {
   try {
     await using devnet = await Devnet.start(folder);
     const cast = await introduceCast(narrator, devnet);
-    const paid = await tellPayments(narrator, devnet, cast);
-    tellViews(narrator, devnet, cast, paid);
-    await tellAttacks(narrator, devnet, cast);
-    await tellClosingBalance(narrator, devnet, cast);
+    const paid = await showPayments(narrator, devnet, cast);
+    showViews(narrator, devnet, cast, paid);
+    await showAttacks(narrator, devnet, cast);
+    await showClosingBalance(narrator, devnet, cast);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

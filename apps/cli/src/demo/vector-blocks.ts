@@ -52,7 +52,7 @@ export interface PublishedBlockRow extends HeaderRow, ContentsRow {
 }
 
 /** Returns the test vector directory: `MOBILECOIN_VECTORS`, or `../shared/vectors` next to the checkout. */
-export function defaultVectorsFolder(): string {
+export function defaultVectorsDirectory(): string {
   return (
     process.env.MOBILECOIN_VECTORS ?? fileURLToPath(new URL("../../../../../shared/vectors", import.meta.url))
   );

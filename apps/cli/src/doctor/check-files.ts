@@ -9,7 +9,7 @@ import type { Findings } from "./findings.ts";
 const DAY_MS = 86_400_000;
 const RENEW_DAYS = 30;
 /** With less free space than this, databases fail within hours. Less than ten times this triggers a warning. */
-const LEAST_FREE_BYTES = 1_000_000_000;
+const MIN_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;
 /** Larger files cannot be keys or certificates. */
 const MAX_PEM_BYTES = 1_000_000;
@@ -18,7 +18,7 @@ const MAX_PEM_BYTES = 1_000_000;
 export function checkFile(findings: Findings, about: string, path: string, mayBeMissing: boolean): void {
   const file = statOf(path);
   if (file === undefined) {
-    if (mayBeMissing) checkFolder(findings, about, dirname(path));
+    if (mayBeMissing) checkDirectory(findings, about, dirname(path));
     else findings.problem(about, `the file ${path} does not exist`, "create the file, or correct the path");
     return;
   }
@@ -50,7 +50,7 @@ function checkPrivacy(findings: Findings, about: string, path: string, { mode }:
 }
 
 /** Checks a directory that a server writes to, and creates if it is missing. */
-export function checkFolder(findings: Findings, about: string, folder: string): void {
+export function checkDirectory(findings: Findings, about: string, folder: string): void {
   let existing = folder;
   while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);
   if (!statSync(existing).isDirectory()) {
@@ -65,15 +65,15 @@ export function checkFolder(findings: Findings, about: string, folder: string): 
     );
   }
   const { bavail, bsize } = statfsSync(existing);
-  checkRoom(findings, about, existing, bavail * bsize);
+  checkDiskSpace(findings, about, existing, bavail * bsize);
 }
 
 /** Reports low disk space. @param free The number of free bytes on the directory's disk. */
-export function checkRoom(findings: Findings, about: string, folder: string, free: number): void {
-  if (free >= 10 * LEAST_FREE_BYTES) return;
+export function checkDiskSpace(findings: Findings, about: string, folder: string, free: number): void {
+  if (free >= 10 * MIN_FREE_BYTES) return;
   const what = `the disk that holds ${folder} has ${Math.floor(free / 1_000_000)} MB free`;
   const advice = "free up space, or stop the server and move the directory to a larger disk";
-  if (free < LEAST_FREE_BYTES) findings.problem(about, what, advice);
+  if (free < MIN_FREE_BYTES) findings.problem(about, what, advice);
   else findings.warning(about, what, advice);
 }
 

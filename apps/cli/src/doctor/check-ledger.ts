@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isLedgerInUse, LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { checkFolder } from "./check-files.ts";
+import { checkDirectory } from "./check-files.ts";
 import type { Findings } from "./findings.ts";
 
 /** The ledger properties that other checks compare against. */
@@ -23,7 +23,7 @@ export async function checkLedger(
   folder: string,
   isWriter: boolean,
 ): Promise<LedgerState | undefined> {
-  if (isWriter) checkFolder(findings, about, folder);
+  if (isWriter) checkDirectory(findings, about, folder);
   if (!existsSync(join(folder, "data.mdb"))) return undefined;
   if (isWriter && isLedgerInUse(folder)) {
     findings.problem(

@@ -4,12 +4,12 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command, Option } from "commander";
 import { isRequired } from "../required-options.ts";
 import { userPath } from "../user-path.ts";
-import { checkFile, checkFolder, checkTlsFiles } from "./check-files.ts";
+import { checkDirectory, checkFile, checkTlsFiles } from "./check-files.ts";
 import { checkLedger } from "./check-ledger.ts";
 import type { Findings } from "./findings.ts";
 
 /** The options for files that a server creates if they are missing. */
-const MADE_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"]);
+const CREATED_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"]);
 /** The options for ledgers that a server only reads. */
 const READ_ONLY_LEDGERS = new Set(["--ledger-db", "--origin-block-path"]);
 
@@ -57,8 +57,8 @@ async function checkPath(
         "specify a node's ledger, or start that node first",
       );
     }
-  } else if (kind === "folder") checkFolder(findings, name, path);
-  else checkFile(findings, name, path, MADE_BY_SERVERS.has(name));
+  } else if (kind === "folder") checkDirectory(findings, name, path);
+  else checkFile(findings, name, path, CREATED_BY_SERVERS.has(name));
 }
 
 /** Checks a listen URI by briefly binding to it. */

@@ -26,7 +26,7 @@ const MAX_BEHIND = 2n;
 /** The settings that all nodes in a network must share, as comparable strings. */
 type Rules = Readonly<Record<string, string>>;
 
-export interface NodeAnswer {
+export interface NodeState {
   readonly blockIndex: bigint;
   readonly rules: Rules;
 }
@@ -49,7 +49,7 @@ export async function checkServer(
   findings: Findings,
   uri: ServiceUri,
   chainId: string | undefined,
-): Promise<NodeAnswer | undefined> {
+): Promise<NodeState | undefined> {
   const about = `${uri}`;
   findings.checked(about);
   let date: string | null = null;
@@ -65,19 +65,19 @@ export async function checkServer(
   });
   if (uri.useTls) await checkServerCertificate(findings, uri);
   try {
-    if (uri.kind === "admin") await askOperatorSide(findings, about, transport);
-    else if (uri.kind === "consensusClient") return await askNode(uri, transport);
-    else if (uri.kind === "consensusPeer") return await askPeer(uri, transport);
-    else await askHealth(transport);
+    if (uri.kind === "admin") await checkAdminApi(findings, about, transport);
+    else if (uri.kind === "consensusClient") return await queryNode(uri, transport);
+    else if (uri.kind === "consensusPeer") return await queryPeer(uri, transport);
+    else await checkHealth(transport);
   } catch (error) {
-    tellFailure(findings, about, error, chainId);
+    reportFailure(findings, about, error, chainId);
   } finally {
     checkClock(findings, about, date);
   }
   return undefined;
 }
 
-function tellFailure(findings: Findings, about: string, error: unknown, chainId: string | undefined): void {
+function reportFailure(findings: Findings, about: string, error: unknown, chainId: string | undefined): void {
   if (isOtherChain(error)) {
     findings.problem(
       about,
@@ -109,7 +109,7 @@ function checkClock(findings: Findings, about: string, date: string | null): voi
   );
 }
 
-async function askNode(uri: ServiceUri, transport: GrpcTransport): Promise<NodeAnswer> {
+async function queryNode(uri: ServiceUri, transport: GrpcTransport): Promise<NodeState> {
   const [config, last, enclave] = await Promise.all([
     createClient(ConsensusClientAPI, transport).getNodeConfig({}),
     createClient(BlockchainAPI, transport).getLastBlockInfo({}),
@@ -130,7 +130,7 @@ async function askNode(uri: ServiceUri, transport: GrpcTransport): Promise<NodeA
 }
 
 /** Queries a node through its peer API. */
-async function askPeer(uri: ServiceUri, transport: GrpcTransport): Promise<NodeAnswer> {
+async function queryPeer(uri: ServiceUri, transport: GrpcTransport): Promise<NodeState> {
   const [last] = await Promise.all([
     createClient(BlockchainAPI, transport).getLastBlockInfo({}),
     measurementOf(uri, transport),
@@ -181,7 +181,7 @@ function signersOf(governors: unknown): string {
 /** Checks that all nodes have the same rules and nearly the same block height. */
 export function compareNodes(
   findings: Findings,
-  nodes: readonly { readonly name: string; readonly answer: NodeAnswer }[],
+  nodes: readonly { readonly name: string; readonly answer: NodeState }[],
 ): void {
   const [first, ...others] = nodes;
   if (first === undefined) return;
@@ -210,7 +210,7 @@ export function compareNodes(
   }
 }
 
-async function askOperatorSide(findings: Findings, about: string, transport: GrpcTransport): Promise<void> {
+async function checkAdminApi(findings: Findings, about: string, transport: GrpcTransport): Promise<void> {
   const { configJson } = await createClient(AdminAPI, transport).getInfo({});
   const { status } = JSON.parse(configJson === "" ? "{}" : configJson);
   const behind = Number(status?.blocks_behind ?? 0);
@@ -230,7 +230,7 @@ async function askOperatorSide(findings: Findings, about: string, transport: Grp
   }
 }
 
-async function askHealth(transport: GrpcTransport): Promise<void> {
+async function checkHealth(transport: GrpcTransport): Promise<void> {
   const { status } = await createClient(Health, transport).check({});
   if (status !== Status.SERVING) throw new Error("its health check reports that it is not ready");
 }

@@ -5,7 +5,7 @@ import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb"
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { afterEach, expect, test } from "vitest";
 import { runWords } from "../program.ts";
-import { checkExpiry, checkRoom } from "./check-files.ts";
+import { checkDiskSpace, checkExpiry } from "./check-files.ts";
 import { checkServers } from "./check-servers.ts";
 import { Findings } from "./findings.ts";
 
@@ -73,7 +73,7 @@ test.each<[string, NodeSettings, RegExp]>([
 test("warns early about low disk space and expiring certificates", () => {
   const findings = new Findings();
   const now = Date.parse("2030-01-01");
-  for (const free of [20e9, 5e9, 5e8]) checkRoom(findings, "ledger", "/srv", free);
+  for (const free of [20e9, 5e9, 5e8]) checkDiskSpace(findings, "ledger", "/srv", free);
   for (const validTo of ["2030-06-01", "2030-01-11", "2029-12-01"]) {
     checkExpiry(findings, "tls", { subject: "CN=node", validTo }, now);
   }

@@ -40,13 +40,13 @@ export class Findings {
     }
   }
 
-  get isWell(): boolean {
+  get isHealthy(): boolean {
     return this.all.every(({ kind }) => kind !== "problem");
   }
 
   print(terminal: Terminal, asJson: boolean): void {
     if (asJson) {
-      printJson(terminal, { ok: this.isWell, checked: this.#checked, findings: this.all });
+      printJson(terminal, { ok: this.isHealthy, checked: this.#checked, findings: this.all });
       return;
     }
     for (const { kind, about, what, advice } of this.all) {
@@ -54,7 +54,7 @@ export class Findings {
       printLine(terminal, `  ${advice}`);
     }
     const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
-    const result = this.isWell ? "No problem found" : `${count("problem")} problems found`;
+    const result = this.isHealthy ? "No problem found" : `${count("problem")} problems found`;
     const warnings = count("warning") === 0 ? "" : `, ${count("warning")} warnings`;
     printLine(terminal, `${result}${warnings}. Checked: ${this.#checked.join("; ")}.`);
   }

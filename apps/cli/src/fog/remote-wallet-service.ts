@@ -33,7 +33,7 @@ export class RemoteWalletService {
     router.service(RemoteWalletApi, {
       freshBalanceCheck: async ({ mnemonic, accountIndex, fogUri, chainId }, { signal }) => {
         const client = this.#connect(
-          understood(() => AccountKey.fromMnemonic(mnemonic, accountIndex)),
+          parseRequest(() => AccountKey.fromMnemonic(mnemonic, accountIndex)),
           fogUri,
           chainId,
         );
@@ -64,7 +64,7 @@ export class RemoteWalletService {
   };
 
   #connect(account: AccountKey, fogUri: string, chainId: string): RemoteClient {
-    const fog = understood(() => this.#open(fogUri, chainId));
+    const fog = parseRequest(() => this.#open(fogUri, chainId));
     const { queryView, fogLedger: ledger } = fog;
     return { fog, account: new FogAccount({ account, queryView, ledger }) };
   }
@@ -84,7 +84,7 @@ export class RemoteWalletService {
 }
 
 /** Parses part of a request, and converts parse errors to `InvalidArgument`. */
-function understood<T>(read: () => T): T {
+function parseRequest<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {

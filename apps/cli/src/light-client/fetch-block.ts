@@ -36,7 +36,7 @@ export async function fetchFromAll(
           if (data?.block.index === blockIndex) return { url: source.name, data };
           const what =
             data === undefined
-              ? `does not have the block${await reasonWhy(source, blockIndex, signal)}`
+              ? `does not have the block${await explainMissingBlock(source, blockIndex, signal)}`
               : `returned block ${data.block.index} instead`;
           terminal.err.write(`warning: ${source.name} ${what}\n`);
         } catch (error) {
@@ -57,7 +57,7 @@ export async function fetchFromAll(
 }
 
 /** Explains why an archive lacks a block, if the archive has a gap or is empty. */
-async function reasonWhy(
+async function explainMissingBlock(
   source: ContentsSource,
   blockIndex: BlockIndex,
   signal: AbortSignal,

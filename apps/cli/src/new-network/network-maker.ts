@@ -38,7 +38,7 @@ export interface ConfigureOptions {
 }
 
 /** Implements the `mobilecoin network` subcommands that set up a new network. */
-export class NetworkMaker {
+export class NetworkGenerator {
   readonly #terminal: Terminal;
 
   constructor(terminal: Terminal) {

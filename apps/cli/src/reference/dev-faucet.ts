@@ -10,7 +10,7 @@ import { type Command, Option } from "commander";
 import type { CommandContext } from "../command-context.ts";
 import { numberOptions, runServer } from "../commands/server-options.ts";
 import { required } from "../commands/service-options.ts";
-import { IdleOption } from "../idle-option.ts";
+import { IgnoredOption } from "../idle-option.ts";
 import { printLine } from "../terminal.ts";
 import { readAccount } from "./key-folder.ts";
 import { addGatewayOptions, type GatewayOptions } from "./mobilecoind-json.ts";
@@ -58,7 +58,7 @@ export function addDevFaucetCommand(program: Command, { terminal }: CommandConte
       ),
     )
     .addOption(
-      new IdleOption("--peer <uri...>", "load generation with /slam is not supported").env("MC_PEER"),
+      new IgnoredOption("--peer <uri...>", "load generation with /slam is not supported").env("MC_PEER"),
     )
     .action(async (options: FaucetOptions) => {
       const { listenHost: host, listenPort: port } = options;

@@ -4,16 +4,16 @@ import { fileURLToPath } from "node:url";
 import type { Argument, Command, Option } from "commander";
 import { describe, expect, test } from "vitest";
 import { VariableArgument } from "../environment.ts";
-import { IdleOption } from "../idle-option.ts";
+import { IgnoredOption } from "../idle-option.ts";
 import { buildProgram } from "../program.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { REFERENCE_PROGRAMS } from "./programs.ts";
 
 /** The long name, variable, default and short name. A positional argument has its name in angle brackets. */
-type Switch = readonly [flag: string, variable: string | null, byDefault: string | null, short?: string];
+type Flag = readonly [flag: string, variable: string | null, defaultValue: string | null, short?: string];
 
 /** The options of the reference programs, keyed by program and subcommand. */
-const SWITCHES: Readonly<Record<string, Readonly<Record<string, readonly Switch[]>>>> = JSON.parse(
+const FLAGS: Readonly<Record<string, Readonly<Record<string, readonly Flag[]>>>> = JSON.parse(
   readFileSync(new URL("./flags.json", import.meta.url), "utf8"),
 );
 
@@ -25,12 +25,12 @@ const context = { terminal: { out: nowhere, err: nowhere } };
 
 interface Row {
   readonly name: string;
-  readonly expected: Switch;
+  readonly expected: Flag;
   readonly found: Option | VariableArgument | undefined;
   /** Whether the short name matches the reference, if the reference has one. */
   readonly isShortRight: boolean;
   /** The default value as a string, or undefined if there is none. */
-  readonly byDefault: string | undefined;
+  readonly defaultValue: string | undefined;
 }
 
 /** Returns the command that runs in place of a reference program. */
@@ -42,38 +42,38 @@ async function commandOf(program: string): Promise<Command> {
 }
 
 function rowsOf(program: string, tool: Command): readonly Row[] {
-  return Object.entries(SWITCHES[program]!).flatMap(([name, switches]) => {
+  return Object.entries(FLAGS[program]!).flatMap(([name, switches]) => {
     const inner = tool.commands.find((command) => command.name() === name);
     // Options that the reference tools accept before the subcommand are defined on each subcommand here.
     const commands = name === "" ? [...tool.commands, tool] : inner === undefined ? [] : [inner];
     return switches.map((expected): Row => {
-      const named = commands.flatMap((command) => switchesOf(command, expected));
-      const found = named.find(isTheOne(expected));
+      const named = commands.flatMap((command) => flagsOf(command, expected));
+      const found = named.find(matchesFlag(expected));
       const isShortRight =
         expected[3] === undefined || named.some((one) => "short" in one && one.short === expected[3]);
       const { environment } = REFERENCE_PROGRAMS[program]!;
       const own = found === undefined ? undefined : defaultOf(found);
-      const byDefault = environment?.[expected[1] ?? ""] ?? own;
+      const defaultValue = environment?.[expected[1] ?? ""] ?? own;
       return {
         name: `${program}${name === "" ? "" : ` ${name}`} ${expected[0]}`,
         expected,
         found,
         isShortRight,
-        byDefault,
+        defaultValue,
       };
     });
   });
 }
 
-function switchesOf(command: Command, [flag]: Switch): readonly (Option | VariableArgument)[] {
+function flagsOf(command: Command, [flag]: Flag): readonly (Option | VariableArgument)[] {
   if (!flag.startsWith("<")) return command.options.filter(({ long }) => long === flag);
   return command.registeredArguments.filter(
     (argument): argument is Argument & VariableArgument => argument instanceof VariableArgument,
   );
 }
 
-const isTheOne =
-  ([, variable]: Switch) =>
+const matchesFlag =
+  ([, variable]: Flag) =>
   ({ envVar }: { readonly envVar?: string | undefined }) =>
     variable === null || envVar === variable;
 
@@ -85,13 +85,13 @@ function defaultOf({ defaultValue, defaultValueDescription }: Option | VariableA
 }
 
 const programs = await Promise.all(
-  Object.keys(SWITCHES).map(async (program) => ({ program, tool: await commandOf(program) })),
+  Object.keys(FLAGS).map(async (program) => ({ program, tool: await commandOf(program) })),
 );
 const rows = programs.flatMap(({ program, tool }) => rowsOf(program, tool));
 
 describe("the reference programs", () => {
   test("are all implemented", () => {
-    expect(Object.keys(REFERENCE_PROGRAMS).sort()).toEqual(Object.keys(SWITCHES).sort());
+    expect(Object.keys(REFERENCE_PROGRAMS).sort()).toEqual(Object.keys(FLAGS).sort());
   });
 
   test("have all their options, with the same variables and short names", () => {
@@ -107,17 +107,17 @@ describe("the reference programs", () => {
 
   test("have the same defaults", () => {
     const others = rows.filter(
-      ({ byDefault, expected: [, , wanted] }) => (byDefault ?? "") !== (wanted ?? ""),
+      ({ defaultValue, expected: [, , wanted] }) => (defaultValue ?? "") !== (wanted ?? ""),
     );
-    expect(others.map(({ name, byDefault }) => `${name}: ${byDefault}`)).toEqual([]);
+    expect(others.map(({ name, defaultValue }) => `${name}: ${defaultValue}`)).toEqual([]);
   });
 
   test("ignore variables meant for a consensus node in the same environment", () => {
-    const ofNode = variablesOf("consensus-service");
+    const nodeVariables = variablesOf("consensus-service");
     const leaks = programs.flatMap(({ program, tool }) => {
       const own = variablesOf(program);
       return tool.options
-        .filter(({ envVar }) => envVar !== undefined && ofNode.has(envVar) && !own.has(envVar))
+        .filter(({ envVar }) => envVar !== undefined && nodeVariables.has(envVar) && !own.has(envVar))
         .map(({ envVar }) => `${program} ${envVar}`);
     });
     expect(leaks).toEqual([]);
@@ -126,9 +126,11 @@ describe("the reference programs", () => {
   test.for(["explorer", "wallet-service"])(
     "%s, which is not a reference program, also ignores them",
     async (name) => {
-      const ofNode = variablesOf("consensus-service");
+      const nodeVariables = variablesOf("consensus-service");
       const command = (await buildProgram([name], context)).commands.find((one) => one.name() === name)!;
-      const shared = command.options.flatMap(({ envVar }) => (ofNode.has(envVar ?? "") ? [envVar] : []));
+      const shared = command.options.flatMap(({ envVar }) =>
+        nodeVariables.has(envVar ?? "") ? [envVar] : [],
+      );
       expect(shared.filter((variable) => variable !== "MC_CHAIN_ID")).toEqual([]);
     },
   );
@@ -141,7 +143,7 @@ describe("the reference programs", () => {
 /** Returns the variables that the named reference program reads. */
 function variablesOf(program: string): ReadonlySet<string | null> {
   return new Set(
-    Object.values(SWITCHES[program]!)
+    Object.values(FLAGS[program]!)
       .flat()
       .map(([, variable]) => variable),
   );
@@ -160,12 +162,12 @@ function sectionOf(program: string, tool: Command): string {
     `Runs \`mobilecoin ${command}\`${note === undefined ? "" : `: ${note}`}.`,
   ];
   const table = rowsOf(program, tool).map(
-    ({ name, expected: [flag, variable, , short], found, byDefault }) => {
+    ({ name, expected: [flag, variable, , short], found, defaultValue }) => {
       const shown = `${name.slice(program.length + 1).replace(/<(.*)>/, "$1")}${short === undefined ? "" : `, ${short}`}`;
-      const meaning = found instanceof IdleOption ? "" : cell(found?.description ?? "");
+      const meaning = found instanceof IgnoredOption ? "" : cell(found?.description ?? "");
       const difference =
-        found instanceof IdleOption ? `has no effect: ${found.reason}` : (DIFFERENCES[name] ?? "");
-      return `| \`${shown || flag}\` | ${code(variable)} | ${meaning} | ${code(byDefault)} | ${cell(difference)} |`;
+        found instanceof IgnoredOption ? `has no effect: ${found.reason}` : (DIFFERENCES[name] ?? "");
+      return `| \`${shown || flag}\` | ${code(variable)} | ${meaning} | ${code(defaultValue)} | ${cell(difference)} |`;
     },
   );
   if (table.length > 0)

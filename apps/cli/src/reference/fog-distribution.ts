@@ -10,13 +10,13 @@ import { numberOptions } from "../commands/server-options.ts";
 import { required } from "../commands/service-options.ts";
 import { parseBlockIndex } from "../commands/shared-options.ts";
 import { collectList, logOption } from "../environment.ts";
-import { IdleOption } from "../idle-option.ts";
+import { IgnoredOption } from "../idle-option.ts";
 import { interruptible } from "../interruptible.ts";
 import { printLine } from "../terminal.ts";
 import { readAccounts } from "./key-folder.ts";
 import { networkOption, trustedNetwork } from "./trusted-network.ts";
 
-const OWN_SEARCH = "outputs are found by view key scanning, regardless of their position";
+const VIEW_KEY_SCAN_NOTE = "outputs are found by view key scanning, regardless of their position";
 
 interface DistributionOptions {
   readonly sampleDataDir: string;
@@ -35,8 +35,8 @@ interface DistributionOptions {
 /** Adds `fog-distribution`, which transfers the funds of a sample ledger to Fog accounts. */
 export function addFogDistributionCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
-  const idle = (name: string, variable: string, byDefault: string, reason: string) =>
-    new IdleOption(`--${name} <n>`, reason).env(variable).default(byDefault);
+  const idle = (name: string, variable: string, defaultValue: string, reason: string) =>
+    new IgnoredOption(`--${name} <n>`, reason).env(variable).default(defaultValue);
   program
     .command("fog-distribution")
     .description(
@@ -63,9 +63,14 @@ export function addFogDistributionCommand(program: Command, { terminal }: Comman
         .argParser(parseBlockIndex),
     )
     .addOption(idle("num-inputs", "MC_NUM_INPUTS", "1", "each output is transferred separately"))
-    .addOption(idle("start-offset", "MC_START_OFFSET", "0", OWN_SEARCH))
+    .addOption(idle("start-offset", "MC_START_OFFSET", "0", VIEW_KEY_SCAN_NOTE))
     .addOption(
-      idle("num-transactions-per-source-account", "MC_NUM_TRANSACTIONS_PER_SOURCE_ACCOUNT", "0", OWN_SEARCH),
+      idle(
+        "num-transactions-per-source-account",
+        "MC_NUM_TRANSACTIONS_PER_SOURCE_ACCOUNT",
+        "0",
+        VIEW_KEY_SCAN_NOTE,
+      ),
     )
     .addOption(
       number(
@@ -135,14 +140,14 @@ class Distribution {
     const seeds = this.#payees.length * this.#options.numSeedTransactionsPerDestinationAccount;
     const payAll = async () => {
       for (let payer = left.shift(); payer !== undefined; payer = left.shift())
-        await this.#payOn(payer, signal);
+        await this.#transferOutputs(payer, signal);
     };
-    while (this.#count < seeds && left.length > 0) await this.#payOn(left.shift()!, signal);
+    while (this.#count < seeds && left.length > 0) await this.#transferOutputs(left.shift()!, signal);
     await Promise.all(Array.from({ length: Math.max(1, this.#options.maxThreads) }, payAll));
     return this.#count;
   }
 
-  async #payOn(account: AccountKey, signal: AbortSignal): Promise<void> {
+  async #transferOutputs(account: AccountKey, signal: AbortSignal): Promise<void> {
     const { numTxToSend, tombstoneBlock: tombstoneDistance, addTxDelayMs, dryRun } = this.#options;
     await using wallet = await openWallet({ network: this.#ledger, account, tombstoneDistance });
     const outputs = (await wallet.sync({ signal })).outputs.filter(({ spentIn }) => spentIn === undefined);

@@ -12,7 +12,7 @@ import { numberOptions, runServer } from "../commands/server-options.ts";
 import { required, uriOf } from "../commands/service-options.ts";
 import { parseBlockIndex, parseSeconds } from "../commands/shared-options.ts";
 import { collectList, logOption } from "../environment.ts";
-import { IdleOption } from "../idle-option.ts";
+import { IgnoredOption } from "../idle-option.ts";
 import { printLine } from "../terminal.ts";
 import { readAccounts } from "./key-folder.ts";
 import { networkOption, trustedNetwork } from "./trusted-network.ts";
@@ -47,8 +47,8 @@ interface TestOptions {
 /** Adds `test_client`, which probes a Fog network by sending payments around a ring of accounts. */
 export function addFogTestClientCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
-  const seconds = (flags: string, description: string, variable: string, byDefault: number) =>
-    new Option(flags, description).env(variable).default(byDefault).argParser(parseSeconds);
+  const seconds = (flags: string, description: string, variable: string, defaultValue: number) =>
+    new Option(flags, description).env(variable).default(defaultValue).argParser(parseSeconds);
   const css = (name: string, variable: string) =>
     new Option(
       `--${name}-enclave-css <file>`,
@@ -127,12 +127,12 @@ export function addFogTestClientCommand(program: Command, { terminal }: CommandC
     .addOption(css("view", "MC_VIEW_ENCLAVE_CSS"))
     .addOption(new Option("--no-memos", "pay without memos").env("MC_NO_MEMOS"))
     .addOption(
-      new IdleOption("--grpc-retry-count <n>", "retries follow the wallet's own policy")
+      new IgnoredOption("--grpc-retry-count <n>", "retries follow the wallet's own policy")
         .env("MC_GRPC_RETRY_COUNT")
         .default("3"),
     )
     .addOption(
-      new IdleOption("--grpc-retry-millis <ms>", "retries follow the wallet's own policy")
+      new IgnoredOption("--grpc-retry-millis <ms>", "retries follow the wallet's own policy")
         .env("MC_GRPC_RETRY_MILLIS")
         .default("20"),
     )
@@ -235,7 +235,7 @@ class Probe {
       }
       if (continuous) await sleep(transferPeriod * 1_000, undefined, { signal }).catch(() => {});
     }
-    if (last !== undefined && !continuous) await this.#spendAgain(last, signal);
+    if (last !== undefined && !continuous) await this.#checkDoubleSpend(last, signal);
   }
 
   async #transfer(
@@ -282,7 +282,7 @@ class Probe {
     }
   }
 
-  async #spendAgain(tx: Tx, signal: AbortSignal): Promise<void> {
+  async #checkDoubleSpend(tx: Tx, signal: AbortSignal): Promise<void> {
     await sleep(this.#options.ledgerSyncWait * 1_000, undefined, { signal });
     const { accepted } = await this.#network.propose(tx, { signal });
     if (accepted) throw new CliError("a node accepted the same payment twice");

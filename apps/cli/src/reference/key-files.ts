@@ -25,7 +25,7 @@ import { writeOutput } from "../output-file.ts";
 import { printLine, type Terminal } from "../terminal.ts";
 import { readSecret } from "../wallet/secret-input.ts";
 
-const MOST_KEYS = 1_000_000;
+const MAX_KEYS = 1_000_000;
 
 interface KeyOptions {
   readonly fogReportUrl?: string;
@@ -61,7 +61,7 @@ export function addSampleKeysCommand(program: Command, { terminal }: CommandCont
       command
         .createOption("-n, --num <n>", "number of accounts")
         .default(10)
-        .argParser(parseWholeNumber(0, MOST_KEYS)),
+        .argParser(parseWholeNumber(0, MAX_KEYS)),
     )
     .action(({ outputDir = "keys", num, ...options }: KeyOptions & { readonly num: number }) => {
       printLine(terminal, `Writing ${num} keys to ${JSON.stringify(outputDir)}`);

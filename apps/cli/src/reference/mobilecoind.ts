@@ -8,7 +8,7 @@ import { runServer } from "../commands/server-options.ts";
 import { required, uriOf } from "../commands/service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "../commands/shared-options.ts";
 import { collectList, logOption, withEnvironment } from "../environment.ts";
-import { IdleOption } from "../idle-option.ts";
+import { IgnoredOption } from "../idle-option.ts";
 import { normalizeApiKey } from "../secret-text.ts";
 import { printLine } from "../terminal.ts";
 import { userPath } from "../user-path.ts";
@@ -18,7 +18,7 @@ import { openNetworkSource } from "../wallet-service/network-source.ts";
 import { OfflineLedger } from "../wallet-service/offline-ledger.ts";
 import { networkOption, trustedNetwork } from "./trusted-network.ts";
 
-const MOST_THREADS = 1_024;
+const MAX_THREADS = 1_024;
 
 interface MobilecoindOptions {
   readonly ledgerDb: string;
@@ -96,17 +96,17 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
     .option(
       "--num-workers <n>",
       "number of threads that scan for payments (default: the number of cores)",
-      parseWholeNumber(1, MOST_THREADS),
+      parseWholeNumber(1, MAX_THREADS),
     )
     .option("--offline", "run without a network, using the ledger as it is")
     .option("--fog-ingest-enclave-css <file>", "for Fog recipients: SIGSTRUCT of the ingest enclave to trust")
     .addOption(
-      new IdleOption("--ledger-db-migrate", "this program's ledger format needs no migration").env(
+      new IgnoredOption("--ledger-db-migrate", "this program's ledger format needs no migration").env(
         "MC_LEDGER_DB_MIGRATE",
       ),
     )
     .addOption(
-      new IdleOption("--ip-info-token <token>", "this program does not look up the machine's country").env(
+      new IgnoredOption("--ip-info-token <token>", "this program does not look up the machine's country").env(
         "MC_IP_INFO_TOKEN",
       ),
     )
@@ -131,7 +131,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
 
 async function run(options: MobilecoindOptions, say: (line: string) => void): Promise<void> {
   const { chainId, ledgerDb, mobilecoindDb: folder, listenUri: listen, offline = false } = options;
-  requireWhatBelongsTogether(options);
+  validateOptionCombinations(options);
   const network = offline ? undefined : await trustedNetwork(options);
   await runServer({
     logName: "mc_mobilecoind",
@@ -184,7 +184,7 @@ async function run(options: MobilecoindOptions, say: (line: string) => void): Pr
 }
 
 /** Checks the dependencies between options, as the reference does. @throws CliError if a combination is invalid */
-function requireWhatBelongsTogether(options: MobilecoindOptions): void {
+function validateOptionCombinations(options: MobilecoindOptions): void {
   const refuse = (message: string): never => {
     throw new CliError(message, { exitCode: 2 });
   };

@@ -12,7 +12,7 @@ import { printClientToken } from "../client-token.ts";
 import type { CommandContext } from "../command-context.ts";
 import { required, uriOf } from "../commands/service-options.ts";
 import { writeOutput } from "../output-file.ts";
-import { takeOptionsBefore } from "../overridden-options.ts";
+import { allowOptionsBeforeSubcommand } from "../overridden-options.ts";
 import { printLine } from "../terminal.ts";
 import { parseSeed } from "./key-files.ts";
 
@@ -76,7 +76,7 @@ export function addAdminToolCommand(program: Command, { terminal }: CommandConte
     await ask(options, (client) => client.testLogError({}));
     printLine(terminal, "Done.");
   });
-  takeOptionsBefore(tool, "--uri <uri>");
+  allowOptionsBeforeSubcommand(tool, "--uri <uri>");
 }
 
 /** Adds `mc-util-seeded-ed25519-key-gen`, which derives deterministic keys for tests. */

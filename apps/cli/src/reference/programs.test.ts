@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { ownCommand } from "./programs.ts";
+import { resolveCommand } from "./programs.ts";
 
 test("applies a reference program's defaults only while it runs", () => {
   const before = { ...process.env };
   {
-    using own = ownCommand(["mc-watcher", "--log", "warn"]);
+    using own = resolveCommand(["mc-watcher", "--log", "warn"]);
     expect(own.words).toEqual(["watcher", "serve", "--log", "warn"]);
     expect(process.env.MC_WATCHER_DB).toBe("/tmp/watcher-db");
   }

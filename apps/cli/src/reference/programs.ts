@@ -59,7 +59,7 @@ export const REFERENCE_PROGRAMS: Readonly<Record<string, ReferenceProgram>> = {
 };
 
 /** A command line after its reference program name has been resolved. */
-export interface OwnCommand extends Disposable {
+export interface ResolvedCommand extends Disposable {
   readonly words: readonly string[];
 }
 
@@ -67,7 +67,7 @@ export interface OwnCommand extends Disposable {
  * Replaces a leading reference program name with the equivalent command. Sets the environment variables for that
  * program's defaults until the result is disposed.
  */
-export function ownCommand(words: readonly string[]): OwnCommand {
+export function resolveCommand(words: readonly string[]): ResolvedCommand {
   const [name = "", ...rest] = words;
   const program = Object.hasOwn(REFERENCE_PROGRAMS, name) ? REFERENCE_PROGRAMS[name] : undefined;
   if (program === undefined) return { words, [Symbol.dispose]: () => {} };

@@ -12,7 +12,7 @@ const VARIABLE = "MC_TAKE_OVER_PASSWORD";
  *
  * @throws WalletServiceError if the database cannot be read; CliError if the path or the password format is invalid
  */
-export async function readForeignWallet(path: string): Promise<ForeignWallet> {
+export async function readWalletToMigrate(path: string): Promise<ForeignWallet> {
   const password = process.env[VARIABLE] ?? "";
   const entry = statSync(path, { throwIfNoEntry: false });
   if (entry === undefined) throw new CliError(`${path} does not exist`);

@@ -8,10 +8,10 @@ import { userPath } from "../user-path.ts";
  */
 export function networkInEnvironment(): string | undefined {
   const { MC_NETWORK: named } = process.env;
-  return named === undefined || isFileOfPeers(userPath(named)) ? undefined : named;
+  return named === undefined || isPeerFile(userPath(named)) ? undefined : named;
 }
 
-function isFileOfPeers(path: string): boolean {
+function isPeerFile(path: string): boolean {
   try {
     parseNetworkConfig(readTextFile(path), networkFileFormat(path));
     return true;

@@ -9,7 +9,7 @@ import { runServer } from "../commands/server-options.ts";
 import { normalizeApiKey } from "../secret-text.ts";
 import { printLine, type Terminal } from "../terminal.ts";
 import { watchArchives } from "./archive-watcher.ts";
-import { readForeignWallet } from "./foreign-wallet.ts";
+import { readWalletToMigrate } from "./foreign-wallet.ts";
 import { ledgerDirectoryOf, type NetworkSourceOptions, openNetworkSource } from "./network-source.ts";
 import { OfflineLedger } from "./offline-ledger.ts";
 import { changedPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
@@ -64,7 +64,7 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
     config: {},
     async start({ keep, stop, logger, metrics }) {
       using takesOver =
-        options.takeOver === undefined ? undefined : await readForeignWallet(options.takeOver);
+        options.takeOver === undefined ? undefined : await readWalletToMigrate(options.takeOver);
       if (options.standby)
         printLine(terminal, `Standby: waiting until no other service is using ${walletDb}`);
       const ledgerDb = ledgerDirectoryOf(options);

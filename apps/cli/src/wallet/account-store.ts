@@ -18,7 +18,7 @@ import {
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../cli-error.ts";
-import { SubaddressNotes } from "./subaddress-notes.ts";
+import { SubaddressStore } from "./subaddress-notes.ts";
 
 const NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
 const KEY_FILE = /\.json$/i;
@@ -40,11 +40,11 @@ export interface NamedAccount {
  */
 export class AccountStore {
   readonly #dataDir: string;
-  readonly #folder: string;
+  readonly #directory: string;
 
   constructor(dataDir: string) {
     this.#dataDir = dataDir;
-    this.#folder = join(dataDir, "accounts");
+    this.#directory = join(dataDir, "accounts");
   }
 
   /** Returns the names of all accounts, with the funded accounts first. */
@@ -102,9 +102,9 @@ export class AccountStore {
     this.requireFree(name);
     const text = formatKeyFile(keyFile);
     const key = accountKeyOfKeyFile(keyFile);
-    const path = join(this.#folder, `${name}.json`);
+    const path = join(this.#directory, `${name}.json`);
     try {
-      mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
+      mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       writeFileSync(path, text, { mode: 0o600, flag: "wx" });
     } catch (cause) {
       throw new CliError(`cannot save the account to ${path}`, {
@@ -131,16 +131,16 @@ export class AccountStore {
   }
 
   /** Returns the record of the subaddresses created for an account. */
-  subaddressesOf(name: string): SubaddressNotes {
-    return new SubaddressNotes(join(this.#folder, `${name}.subaddresses`));
+  subaddressesOf(name: string): SubaddressStore {
+    return new SubaddressStore(join(this.#directory, `${name}.subaddresses`));
   }
 
   /** Returns the key file paths, keyed and sorted by account name. */
   #files(): ReadonlyMap<string, string> {
-    if (!existsSync(this.#folder)) return new Map();
-    const files = readdirSync(this.#folder)
+    if (!existsSync(this.#directory)) return new Map();
+    const files = readdirSync(this.#directory)
       .filter((file) => KEY_FILE.test(file))
-      .map((file) => [file.replace(KEY_FILE, ""), join(this.#folder, file)] as const)
+      .map((file) => [file.replace(KEY_FILE, ""), join(this.#directory, file)] as const)
       .filter(([name]) => NAME.test(name) && !ORIGIN_ACCOUNTS.has(name));
     return new Map(files.sort(([a], [b]) => (a < b ? -1 : 1)));
   }

@@ -13,7 +13,7 @@ import { codeOf, jsonOf, sorted, subaddressRows, textOf, unspent } from "./subad
 import { withWallet } from "./wallet-session.ts";
 
 /** The number of words in the longest recovery phrase. */
-const MOST_WORDS = 24;
+const MAX_WORDS = 24;
 
 export interface AccountOptions {
   readonly dataDir?: string;
@@ -152,7 +152,7 @@ export class AccountTool {
   }
 
   #askForPhrase(): Promise<string> {
-    return readSecret("Recovery phrase (not shown as you type): ", isWholeSecret, this.#context.terminal);
+    return readSecret("Recovery phrase (not shown as you type): ", isCompleteSecret, this.#context.terminal);
   }
 
   #store({ dataDir }: AccountOptions): AccountStore {
@@ -180,8 +180,8 @@ function findSubaddress(
  * Returns whether the input is complete. A full-length phrase with a typo counts, so that the parser can report the
  * error.
  */
-function isWholeSecret(text: string): boolean {
-  if ((text.match(/\p{L}+/gu)?.length ?? 0) >= MOST_WORDS) return true;
+function isCompleteSecret(text: string): boolean {
+  if ((text.match(/\p{L}+/gu)?.length ?? 0) >= MAX_WORDS) return true;
   try {
     parseKeyFile(text);
     return true;

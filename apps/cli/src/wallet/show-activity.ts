@@ -3,7 +3,7 @@ import { type ActivityEntry, formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { CommandContext } from "../command-context.ts";
 import type { FogOptions, SharedOptions } from "../commands/shared-options.ts";
 import { printJson, printLine, printTable } from "../terminal.ts";
-import type { NotedSubaddress } from "./subaddress-notes.ts";
+import type { StoredSubaddress } from "./subaddress-notes.ts";
 import { contactsOf, withWallet } from "./wallet-session.ts";
 
 /** Implements `mobilecoin activity`. */
@@ -24,7 +24,7 @@ export async function showActivity(
   });
 }
 
-function toRow(entry: ActivityEntry, subaddresses: readonly NotedSubaddress[]): string[] {
+function toRow(entry: ActivityEntry, subaddresses: readonly StoredSubaddress[]): string[] {
   const time =
     entry.time === undefined ? "" : new Date(Number(entry.time) * 1000).toISOString().replace(".000Z", "Z");
   const amount = formatTokenAmount(entry.amount, entry.tokenId);
@@ -52,7 +52,7 @@ function nameOf({ counterparty }: ActivityEntry, role: "sender" | "recipient"): 
 }
 
 /** Describes the subaddress that received a payment, unless it is the default one. */
-function placeOf(index: bigint | undefined, subaddresses: readonly NotedSubaddress[]): string {
+function placeOf(index: bigint | undefined, subaddresses: readonly StoredSubaddress[]): string {
   if (index === undefined || index === 0n) return "";
   return `at subaddress ${subaddresses.find((noted) => noted.index === index)?.name ?? index}`;
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { SubaddressNotes } from "./subaddress-notes.ts";
+import { SubaddressStore } from "./subaddress-notes.ts";
 
 let folder: string;
 beforeEach(() => {
@@ -11,13 +11,13 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 test("creates subaddresses sequentially and stores their names", () => {
-  const notes = new SubaddressNotes(join(folder, "alice"));
+  const notes = new SubaddressStore(join(folder, "alice"));
   expect(notes.list()).toEqual([]);
   notes.note(2n);
   notes.note(5_000_000n);
   const made = ["shop", undefined, "customer 17"].map((name) => notes.makeNext(name).index);
   expect(made).toEqual([1n, 3n, 4n]);
-  expect(new SubaddressNotes(join(folder, "alice")).list()).toEqual([
+  expect(new SubaddressStore(join(folder, "alice")).list()).toEqual([
     { index: 1n, name: "shop" },
     { index: 2n, name: undefined },
     { index: 3n, name: undefined },
@@ -28,7 +28,7 @@ test("creates subaddresses sequentially and stores their names", () => {
 });
 
 test("rejects duplicate names, invalid names and reserved indices", () => {
-  const notes = new SubaddressNotes(folder);
+  const notes = new SubaddressStore(folder);
   notes.makeNext("shop");
   for (const name of ["shop", "", "12", "a/b", " a", "a\nb", "x".repeat(65)]) {
     expect(() => notes.makeNext(name)).toThrow(/already|not a valid/);
@@ -41,7 +41,7 @@ test("rejects duplicate names, invalid names and reserved indices", () => {
 });
 
 test("does not reuse a subaddress whose file is corrupt", () => {
-  const notes = new SubaddressNotes(folder);
+  const notes = new SubaddressStore(folder);
   writeFileSync(join(folder, "1.json"), "{");
   expect(notes.makeNext("shop").index).toBe(2n);
   expect(notes.list()[0]).toEqual({ index: 1n, name: undefined });

@@ -5,7 +5,7 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../cli-error.ts";
 
 /** A subaddress that the user has created, with its optional name. */
-export interface NotedSubaddress {
+export interface StoredSubaddress {
   readonly index: bigint;
   readonly name: string | undefined;
 }
@@ -19,23 +19,23 @@ const NAME = /^(?!\d+$)[^\p{C}\p{Zl}\p{Zp}/]{1,64}$/u;
  * Records an account's subaddresses and their names. Each one is a small file named after its index, so two processes
  * can never create the same subaddress.
  */
-export class SubaddressNotes {
-  readonly #folder: string;
+export class SubaddressStore {
+  readonly #directory: string;
 
   constructor(folder: string) {
-    this.#folder = folder;
+    this.#directory = folder;
   }
 
   /** Returns the recorded indices in ascending order. */
   indices(): readonly bigint[] {
-    if (!existsSync(this.#folder)) return [];
-    return readdirSync(this.#folder)
+    if (!existsSync(this.#directory)) return [];
+    return readdirSync(this.#directory)
       .flatMap((file) => FILE.exec(file)?.[1] ?? [])
       .map(BigInt)
       .sort((a, b) => (a < b ? -1 : 1));
   }
 
-  list(): readonly NotedSubaddress[] {
+  list(): readonly StoredSubaddress[] {
     return this.indices().map((index) => ({ index, name: this.#nameOf(index) }));
   }
 
@@ -45,7 +45,7 @@ export class SubaddressNotes {
    *
    * @throws CliError if the name is invalid or in use
    */
-  makeNext(name: string | undefined): NotedSubaddress {
+  makeNext(name: string | undefined): StoredSubaddress {
     this.#requireFree(name);
     const made = new Set(this.indices());
     for (let index = DEFAULT_SUBADDRESS + 1n; ; index++) {
@@ -96,9 +96,9 @@ export class SubaddressNotes {
 
   /** Records a subaddress and returns whether it is new. */
   #write(index: bigint, name: string | undefined): boolean {
-    const path = join(this.#folder, `${index}.json`);
+    const path = join(this.#directory, `${index}.json`);
     try {
-      mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
+      mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       writeFileSync(path, `${JSON.stringify({ name })}\n`, { mode: 0o600, flag: "wx" });
       return true;
     } catch (cause) {
@@ -113,7 +113,7 @@ export class SubaddressNotes {
   /** Returns the subaddress name, if any. An unreadable file still reserves its index. */
   #nameOf(index: bigint): string | undefined {
     try {
-      const note: unknown = JSON.parse(readTextFile(join(this.#folder, `${index}.json`)));
+      const note: unknown = JSON.parse(readTextFile(join(this.#directory, `${index}.json`)));
       const name = typeof note === "object" && note !== null && "name" in note ? note.name : undefined;
       return typeof name === "string" ? name : undefined;
     } catch {

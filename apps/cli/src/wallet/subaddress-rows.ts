@@ -6,7 +6,7 @@ import {
 } from "@mobilecoin-ts/account";
 import { formatTokenAmount, type Snapshot } from "@mobilecoin-ts/sdk";
 import type { NamedAccount } from "./account-store.ts";
-import type { SubaddressNotes } from "./subaddress-notes.ts";
+import type { SubaddressStore } from "./subaddress-notes.ts";
 
 /** Amounts in smallest units, keyed by token id. */
 export type Balances = ReadonlyMap<bigint, bigint>;
@@ -30,7 +30,7 @@ const RESERVED: ReadonlyMap<bigint, string> = new Map([
 export function subaddressRows(
   snapshot: Snapshot,
   { key }: NamedAccount,
-  notes: SubaddressNotes,
+  notes: SubaddressStore,
 ): readonly SubaddressRow[] {
   const names = new Map(notes.list().map(({ index, name }) => [index, name]));
   const received = receivedBySubaddress(snapshot);
@@ -50,9 +50,9 @@ export function subaddressRows(
 function receivedBySubaddress({ outputs }: Snapshot): ReadonlyMap<bigint, Balances> {
   const sums = new Map<bigint, Map<bigint, bigint>>();
   for (const { subaddressIndex, amount } of outputs) {
-    const ofSubaddress = sums.get(subaddressIndex) ?? new Map<bigint, bigint>();
-    ofSubaddress.set(amount.tokenId, (ofSubaddress.get(amount.tokenId) ?? 0n) + amount.value);
-    sums.set(subaddressIndex, ofSubaddress);
+    const subaddressTotals = sums.get(subaddressIndex) ?? new Map<bigint, bigint>();
+    subaddressTotals.set(amount.tokenId, (subaddressTotals.get(amount.tokenId) ?? 0n) + amount.value);
+    sums.set(subaddressIndex, subaddressTotals);
   }
   return sums;
 }

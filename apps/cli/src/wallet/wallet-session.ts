@@ -62,7 +62,7 @@ export async function withWallet<T>(
   const account = accounts.open(options.account);
   return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
     await using connection =
-      running?.dataDir === dataDir ? lent(running.ledger) : await connectDevnet(dataDir);
+      running?.dataDir === dataDir ? borrowed(running.ledger) : await connectDevnet(dataDir);
     await using ledger = sessionLedger(connection.ledger, sending !== undefined);
     await using fog = await fogOf(account, dataDir, options);
     await using cleanup = new AsyncDisposableStack();
@@ -125,7 +125,7 @@ export function idempotencyKeyFlag(key: string): string {
 }
 
 /** Wraps a ledger that is owned elsewhere, so that disposing the wrapper does not close it. */
-function lent(ledger: LedgerAccess) {
+function borrowed(ledger: LedgerAccess) {
   return { ledger, [Symbol.asyncDispose]: async () => undefined };
 }
 
