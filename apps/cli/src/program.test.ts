@@ -34,6 +34,22 @@ test("prints help without loading the command implementations", () => {
   }
 });
 
+test("groups the commands by audience", () => {
+  const sections = run("--help").said.split("\n\n");
+  const groups = sections
+    .filter((section) => /^\S.*:\n {2}[a-z]/.test(section))
+    .map((section) => [section.split("\n")[0], section.match(/(?<=^ {2})[a-z][\w-]*/gm)]);
+  expect(groups).toEqual([
+    ["Getting started:", ["devnet", "demo"]],
+    ["Wallets:", ["account", "send", "activity", "signer", "wallet-service"]],
+    ["Node operators:", expect.arrayContaining(["consensus-node", "network", "doctor"])],
+    ["Fog operators:", expect.arrayContaining(["fog-ingest-server", "fog-view", "key-image-store"])],
+    ["Ledger and verification tools:", expect.arrayContaining(["ledger", "light-client", "attest"])],
+    ["Compatibility with the reference (Rust) programs:", ["install-names", "remote-wallet"]],
+    ["Help:", ["help"]],
+  ]);
+});
+
 test("every command has a help page", () => {
   const pages = [
     "devnet",

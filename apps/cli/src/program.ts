@@ -10,188 +10,230 @@ import { readUserPaths } from "./user-path.ts";
 
 const VERSION = "0.1.0";
 
+const HELP_FOOTER = `
+The reference programs also run by name, as in "mobilecoin keygen".
+For the list of names, see: mobilecoin install-names --help`;
+
+/** The commands for one audience, listed under one heading in the help text. */
+interface CommandGroup {
+  readonly heading: string;
+  readonly commands: readonly CommandEntry[];
+}
+
 /** The commands in the order of the help text. */
-const COMMANDS: readonly CommandEntry[] = [
+const COMMAND_GROUPS: readonly CommandGroup[] = [
   {
-    name: "devnet",
-    summary: "run a local network with funded accounts and an interactive prompt",
-    add: async (...to) => (await import("./commands/devnet.ts")).addDevnetCommand(...to, runWords),
+    heading: "Getting started:",
+    commands: [
+      {
+        name: "devnet",
+        summary: "run a local network with funded accounts and an interactive prompt",
+        add: async (...to) => (await import("./commands/devnet.ts")).addDevnetCommand(...to, runWords),
+      },
+      {
+        name: "demo",
+        summary: "run a narrated tour of real blocks, private payments and failed attacks",
+        add: async (...to) => (await import("./commands/demo.ts")).addDemoCommand(...to),
+      },
+    ],
   },
   {
-    name: "account",
-    summary: "create, import and inspect accounts",
-    add: async (...to) => (await import("./commands/account.ts")).addAccountCommands(...to),
+    heading: "Wallets:",
+    commands: [
+      {
+        name: "account",
+        summary: "create, import and inspect accounts",
+        add: async (...to) => (await import("./commands/account.ts")).addAccountCommands(...to),
+      },
+      {
+        name: "send",
+        summary: "pay an account, an address code, a payment request or a mob: URI",
+        add: async (...to) => (await import("./commands/send.ts")).addSendCommand(...to),
+      },
+      {
+        name: "activity",
+        summary: "show the payments that an account has sent and received",
+        add: async (...to) => (await import("./commands/activity.ts")).addActivityCommand(...to),
+      },
+      {
+        name: "signer",
+        summary: "sign transactions offline, using JSON files",
+        add: async (...to) => (await import("./commands/signer.ts")).addSignerCommands(...to),
+      },
+      {
+        name: "wallet-service",
+        summary: "run a wallet service with the full-service and mobilecoind APIs",
+        add: async (...to) => (await import("./commands/wallet-service.ts")).addWalletServiceCommand(...to),
+      },
+    ],
   },
   {
-    name: "send",
-    summary: "pay an account, an address code, a payment request or a mob: URI",
-    add: async (...to) => (await import("./commands/send.ts")).addSendCommand(...to),
+    heading: "Node operators:",
+    commands: [
+      {
+        name: "consensus-node",
+        summary: "run a consensus node",
+        add: async (...to) => (await import("./commands/consensus-node.ts")).addConsensusNodeCommand(...to),
+      },
+      {
+        name: "consensus-tool",
+        summary: "query consensus nodes, wait for blocks, and inspect consensus logs",
+        add: async (...to) => (await import("./commands/consensus-tool.ts")).addConsensusToolCommands(...to),
+      },
+      {
+        name: "network",
+        summary: "set up a new network, and show or sign network descriptions",
+        add: async (...to) => (await import("./commands/network.ts")).addNetworkCommands(...to),
+      },
+      {
+        name: "mint-client",
+        summary: "create, sign and submit mint transactions and configurations",
+        add: async (...to) => (await import("./commands/mint-client.ts")).addMintClientCommands(...to),
+      },
+      {
+        name: "ledger-distribution",
+        summary: "publish a ledger's blocks to a directory or an S3-compatible store",
+        add: async (...to) =>
+          (await import("./commands/ledger-distribution.ts")).addLedgerDistributionCommand(...to),
+      },
+      {
+        name: "watcher",
+        summary: "check that node archives agree and have trusted signatures",
+        add: async (...to) => (await import("./commands/watcher.ts")).addWatcherCommands(...to),
+      },
+      {
+        name: "enclave",
+        summary: "measure enclaves and generate manifests for SGX hardware",
+        add: async (...to) => (await import("./commands/enclave.ts")).addEnclaveCommands(...to),
+      },
+      {
+        name: "doctor",
+        summary: "diagnose a server's configuration or running servers",
+        add: async (...to) => (await import("./commands/doctor.ts")).addDoctorCommand(...to, buildProgram),
+      },
+      {
+        name: "admin-http-gateway",
+        summary: "serve a server's admin API as a web page",
+        add: async (...to) => (await import("./commands/admin-gateway.ts")).addAdminGatewayCommand(...to),
+      },
+    ],
   },
   {
-    name: "activity",
-    summary: "show the payments that an account has sent and received",
-    add: async (...to) => (await import("./commands/activity.ts")).addActivityCommand(...to),
+    heading: "Fog operators:",
+    commands: [
+      {
+        name: "fog-ingest-server",
+        summary: "run a Fog ingest server, which indexes outputs for their recipients",
+        add: async (...to) =>
+          (await import("./commands/fog-ingest-server.ts")).addFogIngestServerCommand(...to),
+      },
+      {
+        name: "fog-ingest-client",
+        summary: "control a Fog ingest server",
+        add: async (...to) =>
+          (await import("./commands/fog-ingest-client.ts")).addFogIngestClientCommands(...to),
+      },
+      {
+        name: "fog-overseer",
+        summary: "keep one Fog ingest server in a cluster active",
+        add: async (...to) => (await import("./commands/fog-overseer.ts")).addFogOverseerCommand(...to),
+      },
+      {
+        name: "fog-report-server",
+        summary: "publish the ingress key that senders encrypt Fog hints to",
+        add: async (...to) => (await import("./commands/fog-report.ts")).addFogReportServerCommand(...to),
+      },
+      {
+        name: "fog-report-cli",
+        summary: "fetch and validate the ingress key from a report server",
+        add: async (...to) => (await import("./commands/fog-report-cli.ts")).addFogReportCliCommand(...to),
+      },
+      {
+        name: "fog-view",
+        summary: "run the Fog view server (router and store in one process)",
+        add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewCommand(...to),
+      },
+      {
+        name: "fog-view-router",
+        summary: "run a Fog view router in front of separate stores",
+        add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewRouterCommand(...to),
+      },
+      {
+        name: "fog-view-store",
+        summary: "run a record store for a Fog view router",
+        add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewStoreCommand(...to),
+      },
+      {
+        name: "fog-ledger",
+        summary: "run the Fog ledger server (router and key image store in one process)",
+        add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerCommand(...to),
+      },
+      {
+        name: "fog-ledger-router",
+        summary: "run a Fog ledger router in front of separate key image stores",
+        add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerRouterCommand(...to),
+      },
+      {
+        name: "key-image-store",
+        summary: "run a key image store for a Fog ledger router",
+        add: async (...to) => (await import("./commands/fog-ledger.ts")).addKeyImageStoreCommand(...to),
+      },
+      {
+        name: "fog-sql-recovery-db-migrations",
+        summary: "create or migrate the tables of the Fog recovery database",
+        add: async (...to) => (await import("./commands/recovery-database.ts")).addMigrationsCommand(...to),
+      },
+      {
+        name: "fog-sql-recovery-db-cleanup",
+        summary: "decommission unused Fog egress keys",
+        add: async (...to) => (await import("./commands/recovery-database.ts")).addCleanupCommand(...to),
+      },
+    ],
   },
   {
-    name: "ledger",
-    summary: "verify, show, export and import ledgers",
-    add: async (...to) => (await import("./commands/ledger.ts")).addLedgerCommands(...to),
+    heading: "Ledger and verification tools:",
+    commands: [
+      {
+        name: "ledger",
+        summary: "verify, show, export and import ledgers",
+        add: async (...to) => (await import("./commands/ledger.ts")).addLedgerCommands(...to),
+      },
+      {
+        name: "ledger-sync",
+        summary: "keep a verified local copy of a network's ledger",
+        add: async (...to) => (await import("./commands/ledger-sync.ts")).addLedgerSyncCommand(...to),
+      },
+      {
+        name: "light-client",
+        summary: "verify blocks and outputs against validator signatures, without a ledger",
+        add: async (...to) => (await import("./commands/light-client.ts")).addLightClientCommands(...to),
+      },
+      {
+        name: "explorer",
+        summary: "serve a block explorer as a web page and a JSON API",
+        add: async (...to) => (await import("./commands/explorer.ts")).addExplorerCommand(...to),
+      },
+      {
+        name: "attest",
+        summary: "inspect and verify enclave attestation evidence",
+        add: async (...to) => (await import("./commands/attest.ts")).addAttestCommands(...to),
+      },
+    ],
   },
   {
-    name: "ledger-distribution",
-    summary: "publish a ledger's blocks to a directory or an S3-compatible store",
-    add: async (...to) =>
-      (await import("./commands/ledger-distribution.ts")).addLedgerDistributionCommand(...to),
-  },
-  {
-    name: "ledger-sync",
-    summary: "keep a verified local copy of a network's ledger",
-    add: async (...to) => (await import("./commands/ledger-sync.ts")).addLedgerSyncCommand(...to),
-  },
-  {
-    name: "light-client",
-    summary: "verify blocks and outputs against validator signatures, without a ledger",
-    add: async (...to) => (await import("./commands/light-client.ts")).addLightClientCommands(...to),
-  },
-  {
-    name: "watcher",
-    summary: "check that node archives agree and have trusted signatures",
-    add: async (...to) => (await import("./commands/watcher.ts")).addWatcherCommands(...to),
-  },
-  {
-    name: "explorer",
-    summary: "serve a block explorer as a web page and a JSON API",
-    add: async (...to) => (await import("./commands/explorer.ts")).addExplorerCommand(...to),
-  },
-  {
-    name: "signer",
-    summary: "sign transactions offline, using JSON files",
-    add: async (...to) => (await import("./commands/signer.ts")).addSignerCommands(...to),
-  },
-  {
-    name: "network",
-    summary: "set up a new network, and show or sign network descriptions",
-    add: async (...to) => (await import("./commands/network.ts")).addNetworkCommands(...to),
-  },
-  {
-    name: "mint-client",
-    summary: "create, sign and submit mint transactions and configurations",
-    add: async (...to) => (await import("./commands/mint-client.ts")).addMintClientCommands(...to),
-  },
-  {
-    name: "consensus-tool",
-    summary: "query consensus nodes, wait for blocks, and inspect consensus logs",
-    add: async (...to) => (await import("./commands/consensus-tool.ts")).addConsensusToolCommands(...to),
-  },
-  {
-    name: "admin-http-gateway",
-    summary: "serve a server's admin API as a web page",
-    add: async (...to) => (await import("./commands/admin-gateway.ts")).addAdminGatewayCommand(...to),
-  },
-  {
-    name: "enclave",
-    summary: "measure enclaves and generate manifests for SGX hardware",
-    add: async (...to) => (await import("./commands/enclave.ts")).addEnclaveCommands(...to),
-  },
-  {
-    name: "consensus-node",
-    summary: "run a consensus node",
-    add: async (...to) => (await import("./commands/consensus-node.ts")).addConsensusNodeCommand(...to),
-  },
-  {
-    name: "fog-ingest-server",
-    summary: "run a Fog ingest server, which indexes outputs for their recipients",
-    add: async (...to) => (await import("./commands/fog-ingest-server.ts")).addFogIngestServerCommand(...to),
-  },
-  {
-    name: "fog-ingest-client",
-    summary: "control a Fog ingest server",
-    add: async (...to) => (await import("./commands/fog-ingest-client.ts")).addFogIngestClientCommands(...to),
-  },
-  {
-    name: "fog-overseer",
-    summary: "keep one Fog ingest server in a cluster active",
-    add: async (...to) => (await import("./commands/fog-overseer.ts")).addFogOverseerCommand(...to),
-  },
-  {
-    name: "fog-report-server",
-    summary: "publish the ingress key that senders encrypt Fog hints to",
-    add: async (...to) => (await import("./commands/fog-report.ts")).addFogReportServerCommand(...to),
-  },
-  {
-    name: "fog-report-cli",
-    summary: "fetch and validate the ingress key from a report server",
-    add: async (...to) => (await import("./commands/fog-report-cli.ts")).addFogReportCliCommand(...to),
-  },
-  {
-    name: "fog-sql-recovery-db-migrations",
-    summary: "create or migrate the tables of the Fog recovery database",
-    add: async (...to) => (await import("./commands/recovery-database.ts")).addMigrationsCommand(...to),
-  },
-  {
-    name: "fog-sql-recovery-db-cleanup",
-    summary: "decommission unused Fog egress keys",
-    add: async (...to) => (await import("./commands/recovery-database.ts")).addCleanupCommand(...to),
-  },
-  {
-    name: "fog-ledger",
-    summary: "run the Fog ledger server (router and key image store in one process)",
-    add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerCommand(...to),
-  },
-  {
-    name: "fog-ledger-router",
-    summary: "run a Fog ledger router in front of separate key image stores",
-    add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerRouterCommand(...to),
-  },
-  {
-    name: "key-image-store",
-    summary: "run a key image store for a Fog ledger router",
-    add: async (...to) => (await import("./commands/fog-ledger.ts")).addKeyImageStoreCommand(...to),
-  },
-  {
-    name: "wallet-service",
-    summary: "run a wallet service with the full-service and mobilecoind APIs",
-    add: async (...to) => (await import("./commands/wallet-service.ts")).addWalletServiceCommand(...to),
-  },
-  {
-    name: "remote-wallet",
-    summary: "serve Fog wallets to a conformance test",
-    add: async (...to) => (await import("./commands/remote-wallet.ts")).addRemoteWalletCommand(...to),
-  },
-  {
-    name: "fog-view",
-    summary: "run the Fog view server (router and store in one process)",
-    add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewCommand(...to),
-  },
-  {
-    name: "fog-view-router",
-    summary: "run a Fog view router in front of separate stores",
-    add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewRouterCommand(...to),
-  },
-  {
-    name: "fog-view-store",
-    summary: "run a record store for a Fog view router",
-    add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewStoreCommand(...to),
-  },
-  {
-    name: "attest",
-    summary: "inspect and verify enclave attestation evidence",
-    add: async (...to) => (await import("./commands/attest.ts")).addAttestCommands(...to),
-  },
-  {
-    name: "doctor",
-    summary: "diagnose a server's configuration or running servers",
-    add: async (...to) => (await import("./commands/doctor.ts")).addDoctorCommand(...to, buildProgram),
-  },
-  {
-    name: "install-names",
-    summary: "install launchers named after the reference programs, such as mobilecoind",
-    add: async (...to) => (await import("./commands/install-names.ts")).addInstallNamesCommand(...to),
-  },
-  {
-    name: "demo",
-    summary: "run a narrated tour of real blocks, private payments and failed attacks",
-    add: async (...to) => (await import("./commands/demo.ts")).addDemoCommand(...to),
+    heading: "Compatibility with the reference (Rust) programs:",
+    commands: [
+      {
+        name: "install-names",
+        summary: "install launchers named after the reference programs, such as mobilecoind",
+        add: async (...to) => (await import("./commands/install-names.ts")).addInstallNamesCommand(...to),
+      },
+      {
+        name: "remote-wallet",
+        summary: "serve Fog wallets to a conformance test",
+        add: async (...to) => (await import("./commands/remote-wallet.ts")).addRemoteWalletCommand(...to),
+      },
+    ],
   },
 ];
 
@@ -206,6 +248,7 @@ export async function buildProgram(words: readonly string[], context: CommandCon
     // Wrap descriptions even next to long option names. Otherwise the terminal breaks lines mid-word.
     .configureHelp({ minWidthToWrap: 30 })
     .showHelpAfterError("(add --help for usage)")
+    .addHelpText("after", HELP_FOOTER)
     .exitOverride()
     .configureOutput({
       writeOut: (text) => context.terminal.out.write(text),
@@ -213,11 +256,15 @@ export async function buildProgram(words: readonly string[], context: CommandCon
     });
   const named = words.find((word) => !word.startsWith("-") && word !== "help");
   // Subcommands inherit their output and exit settings from the program that they are added to.
-  for (const { name, summary, add } of COMMANDS) {
-    if (name === named) await add(program, context);
-    else program.command(name).description(summary);
+  for (const { heading, commands } of COMMAND_GROUPS) {
+    program.commandsGroup(heading);
+    for (const { name, summary, add } of commands) {
+      if (name === named) await add(program, context);
+      else program.command(name).description(summary);
+    }
   }
   await REFERENCE_COMMANDS.find(({ name }) => name === named)?.add(program, context);
+  program.commandsGroup("Help:").helpCommand("help [command]", "show the help for a command");
   readUserPaths(program);
   allowFalseVariables(program);
   reportIgnoredOptions(program, context.terminal);
