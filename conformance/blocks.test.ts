@@ -19,7 +19,7 @@ import {
   type HeaderRow,
   type PublishedBlockRow,
   publishedBlockOf,
-} from "../apps/cli/src/demo/vector-blocks.ts";
+} from "../apps/cli/src/commands/demo/vector-blocks.ts";
 import { describeVectors, loadVectors } from "./vectors.ts";
 
 interface HashedContentsRow extends ContentsRow {

@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Block, encodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import { expect, test } from "vitest";
-import { type PublishedBlockRow, publishedBlockOf } from "../apps/cli/src/demo/vector-blocks.ts";
+import { type PublishedBlockRow, publishedBlockOf } from "../apps/cli/src/commands/demo/vector-blocks.ts";
 import { checkBlock } from "../apps/explorer/src/verify/check-block.ts";
 import { evidenceCheck } from "../apps/explorer/src/verify/evidence-check.ts";
 import { describeVectors, loadVectors } from "./vectors.ts";

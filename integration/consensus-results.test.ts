@@ -22,7 +22,11 @@ import {
   type UnsignedTx,
 } from "@mobilecoin-ts/transaction";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { signHonestly, unsignedPayment, unspentInputs } from "../apps/cli/src/demo/attack-transactions.ts";
+import {
+  signHonestly,
+  unsignedPayment,
+  unspentInputs,
+} from "../apps/cli/src/commands/demo/attack-transactions.ts";
 
 const account = devnetAccount(1);
 const to = devnetAccount(2).defaultSubaddress;

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { describeFailure, exitCodeOf } from "./cli-error.ts";
+import { describeFailure, exitCodeOf } from "./core/cli-error.ts";
 import { runWords } from "./program.ts";
 
 // The reader of the output may close the pipe early, as in `| head`. That is not a failure.

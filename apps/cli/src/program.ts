@@ -1,12 +1,12 @@
 import { Command, CommanderError } from "commander";
-import type { CommandContext } from "./command-context.ts";
-import type { CommandEntry } from "./command-entry.ts";
-import { allowFalseVariables } from "./environment.ts";
-import { reportIgnoredOptions } from "./idle-option.ts";
-import { rejectStrayOptions } from "./overridden-options.ts";
+import type { CommandContext } from "./core/command-context.ts";
+import type { CommandEntry } from "./core/command-entry.ts";
+import { allowFalseVariables } from "./options/environment.ts";
+import { reportIgnoredOptions } from "./options/ignored-option.ts";
+import { rejectStrayOptions } from "./options/option-guards.ts";
+import { readUserPaths } from "./options/user-path.ts";
 import { REFERENCE_COMMANDS } from "./reference/commands.ts";
 import { resolveCommand } from "./reference/programs.ts";
-import { readUserPaths } from "./user-path.ts";
 
 const VERSION = "0.1.0";
 
@@ -28,12 +28,13 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
       {
         name: "devnet",
         summary: "run a local network with funded accounts and an interactive prompt",
-        add: async (...to) => (await import("./commands/devnet.ts")).addDevnetCommand(...to, runWords),
+        add: async (...to) =>
+          (await import("./commands/devnet/command.ts")).addDevnetCommand(...to, runWords),
       },
       {
         name: "demo",
         summary: "run a narrated tour of real blocks, private payments and failed attacks",
-        add: async (...to) => (await import("./commands/demo.ts")).addDemoCommand(...to),
+        add: async (...to) => (await import("./commands/demo/command.ts")).addDemoCommand(...to),
       },
     ],
   },
@@ -43,27 +44,28 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
       {
         name: "account",
         summary: "create, import and inspect accounts",
-        add: async (...to) => (await import("./commands/account.ts")).addAccountCommands(...to),
+        add: async (...to) => (await import("./commands/account/command.ts")).addAccountCommands(...to),
       },
       {
         name: "send",
         summary: "pay an account, an address code, a payment request or a mob: URI",
-        add: async (...to) => (await import("./commands/send.ts")).addSendCommand(...to),
+        add: async (...to) => (await import("./commands/send/command.ts")).addSendCommand(...to),
       },
       {
         name: "activity",
         summary: "show the payments that an account has sent and received",
-        add: async (...to) => (await import("./commands/activity.ts")).addActivityCommand(...to),
+        add: async (...to) => (await import("./commands/activity/command.ts")).addActivityCommand(...to),
       },
       {
         name: "signer",
         summary: "sign transactions offline, using JSON files",
-        add: async (...to) => (await import("./commands/signer.ts")).addSignerCommands(...to),
+        add: async (...to) => (await import("./commands/signer/command.ts")).addSignerCommands(...to),
       },
       {
         name: "wallet-service",
         summary: "run a wallet service with the full-service and mobilecoind APIs",
-        add: async (...to) => (await import("./commands/wallet-service.ts")).addWalletServiceCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/wallet-service/command.ts")).addWalletServiceCommand(...to),
       },
     ],
   },
@@ -73,48 +75,53 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
       {
         name: "consensus-node",
         summary: "run a consensus node",
-        add: async (...to) => (await import("./commands/consensus-node.ts")).addConsensusNodeCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/consensus-node/command.ts")).addConsensusNodeCommand(...to),
       },
       {
         name: "consensus-tool",
         summary: "query consensus nodes, wait for blocks, and inspect consensus logs",
-        add: async (...to) => (await import("./commands/consensus-tool.ts")).addConsensusToolCommands(...to),
+        add: async (...to) =>
+          (await import("./commands/consensus-tool/command.ts")).addConsensusToolCommands(...to),
       },
       {
         name: "network",
         summary: "set up a new network, and show or sign network descriptions",
-        add: async (...to) => (await import("./commands/network.ts")).addNetworkCommands(...to),
+        add: async (...to) => (await import("./commands/network/command.ts")).addNetworkCommands(...to),
       },
       {
         name: "mint-client",
         summary: "create, sign and submit mint transactions and configurations",
-        add: async (...to) => (await import("./commands/mint-client.ts")).addMintClientCommands(...to),
+        add: async (...to) =>
+          (await import("./commands/mint-client/command.ts")).addMintClientCommands(...to),
       },
       {
         name: "ledger-distribution",
         summary: "publish a ledger's blocks to a directory or an S3-compatible store",
         add: async (...to) =>
-          (await import("./commands/ledger-distribution.ts")).addLedgerDistributionCommand(...to),
+          (await import("./commands/ledger-distribution/command.ts")).addLedgerDistributionCommand(...to),
       },
       {
         name: "watcher",
         summary: "check that node archives agree and have trusted signatures",
-        add: async (...to) => (await import("./commands/watcher.ts")).addWatcherCommands(...to),
+        add: async (...to) => (await import("./commands/watcher/command.ts")).addWatcherCommands(...to),
       },
       {
         name: "enclave",
         summary: "measure enclaves and generate manifests for SGX hardware",
-        add: async (...to) => (await import("./commands/enclave.ts")).addEnclaveCommands(...to),
+        add: async (...to) => (await import("./commands/enclave/command.ts")).addEnclaveCommands(...to),
       },
       {
         name: "doctor",
         summary: "diagnose a server's configuration or running servers",
-        add: async (...to) => (await import("./commands/doctor.ts")).addDoctorCommand(...to, buildProgram),
+        add: async (...to) =>
+          (await import("./commands/doctor/command.ts")).addDoctorCommand(...to, buildProgram),
       },
       {
         name: "admin-http-gateway",
         summary: "serve a server's admin API as a web page",
-        add: async (...to) => (await import("./commands/admin-gateway.ts")).addAdminGatewayCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/admin-http-gateway/command.ts")).addAdminGatewayCommand(...to),
       },
     ],
   },
@@ -125,68 +132,77 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
         name: "fog-ingest-server",
         summary: "run a Fog ingest server, which indexes outputs for their recipients",
         add: async (...to) =>
-          (await import("./commands/fog-ingest-server.ts")).addFogIngestServerCommand(...to),
+          (await import("./commands/fog-ingest-server/command.ts")).addFogIngestServerCommand(...to),
       },
       {
         name: "fog-ingest-client",
         summary: "control a Fog ingest server",
         add: async (...to) =>
-          (await import("./commands/fog-ingest-client.ts")).addFogIngestClientCommands(...to),
+          (await import("./commands/fog-ingest-client/command.ts")).addFogIngestClientCommands(...to),
       },
       {
         name: "fog-overseer",
         summary: "keep one Fog ingest server in a cluster active",
-        add: async (...to) => (await import("./commands/fog-overseer.ts")).addFogOverseerCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-overseer/command.ts")).addFogOverseerCommand(...to),
       },
       {
         name: "fog-report-server",
         summary: "publish the ingress key that senders encrypt Fog hints to",
-        add: async (...to) => (await import("./commands/fog-report.ts")).addFogReportServerCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-report-server/command.ts")).addFogReportServerCommand(...to),
       },
       {
         name: "fog-report-cli",
         summary: "fetch and validate the ingress key from a report server",
-        add: async (...to) => (await import("./commands/fog-report-cli.ts")).addFogReportCliCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-report-cli/command.ts")).addFogReportCliCommand(...to),
       },
       {
         name: "fog-view",
         summary: "run the Fog view server (router and store in one process)",
-        add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewCommand(...to),
+        add: async (...to) => (await import("./commands/fog-view/command.ts")).addFogViewCommand(...to),
       },
       {
         name: "fog-view-router",
         summary: "run a Fog view router in front of separate stores",
-        add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewRouterCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-view-router/command.ts")).addFogViewRouterCommand(...to),
       },
       {
         name: "fog-view-store",
         summary: "run a record store for a Fog view router",
-        add: async (...to) => (await import("./commands/fog-view.ts")).addFogViewStoreCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-view-store/command.ts")).addFogViewStoreCommand(...to),
       },
       {
         name: "fog-ledger",
         summary: "run the Fog ledger server (router and key image store in one process)",
-        add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerCommand(...to),
+        add: async (...to) => (await import("./commands/fog-ledger/command.ts")).addFogLedgerCommand(...to),
       },
       {
         name: "fog-ledger-router",
         summary: "run a Fog ledger router in front of separate key image stores",
-        add: async (...to) => (await import("./commands/fog-ledger.ts")).addFogLedgerRouterCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-ledger-router/command.ts")).addFogLedgerRouterCommand(...to),
       },
       {
         name: "key-image-store",
         summary: "run a key image store for a Fog ledger router",
-        add: async (...to) => (await import("./commands/fog-ledger.ts")).addKeyImageStoreCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/key-image-store/command.ts")).addKeyImageStoreCommand(...to),
       },
       {
         name: "fog-sql-recovery-db-migrations",
         summary: "create or migrate the tables of the Fog recovery database",
-        add: async (...to) => (await import("./commands/recovery-database.ts")).addMigrationsCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-sql-recovery-db-migrations/command.ts")).addMigrationsCommand(...to),
       },
       {
         name: "fog-sql-recovery-db-cleanup",
         summary: "decommission unused Fog egress keys",
-        add: async (...to) => (await import("./commands/recovery-database.ts")).addCleanupCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/fog-sql-recovery-db-cleanup/command.ts")).addCleanupCommand(...to),
       },
     ],
   },
@@ -196,27 +212,28 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
       {
         name: "ledger",
         summary: "verify, show, export and import ledgers",
-        add: async (...to) => (await import("./commands/ledger.ts")).addLedgerCommands(...to),
+        add: async (...to) => (await import("./commands/ledger/command.ts")).addLedgerCommands(...to),
       },
       {
         name: "ledger-sync",
         summary: "keep a verified local copy of a network's ledger",
-        add: async (...to) => (await import("./commands/ledger-sync.ts")).addLedgerSyncCommand(...to),
+        add: async (...to) => (await import("./commands/ledger-sync/command.ts")).addLedgerSyncCommand(...to),
       },
       {
         name: "light-client",
         summary: "verify blocks and outputs against validator signatures, without a ledger",
-        add: async (...to) => (await import("./commands/light-client.ts")).addLightClientCommands(...to),
+        add: async (...to) =>
+          (await import("./commands/light-client/command.ts")).addLightClientCommands(...to),
       },
       {
         name: "explorer",
         summary: "serve a block explorer as a web page and a JSON API",
-        add: async (...to) => (await import("./commands/explorer.ts")).addExplorerCommand(...to),
+        add: async (...to) => (await import("./commands/explorer/command.ts")).addExplorerCommand(...to),
       },
       {
         name: "attest",
         summary: "inspect and verify enclave attestation evidence",
-        add: async (...to) => (await import("./commands/attest.ts")).addAttestCommands(...to),
+        add: async (...to) => (await import("./commands/attest/command.ts")).addAttestCommands(...to),
       },
     ],
   },
@@ -226,12 +243,14 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
       {
         name: "install-names",
         summary: "install launchers named after the reference programs, such as mobilecoind",
-        add: async (...to) => (await import("./commands/install-names.ts")).addInstallNamesCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/install-names/command.ts")).addInstallNamesCommand(...to),
       },
       {
         name: "remote-wallet",
         summary: "serve Fog wallets to a conformance test",
-        add: async (...to) => (await import("./commands/remote-wallet.ts")).addRemoteWalletCommand(...to),
+        add: async (...to) =>
+          (await import("./commands/remote-wallet/command.ts")).addRemoteWalletCommand(...to),
       },
     ],
   },

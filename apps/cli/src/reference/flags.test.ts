@@ -3,8 +3,8 @@ import { Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import type { Argument, Command, Option } from "commander";
 import { describe, expect, test } from "vitest";
-import { VariableArgument } from "../environment.ts";
-import { IgnoredOption } from "../idle-option.ts";
+import { VariableArgument } from "../options/environment.ts";
+import { IgnoredOption } from "../options/ignored-option.ts";
 import { buildProgram } from "../program.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { REFERENCE_PROGRAMS } from "./programs.ts";
@@ -18,7 +18,8 @@ const FLAGS: Readonly<Record<string, Readonly<Record<string, readonly Flag[]>>>>
 );
 
 const PAGE = fileURLToPath(new URL("../../../../docs/operators/flags.md", import.meta.url));
-const MARK = "<!-- What follows is made from the code: vitest run apps/cli/src/reference -u -->";
+const MARK =
+  "<!-- The rest of this page is generated. To update it, run: npx vitest run apps/cli/src/reference -u -->";
 
 const nowhere = new Writable({ write: (_, __, done) => done() });
 const context = { terminal: { out: nowhere, err: nowhere } };
@@ -159,7 +160,7 @@ function sectionOf(program: string, tool: Command): string {
   const note = DIFFERENCES[program];
   const lines = [
     `\n## ${program}\n`,
-    `Runs \`mobilecoin ${command}\`${note === undefined ? "" : `: ${note}`}.`,
+    `Runs \`mobilecoin ${command}\`.${note === undefined ? "" : ` Difference from the reference: ${note}.`}`,
   ];
   const table = rowsOf(program, tool).map(
     ({ name, expected: [flag, variable, , short], found, defaultValue }) => {
@@ -171,7 +172,10 @@ function sectionOf(program: string, tool: Command): string {
     },
   );
   if (table.length > 0)
-    lines.push("\n| Option | Variable | Meaning | Default | Difference |\n|---|---|---|---|---|", ...table);
+    lines.push(
+      "\n| Option | Variable | Description | Default | Difference |\n|---|---|---|---|---|",
+      ...table,
+    );
   return `${lines.join("\n")}\n`;
 }
 

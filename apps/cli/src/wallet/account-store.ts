@@ -17,8 +17,8 @@ import {
   readFogInfo,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { CliError } from "../cli-error.ts";
-import { SubaddressStore } from "./subaddress-notes.ts";
+import { CliError } from "../core/cli-error.ts";
+import { SubaddressStore } from "./subaddress-store.ts";
 
 const NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
 const KEY_FILE = /\.json$/i;

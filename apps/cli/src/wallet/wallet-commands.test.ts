@@ -5,7 +5,7 @@ import { Writable } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { CommandContext } from "../command-context.ts";
+import type { CommandContext } from "../core/command-context.ts";
 import { runWords } from "../program.ts";
 
 const PHRASE =

@@ -23,12 +23,12 @@ import {
   type Store,
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
-import { type CommandContext, dataDirFor } from "../command-context.ts";
-import type { FogOptions } from "../commands/shared-options.ts";
-import { fogUrisOf } from "../fog/fog-uris.ts";
-import { interruptible } from "../interruptible.ts";
-import { Progress } from "../progress.ts";
-import type { Terminal } from "../terminal.ts";
+import { type CommandContext, dataDirFor } from "../core/command-context.ts";
+import { interruptible } from "../core/interruptible.ts";
+import { fogUrisOf } from "../network/fog-uris.ts";
+import type { FogOptions } from "../options/shared-options.ts";
+import { Progress } from "../terminal/progress.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import { AccountStore, type NamedAccount } from "./account-store.ts";
 import { sessionLedger } from "./session-ledger.ts";
 import { prepareStoreDirectory, walletStoreDirectory } from "./wallet-stores.ts";

@@ -1,0 +1,84 @@
+import { type Command, InvalidArgumentError } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { addDataDirOption, addFogOptions, addJsonOption, examples } from "../../options/shared-options.ts";
+import type { AccountOptions, ImportOptions, SubaddressOptions, WalletOptions } from "./account-tool.ts";
+
+/** Adds `mobilecoin account` and its subcommands. */
+export function addAccountCommands(program: Command, context: CommandContext): void {
+  const load = async () => new (await import("./account-tool.ts")).AccountTool(context);
+  const account = program.command("account").description("create, import and inspect accounts");
+
+  addDataDirOption(account.command("new <name>"))
+    .description("create an account with a new recovery phrase, which is shown only once")
+    .addHelpText("after", examples("mobilecoin account new alice"))
+    .action(async (name: string, options: AccountOptions) => (await load()).make(name, options));
+
+  addDataDirOption(account.command("import <name>"))
+    .description(
+      "import an account from its recovery phrase (prompted for, or read from standard input) or from a key file",
+    )
+    .option(
+      "--file <path>",
+      "key file written by this program, the reference tools or another wallet, or a file that contains the recovery phrase",
+    )
+    .option(
+      "--index <n>",
+      "account index within the recovery phrase (default: the file's index, or 0)",
+      parseAccountIndex,
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin account import alice",
+        "mobilecoin account import alice < phrase.txt",
+        "mobilecoin account import bob --file account_keys_0.json",
+      ),
+    )
+    .action(async (name: string, options: ImportOptions) => (await load()).import(name, options));
+
+  addJsonOption(addDataDirOption(account.command("list")))
+    .description("list the accounts in the data directory")
+    .action(async (options: AccountOptions) => (await load()).list(options));
+
+  addSubaddressOption(addJsonOption(addDataDirOption(account.command("address <name>"))))
+    .description("show the address at which the account receives payments")
+    .addHelpText(
+      "after",
+      examples("mobilecoin account address alice", "mobilecoin account address alice --subaddress 5"),
+    )
+    .action(async (name: string, options: SubaddressOptions) => (await load()).address(name, options));
+
+  addSubaddressOption(addFogOptions(addJsonOption(addDataDirOption(account.command("balance <name>")))))
+    .description("show an account's balance across all subaddresses, scanning with its view key")
+    .addHelpText(
+      "after",
+      examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
+    )
+    .action(async (name: string, options: SubaddressOptions) => (await load()).balance(name, options));
+
+  addFogOptions(addJsonOption(addDataDirOption(account.command("subaddresses <name>"))))
+    .description("list an account's subaddresses with the amount received and the balance of each")
+    .addHelpText("after", examples("mobilecoin account subaddresses alice"))
+    .action(async (name: string, options: WalletOptions) => (await load()).subaddresses(name, options));
+
+  addJsonOption(addDataDirOption(account.command("new-subaddress <name> [for]")))
+    .description("create and name an account's next subaddress, for example one per customer")
+    .addHelpText(
+      "after",
+      examples("mobilecoin account new-subaddress alice", "mobilecoin account new-subaddress alice shop"),
+    )
+    .action(async (name: string, subaddress: string | undefined, options: AccountOptions) =>
+      (await load()).makeSubaddress(name, subaddress, options),
+    );
+}
+
+function addSubaddressOption(command: Command): Command {
+  return command.option("--subaddress <which>", "subaddress index or name");
+}
+
+function parseAccountIndex(text: string): number {
+  if (!/^\d{1,10}$/.test(text) || Number(text) > 0xffff_ffff) {
+    throw new InvalidArgumentError("Expected a whole number. Most accounts use index 0.");
+  }
+  return Number(text);
+}

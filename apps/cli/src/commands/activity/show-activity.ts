@@ -1,0 +1,69 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type ActivityEntry, formatTokenAmount } from "@mobilecoin-ts/sdk";
+import type { CommandContext } from "../../core/command-context.ts";
+import type { FogOptions, SharedOptions } from "../../options/shared-options.ts";
+import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
+import type { StoredSubaddress } from "../../wallet/subaddress-store.ts";
+import { contactsOf, withWallet } from "../../wallet/wallet-session.ts";
+
+/** Implements `mobilecoin activity`. */
+export async function showActivity(
+  context: CommandContext,
+  account: string,
+  options: SharedOptions & FogOptions,
+): Promise<void> {
+  await withWallet(context, { account, ...options }, async (wallet, _, store) => {
+    const entries = wallet.snapshot.activity(contactsOf(store));
+    if (options.json) return printJson(context.terminal, entries.map(toJson));
+    if (entries.length === 0) return printLine(context.terminal, "no payments sent or received");
+    const subaddresses = store.subaddressesOf(account).list();
+    printTable(
+      context.terminal,
+      entries.map((entry) => toRow(entry, subaddresses)),
+    );
+  });
+}
+
+function toRow(entry: ActivityEntry, subaddresses: readonly StoredSubaddress[]): string[] {
+  const time =
+    entry.time === undefined ? "" : new Date(Number(entry.time) * 1000).toISOString().replace(".000Z", "Z");
+  const amount = formatTokenAmount(entry.amount, entry.tokenId);
+  const [direction, whom, detail] =
+    entry.kind === "received"
+      ? ["received", `from ${nameOf(entry, "sender")}`, placeOf(entry.subaddressIndex, subaddresses)]
+      : ["paid", recipientsOf(entry), feeOf(entry)];
+  return [`block ${entry.blockIndex}`, time, direction, amount, whom, detail];
+}
+
+function recipientsOf(entry: ActivityEntry & { readonly kind: "sent" }): string {
+  if (entry.recipients === 0) return "to self: merged outputs";
+  const others = entry.recipients > 1 ? ` and ${entry.recipients - 1} more` : "";
+  return `to ${nameOf(entry, "recipient")}${others}`;
+}
+
+/** Formats the fee. Some wallets send payments without memos, and those do not record their fee. */
+function feeOf({ fee, tokenId }: ActivityEntry & { readonly kind: "sent" }): string {
+  return fee === 0n ? "fee included" : `fee ${formatTokenAmount(fee, tokenId)}`;
+}
+
+function nameOf({ counterparty }: ActivityEntry, role: "sender" | "recipient"): string {
+  if (counterparty === undefined) return `an unknown ${role}`;
+  return counterparty.contact ?? `address ${bytesToHex(counterparty.addressHash)}`;
+}
+
+/** Describes the subaddress that received a payment, unless it is the default one. */
+function placeOf(index: bigint | undefined, subaddresses: readonly StoredSubaddress[]): string {
+  if (index === undefined || index === 0n) return "";
+  return `at subaddress ${subaddresses.find((noted) => noted.index === index)?.name ?? index}`;
+}
+
+function toJson(entry: ActivityEntry): object {
+  const { counterparty, ...rest } = entry;
+  return {
+    ...rest,
+    counterparty:
+      counterparty === undefined
+        ? null
+        : { addressHash: bytesToHex(counterparty.addressHash), contact: counterparty.contact ?? null },
+  };
+}

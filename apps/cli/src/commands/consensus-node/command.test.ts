@@ -1,0 +1,101 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Writable } from "node:stream";
+import { encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
+import { Command } from "commander";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { describeFailure } from "../../core/cli-error.ts";
+import { addConsensusNodeCommand } from "./command.ts";
+
+let folder: string;
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), "consensus-node-command-"));
+  const network = { broadcast_peers: [], tx_source_urls: [], quorum_set: { threshold: 0, members: [] } };
+  writeFileSync(join(folder, "network.json"), JSON.stringify(network));
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const GRAMINE = { "enclave-mode": "gramine", "development-root": undefined, "seal-folder": undefined };
+
+type Changes = Readonly<Record<string, string | undefined>>;
+
+/** Runs the command and returns the error that prevents it from starting. */
+async function refusalOf(changed: Changes): Promise<string> {
+  const at = (name: string) => join(folder, name);
+  const options = {
+    "chain-id": "local",
+    "peer-responder-id": "localhost:1",
+    "client-responder-id": "localhost:2",
+    "msg-signer-key": Buffer.from(encodeEd25519PrivateDer(new Uint8Array(32))).toString("base64"),
+    network: at("network.json"),
+    "ledger-path": at("ledger"),
+    "sealed-block-signing-key": at("sealed-key"),
+    "development-root": at("attestation"),
+    "seal-folder": at("seal"),
+    ...changed,
+  };
+  let said = "";
+  const sink = new Writable({
+    write(chunk, _encoding, done) {
+      said += chunk;
+      done();
+    },
+  });
+  const program = new Command("mobilecoin").exitOverride();
+  addConsensusNodeCommand(program, { terminal: { out: sink, err: sink } });
+  program.commands[0]?.exitOverride().configureOutput({
+    writeErr: (text) => {
+      said += text;
+    },
+  });
+  const words = Object.entries(options).flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}`, value],
+  );
+  try {
+    await program.parseAsync(["consensus-node", ...words], { from: "user" });
+  } catch (error) {
+    return said + describeFailure(error);
+  }
+  throw new Error("the node started unexpectedly");
+}
+
+test.each<[string, Changes, RegExp]>([
+  ["a simulated enclave in a public network", { "chain-id": "main" }, /development root/],
+  ["a missing network file", { network: "/nowhere/network.toml" }, /cannot be read/],
+  ["an invalid key, without echoing it", { "msg-signer-key": "SECRETVALUE" }, /private Ed25519 key/],
+  ["an invalid secret, without echoing it", { "client-auth-token-secret": "SECRETVALUE" }, /64 hex/],
+  ["a missing origin ledger", { "origin-block-path": "/nowhere" }, /no folder/],
+  [
+    "an invalid CORS origin",
+    { "cors-origins": "https://a.example, b.example" },
+    /"b.example" is not a valid origin/,
+  ],
+  ["an unknown block version", { "block-version": "5" }, /0 to 4/],
+  ["gramine without a manifest", GRAMINE, /requires --gramine-manifest/],
+  ["an unsigned manifest", { ...GRAMINE, "gramine-manifest": "none" }, /none\.manifest\.sgx/],
+  [
+    "a manifest with a simulated enclave",
+    { "gramine-manifest": "none" },
+    /--gramine-manifest .* --enclave-mode process/,
+  ],
+  [
+    "simulation keys with a hardware enclave",
+    { "enclave-mode": "gramine" },
+    /--development-root .* --enclave-mode gramine/,
+  ],
+])("refuses %s", async (_, changed, reason) => {
+  const refusal = await refusalOf(changed);
+  expect(refusal).toMatch(reason);
+  expect(refusal).not.toContain("SECRETVALUE");
+});
+
+test("warns about unknown keys in its configuration files and continues", async () => {
+  const tokens = join(folder, "tokens.json");
+  writeFileSync(tokens, '\uFEFF{ "tokens": [{ "token_id": 0, "minimum_fees": 1000000 }] }');
+  const said = await refusalOf({ tokens, "origin-block-path": "/nowhere" });
+  expect(said).toMatch(
+    /^warning: .*tokens\.json, line 1, column 31: .*minimum_fees .* is minimum_fee meant\?$/m,
+  );
+  expect(said).toMatch(/no folder/);
+});

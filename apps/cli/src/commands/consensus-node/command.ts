@@ -1,0 +1,316 @@
+import {
+  DEFAULT_TOKENS_CONFIG,
+  formatNetworkConfig,
+  networkFileFormat,
+  parseNetworkConfig,
+  parseTokensConfig,
+} from "@mobilecoin-ts/consensus";
+import { compileEarly, SealedKeyFile, startValidator } from "@mobilecoin-ts/consensus/node";
+import {
+  decodeEd25519PrivateDer,
+  ed25519PublicKey,
+  encodeEd25519PublicDer,
+  hexToBytes,
+} from "@mobilecoin-ts/crypto";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { copyOriginLedger, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import {
+  type Closeable,
+  type CorsPolicy,
+  createLogger,
+  gracefulRun,
+  MetricsRegistry,
+} from "@mobilecoin-ts/service";
+import { blockVersion } from "@mobilecoin-ts/transaction";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import { logOption } from "../../options/environment.ts";
+import { required, uriOf } from "../../options/service-options.ts";
+import { examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "../../server/enclave-options.ts";
+import {
+  addTokenOptions,
+  adminOption,
+  authenticatorOf,
+  corsOption,
+  MAX_INTEGER_OPTION,
+  type TokenOptions,
+} from "../../server/server-options.ts";
+import { Progress } from "../../terminal/progress.ts";
+import { printLine } from "../../terminal/terminal.ts";
+
+const MAX_WORKERS = 256;
+
+export interface NodeOptions extends EnclaveOptions, TokenOptions {
+  readonly enclaveWorkers?: number;
+  readonly chainId: string;
+  readonly peerResponderId: string;
+  readonly clientResponderId: string;
+  /** Validated separately, because the argument parser's errors would echo the key. */
+  readonly msgSignerKey: string;
+  readonly network: string;
+  readonly peerListenUri: ServiceUri;
+  readonly clientListenUri: ServiceUri;
+  readonly adminListenUri?: ServiceUri;
+  readonly ledgerPath: string;
+  readonly originBlockPath?: string;
+  readonly scpDebugDump?: string;
+  readonly sealedBlockSigningKey: string;
+  readonly tokens?: string;
+  readonly blockVersion: number;
+  readonly clientTrackingCapacity: number;
+  readonly mintingTrustRoot?: Uint8Array;
+  readonly corsOrigins?: CorsPolicy;
+  readonly log: string;
+}
+
+/** Adds `mobilecoin consensus-node`, which runs one validator from files in the reference formats (04 section 2.15). */
+export function addConsensusNodeCommand(program: Command, { terminal }: CommandContext): void {
+  const command = program
+    .command("consensus-node")
+    .description(
+      "run a consensus node with a simulated enclave, or on SGX under Gramine (not yet tested on hardware)",
+    )
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
+    .addOption(
+      required(
+        "--peer-responder-id <host:port>",
+        "address that peers use to reach this node",
+        "MC_PEER_RESPONDER_ID",
+      ),
+    )
+    .addOption(
+      required(
+        "--client-responder-id <host:port>",
+        "address that clients use to reach this node",
+        "MC_CLIENT_RESPONDER_ID",
+      ),
+    )
+    .addOption(
+      required(
+        "--msg-signer-key <base64>",
+        "private key that signs consensus messages, as base64-encoded DER (generate it with openssl genpkey -algorithm ed25519 -outform DER)",
+        "MC_MSG_SIGNER_KEY",
+      ),
+    )
+    .addOption(
+      required("--network <file>", ".toml or .json file with the peers and the quorum set", "MC_NETWORK"),
+    )
+    .addOption(
+      new Option("--peer-listen-uri <uri>", "URI to listen on for peers")
+        .env("MC_PEER_LISTEN_URI")
+        .argParser(uriOf("consensusPeer"))
+        .default(uriOf("consensusPeer")("insecure-mcp://0.0.0.0:8080/"), "insecure-mcp://0.0.0.0:8080/"),
+    )
+    .addOption(
+      new Option("--client-listen-uri <uri>", "URI to listen on for clients")
+        .env("MC_CLIENT_LISTEN_URI")
+        .argParser(uriOf("consensusClient"))
+        .default(uriOf("consensusClient")("insecure-mc://0.0.0.0:3223/"), "insecure-mc://0.0.0.0:3223/"),
+    )
+    .addOption(adminOption())
+    .addOption(required("--ledger-path <folder>", "directory of the node's ledger", "MC_LEDGER_PATH"))
+    .addOption(
+      new Option(
+        "--origin-block-path <folder>",
+        "if the ledger is empty, initialize it with a full copy of this ledger or archive directory",
+      ).env("MC_ORIGIN_BLOCK_PATH"),
+    )
+    .addOption(
+      new Option(
+        "--scp-debug-dump <folder>",
+        "log all consensus messages to this directory (print them with: mobilecoin consensus-tool scp-log)",
+      ).env("MC_SCP_DEBUG_DUMP"),
+    )
+    .addOption(
+      required(
+        "--sealed-block-signing-key <file>",
+        "file that stores the enclave's sealed block signing key",
+        "MC_SEALED_BLOCK_SIGNING_KEY",
+      ),
+    );
+  addTokenOptions(command)
+    .addOption(
+      new Option("--tokens <file>", "token configuration file, tokens.json (default: token 0 only)").env(
+        "MC_TOKENS",
+      ),
+    )
+    .addOption(
+      new Option("--block-version <n>", "version of the blocks that the node creates, 0 to 4")
+        .env("MC_BLOCK_VERSION")
+        .default(0)
+        .argParser(parseWholeNumber(0, 4)),
+    )
+    .addOption(
+      new Option("--client-tracking-capacity <n>", "maximum number of client sessions to track")
+        .env("MC_CLIENT_TRACKING_CAPACITY")
+        .default(10_000)
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
+    )
+    .addOption(
+      new Option(
+        "--minting-trust-root <hex>",
+        "public key that signs the governor list, if it differs from the default",
+      )
+        .env("MC_MINTING_TRUST_ROOT")
+        .argParser(parseKey),
+    )
+    .addOption(corsOption())
+    .addOption(logOption());
+  addEnclaveOptions(command)
+    .addOption(
+      new Option(
+        "--enclave-workers <n>",
+        "extra enclave threads for validation (default: the number of cores minus one, at most 8; none with gramine)",
+      )
+        .env("MC_ENCLAVE_WORKERS")
+        .argParser(parseWholeNumber(0, MAX_WORKERS)),
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin consensus-node --chain-id local --peer-responder-id localhost:3300 --client-responder-id localhost:3200 \\\n" +
+          "      --msg-signer-key MC4CAQ... --network network.toml --tokens tokens.json --block-version 4 \\\n" +
+          "      --ledger-path ledger --sealed-block-signing-key sealed-key --development-root attestation --seal-folder seal",
+        "mobilecoin consensus-node ... --enclave-mode gramine --gramine-manifest consensus",
+      ),
+    )
+    .action((options: NodeOptions) => runConsensusNode(options, (line) => printLine(terminal, line)));
+}
+
+async function runConsensusNode(options: NodeOptions, print: (line: string) => void): Promise<void> {
+  const { chainId, peerResponderId, clientResponderId } = options;
+  const messageSigningSeed = parseSignerKey(options.msgSignerKey);
+  const authenticator = authenticatorOf(options);
+  const enclave = await enclaveSite(options, chainId);
+  const logger = createLogger({ name: "mc_consensus", level: options.log });
+  const reading = (name: string) => ({
+    name,
+    onWarning(warning: string) {
+      logger.warn(warning);
+      print(`warning: ${warning}`);
+    },
+  });
+  const networkFormat = networkFileFormat(options.network);
+  const network = parseNetworkConfig(readTextFile(options.network), networkFormat, reading(options.network));
+  const tokens =
+    options.tokens === undefined
+      ? DEFAULT_TOKENS_CONFIG
+      : parseTokensConfig(readTextFile(options.tokens), reading(options.tokens));
+  const failed = new AbortController();
+  const onFatal = (error: unknown): void => {
+    logger.fatal({ err: error }, "fatal error, stopping the node");
+    process.exitCode = 1;
+    failed.abort();
+  };
+  const start = async (keep: <T extends Closeable>(part: T) => T, stop: AbortSignal): Promise<void> => {
+    if (options.originBlockPath !== undefined) {
+      await initializeFromOrigin(options.ledgerPath, options.originBlockPath, stop, print);
+    }
+    const store = keep(LedgerStore.open(options.ledgerPath, { create: true }));
+    const { adminListenUri, enclaveWorkers, mintingTrustRoot, scpDebugDump, corsOrigins } = options;
+    keep(
+      await startValidator({
+        chainId,
+        peerResponderId,
+        clientResponderId,
+        messageSigningSeed,
+        network,
+        config: { ...tokens, blockVersion: blockVersion(options.blockVersion) },
+        store,
+        enclave,
+        sealedKeyFile: new SealedKeyFile(options.sealedBlockSigningKey),
+        peerListenUri: options.peerListenUri,
+        clientListenUri: options.clientListenUri,
+        trackedSessions: options.clientTrackingCapacity,
+        ...(adminListenUri === undefined ? {} : { adminListenUri }),
+        ...(enclaveWorkers === undefined ? {} : { enclaveWorkers }),
+        ...(corsOrigins === undefined ? {} : { cors: corsOrigins }),
+        ...(mintingTrustRoot === undefined ? {} : { mintingTrustRoot }),
+        ...(scpDebugDump === undefined ? {} : { scpLogFolder: scpDebugDump }),
+        authenticator,
+        signal: stop,
+        logger,
+        metrics: new MetricsRegistry({ program: "consensus_service", processMetrics: true }),
+        describeConfig: () => describeConfig(options, ed25519PublicKey(messageSigningSeed), network),
+        onFatal,
+      }),
+    );
+    if (network.broadcastPeers.length > 0) compileEarly();
+    print(
+      `Consensus node ${peerResponderId}: clients at ${options.clientListenUri.href}, peers at ${options.peerListenUri.href} (Ctrl-C to stop)`,
+    );
+  };
+  // Ignore startup errors if the operator has already asked the node to stop.
+  const ignoreIfStopped = (stop: AbortSignal) => (error: unknown) => {
+    if (!stop.aborted) throw error;
+  };
+  await gracefulRun((keep, stop) => start(keep, stop).catch(ignoreIfStopped(stop)), {
+    logger,
+    stop: failed.signal,
+  });
+}
+
+/** Initializes an empty ledger with a copy of another ledger. */
+async function initializeFromOrigin(
+  ledger: string,
+  origin: string,
+  signal: AbortSignal,
+  print: (line: string) => void,
+): Promise<void> {
+  const progress = new Progress();
+  const isCopied = await copyOriginLedger(ledger, origin, {
+    signal,
+    onProgress: ({ blockIndex }) => progress.show(`block ${blockIndex} copied from ${origin}`),
+  });
+  progress.done();
+  if (isCopied) print(`Initialized the ledger with a copy of ${origin}.`);
+}
+
+/** Returns the `config` and `network` fields that the admin service reports (04 section 2.9.4). */
+function describeConfig(
+  options: NodeOptions,
+  publicKey: Uint8Array,
+  network: ReturnType<typeof parseNetworkConfig>,
+): object {
+  const base64Url = Buffer.from(encodeEd25519PublicDer(publicKey)).toString("base64url");
+  return {
+    config: {
+      public_key: [...publicKey],
+      peer_responder_id: options.peerResponderId,
+      client_responder_id: options.clientResponderId,
+      message_pubkey: base64Url.padEnd(Math.ceil(base64Url.length / 4) * 4, "="),
+      network: options.network,
+      peer_listen_uri: options.peerListenUri.href,
+      client_listen_uri: options.clientListenUri.href,
+      admin_listen_uri: options.adminListenUri?.href ?? null,
+      ledger_path: options.ledgerPath,
+      scp_debug_dump: options.scpDebugDump ?? null,
+      client_auth_token_enabled: options.clientAuthTokenSecret !== undefined,
+      client_auth_token_max_lifetime: options.clientAuthTokenMaxLifetime,
+    },
+    network: JSON.parse(formatNetworkConfig(network)),
+  };
+}
+
+/** Parses `--msg-signer-key` and returns the 32-byte private key. @throws CliError, which never reveals the key */
+export function parseSignerKey(text: string): Uint8Array {
+  try {
+    return decodeEd25519PrivateDer(new Uint8Array(Buffer.from(text, "base64")));
+  } catch {
+    // Omit both the value and the cause, because either may contain most of a key.
+    throw new CliError(
+      "the message signer key must be a base64-encoded private Ed25519 key in DER format (48 bytes)",
+      {
+        advice: "generate one with: openssl genpkey -algorithm ed25519 -outform DER | openssl base64 -A",
+      },
+    );
+  }
+}
+
+function parseKey(text: string): Uint8Array {
+  if (!/^[0-9a-fA-F]{64}$/.test(text)) throw new InvalidArgumentError("expected 64 hex digits");
+  return hexToBytes(text);
+}

@@ -1,0 +1,89 @@
+import type { Command } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import type { OpenNode } from "../../network/node-connection.ts";
+import { VariableArgument, withEnvironment } from "../../options/environment.ts";
+import { examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
+import type { WaitOptions } from "./consensus-tool.ts";
+import type { PlayOptions } from "./scp-play.ts";
+
+const ENVIRONMENT = { "--index": "MC_INDEX", "--period": "MC_PERIOD", "--beyond-block": "MC_BEYOND_BLOCK" };
+
+/** Adds `mobilecoin consensus-tool`, which reports the progress of consensus nodes (04 section 2.16). */
+export function addConsensusToolCommands(
+  program: Command,
+  { terminal }: CommandContext,
+  open?: OpenNode,
+): void {
+  const load = async () => new (await import("./consensus-tool.ts")).ConsensusTool(terminal, open);
+  const tool = program
+    .command("consensus-tool")
+    .description(
+      "query consensus nodes for their last block, wait for a block, or inspect a node's consensus log",
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin consensus-tool status insecure-mc://localhost:3200,insecure-mc://localhost:3201",
+        "MC_PEER=insecure-mc://localhost:3200 mobilecoin consensus-tool wait-for-block --index 10",
+        "mobilecoin consensus-tool wait-for-quiet insecure-mc://localhost:3200 --beyond-block 10",
+      ),
+    );
+
+  const add = (name: string) => withNodes(withEnvironment(tool.command(name), ENVIRONMENT));
+
+  add("status")
+    .description("print each node's last block index, minimum fees and block version")
+    .action(async (uris: readonly string[]) => (await load()).status(uris));
+
+  add("wait-for-block")
+    .description("wait until every node has the specified block")
+    .requiredOption("--index <n>", "block index to wait for", parseBlockIndex)
+    .option("--period <seconds>", "seconds between polls", parseSeconds, 1)
+    .action(async (uris: readonly string[], options: WaitOptions & { readonly index: bigint }) =>
+      (await load()).waitForBlock(uris, options),
+    );
+
+  add("wait-for-quiet")
+    .description("wait until no node adds a block between two polls, then print the last block index")
+    .option("--period <seconds>", "seconds between polls", parseSeconds, 40)
+    .option("--beyond-block <n>", "also wait until there is a block after this index", parseBlockIndex)
+    .action(async (uris: readonly string[], options: WaitOptions & { readonly beyondBlock?: bigint }) =>
+      (await load()).waitForQuiet(uris, options),
+    );
+
+  tool
+    .command("scp-log")
+    .description("print the consensus log that a node wrote with --scp-debug-dump")
+    .argument("<folder>", "the node's --scp-debug-dump directory")
+    .option("--slot <n>", "print only the slot for this block index", parseBlockIndex)
+    .addHelpText("after", examples("mobilecoin consensus-tool scp-log scp-dump --slot 12"))
+    .action(async (folder: string, { slot }: { readonly slot?: bigint }) =>
+      (await load()).printScpLog(folder, slot),
+    );
+
+  withEnvironment(tool.command("scp-play"), {
+    "--node-id": "MC_NODE_ID",
+    "--quorum-set": "MC_QUORUM_SET",
+    "--scp-debug-dump": "MC_SCP_DEBUG_DUMP",
+  })
+    .description(
+      "replay a node's consensus log and print the messages it would send; exits with status 1 if a slot's outcome differs from the log",
+    )
+    .option(
+      "--node-id <uri>",
+      "replay as another node from the log, mcp://… (default: the node that wrote the log)",
+    )
+    .option("--quorum-set <json>", "quorum set in the format of ledger-sync (default: the logged quorum set)")
+    .requiredOption("--scp-debug-dump <folder>", "the node's --scp-debug-dump directory")
+    .addHelpText("after", examples("mobilecoin consensus-tool scp-play --scp-debug-dump scp-dump"))
+    .action(async (options: PlayOptions) => {
+      const { playScpLog } = await import("./scp-play.ts");
+      if (!playScpLog(options, terminal)) process.exitCode = 1;
+    });
+}
+
+function withNodes(command: Command): Command {
+  return command.addArgument(
+    new VariableArgument("[uris...]", "consensus nodes, separated by commas or spaces", "MC_PEER"),
+  );
+}

@@ -1,0 +1,55 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Devnet } from "@mobilecoin-ts/devnet";
+import { CliError } from "../../core/cli-error.ts";
+import { showAttacks } from "./attacks.ts";
+import { introduceCast } from "./cast.ts";
+import { showClosingBalance } from "./closing-balance.ts";
+import { milliseconds, Narrator, timed } from "./narrator.ts";
+import { showViews } from "./payment-views.ts";
+import { showPayments } from "./payments.ts";
+import { verifyRealBlocks } from "./real-blocks.ts";
+import { defaultVectorsDirectory } from "./vector-blocks.ts";
+
+export interface DemoOptions {
+  /** The archive files of real blocks to verify, in chain order. */
+  readonly archives: readonly string[];
+  readonly print: (line: string) => void;
+  /** The directory of the test vectors, which contain main network blocks. */
+  readonly vectors?: string;
+}
+
+/**
+ * Runs the narrated demo unattended. Every printed value is computed during the run.
+ *
+ * @throws CliError if any check fails.
+ */
+export async function runDemo(options: DemoOptions): Promise<void> {
+  const narrator = new Narrator(options.print);
+  const { ms } = await timed(async () => {
+    try {
+      await verifyRealBlocks(narrator, options.archives, options.vectors ?? defaultVectorsDirectory());
+      await playOnTemporaryNetwork(narrator);
+    } catch (cause) {
+      if (cause instanceof CliError) throw cause;
+      throw new CliError("the demo failed", { cause });
+    }
+  });
+  options.print("");
+  options.print(`All checks passed in ${milliseconds(ms)}.`);
+}
+
+async function playOnTemporaryNetwork(narrator: Narrator): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), "mobilecoin-demo-"));
+  try {
+    await using devnet = await Devnet.start(folder);
+    const cast = await introduceCast(narrator, devnet);
+    const paid = await showPayments(narrator, devnet, cast);
+    showViews(narrator, devnet, cast, paid);
+    await showAttacks(narrator, devnet, cast);
+    await showClosingBalance(narrator, devnet, cast);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

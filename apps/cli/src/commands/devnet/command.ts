@@ -1,0 +1,317 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline/promises";
+import { fileURLToPath } from "node:url";
+import {
+  clientResponderId,
+  DEVNET_ACCOUNT_COUNT,
+  DEVNET_BLOCK_VERSION,
+  DEVNET_FOG_ACCOUNT_COUNT,
+  DEVNET_TEST_PHRASE,
+  Devnet,
+  devnetAccount,
+  devnetAccountName,
+  devnetFogAccount,
+  devnetFogAccountName,
+  hasNetworkPlan,
+  peerResponderId,
+  removeNetwork,
+  sigStructFile,
+  TOPOLOGIES,
+  topologyOf,
+} from "@mobilecoin-ts/devnet";
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
+import { onStopSignal } from "@mobilecoin-ts/service";
+import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
+import { type Command, InvalidArgumentError } from "commander";
+import { CliError, describeFailure } from "../../core/cli-error.ts";
+import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import { addDataDirOption, examples, type SharedOptions } from "../../options/shared-options.ts";
+import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
+import { removeWalletStores } from "../../wallet/wallet-stores.ts";
+import { addDevnetControlCommands } from "./control.ts";
+import { addSimulationOptions, REFERENCE_ROOT, type SimulationOptions, simulationOf } from "./simulation.ts";
+import { splitWords } from "./split-words.ts";
+import { showStatus } from "./status.ts";
+
+interface DevnetCommandOptions extends SharedOptions, SimulationOptions {
+  readonly nodes?: string;
+  readonly topology?: string;
+  readonly blockVersion?: BlockVersion;
+  readonly processes?: boolean;
+  readonly fog: boolean;
+  readonly walletService: boolean;
+  readonly database?: string;
+  readonly fresh?: boolean;
+  readonly prompt: boolean;
+}
+
+/** The directory of the prebuilt web wallet and explorer (see scripts/apps/make-pages.ts). */
+const WEB_APPS = fileURLToPath(new URL("../../generated/pages", import.meta.url));
+
+/** Runs one command entered at the prompt. */
+export type RunLine = (words: readonly string[], context: CommandContext) => Promise<void>;
+
+/** Adds `mobilecoin devnet` and the subcommands that control a running network. */
+export function addDevnetCommand(program: Command, context: CommandContext, runLine: RunLine): void {
+  const devnetCommand = addSimulationOptions(addDataDirOption(program.command("devnet")))
+    .description("run a local network with simulated enclaves, funded accounts and an interactive prompt")
+    .option("--nodes <n>", "number of validators, fully connected (default: 3)")
+    .option("--topology <name>", `network topology: ${TOPOLOGIES.join(", ")}, denseN`)
+    .option(
+      "--block-version <n>",
+      `block version, 0 to ${MAX_BLOCK_VERSION}; a higher version upgrades an existing network (default: the network's current version, or ${DEVNET_BLOCK_VERSION})`,
+      parseBlockVersion,
+    )
+    .option(
+      "--processes",
+      "run each node in its own process, logging to its directory (default: one process for all nodes)",
+    )
+    .option("--no-fog", "do not run Fog, the services that let mobile wallets find their payments")
+    .option("--no-wallet-service", "do not run the wallet service, which otherwise starts with Fog")
+    .option(
+      "--database <url>",
+      "PostgreSQL URL for the Fog database, postgres://… (default: store it in the data directory)",
+    )
+    .option(
+      "--fresh",
+      "delete the network in the data directory and start over (keeps accounts and your own files)",
+    )
+    .option("--no-prompt", "show the node status until Ctrl-C instead of a prompt")
+    .addHelpText(
+      "after",
+      `${examples(
+        "mobilecoin devnet",
+        "mobilecoin devnet --nodes 5 --processes --no-prompt",
+        "echo 'account balance devnet-0' | mobilecoin devnet",
+        "mobilecoin devnet kill-node node1",
+      )}
+At the prompt, type any command without "mobilecoin": send --from devnet-0 --to alice --amount 12.5
+Other terminals can run the full commands, which find the running network through the data directory.
+`,
+    )
+    .action(async (options: DevnetCommandOptions) => {
+      if (context.running !== undefined)
+        throw new CliError("the local network is already running: you are at its prompt");
+      const dataDir = dataDirFor(context, options.dataDir);
+      // Validate the options before deleting anything.
+      const topology = topologyOption(options);
+      const simulation = simulationOf(options);
+      if (options.fresh === true) {
+        const kept = await removeNetwork(dataDir);
+        removeWalletStores(dataDir);
+        if (kept.length > 0) {
+          printLine(context.terminal, `Kept files that the network did not create: ${kept.join(", ")}`);
+        }
+      }
+      const started = performance.now();
+      const reopened = hasNetworkPlan(dataDir);
+      /** Messages for the live status view, which would overwrite them if they were printed directly. */
+      const notices: string[] = [];
+      await using devnet = await Devnet.start(dataDir, {
+        ...(topology === undefined ? {} : { topology }),
+        ...(options.blockVersion === undefined ? {} : { blockVersion: options.blockVersion }),
+        ...simulation,
+        processes: options.processes === true,
+        fog: options.fog,
+        walletService: options.walletService,
+        ...(existsSync(WEB_APPS) ? { webApps: WEB_APPS } : {}),
+        ...(options.database === undefined ? {} : { databaseUrl: options.database }),
+        onWarning: (warning) => context.terminal.err.write(`warning: ${warning}\n`),
+        onNodeFailure: (node, error) => {
+          const notice = `${node} has stopped: ${reasonOf(error)}`;
+          notices.push(`${new Date().toLocaleTimeString("en-GB")}  ${notice}`);
+          if (options.prompt || process.stdout.isTTY !== true) context.terminal.err.write(`${notice}\n`);
+        },
+      });
+      await introduce(
+        context.terminal,
+        devnet,
+        reopened,
+        performance.now() - started,
+        options.simulationRoot,
+      );
+      const inner = { ...context, running: { dataDir, ledger: devnet.ledger } };
+      if (options.prompt) await serve(inner, runLine);
+      else await untilInterrupted(context.terminal, devnet, notices);
+      printLine(context.terminal, "The network has stopped. Its ledgers remain in the data directory.");
+    });
+  addDevnetControlCommands(devnetCommand, context);
+}
+
+/** Returns the topology that the options select. @throws CliError; DevnetError `UnknownTopology` */
+function topologyOption({ nodes, topology }: DevnetCommandOptions): string | undefined {
+  if (nodes === undefined) {
+    if (topology !== undefined) topologyOf(topology);
+    return topology;
+  }
+  if (topology !== undefined) {
+    throw new CliError("--nodes and --topology cannot be used together", { advice: "pass only one of them" });
+  }
+  if (!/^[1-9]\d?$/.test(nodes)) {
+    throw new CliError(`"${nodes}" is not a valid number of nodes`, {
+      advice: "expected a number from 1 to 25",
+    });
+  }
+  const name = nodes === "1" ? "single" : `dense${nodes}`;
+  topologyOf(name);
+  return name;
+}
+
+function parseBlockVersion(text: string): BlockVersion {
+  if (!/^\d$/.test(text) || Number(text) > MAX_BLOCK_VERSION) {
+    throw new InvalidArgumentError(`Expected a block version from 0 to ${MAX_BLOCK_VERSION}.`);
+  }
+  return blockVersion(Number(text));
+}
+
+async function introduce(
+  terminal: Terminal,
+  devnet: Devnet,
+  reopened: boolean,
+  milliseconds: number,
+  simulationRoot: string | undefined,
+): Promise<void> {
+  const seconds = (milliseconds / 1000).toFixed(1);
+  const count = devnet.store.blockCount();
+  const blocks = count === 1n ? "1 block" : `${count} blocks`;
+  const { nodes, topology } = devnet.plan;
+  const validators = nodes.length === 1 ? "1 validator" : `${nodes.length} validators (${topology})`;
+  printLine(
+    terminal,
+    `Local MobileCoin network ${reopened ? "reopened" : "created"} in ${seconds} s: ${validators}, ${blocks}.`,
+  );
+  printTable(terminal, [
+    ["node", "clients", "peers", "admin"],
+    ...nodes.map((node) => [
+      node.name,
+      `insecure-mc://${clientResponderId(node)}/`,
+      `insecure-mcp://${peerResponderId(node)}/`,
+      `insecure-mca://localhost:${node.adminPort}/`,
+    ]),
+  ]);
+  const { services } = devnet.plan;
+  if (devnet.fog !== undefined && services !== undefined) {
+    const { fogReport, fogView, fogLedger, fogIngest, app, faucet, walletService } = services;
+    printLine(terminal, "Fog services, which let mobile wallets find their payments:");
+    printTable(
+      terminal,
+      Object.entries({ fogReport, fogView, fogLedger, fogIngest }).map(([name, url]) => [`  ${name}`, url]),
+    );
+    printLine(
+      terminal,
+      `For apps: ${app}/network.json describes this network, ${faucet} provides test funds`,
+    );
+    if (walletService !== undefined) {
+      printLine(
+        terminal,
+        `For exchanges and shops: a wallet service at ${walletService}/wallet/v2, with the account devnet-2`,
+      );
+    }
+  }
+  printLine(
+    terminal,
+    `Data directory: ${devnet.dataDir} (addresses and keys in ${join(devnet.dataDir, "network.json")})`,
+  );
+  if (simulationRoot === REFERENCE_ROOT) {
+    const css = sigStructFile(devnet.dataDir);
+    printLine(
+      terminal,
+      `To connect reference programs, build them with: SGX_MODE=SW CONSENSUS_ENCLAVE_CSS='${css}'`,
+    );
+  }
+  printLine(terminal);
+  printLine(terminal, "Funded accounts, from a public test recovery phrase (never use it elsewhere):");
+  printLine(terminal, `  ${DEVNET_TEST_PHRASE}`);
+  const accounts = Array.from(
+    { length: DEVNET_ACCOUNT_COUNT },
+    (_, index) => [devnetAccountName(index), devnetAccount(index)] as const,
+  );
+  if (devnet.fog !== undefined) {
+    const { info } = devnet.fog;
+    for (let index = 0; index < DEVNET_FOG_ACCOUNT_COUNT; index++) {
+      accounts.push([devnetFogAccountName(index), devnetFogAccount(index, info)]);
+    }
+  }
+  const rows: string[][] = [];
+  for (const [name, account] of accounts) {
+    const wallet = new Wallet({ account, ledger: devnet.ledger });
+    await wallet.sync();
+    rows.push([`  ${name}`, formatTokenAmount(wallet.balances().get(0n) ?? 0n)]);
+  }
+  printTable(terminal, rows);
+  printLine(terminal);
+  if (devnet.fog !== undefined && services?.wallet !== undefined) {
+    const { wallet, explorer = "", faucet = "" } = services;
+    printLine(terminal, "For your browser:");
+    printTable(
+      terminal,
+      Object.entries({ wallet, explorer, faucet }).map(([name, url]) => [`  ${name}`, url]),
+    );
+    printLine(terminal);
+  }
+}
+
+/** Runs the prompt until end of input, `exit`, or Ctrl-C. */
+async function serve(context: CommandContext, runLine: RunLine): Promise<void> {
+  const isTerminal = process.stdin.isTTY === true;
+  const lines = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
+  let isBusy = false;
+  // The prompt receives Ctrl-C first. Forward it to the running command, if there is one.
+  lines.on("SIGINT", () => {
+    if (isBusy) process.emit("SIGINT");
+    else lines.close();
+  });
+  using _ = onStopSignal((_again, signal) => {
+    if (signal === "SIGTERM" || !isTerminal || !isBusy) lines.close();
+  });
+  if (isTerminal) {
+    printLine(
+      context.terminal,
+      'Try: send --from devnet-0 --to devnet-1 --amount 12.5   ("help" lists commands, "devnet status" shows nodes, "exit" quits)',
+    );
+    lines.setPrompt("mobilecoin> ");
+    lines.prompt();
+  }
+  try {
+    for await (const line of lines) {
+      try {
+        const words = splitWords(line);
+        if (words[0] === "exit" || words[0] === "quit") break;
+        isBusy = true;
+        if (words.length > 0) await runLine(words, context);
+      } catch (failure) {
+        // A failed command does not stop the network. Without a terminal, report it through the exit code.
+        context.terminal.err.write(`${describeFailure(failure)}\n`);
+        if (!isTerminal) process.exitCode = 1;
+      } finally {
+        isBusy = false;
+      }
+      if (isTerminal) lines.prompt();
+    }
+  } finally {
+    lines.close();
+  }
+}
+
+async function untilInterrupted(
+  terminal: Terminal,
+  devnet: Devnet,
+  notices: readonly string[],
+): Promise<void> {
+  const stopped = new AbortController();
+  using _ = onStopSignal(() => stopped.abort());
+  if (process.stdout.isTTY === true) {
+    await showStatus(
+      terminal,
+      () => devnet.status(),
+      stopped.signal,
+      "Press Ctrl-C to stop the network.",
+      notices,
+    );
+  } else {
+    printLine(terminal, "Running. Press Ctrl-C to stop.");
+    await new Promise<void>((resolve) => stopped.signal.addEventListener("abort", () => resolve()));
+  }
+}

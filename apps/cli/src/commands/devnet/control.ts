@@ -1,0 +1,124 @@
+import {
+  commandDevnet,
+  DevnetError,
+  devnetStatus,
+  FOG_FAULTS,
+  type FogFault,
+  type NetworkCommand,
+} from "@mobilecoin-ts/devnet";
+import { type Command, Option } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import { interruptible } from "../../core/interruptible.ts";
+import {
+  addDataDirOption,
+  addJsonOption,
+  examples,
+  type SharedOptions,
+} from "../../options/shared-options.ts";
+import { printJson, printLine } from "../../terminal/terminal.ts";
+import { STATUS_COLUMNS, showStatus, statusLines } from "./status.ts";
+
+interface StatusOptions extends SharedOptions {
+  readonly watch?: boolean;
+}
+
+/** Adds `mobilecoin devnet status` and the subcommands that control a running network. */
+export function addDevnetControlCommands(devnet: Command, context: CommandContext): void {
+  const { terminal } = context;
+  /** Merges in the parent's options, because a shared option belongs to the parent if it precedes the subcommand. */
+  const optionsOf = <Options extends SharedOptions>(command: Command) => {
+    const options = command.optsWithGlobals<Options>();
+    return { ...options, dataDir: dataDirFor(context, options.dataDir) };
+  };
+
+  addJsonOption(addDataDirOption(devnet.command("status")))
+    .description("show the status of each node in the running network")
+    .addOption(new Option("--watch", "refresh continuously until Ctrl-C").conflicts("json"))
+    .addHelpText("after", `${STATUS_COLUMNS}${examples("mobilecoin devnet status --watch")}`)
+    .action(async (_options: StatusOptions, command: Command) => {
+      const { dataDir, watch, json } = optionsOf<StatusOptions>(command);
+      const nodes = await devnetStatus(dataDir);
+      if (json === true) return printJson(terminal, nodes);
+      if (watch !== true) {
+        for (const line of statusLines(nodes)) printLine(terminal, line);
+        return;
+      }
+      const stopped = new AbortController();
+      const statusNow = async () => {
+        try {
+          return await devnetStatus(dataDir);
+        } catch (error) {
+          if (!(error instanceof DevnetError)) throw error;
+          stopped.abort();
+          return undefined;
+        }
+      };
+      await interruptible("the network is still running", (signal) =>
+        showStatus(
+          terminal,
+          statusNow,
+          AbortSignal.any([signal, stopped.signal]),
+          "Press Ctrl-C to exit. The network keeps running.",
+        ),
+      );
+      if (stopped.signal.aborted) printLine(terminal, "The network has stopped.");
+    });
+
+  const add = (
+    name: string,
+    description: string,
+    commandOf: (nodes: string[]) => NetworkCommand,
+    done: (nodes: string[]) => string,
+  ): void => {
+    addDataDirOption(devnet.command(name))
+      .description(description)
+      .action(async (...words: unknown[]) => {
+        const command = words.at(-1) as Command;
+        await commandDevnet(optionsOf(command).dataDir, commandOf(command.args));
+        printLine(terminal, done(command.args));
+      });
+  };
+  const one =
+    (command: "stop-node" | "kill-node" | "start-node") =>
+    ([node = ""]: string[]): NetworkCommand => ({ command, node });
+  add("stop-node <node>", "stop a node gracefully", one("stop-node"), ([node]) => `${node} has stopped.`);
+  add(
+    "kill-node <node>",
+    "kill a node abruptly (with SIGKILL if nodes run in separate processes)",
+    one("kill-node"),
+    ([node]) => `${node} was killed.`,
+  );
+  add("start-node <node>", "restart a stopped node", one("start-node"), ([node]) => `${node} is running.`);
+  add(
+    "partition <nodes...>",
+    "disconnect these nodes from the rest of the network; they stay connected to each other",
+    (nodes) => ({ command: "partition", nodes }),
+    (nodes) =>
+      `Partitioned from the other nodes: ${nodes.join(", ")}. To reconnect them, run: mobilecoin devnet heal`,
+  );
+  add(
+    "fail-fog <fault>",
+    `inject a Fog fault: ${FOG_FAULTS.join(", ")}`,
+    ([fault]) => ({ command: "fail-fog", fault: faultOf(fault) }),
+    ([fault]) => `Injected the Fog fault ${fault}. To clear it, run: mobilecoin devnet heal`,
+  );
+  add(
+    "rotate-fog-key",
+    "rotate the ingress key that Fog hints are encrypted to",
+    () => ({ command: "rotate-fog-key" }),
+    () => "Reports now publish the new key. Blocks are scanned with both keys until the old one expires.",
+  );
+  add(
+    "heal",
+    "reconnect all nodes and clear Fog faults",
+    () => ({ command: "heal" }),
+    () => "All nodes are connected again.",
+  );
+}
+
+function faultOf(text: string | undefined): FogFault {
+  const fault = FOG_FAULTS.find((name) => name === text);
+  if (fault !== undefined) return fault;
+  throw new CliError(`unknown Fog fault "${text}"`, { advice: `expected one of: ${FOG_FAULTS.join(", ")}` });
+}

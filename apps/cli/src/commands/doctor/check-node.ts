@@ -1,0 +1,155 @@
+import {
+  DEFAULT_TOKENS_CONFIG,
+  networkFileFormat,
+  parseNetworkConfig,
+  parseTokensConfig,
+  type ResolvedNetwork,
+  resolveNetworkConfig,
+  type TokensConfig,
+  validateBlockchainConfig,
+} from "@mobilecoin-ts/consensus";
+import { bytesToHex, ed25519PublicKey, equalBytes } from "@mobilecoin-ts/crypto";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { blockVersion } from "@mobilecoin-ts/transaction";
+import { type NodeOptions, parseSignerKey } from "../consensus-node/command.ts";
+import { checkLedger, type LedgerState } from "./check-ledger.ts";
+import { checkServer, compareNodes, feesOf } from "./check-servers.ts";
+import { Findings } from "./findings.ts";
+
+const TIME_LIMIT_MS = 5_000;
+
+/** Checks that a consensus node's options are consistent with each other and with its peers and archives. */
+export async function checkNode(findings: Findings, options: Partial<NodeOptions>): Promise<void> {
+  const { msgSignerKey, ledgerPath, originBlockPath } = options;
+  const seed =
+    msgSignerKey === undefined
+      ? undefined
+      : findings.trying(
+          "--msg-signer-key",
+          () => parseSignerKey(msgSignerKey),
+          "generate one with: mobilecoin network new-key messages.pem",
+        );
+  const tokens = checkTokens(findings, options);
+  // Problems with the directories themselves are reported by the option checks.
+  const stateOf = async (folder: string | undefined) =>
+    folder === undefined ? undefined : checkLedger(new Findings(), "", folder, false);
+  const ledger = (await stateOf(ledgerPath)) ?? (await stateOf(originBlockPath));
+  checkState(findings, options, ledger);
+  const network = checkNetwork(findings, options, seed && ed25519PublicKey(seed));
+  if (network === undefined) return;
+  const own = {
+    name: "this configuration",
+    answer: {
+      blockIndex: 0n,
+      rules: {
+        ...(tokens === undefined ? {} : { "minimum fees": feesOf(tokens.fees) }),
+        "block version": `${options.blockVersion ?? 0}`,
+      },
+    },
+  };
+  await Promise.all([
+    ...network.resolved.broadcastPeers.map(async ({ uri }) => {
+      const answer = await checkServer(findings, uri, options.chainId);
+      // Ignore the peers' block heights, which are irrelevant to a node that is not running.
+      if (answer !== undefined)
+        compareNodes(findings, [own, { name: `${uri}`, answer: { ...answer, blockIndex: 0n } }]);
+    }),
+    ...network.archives.map((url) => checkArchive(findings, url, ledger)),
+  ]);
+}
+
+function checkTokens(findings: Findings, options: Partial<NodeOptions>): TokensConfig | undefined {
+  const { tokens: file, mintingTrustRoot } = options;
+  return findings.trying(
+    "--tokens",
+    () => {
+      const tokens =
+        file === undefined ? DEFAULT_TOKENS_CONFIG : parseTokensConfig(readTextFile(file), { name: file });
+      validateBlockchainConfig(
+        { ...tokens, blockVersion: blockVersion(options.blockVersion ?? 0) },
+        mintingTrustRoot,
+      );
+      return tokens;
+    },
+    "correct the file, or copy it from another node: all nodes use the same file",
+  );
+}
+
+function checkState(
+  findings: Findings,
+  { ledgerPath, blockVersion: version = 0 }: Partial<NodeOptions>,
+  ledger: LedgerState | undefined,
+): void {
+  if (ledgerPath === undefined) return;
+  if (ledger === undefined) {
+    findings.problem(
+      "--ledger-path",
+      `${ledgerPath} contains no blocks, but a node needs at least the origin block`,
+      "pass --origin-block-path with the network's origin ledger, another node's ledger or an archive",
+    );
+  } else if (ledger.blockVersion > version) {
+    findings.problem(
+      "--block-version",
+      `the ledger has blocks of version ${ledger.blockVersion}, so the node cannot append blocks of version ${version}`,
+      `pass --block-version ${ledger.blockVersion}, or the version that the other nodes use`,
+    );
+  }
+}
+
+function checkNetwork(
+  findings: Findings,
+  { network: file, peerResponderId }: Partial<NodeOptions>,
+  publicKey: Uint8Array | undefined,
+): { readonly resolved: ResolvedNetwork; readonly archives: readonly string[] } | undefined {
+  if (file === undefined || peerResponderId === undefined) return undefined;
+  const found = findings.trying(
+    "--network",
+    () => {
+      const config = parseNetworkConfig(readTextFile(file), networkFileFormat(file), { name: file });
+      return { config, resolved: resolveNetworkConfig(config, peerResponderId) };
+    },
+    "correct the file, or regenerate it with: mobilecoin network configure",
+  );
+  if (found === undefined) return undefined;
+  const { config, resolved } = found;
+  const { threshold, members } = resolved.quorumSet;
+  if (threshold === 0 && resolved.broadcastPeers.length > 0) {
+    findings.problem(
+      "--network",
+      "the quorum set has a threshold of 0, so the node would not wait for any peer and would fork from the network",
+      `set the threshold to a majority of its ${members.length} members`,
+    );
+  }
+  for (const { uri, nodeId } of [...resolved.broadcastPeers, ...resolved.knownPeers]) {
+    if (publicKey === undefined || !equalBytes(nodeId.publicKey, publicKey)) continue;
+    findings.problem(
+      "--msg-signer-key",
+      `${uri} has the same key, ${bytesToHex(publicKey)}, but each node must have a unique key`,
+      "generate a separate key for each node, and correct consensus-msg-key in the network files",
+    );
+  }
+  return { resolved, archives: config.txSourceUrls };
+}
+
+/** Checks that an archive is readable and belongs to the same chain. */
+async function checkArchive(findings: Findings, url: string, ledger: LedgerState | undefined): Promise<void> {
+  findings.checked(url);
+  const advice =
+    "check that its node publishes there with mobilecoin ledger-distribution, or correct tx_source_urls";
+  try {
+    const fetcher = archiveFetcher([url], { mergeBuckets: [] });
+    const origin = await fetcher.block(0n, { signal: AbortSignal.timeout(TIME_LIMIT_MS) });
+    if (origin === undefined) findings.warning(url, "the archive has no blocks", advice);
+    else if (ledger !== undefined && !equalBytes(origin.block.id, ledger.originId)) {
+      findings.problem(
+        url,
+        "the archive belongs to another chain: its origin block differs from the ledger's",
+        "correct tx_source_urls, or recreate the ledger from the correct origin block",
+      );
+    }
+  } catch (error) {
+    findings.warning(url, `cannot read the archive: ${reasonOf(error)}`, advice);
+  }
+}

@@ -1,0 +1,95 @@
+import { createServer } from "node:net";
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import type { Command, Option } from "commander";
+import { isRequired } from "../../options/required-options.ts";
+import { userPath } from "../../options/user-path.ts";
+import { checkDirectory, checkFile, checkTlsFiles } from "./check-files.ts";
+import { checkLedger } from "./check-ledger.ts";
+import type { Findings } from "./findings.ts";
+
+/** The options for files that a server creates if they are missing. */
+const CREATED_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"]);
+/** The options for ledgers that a server only reads. */
+const READ_ONLY_LEDGERS = new Set(["--ledger-db", "--origin-block-path"]);
+
+/** Checks the files, directories, certificates and ports in any server's options. */
+export async function checkOptions(findings: Findings, server: Command): Promise<void> {
+  for (const option of server.options) {
+    const value: unknown = server.getOptionValue(option.attributeName());
+    const name = option.long ?? option.flags;
+    if (value === undefined) {
+      if (isRequired(server, option)) {
+        const variable = option.envVar === undefined ? "" : `, or set ${option.envVar}`;
+        findings.problem(
+          name,
+          "the option is missing",
+          `add ${option.flags}${variable}: ${option.description}`,
+        );
+      }
+      continue;
+    }
+    if (value instanceof ServiceUri && name.endsWith("listen-uri"))
+      await checkListening(findings, name, value);
+    if (typeof value === "string") await checkPath(findings, option, name, value, server.name());
+  }
+}
+
+async function checkPath(
+  findings: Findings,
+  { flags }: Option,
+  name: string,
+  value: string,
+  server: string,
+): Promise<void> {
+  const kind = /<(file|folder|path)>/.exec(flags)?.[1];
+  if (kind === undefined) return;
+  const path = userPath(value);
+  findings.checked(`${name} ${path}`);
+  const isLedger = name === "--ledger-path" || READ_ONLY_LEDGERS.has(name);
+  if (isLedger) {
+    const isWriter = name === "--ledger-path" && server === "consensus-node";
+    const state = await checkLedger(findings, name, path, isWriter);
+    if (state === undefined && !isWriter && findings.all.every(({ about }) => about !== name)) {
+      findings.problem(
+        name,
+        `${path} contains no blocks`,
+        "specify a node's ledger, or start that node first",
+      );
+    }
+  } else if (kind === "folder") checkDirectory(findings, name, path);
+  else checkFile(findings, name, path, CREATED_BY_SERVERS.has(name));
+}
+
+/** Checks a listen URI by briefly binding to it. */
+async function checkListening(findings: Findings, name: string, uri: ServiceUri): Promise<void> {
+  findings.checked(`${name} ${uri}`);
+  if (uri.useTls) {
+    const [chain, key] = [uri.parameter("tls-chain"), uri.parameter("tls-key")];
+    if (chain !== undefined && key !== undefined) checkTlsFiles(findings, name, chain, key);
+    else {
+      findings.problem(
+        name,
+        "the URI requires TLS but specifies no certificate",
+        "add ?tls-chain=chain.pem&tls-key=key.pem to the URI",
+      );
+    }
+  }
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const server = createServer();
+  server.once("error", (error) => {
+    const isTaken = "code" in error && error.code === "EADDRINUSE";
+    findings.problem(
+      name,
+      isTaken
+        ? `another process is listening on port ${uri.port}`
+        : `cannot listen on this address: ${reasonOf(error)}`,
+      isTaken
+        ? `if that is this server, check it by its URI; otherwise find the process with: ss -ltnp sport = :${uri.port}`
+        : "use an address of this machine (or 0.0.0.0 for all) and a port that this user may bind",
+    );
+    resolve();
+  });
+  server.listen(uri.port, uri.host, () => server.close(() => resolve()));
+  await promise;
+}

@@ -1,0 +1,115 @@
+import { SERVICES, type ServiceKind, type ServiceUri } from "@mobilecoin-ts/wire";
+import { Command, CommanderError } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import { uriOf } from "../../options/service-options.ts";
+import { addJsonOption, examples } from "../../options/shared-options.ts";
+import { resolveCommand } from "../../reference/programs.ts";
+import { checkOptions } from "./check-options.ts";
+import { Findings } from "./findings.ts";
+
+/** The exit status when problems are found, distinct from both success and a failure of the command itself. */
+const PROBLEMS_FOUND = 3;
+
+const URI = /^[a-z][a-z0-9-]*:\/\//;
+const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
+
+/** Builds the program with the full definition of the command that the arguments select. */
+export type BuildProgram = (words: readonly string[], context: CommandContext) => Promise<Command>;
+
+/** Adds `mobilecoin doctor`, which diagnoses a server's configuration or running servers and suggests fixes. */
+export function addDoctorCommand(program: Command, context: CommandContext, build: BuildProgram): void {
+  addJsonOption(
+    program
+      .command("doctor")
+      .description("diagnose a server's configuration or running servers, and suggest fixes")
+      .argument(
+        "<words...>",
+        "the server's command and flags, exactly as you would start it, or the URIs of running servers",
+      )
+      .allowUnknownOption(),
+  )
+    .addHelpText(
+      "after",
+      `${examples(
+        "mobilecoin doctor consensus-node --network network.toml --ledger-path ledger ...",
+        "mobilecoin doctor mc://node1.example/ mc://node2.example/ mc://node3.example/ --chain-id main",
+        "mobilecoin doctor insecure-mca://localhost:9090/ --json",
+      )}
+The doctor starts nothing and changes no files. It reads the same environment variables as the server.
+If you pass several nodes, it compares their consensus rules, enclaves and blocks.
+Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
+`,
+    )
+    .action(async (words: readonly string[], { json = false }: { readonly json?: boolean }) => {
+      const findings = new Findings();
+      if (URI.test(words[0] ?? "")) await checkAddresses(findings, words);
+      else {
+        using own = resolveCommand(words);
+        await checkConfiguration(findings, await build(own.words, context), own.words);
+      }
+      findings.print(context.terminal, json);
+      if (!findings.isHealthy) process.exitCode = PROBLEMS_FOUND;
+    });
+}
+
+async function checkAddresses(findings: Findings, words: readonly string[]): Promise<void> {
+  const { checkServers } = await import("./check-servers.ts");
+  const command = new Command("doctor")
+    .argument("<uris...>", "addresses", (text: string, before: readonly ServiceUri[] = []) => [
+      ...before,
+      uriOf(...KINDS)(text),
+    ])
+    .option("--chain-id <id>", "expected chain id of the servers", process.env.MC_CHAIN_ID);
+  await command.parseAsync([...words], { from: "user" });
+  await checkServers(findings, command.processedArgs[0], command.opts().chainId);
+}
+
+async function checkConfiguration(
+  findings: Findings,
+  program: Command,
+  words: readonly string[],
+): Promise<void> {
+  const server = commandOf(program, words);
+  const mandatory = server.options.filter((option) => option.mandatory);
+  // Report missing options together with all other problems.
+  for (const option of mandatory) option.mandatory = false;
+  server.configureOutput({ writeErr: () => {}, outputError: () => {} }).showHelpAfterError(false);
+  server.action(() => {});
+  try {
+    await program.parseAsync([...words], { from: "user" });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    findings.problem(
+      server.name(),
+      error.message.replace(/^error: /, ""),
+      `see: mobilecoin ${server.name()} --help`,
+    );
+    return;
+  }
+  for (const option of mandatory) option.mandatory = true;
+  await checkOptions(findings, server);
+  if (server.name() !== "consensus-node") return;
+  const { checkNode } = await import("./check-node.ts");
+  await checkNode(findings, server.opts());
+}
+
+/** Returns the command that the arguments start with, such as `watcher serve`. */
+function commandOf(program: Command, words: readonly string[]): Command {
+  let command = program;
+  for (const word of words) {
+    const inner = command.commands.find((candidate) => candidate.name() === word);
+    if (inner === undefined) break;
+    command = inner;
+  }
+  // A server command may also have subcommands.
+  const isServer = command.options.some(({ long }) => long === "--log");
+  if (isServer || (command !== program && command.commands.length === 0 && command.options.length > 0)) {
+    return command;
+  }
+  throw new CliError("no server was specified", {
+    advice:
+      "pass a server command, such as: mobilecoin doctor consensus-node ..., or the URI of a running server",
+    exitCode: 2,
+  });
+}

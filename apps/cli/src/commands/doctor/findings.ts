@@ -1,0 +1,61 @@
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
+
+/** An issue that the doctor found. */
+export interface Finding {
+  /** A problem stops a server from working, now or later. A warning may be intentional. */
+  readonly kind: "problem" | "warning";
+  /** The affected option, file or server. */
+  readonly about: string;
+  readonly what: string;
+  /** The suggested fix. */
+  readonly advice: string;
+}
+
+/** The items that the doctor checked and the issues that it found. */
+export class Findings {
+  readonly all: Finding[] = [];
+  readonly #checked: string[] = [];
+
+  problem(about: string, what: string, advice: string): void {
+    this.all.push({ kind: "problem", about, what, advice });
+  }
+
+  warning(about: string, what: string, advice: string): void {
+    this.all.push({ kind: "warning", about, what, advice });
+  }
+
+  /** Records a checked item, so that a clean report shows what it covers. */
+  checked(what: string): void {
+    this.#checked.push(what);
+  }
+
+  /** Returns the result of `read`, or records its error as a problem and returns undefined. */
+  trying<T>(about: string, read: () => T, advice: string): T | undefined {
+    try {
+      return read();
+    } catch (error) {
+      this.problem(about, reasonOf(error), advice);
+      return undefined;
+    }
+  }
+
+  get isHealthy(): boolean {
+    return this.all.every(({ kind }) => kind !== "problem");
+  }
+
+  print(terminal: Terminal, asJson: boolean): void {
+    if (asJson) {
+      printJson(terminal, { ok: this.isHealthy, checked: this.#checked, findings: this.all });
+      return;
+    }
+    for (const { kind, about, what, advice } of this.all) {
+      printLine(terminal, `${kind}: ${about}: ${what}`);
+      printLine(terminal, `  ${advice}`);
+    }
+    const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
+    const result = this.isHealthy ? "No problem found" : `${count("problem")} problems found`;
+    const warnings = count("warning") === 0 ? "" : `, ${count("warning")} warnings`;
+    printLine(terminal, `${result}${warnings}. Checked: ${this.#checked.join("; ")}.`);
+  }
+}

@@ -1,0 +1,47 @@
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { type Command, Option } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { describeBlock } from "../../network/describe-block.ts";
+import { withEnvironment } from "../../options/environment.ts";
+import { parseBlockIndex } from "../../options/shared-options.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
+
+/** Adds `dump-ledger`, which prints all or part of a ledger as one JSON array. */
+export function addDumpLedgerCommand(program: Command, { terminal }: CommandContext): void {
+  withEnvironment(program.command("dump-ledger"), {
+    "--ledger-db": "MC_LEDGER_DB",
+    "--last-index": "MC_LAST_INDEX",
+  })
+    .description("print the blocks of a ledger as JSON, in the format of mobilecoin ledger show")
+    .requiredOption("--ledger-db <folder>", "ledger directory; a node may be writing to it")
+    .addOption(
+      new Option("-f, --first-index <n>", "first block")
+        .env("MC_FIRST_INDEX")
+        .default(0n, "0")
+        .argParser(parseBlockIndex),
+    )
+    .option("-l, --last-index <n>", "last block (default: the latest block)", parseBlockIndex)
+    .action(
+      async (options: {
+        readonly ledgerDb: string;
+        readonly firstIndex: bigint;
+        readonly lastIndex?: bigint;
+      }) => {
+        await using store = LedgerStore.open(options.ledgerDb, { readOnly: true });
+        printBlocks(store, options.firstIndex, options.lastIndex ?? store.blockCount() - 1n, terminal);
+      },
+    );
+}
+
+/** Prints blocks one at a time, because a whole ledger exceeds the maximum string length. */
+function printBlocks(store: LedgerStore, first: bigint, last: bigint, { out }: Terminal): void {
+  for (let index = first; index <= last; index++) {
+    const text = JSON.stringify(
+      describeBlock(store.blockData(index)),
+      (_, value) => (typeof value === "bigint" ? value.toString() : value),
+      2,
+    );
+    out.write(`${index === first ? "[\n" : ",\n"}${text}`);
+  }
+  out.write(first > last ? "[]\n" : "\n]\n");
+}

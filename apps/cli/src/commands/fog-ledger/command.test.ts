@@ -1,0 +1,51 @@
+import { Writable } from "node:stream";
+import { expect, test } from "vitest";
+import { describeFailure } from "../../core/cli-error.ts";
+import { runWords } from "../../program.ts";
+
+const SHARED = [
+  ["--chain-id", "local"],
+  ["--client-responder-id", "localhost:1"],
+  ["--development-root", "/nowhere/root"],
+  ["--seal-folder", "/nowhere/seal"],
+].flat();
+const LEDGER = ["--ledger-db", "/nowhere"];
+const ROUTER = ["fog-ledger-router", "--client-listen-uri", "insecure-fog-ledger://127.0.0.1:0/"];
+const STORE = ["key-image-store", "--client-listen-uri", "insecure-key-image-store://127.0.0.1:0/"];
+const SHARD = ["--shard-uris", "insecure-key-image-store://127.0.0.1:1/"];
+
+/** Runs a command and returns the error that prevents it from starting. */
+async function refusalOf(words: readonly string[]): Promise<string> {
+  let said = "";
+  const sink = new Writable({
+    write(chunk, _encoding, done) {
+      said += chunk;
+      done();
+    },
+  });
+  try {
+    await runWords([...words, ...SHARED], { terminal: { out: sink, err: sink } });
+  } catch (error) {
+    return said + describeFailure(error);
+  }
+  const { exitCode } = process;
+  process.exitCode = undefined;
+  expect(exitCode).toBe(2);
+  return said;
+}
+
+test.each<[string, readonly string[], RegExp]>([
+  ["a router without stores", [...ROUTER, ...LEDGER], /--shard-uris/],
+  [
+    "a URI for a different service",
+    [...STORE, "--client-listen-uri", "insecure-fog-view://a/", ...LEDGER],
+    /scheme/,
+  ],
+  ["an empty block range", [...STORE, ...LEDGER, "--sharding-strategy", "9-3"], /names no blocks/],
+  ["a map capacity of zero", [...STORE, ...LEDGER, "--omap-capacity", "0"], /whole number/],
+  ["an invalid secret", [...ROUTER, ...SHARD, ...LEDGER, "--client-auth-token-secret", "SECRET"], /64 hex/],
+])("refuses %s", async (_, words, reason) => {
+  const refusal = await refusalOf(words);
+  expect(refusal).toMatch(reason);
+  expect(refusal).not.toContain("SECRET");
+});

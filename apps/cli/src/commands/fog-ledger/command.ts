@@ -1,0 +1,46 @@
+import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
+import type { Command } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { examples } from "../../options/shared-options.ts";
+import { addBlockSourceOptions, openBlockSource } from "../../server/block-source-options.ts";
+import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";
+import {
+  addMapOptions,
+  type LedgerOptions,
+  LOG_NAME,
+  type MapOptions,
+  storeSettings,
+} from "../../server/fog-ledger-options.ts";
+import { addRouterOrStoreOptions, runRouterOrStore } from "../../server/shard-server.ts";
+
+/** Adds `mobilecoin fog-ledger`, which runs all Fog ledger services in one process (07 sections 2.8 to 2.10). */
+export function addFogLedgerCommand(program: Command, { terminal }: CommandContext): void {
+  const command = program
+    .command("fog-ledger")
+    .description(
+      "run the Fog ledger services in one process: key image checks, outputs, membership proofs and blocks for wallets",
+    );
+  addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "fogLedger")
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin fog-ledger --chain-id local --client-responder-id localhost:3228 \\\n" +
+          `      --client-listen-uri insecure-fog-ledger://0.0.0.0:3228/ --ledger-db ledger ${EXAMPLE_ENCLAVE_FLAGS}`,
+      ),
+    )
+    .action((options: LedgerOptions & MapOptions) =>
+      runRouterOrStore({
+        logName: LOG_NAME,
+        name: "Fog Ledger",
+        program: "ledger_router",
+        options,
+        terminal,
+        start: (server, { keep, metrics }) =>
+          startFogLedger({
+            ...server,
+            ...storeSettings(options),
+            provider: keep(openBlockSource(options, metrics)),
+          }),
+      }),
+    );
+}

@@ -1,0 +1,76 @@
+import { startOverseer } from "@mobilecoin-ts/fog-ingest";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { type Command, Option } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { logOption } from "../../options/environment.ts";
+import { required, uriOf } from "../../options/service-options.ts";
+import { examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "../../server/database-options.ts";
+import { runServer } from "../../server/server-options.ts";
+import { printLine } from "../../terminal/terminal.ts";
+
+interface OverseerOptions extends DatabaseOptions {
+  readonly overseerListenHost: string;
+  readonly overseerListenPort: number;
+  readonly ingestClusterUris: readonly ServiceUri[];
+  readonly log: string;
+}
+
+/** Adds `mobilecoin fog-overseer`, which keeps one ingest server in a cluster active (06 section 2.12). */
+export function addFogOverseerCommand(program: Command, { terminal }: CommandContext): void {
+  const command = program
+    .command("fog-overseer")
+    .description(
+      "keep one Fog ingest server in a cluster active; does nothing until you enable it with POST /enable",
+    )
+    .addOption(
+      new Option("--overseer-listen-host <host>", "address to listen on for operators (unauthenticated)")
+        .env("MC_OVERSEER_LISTEN_HOST")
+        .default("127.0.0.1"),
+    )
+    .addOption(
+      new Option("--overseer-listen-port <port>", "port to listen on for operators")
+        .env("MC_OVERSEER_LISTEN_PORT")
+        .default(4266)
+        .argParser(parseWholeNumber(0, 65_535)),
+    )
+    .addOption(
+      required(
+        "--ingest-cluster-uris <uri...>",
+        "all ingest servers in the cluster; comma-separated or repeated",
+        "MC_INGEST_CLUSTER_URIS",
+      ).argParser((text, before: readonly ServiceUri[] = []) => [
+        ...before,
+        ...text.split(",").map((part) => uriOf("fogIngest")(part.trim())),
+      ]),
+    )
+    .addOption(logOption());
+  addDatabaseOptions(command)
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin fog-overseer --ingest-cluster-uris insecure-fog-ingest://ingest1:3226/,insecure-fog-ingest://ingest2:3226/ \\\n" +
+          "      --database-url postgres://fog@localhost/recovery",
+        "curl -X POST http://127.0.0.1:4266/enable",
+      ),
+    )
+    .action(async (options: OverseerOptions) => {
+      const { overseerListenHost: host, overseerListenPort: port, ingestClusterUris } = options;
+      await runServer({
+        logName: "mc_fog_overseer",
+        name: "Fog Overseer",
+        id: `${host}:${port}`,
+        options,
+        config: {},
+        async start({ keep, logger, metrics }) {
+          const database = recoveryDatabase(options, logger);
+          keep({ close: () => database[Symbol.asyncDispose]() });
+          const overseer = keep(
+            await startOverseer({ host, port, ingestClusterUris, database, logger, metrics }),
+          );
+          printLine(terminal, `Fog overseer at ${overseer.url}, disabled (Ctrl-C to stop)`);
+          return undefined;
+        },
+      });
+    });
+}

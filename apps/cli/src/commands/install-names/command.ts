@@ -1,0 +1,98 @@
+import { chmodSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Command } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import { examples } from "../../options/shared-options.ts";
+import { REFERENCE_PROGRAMS } from "../../reference/programs.ts";
+import { printLine, type Terminal } from "../../terminal/terminal.ts";
+
+/** The marker in every file that this command creates, which distinguishes them from other files. */
+const MARK = "Made by: mobilecoin install-names";
+const IS_WINDOWS = process.platform === "win32";
+
+interface InstallOptions {
+  readonly to: string;
+  readonly remove: boolean;
+}
+
+/** Adds `mobilecoin install-names`, which installs launchers for scripts that call the reference programs by name. */
+export function addInstallNamesCommand(program: Command, { terminal }: CommandContext): void {
+  program
+    .command("install-names")
+    .description(
+      "install launchers that run this program under the names of the reference programs, for existing scripts",
+    )
+    .argument("[names...]", "programs to install, such as consensus-service (default: all)")
+    .requiredOption("--to <folder>", "target directory, such as /usr/local/bin; created if missing")
+    .option("--remove", "remove the launchers", false)
+    .addHelpText(
+      "after",
+      `${examples(
+        "mobilecoin install-names --to ~/.local/bin",
+        "mobilecoin install-names --to ~/.local/bin --remove",
+      )}
+This command only overwrites files that it created. Run it again after moving Node.js or this program.
+
+Names: ${Object.keys(REFERENCE_PROGRAMS).join(", ")}
+`,
+    )
+    .action((names: readonly string[], options: InstallOptions) => install(names, options, terminal));
+}
+
+function install(names: readonly string[], { to, remove }: InstallOptions, terminal: Terminal): void {
+  const unknown = names.find((name) => !Object.hasOwn(REFERENCE_PROGRAMS, name));
+  if (unknown !== undefined) {
+    throw new CliError(`unknown reference program "${unknown}"`, {
+      advice: "for the list of names, see: mobilecoin install-names --help",
+      exitCode: 2,
+    });
+  }
+  const files = (names.length === 0 ? Object.keys(REFERENCE_PROGRAMS) : names).map((name) => ({
+    name,
+    path: join(to, IS_WINDOWS ? `${name}.cmd` : name),
+  }));
+  const found = files.filter(({ path }) => contentOf(path) !== undefined);
+  const foreign = found.filter(({ path }) => contentOf(path)?.includes(MARK) !== true);
+  if (remove) {
+    const own = found.filter((file) => !foreign.includes(file));
+    for (const { path } of own) rmSync(path);
+    printLine(terminal, `Removed ${own.length} launchers from ${to}.`);
+    return;
+  }
+  if (foreign.length > 0) {
+    throw new CliError(
+      `${to} contains files that this command did not create: ${foreign.map(({ name }) => name).join(", ")}`,
+      {
+        advice: "nothing was written: choose another directory, or list only the programs that you need",
+      },
+    );
+  }
+  mkdirSync(to, { recursive: true });
+  for (const { name, path } of files) {
+    writeFileSync(path, launcher(name));
+    chmodSync(path, 0o755);
+  }
+  printLine(
+    terminal,
+    `Installed ${files.length} launchers in ${to}. Put it first in PATH so that scripts find them.`,
+  );
+}
+
+/** Returns the file's contents, or undefined if it does not exist. */
+function contentOf(path: string): string | undefined {
+  try {
+    return readFileSync(path, "latin1");
+  } catch (cause) {
+    if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return undefined;
+    throw new CliError(`cannot read ${path}`, { cause, advice: "nothing was changed" });
+  }
+}
+
+/** Returns a script that runs the current program, whether installed or in a clone, under the specified name. */
+function launcher(name: string): string {
+  const words = [process.execPath, realpathSync(process.argv[1] ?? ""), name];
+  if (IS_WINDOWS) return `@rem ${MARK}\r\n@${words.map((word) => `"${word}"`).join(" ")} %*\r\n`;
+  const quoted = words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
+  return `#!/bin/sh\n# ${MARK}\nexec ${quoted.join(" ")} "$@"\n`;
+}

@@ -1,0 +1,42 @@
+import { importArchive, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
+import type { Command } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { interruptible } from "../../core/interruptible.ts";
+import { archiveUrl } from "../../network/archive-url.ts";
+import { collectList, withEnvironment } from "../../options/environment.ts";
+import { parseBlockIndex } from "../../options/shared-options.ts";
+import { userPath } from "../../options/user-path.ts";
+import { printLine } from "../../terminal/terminal.ts";
+
+/** Adds `ledger-from-archive`, the equivalent of `mobilecoin ledger import` with the reference options. */
+export function addLedgerFromArchiveCommand(program: Command, { terminal }: CommandContext): void {
+  withEnvironment(program.command("ledger-from-archive"), {
+    "--ledger-db": "MC_LEDGER_DB",
+    "--tx-source-url": "MC_TX_SOURCE_URL",
+    "--num-blocks": "MC_NUM_BLOCKS",
+  })
+    .description("create or update a ledger from archives, verifying every block")
+    .option("--ledger-db <folder>", "ledger directory; created if missing", "/tmp/ledgerdb")
+    .requiredOption(
+      "--tx-source-url <archive...>",
+      "archive directory, or an http:, https: or s3: URL; may be repeated",
+      collectList(userPath),
+    )
+    .option("--num-blocks <n>", "stop when the ledger has this many blocks", parseBlockIndex)
+    .action(
+      async (options: {
+        readonly ledgerDb: string;
+        readonly txSourceUrl: readonly string[];
+        readonly numBlocks?: bigint;
+      }) => {
+        const fetcher = archiveFetcher(options.txSourceUrl.map(archiveUrl));
+        await using store = LedgerStore.open(options.ledgerDb, { create: true });
+        const blockCount = options.numBlocks === undefined ? {} : { blockCount: options.numBlocks };
+        await interruptible("appended blocks are kept; run the same command again to resume", (signal) =>
+          importArchive(store, fetcher, { signal, ...blockCount }),
+        );
+        printLine(terminal, `Done fetching transactions for ${store.blockCount()} blocks`);
+      },
+    );
+}

@@ -1,0 +1,99 @@
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Writable } from "node:stream";
+import { pathToFileURL } from "node:url";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { archiveBlockPath, sampleLedger } from "@mobilecoin-ts/ledger";
+import { exportArchive, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { describeFailure } from "../../core/cli-error.ts";
+import { runWords } from "../../program.ts";
+
+let folder: string;
+/** A directory name with characters that are special in URLs. */
+const full = () => join(folder, "my archive #1 100%?");
+const gap = () => join(folder, "gap");
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), "ledger-command-"));
+  await using store = LedgerStore.open(join(folder, "ledger"), { create: true });
+  const recipients = [AccountKey.random().defaultSubaddress];
+  for (const data of sampleLedger({ recipients, outputsPerRecipient: 4, blockCount: 5 }))
+    store.appendBlock(data);
+  await exportArchive(store, full(), { mergeBuckets: [] });
+  cpSync(full(), gap(), { recursive: true });
+  for (const index of [2n, 3n]) rmSync(join(gap(), archiveBlockPath(index)));
+  mkdirSync(join(folder, "empty"));
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** Runs a command and returns its output or its error message. */
+async function runLine(words: readonly string[]): Promise<string> {
+  let out = "";
+  const sink = new Writable({
+    write(chunk, _, done) {
+      out += `${chunk}`;
+      done();
+    },
+  });
+  try {
+    await runWords(words, { terminal: { out: sink, err: sink } });
+  } catch (failure) {
+    return `${out}${describeFailure(failure)}`;
+  }
+  return out;
+}
+
+const run = (...words: readonly string[]) => runLine(["ledger", ...words]);
+
+test("verifies an archive by path and by URL, even if its name has special characters", async () => {
+  const url = pathToFileURL(full()).href;
+  for (const place of [full(), url, `file://${full()}`]) {
+    expect(await run("verify", place)).toContain("Blocks 0 to 4 are valid");
+  }
+});
+
+test.each([
+  ["gap", /^error: blocks 2 to 3 are missing: .*gap\/ goes on with block 4/],
+  ["empty", /^error: .*empty contains neither a ledger nor an archive/],
+  ["typo", /^error: no such file or directory: .*typo/],
+])("reports what is missing when verifying %s", async (name, text) => {
+  expect(await run("verify", join(folder, name))).toMatch(text);
+});
+
+test("stops an import at a gap, and fills the gap from a second archive", async () => {
+  const made = join(folder, "made");
+  expect(await run("import", made, gap())).toMatch(/stopped after 2 blocks\n.* blocks 2 to 3 are missing/);
+  expect(await run("import", made, gap(), full())).toBe("3 blocks appended; the ledger has 5.\n");
+  expect(await run("import", made, gap(), full())).toBe("0 blocks appended; the ledger has 5.\n");
+  expect(await run("verify", made)).toContain("Blocks 0 to 4 are valid");
+});
+
+test("rejects an import from a missing or empty archive without creating a ledger", async () => {
+  expect(await run("import", join(folder, "none"), join(folder, "typo"))).toMatch(
+    /there is no folder .*typo/,
+  );
+  expect(await run("import", join(folder, "none"), join(folder, "empty"))).toMatch(
+    /there are no blocks at .*empty/,
+  );
+  expect(existsSync(join(folder, "none"))).toBe(false);
+});
+
+test("does not report an empty ledger as valid", async () => {
+  await using _ = LedgerStore.open(join(folder, "fresh"), { create: true });
+  expect(await run("verify", join(folder, "fresh"), "--json")).toMatch(/^error: there is no block to verify/);
+});
+
+test("rejects --acl for a directory destination", async () => {
+  const words = [
+    "--ledger-path",
+    join(folder, "ledger"),
+    "--dest",
+    join(folder, "published"),
+    "--acl",
+    "private",
+  ];
+  expect(await runLine(["ledger-distribution", ...words])).toMatch(/^error: --acl applies only to S3/);
+  expect(existsSync(join(folder, "published"))).toBe(false);
+});

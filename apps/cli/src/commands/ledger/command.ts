@@ -1,0 +1,332 @@
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { isAbsolute, join } from "node:path";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { hasNetworkPlan, newestLedgerFolder } from "@mobilecoin-ts/devnet/access";
+import {
+  type ArchiveFetcher,
+  type BlockData,
+  type ChainSummary,
+  LedgerError,
+  verifyChain,
+} from "@mobilecoin-ts/ledger";
+import {
+  copyOriginLedger,
+  exportArchive,
+  importArchive,
+  LedgerStore,
+  readArchiveFiles,
+  SpilledHistory,
+  verifyLedgerFolder,
+} from "@mobilecoin-ts/ledger-store";
+import { archiveFetcher, LedgerPublisher, openDestination } from "@mobilecoin-ts/ledger-sync";
+import type { Command } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import { interruptible } from "../../core/interruptible.ts";
+import { archiveUrl } from "../../network/archive-url.ts";
+import { describeBlock } from "../../network/describe-block.ts";
+import {
+  addDataDirOption,
+  addJsonOption,
+  examples,
+  parseWholeNumber,
+  type SharedOptions,
+} from "../../options/shared-options.ts";
+import { Progress } from "../../terminal/progress.ts";
+import { printJson, printLine } from "../../terminal/terminal.ts";
+
+const RESUME_ADVICE = "run the same command again to resume";
+const MAX_THREADS = 256;
+/** How long to retry a failing object store. */
+const STORE_RETRY_LIMIT_MS = 60_000;
+
+/** Adds `mobilecoin ledger` and its subcommands. */
+export function addLedgerCommands(program: Command, context: CommandContext): void {
+  const { terminal } = context;
+  const ledger = program.command("ledger").description("verify, show, export and import ledgers");
+
+  addJsonOption(addDataDirOption(ledger.command("verify [paths...]")))
+    .description(
+      "verify a ledger directory, an archive (directory or URL), or archive files in chain order; reports the first invalid or missing block",
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin ledger verify",
+        "mobilecoin ledger verify path/to/ledger --threads 2",
+        "mobilecoin ledger verify path/to/archive",
+        "mobilecoin ledger verify https://example.com/archive/",
+        "mobilecoin ledger verify 0000000000000001.pb 0000000000000002.pb",
+      ),
+    )
+    .option(
+      "--threads <n>",
+      "number of threads for verifying a ledger directory (default: the number of cores)",
+      parseWholeNumber(1, MAX_THREADS),
+    )
+    .action(async (paths: readonly string[], options: VerifyOptions) => {
+      requireSingleSource(paths[0], options);
+      using progress = new Progress();
+      const summary = await interruptible("run the same command to start over", (signal) =>
+        verify(context, paths, options, signal, (line) => progress.show(line)),
+      );
+      progress.done();
+      if (summary.blocks === 0) {
+        throw new CliError("there is no block to verify: the ledger is empty", {
+          advice: "check the path, or fill the ledger with: mobilecoin ledger import",
+        });
+      }
+      if (options.json) return printJson(terminal, jsonOf(summary));
+      printLine(terminal, `Blocks ${summary.firstBlockIndex} to ${summary.lastBlockIndex} are valid.`);
+      printLine(terminal, `  ${summary.txOuts} outputs, ${summary.keyImages} key images`);
+      printLine(
+        terminal,
+        `  ${summary.signatures} block signatures and ${summary.metadata} metadata signatures are valid`,
+      );
+      printLine(terminal, `  ${summary.rootElements} root elements match the recomputed Merkle tree`);
+      printLine(terminal, `  last block id ${bytesToHex(summary.lastBlockId!)}`);
+    });
+
+  addJsonOption(addDataDirOption(ledger.command("show <block> [ledger]")))
+    .description('show a block by its index, or "latest"')
+    .addHelpText(
+      "after",
+      examples("mobilecoin ledger show latest", "mobilecoin ledger show 3 path/to/ledger --json"),
+    )
+    .action(async (which: string, folder: string | undefined, options: SharedOptions) => {
+      requireSingleSource(folder, options);
+      const data = await blockAt(context, which, folder, options);
+      if (options.json) return printJson(terminal, describeBlock(data));
+      for (const [name, value] of Object.entries(describeBlock(data))) {
+        if (!Array.isArray(value)) printLine(terminal, `${name}: ${value}`);
+        else
+          for (const entry of value)
+            printLine(terminal, `${name}: ${typeof entry === "string" ? entry : JSON.stringify(entry)}`);
+      }
+    });
+
+  addDataDirOption(ledger.command("export <archive> [ledger]"))
+    .description(
+      "export a ledger's blocks to an archive (a directory or s3://bucket/prefix), resuming any earlier export",
+    )
+    .option(
+      "--merge-buckets <sizes>",
+      "comma-separated sizes of the merged files, in blocks",
+      "100,1000,10000",
+    )
+    .addHelpText("after", examples("mobilecoin ledger export ./archive"))
+    .action(
+      async (
+        archive: string,
+        folder: string | undefined,
+        options: SharedOptions & { mergeBuckets: string },
+      ) => {
+        requireSingleSource(folder, options);
+        await using store = await openLedger(context, folder, options);
+        using progress = new Progress();
+        const mergeBuckets = options.mergeBuckets.split(",").filter(Boolean).map(readIndex);
+        const show = (index: bigint) => progress.show(`block ${index} of ${store.blockCount()} written`);
+        const written = await interruptible(RESUME_ADVICE, (signal) =>
+          isAbsolute(archive)
+            ? exportArchive(store, archive, {
+                signal,
+                mergeBuckets,
+                onProgress: ({ blockIndex }) => show(blockIndex),
+              })
+            : new LedgerPublisher({
+                store,
+                destination: openDestination(archive, { giveUpAfterMs: STORE_RETRY_LIMIT_MS }),
+                mergeBuckets,
+                onPublished: show,
+              }).publishNew(signal),
+        );
+        progress.done();
+        printLine(terminal, `${written} blocks written to ${archive}.`);
+      },
+    );
+
+  ledger
+    .command("import <ledger> <archives...>")
+    .description(
+      "verify blocks from archive directories or URLs and append them after the ledger's last block",
+    )
+    .option("--blocks <n>", "stop when the ledger has this many blocks")
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin ledger import ./ledger ./archive",
+        "mobilecoin ledger import ./ledger https://example.com/archive/",
+      ),
+    )
+    .action(async (folder: string, archives: readonly string[], options: { readonly blocks?: string }) => {
+      const blockCount = options.blocks === undefined ? undefined : readIndex(options.blocks);
+      const fetcher = archiveFetcher(archives.map(archiveUrl));
+      using progress = new Progress();
+      // Check the archives first, so that a typo does not leave an empty ledger behind.
+      if (!isLedgerDirectory(folder))
+        await interruptible(RESUME_ADVICE, (signal) => requireOrigin(fetcher, signal));
+      await using store = LedgerStore.open(folder, { create: true });
+      const before = store.blockCount();
+      const appended = await interruptible(RESUME_ADVICE, (signal) =>
+        importArchive(store, fetcher, {
+          signal,
+          ...(blockCount === undefined ? {} : { blockCount }),
+          onProgress: ({ blockIndex }) => progress.show(`block ${blockIndex} appended`),
+        }),
+      ).catch((cause) => {
+        if (!(cause instanceof LedgerError)) throw cause;
+        const count = store.blockCount();
+        throw new CliError(`the import stopped after ${count - before} blocks`, {
+          cause,
+          advice: `the ledger has ${count} blocks, all verified; fix the problem above or add another archive, then run the same command again`,
+        });
+      });
+      progress.done();
+      printLine(terminal, `${appended} blocks appended; the ledger has ${store.blockCount()}.`);
+    });
+
+  ledger
+    .command("convert <ledger> <folder>")
+    .description(
+      "create a ledger from one written by the reference programs, leaving the original unchanged; stop those programs first",
+    )
+    .addHelpText("after", examples("mobilecoin ledger convert /var/lib/consensus/ledger ./ledger"))
+    .action(async (origin: string, folder: string) => {
+      printLine(terminal, `Converting ${origin}. This takes several minutes for a long chain.`);
+      const wasCreated = await interruptible(
+        "nothing was changed; run the same command to start over",
+        (signal) => copyOriginLedger(folder, origin, { signal }),
+      );
+      if (!wasCreated) {
+        throw new CliError(`${folder} already contains a ledger`, {
+          advice: "choose a directory that does not exist; nothing was changed",
+        });
+      }
+      await using store = LedgerStore.open(folder, { readOnly: true });
+      printLine(
+        terminal,
+        `${folder} now has all ${store.blockCount()} blocks. Check them with: mobilecoin ledger verify ${folder}`,
+      );
+    });
+}
+
+function requireSingleSource(place: string | undefined, { dataDir }: SharedOptions): void {
+  if (place === undefined || dataDir === undefined) return;
+  throw new CliError(`${place} and --data-dir ${dataDir} specify two different sources`, {
+    advice: "pass only one of them",
+  });
+}
+
+async function openLedger(
+  context: CommandContext,
+  folder: string | undefined,
+  options: SharedOptions,
+): Promise<LedgerStore> {
+  return LedgerStore.open(folder ?? (await devnetLedgerDirectory(context, options)), { readOnly: true });
+}
+
+/** Returns the ledger directory of the local network. */
+async function devnetLedgerDirectory(context: CommandContext, options: SharedOptions): Promise<string> {
+  const dataDir = dataDirFor(context, options.dataDir);
+  if (!hasNetworkPlan(dataDir)) {
+    throw new CliError(`there is no ledger in ${dataDir}`, {
+      advice: "pass a ledger directory, or create a local network with: mobilecoin devnet",
+    });
+  }
+  return newestLedgerFolder(dataDir);
+}
+
+async function blockAt(
+  context: CommandContext,
+  which: string,
+  folder: string | undefined,
+  options: SharedOptions,
+): Promise<BlockData> {
+  if (folder === undefined || !isArchive(folder)) {
+    await using store = await openLedger(context, folder, options);
+    return store.blockData(which === "latest" ? store.latestBlock().index : readIndex(which));
+  }
+  if (which === "latest") {
+    throw new CliError("an archive does not record its latest block", {
+      advice: "specify the block by its index",
+    });
+  }
+  const data = await interruptible(RESUME_ADVICE, (signal) =>
+    archiveFetcher([archiveUrl(folder)], { mergeBuckets: [] }).block(readIndex(which), { signal }),
+  );
+  if (data === undefined) throw new CliError(`there is no block ${which} in the archive ${folder}`);
+  return data;
+}
+
+interface VerifyOptions extends SharedOptions {
+  readonly threads?: number;
+}
+
+async function verify(
+  context: CommandContext,
+  paths: readonly string[],
+  options: VerifyOptions,
+  signal: AbortSignal,
+  show: (line: string) => void,
+): Promise<ChainSummary> {
+  const verifyBlocks = async (blocks: AsyncIterable<BlockData>): Promise<ChainSummary> => {
+    using history = new SpilledHistory({ signal });
+    return await verifyChain(blocks, {
+      signal,
+      history,
+      onProgress: ({ lastBlockIndex, txOuts }) => show(`block ${lastBlockIndex}: ${txOuts} outputs verified`),
+    });
+  };
+  const [first, ...others] = paths;
+  if (first !== undefined && (others.length > 0 || isFile(first)))
+    return verifyBlocks(readArchiveFiles(paths));
+  if (first !== undefined && isArchive(first))
+    return verifyBlocks(archiveFetcher([archiveUrl(first)]).blocks(0n, { signal }));
+  if (first !== undefined && !isLedgerDirectory(first)) {
+    throw new CliError(
+      existsSync(first)
+        ? `${first} contains neither a ledger nor an archive`
+        : `no such file or directory: ${first}`,
+      { advice: "check the path" },
+    );
+  }
+  return verifyLedgerFolder(first ?? (await devnetLedgerDirectory(context, options)), {
+    ...(options.threads === undefined ? {} : { threads: options.threads }),
+    signal,
+    onProgress: (share, { txOuts }) => show(`${Math.floor(100 * share)} %: ${txOuts} outputs verified`),
+  });
+}
+
+/** Throws if the archives do not exist or do not start with the origin block. */
+async function requireOrigin(archives: ArchiveFetcher, signal: AbortSignal): Promise<void> {
+  if ((await archives.block(0n, { signal })) === undefined) await archives.requireEnd(0n, { signal });
+}
+
+function isLedgerDirectory(path: string): boolean {
+  return existsSync(join(path, "data.mdb"));
+}
+
+/** Returns whether a location is a URL or a directory with the layout of an archive. */
+function isArchive(place: string): boolean {
+  if (!isAbsolute(place)) return true;
+  const isFolder = statSync(place, { throwIfNoEntry: false })?.isDirectory() === true;
+  return isFolder && readdirSync(place).some((name) => /^([0-9a-f]{2}|merged-\d+)$/.test(name));
+}
+
+function isFile(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+function readIndex(text: string): bigint {
+  if (!/^\d{1,20}$/.test(text.trim())) {
+    throw new CliError(`"${text}" is not a valid number of blocks`, {
+      advice: "expected a non-negative integer",
+    });
+  }
+  return BigInt(text);
+}
+
+function jsonOf(summary: ChainSummary): object {
+  const { lastBlockId } = summary;
+  return { ...summary, lastBlockId: lastBlockId === undefined ? null : bytesToHex(lastBlockId) };
+}

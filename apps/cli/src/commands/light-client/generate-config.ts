@@ -1,0 +1,73 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { decodeText } from "@mobilecoin-ts/documents";
+import {
+  formatLightClientConfig,
+  type LightClientConfig,
+  parseLightClientConfig,
+} from "@mobilecoin-ts/ledger";
+import { fetchNodeIdentity, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
+import { grpcTransport } from "@mobilecoin-ts/service/client";
+import { CliError } from "../../core/cli-error.ts";
+import { readNodeUri } from "../../network/node-connection.ts";
+
+/** Returns whether a configuration is exactly as generated, with no manual edits. */
+export function isGeneratedConfig(content: Uint8Array): boolean {
+  const text = decodeText(content);
+  const config = parseLightClientConfig(text);
+  const { threshold, members } = config.trustedValidatorSet;
+  return (
+    text === `${formatLightClientConfig(config)}\n` &&
+    threshold === members.length &&
+    config.historicalValidatorSets.length === 0
+  );
+}
+
+/**
+ * Builds a configuration that requires signatures from all of the nodes.
+ *
+ * @throws CliError if a node does not respond or is listed twice
+ */
+export async function configOfNodes(
+  options: {
+    readonly node: readonly string[];
+    readonly knownValidBlockId?: readonly Uint8Array[];
+    readonly startBlock?: bigint;
+  },
+  signal: AbortSignal,
+): Promise<LightClientConfig> {
+  const { node: uris, knownValidBlockId = [], startBlock } = options;
+  const answers = await Promise.all(
+    uris.map(readNodeUri).map(async (uri) => {
+      const transport = grpcTransport(uri);
+      try {
+        const node = await fetchNodeIdentity(transport, signal);
+        const { index } = await grpcBlockSource(node.responderId, transport).lastBlockInfo(signal);
+        return { node, index };
+      } catch (cause) {
+        signal.throwIfAborted();
+        throw new CliError(`cannot get the key and last block of ${uri}`, {
+          cause,
+          advice: "check that this is the client URI of a consensus node",
+        });
+      } finally {
+        transport.close();
+      }
+    }),
+  );
+  const keys = new Set(answers.map(({ node }) => bytesToHex(node.publicKey)));
+  if (keys.size !== answers.length) {
+    throw new CliError("two of the URIs lead to nodes with the same key, which would be counted twice", {
+      advice: "list each node only once",
+    });
+  }
+  const highest = answers.map(({ index }) => index).sort((a, b) => (a < b ? 1 : -1))[0]!;
+  return {
+    trustedValidatorSet: {
+      threshold: answers.length,
+      members: answers.map(({ node }) => ({ kind: "node", node })),
+    },
+    trustedValidatorSetStartBlock: startBlock ?? highest,
+    historicalValidatorSets: [],
+    knownValidBlockIds: knownValidBlockId,
+  };
+}

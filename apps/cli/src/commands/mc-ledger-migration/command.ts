@@ -1,0 +1,21 @@
+import { LEDGER_FORMAT_VERSION, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import type { Command } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { withEnvironment } from "../../options/environment.ts";
+import { printLine } from "../../terminal/terminal.ts";
+
+/** Adds `mc-ledger-migration`. An unreadable ledger fails with advice, such as to run `mobilecoin ledger convert`. */
+export function addLedgerMigrationCommand(program: Command, { terminal }: CommandContext): void {
+  withEnvironment(program.command("mc-ledger-migration"), { "--ledger-db": "MC_LEDGER_DB" })
+    .description(
+      "check whether this program can read a ledger, without changing it; to migrate a reference ledger, use: mobilecoin ledger convert",
+    )
+    .requiredOption("--ledger-db <folder>", "ledger directory")
+    .action(async ({ ledgerDb }: { readonly ledgerDb: string }) => {
+      await using store = LedgerStore.open(ledgerDb, { readOnly: true });
+      printLine(
+        terminal,
+        `Ledger db is compatible with latest version: ${LEDGER_FORMAT_VERSION}, ${store.blockCount()} blocks`,
+      );
+    });
+}

@@ -1,0 +1,518 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Writable } from "node:stream";
+import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { simulatedSigStruct } from "@mobilecoin-ts/attestation";
+import {
+  DEFAULT_MINTING_TRUST_ROOT,
+  type MintProposal,
+  type MintTransaction,
+  mintTransactionHash,
+  parseMintTransaction,
+  parseTokensConfig,
+  TEST_MINTING_TRUST_ROOT_SEED,
+  verifyGovernorsSignature,
+} from "@mobilecoin-ts/consensus";
+import {
+  bytesToHex,
+  cryptoBoxOpen,
+  ed25519PublicKey,
+  ed25519Sign,
+  ed25519VerifyStrict,
+  encodeEd25519PrivateDer,
+  encodeEd25519PublicDer,
+  encodePem,
+} from "@mobilecoin-ts/crypto";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
+import { MemoryReports } from "@mobilecoin-ts/fog/testing";
+import { startServer } from "@mobilecoin-ts/service";
+import type { MintTx } from "@mobilecoin-ts/transaction";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { Command } from "commander";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import type { OpenNode } from "../../network/node-connection.ts";
+import { addMintClientCommands } from "./command.ts";
+
+const NODE = "insecure-mc://localhost:3200/";
+const LAST_BLOCK = 100n;
+const seed = (fill: number) => new Uint8Array(32).fill(fill);
+
+let folder: string;
+let proposed: MintTransaction[];
+let answer: MintProposal;
+let closed: number;
+
+const path = (name: string) => join(folder, name);
+
+function write(name: string, content: string | Uint8Array): string {
+  writeFileSync(path(name), content);
+  return path(name);
+}
+
+const signingKey = (fill: number) =>
+  write(`key-${fill}.pem`, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(seed(fill))));
+
+const publicKeyPem = (fill: number) =>
+  encodePem("PUBLIC KEY", encodeEd25519PublicDer(ed25519PublicKey(seed(fill))));
+
+const open: OpenNode = (uri, chainId) => ({
+  uri: new ServiceUri("consensusClient", uri),
+  client: {
+    lastBlockInfo: async () => ({ index: LAST_BLOCK, minimumFees: new Map(), networkBlockVersion: 3 }),
+    propose: async (transaction) => {
+      expect(chainId).toBe("local");
+      proposed.push(transaction);
+      return answer;
+    },
+  },
+  [Symbol.asyncDispose]: async () => {
+    closed += 1;
+  },
+});
+
+async function run(...words: string[]): Promise<string> {
+  let text = "";
+  const out = new Writable({
+    write(chunk, _, done) {
+      text += chunk;
+      done();
+    },
+  });
+  const program = new Command("mobilecoin")
+    .exitOverride()
+    .configureOutput({ writeErr: () => {}, writeOut: () => {} });
+  addMintClientCommands(program, { terminal: { out, err: out } }, open);
+  await program.parseAsync(["mint-client", ...words], { from: "user" });
+  return text;
+}
+
+const atNode = ["--node", NODE, "--chain-id", "local"];
+const account = AccountKey.fromMnemonic(generateMnemonic());
+const address = account.defaultSubaddress;
+const recipient = encodePrintable({ kind: "publicAddress", address });
+const mint = ["--recipient", recipient, "--token-id", "1", "--amount", "18446744073709551615"];
+
+const configFile = (overrides: object = {}) =>
+  write(
+    "config.json",
+    JSON.stringify({
+      token_id: 1,
+      configs: [{ mint_limit: 100, minters: { type: "Single", pub_key: publicKeyPem(1) } }],
+      total_mint_limit: 100,
+      ...overrides,
+    }),
+  );
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), "mint-client-"));
+});
+
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => vi.unstubAllEnvs());
+
+beforeEach(() => {
+  proposed = [];
+  answer = { kind: "accepted", blockCount: 101n };
+  closed = 0;
+});
+
+describe("mobilecoin mint-client", () => {
+  it("generate-and-submit-mint-tx mints to an address with multiple signers", async () => {
+    const keys = [signingKey(1), signingKey(2)];
+    const out = await run("generate-and-submit-mint-tx", ...atNode, ...mint, "--signing-key", ...keys);
+    const [transaction] = proposed;
+    if (transaction?.kind !== "mintTx") throw new Error("no mint transaction was submitted");
+    expect(transaction.tx.prefix).toMatchObject({
+      tokenId: 1n,
+      amount: 2n ** 64n - 1n,
+      viewPublicKey: address.viewPublicKey,
+      spendPublicKey: address.spendPublicKey,
+      tombstoneBlock: LAST_BLOCK + 20160n - 1n,
+      eFogHint: undefined,
+    });
+    expect(transaction.tx.signature).toHaveLength(2);
+    expect(out).toContain("Accepted by insecure-mc://localhost:3200/ at block count 101.");
+    expect(out).toContain(`Hash: ${bytesToHex(mintTransactionHash(transaction))}`);
+    expect(closed).toBe(1);
+  });
+
+  it("generate-and-submit-mint-config-tx reads its request from a file", async () => {
+    const file = configFile({ tombstone_block: 150, nonce: "cd".repeat(64) });
+    await run(
+      "generate-and-submit-mint-config-tx",
+      ...atNode,
+      "--mint-config-tx-file",
+      file,
+      "--signing-key",
+      signingKey(9),
+    );
+    expect(proposed).toMatchObject([
+      { kind: "mintConfigTx", tx: { prefix: { tokenId: 1n, tombstoneBlock: 150n, totalMintLimit: 100n } } },
+    ]);
+  });
+
+  it("treats a tombstone block of 0 as unset", async () => {
+    const file = configFile({ tombstone_block: 0 });
+    await run(
+      "generate-and-submit-mint-config-tx",
+      ...atNode,
+      "--mint-config-tx-file",
+      file,
+      "--signing-key",
+      signingKey(9),
+    );
+    expect(proposed).toMatchObject([{ tx: { prefix: { tombstoneBlock: LAST_BLOCK + 20159n } } }]);
+  });
+
+  it("treats an empty nonce as unset, and lets options override the file", async () => {
+    const words = ["hash-mint-config-tx", "--mint-config-tx-file"];
+    const drawn = await run(...words, configFile({ tombstone_block: 150, nonce: "" }));
+    expect(drawn).toMatch(/^Nonce: [0-9a-f]{128}\n/);
+    const file = configFile({ tombstone_block: 150, nonce: "cd".repeat(64) });
+    const nonce = "ab".repeat(64);
+    const written = configFile({ tombstone_block: 200, nonce });
+    expect(await run(...words, file, "--tombstone", "200", "--nonce", nonce)).toBe(
+      await run(...words, written),
+    );
+  });
+
+  it("accepts comma-separated keys and signatures, and bare PEM signatures with any label", async () => {
+    const made = path("listed.json");
+    const keys = [signingKey(1), write("key,2.pem", readFileSync(signingKey(2), "utf8"))];
+    const generate = ["generate-mint-tx", ...mint, "--tombstone", "500", "--out", made];
+    await run(...generate, "--signing-key", `${signingKey(3)},${keys[0]}`, keys[1]!);
+    const hash = mintTransactionHash(parseMintTransaction(readFileSync(made, "utf8")));
+    const [inHex, inPem] = [4, 5].map((fill) => ed25519Sign(seed(fill), hash));
+    const pem = encodePem("PUBLIC KEY", inPem!).replaceAll("PUBLIC KEY", "ED25519 SIGNATURE");
+    const signatures = `${bytesToHex(inHex!)},${write("signature.pem", pem)}`;
+    expect(await run("sign", "--tx-file", made, "--signature", signatures)).toContain("has 5 signature(s)");
+    const publicKeys = [1, 2, 3, 4, 5].map((fill) => bytesToHex(ed25519PublicKey(seed(fill))));
+    await run("check-sig", "--tx-file", made, "--public-key", ...publicKeys);
+  });
+
+  it("reads missing options from the environment", async () => {
+    const [a, b] = [path("a-env.json"), path("b-env.json")];
+    vi.stubEnv("MC_CONSENSUS_URI", NODE);
+    vi.stubEnv("MC_CHAIN_ID", "local");
+    vi.stubEnv("MC_MINTING_RECIPIENT", recipient);
+    vi.stubEnv("MC_MINTING_TOKEN_ID", "1");
+    vi.stubEnv("MC_MINTING_AMOUNT", "7");
+    vi.stubEnv("MC_MINTING_NONCE", "ab".repeat(64));
+    vi.stubEnv("MC_MINTING_SIGNING_KEYS", `${signingKey(1)},${signingKey(2)}`);
+    await run("generate-mint-tx", "--out", a, "--amount", "8");
+    await run("generate-mint-tx", "--out", b, "--amount", "8", "--signing-key", signingKey(3));
+    vi.stubEnv("MC_MINTING_TX_FILES", `${a},${b}`);
+    await run("submit-mint-tx");
+    expect(proposed).toMatchObject([
+      { tx: { prefix: { amount: 8n, tombstoneBlock: LAST_BLOCK + 20159n }, signature: { length: 3 } } },
+    ]);
+  });
+
+  it("generates a transaction, signs it separately, and submits the merged signatures", async () => {
+    const [a, b] = [path("a.json"), path("b.json")];
+    const generated = await run(
+      "generate-mint-tx",
+      ...mint,
+      "--tombstone",
+      "500",
+      "--out",
+      a,
+      "--signing-key",
+      signingKey(1),
+    );
+    expect(generated).toContain(
+      `Hash: ${bytesToHex(mintTransactionHash(parseMintTransaction(readFileSync(a, "utf8"))))}`,
+    );
+    await run("sign", "--tx-file", a, "--out", b, "--signing-key", signingKey(2));
+    const hash = (await run("hash-tx-file", "--tx-file", b)).trim();
+    const elsewhere = bytesToHex(
+      ed25519Sign(seed(3), mintTransactionHash(parseMintTransaction(readFileSync(b, "utf8")))),
+    );
+    expect(await run("sign", "--tx-file", b, "--signature", elsewhere)).toContain("has 3 signature(s)");
+    await run("submit-mint-tx", ...atNode, "--tx-file", a, b);
+    expect(proposed).toHaveLength(1);
+    expect(bytesToHex(mintTransactionHash(proposed[0]!))).toBe(hash);
+    for (const fill of [1, 2, 3]) {
+      const valid = proposed[0]!.tx.signature.some((signature) =>
+        ed25519VerifyStrict(ed25519PublicKey(seed(fill)), mintTransactionHash(proposed[0]!), signature),
+      );
+      expect(valid).toBe(true);
+    }
+  });
+
+  it("generate-mint-config-tx gets its tombstone block from a node on request", async () => {
+    const words = ["generate-mint-config-tx", "--mint-config-tx-file", configFile(), "--out", path("c.json")];
+    await expect(run(...words)).rejects.toMatchObject({ code: "MissingTombstone" });
+    await run(...words, "--tombstone-from-node", NODE);
+    expect(parseMintTransaction(readFileSync(path("c.json"), "utf8"))).toMatchObject({
+      kind: "mintConfigTx",
+      tx: { prefix: { tombstoneBlock: LAST_BLOCK + 20159n }, signature: [] },
+    });
+  });
+
+  it("hash-… prints the transaction hash without querying a node for a tombstone block", async () => {
+    const nonce = "ab".repeat(64);
+    const generated = [...mint, "--nonce", nonce, "--tombstone", "500"];
+    await run("generate-mint-tx", ...generated, "--out", path("d.json"));
+    const hash = (await run("hash-tx-file", "--tx-file", path("d.json"))).trim();
+    expect(await run("hash-mint-tx", ...generated)).toBe(`Nonce: ${nonce}\nHash: ${hash}\n`);
+    await expect(run("hash-mint-tx", ...mint)).rejects.toMatchObject({ code: "MissingTombstone" });
+    const config = ["hash-mint-config-tx", "--mint-config-tx-file"];
+    expect(await run(...config, configFile({ nonce, tombstone_block: 7 }))).toMatch(
+      /^Nonce: (?:ab){64}\nHash: [0-9a-f]{64}\n$/,
+    );
+    await expect(run(...config, configFile({ nonce }))).rejects.toMatchObject({ code: "MissingTombstone" });
+  });
+
+  it("sign-governors prints and writes the trust root's signature", async () => {
+    const tokens = write(
+      "tokens.json",
+      JSON.stringify({
+        tokens: [
+          { token_id: 0 },
+          { token_id: 1, minimum_fee: 1024, governors: { type: "Single", pub_key: publicKeyPem(9) } },
+        ],
+      }),
+    );
+    const root = write(
+      "root.pem",
+      encodePem("PRIVATE KEY", encodeEd25519PrivateDer(TEST_MINTING_TRUST_ROOT_SEED)),
+    );
+    const out = await run(
+      "sign-governors",
+      "--tokens",
+      tokens,
+      "--signing-key",
+      root,
+      "--output-json",
+      path("signed.json"),
+    );
+    const { governors, governorsSignature } = parseTokensConfig(readFileSync(path("signed.json"), "utf8"));
+    expect(out).toBe(`Signature: ${bytesToHex(governorsSignature!)}\n`);
+    expect(verifyGovernorsSignature(governors, governorsSignature!, DEFAULT_MINTING_TRUST_ROOT)).toBe(true);
+  });
+
+  it("sign-governors updates its input file and does not overwrite unrelated files", async () => {
+    const content = (fee: number) =>
+      JSON.stringify({
+        tokens: [
+          { token_id: 0 },
+          { token_id: 1, minimum_fee: fee, governors: { type: "Single", pub_key: publicKeyPem(9) } },
+        ],
+      });
+    const tokens = write("in-place.json", content(1024));
+    const key = signingKey(8);
+    const sign = (out: string) =>
+      run("sign-governors", "--tokens", tokens, "--signing-key", key, "--output-json", out);
+    await sign(tokens);
+    expect(parseTokensConfig(readFileSync(tokens, "utf8")).governorsSignature).toHaveLength(64);
+    const copy = path("copy.json");
+    await sign(copy);
+    await sign(copy);
+    await expect(sign(key)).rejects.toThrow(/is an input of this command/);
+    expect(readFileSync(key, "utf8")).toContain("PRIVATE KEY");
+    const other = write("other.json", content(2048));
+    await expect(sign(other)).rejects.toThrow(/is not earlier output/);
+    expect(readFileSync(other, "utf8")).toBe(content(2048));
+  });
+
+  it("generate-mint-tx replaces its earlier output but preserves other signers' signatures", async () => {
+    const out = path("collected.json");
+    const generate = (...more: readonly string[]) =>
+      run("generate-mint-tx", ...mint, "--tombstone", "500", "--out", out, ...more);
+    await generate();
+    await generate("--signing-key", signingKey(1));
+    await generate("--signing-key", signingKey(1));
+    await run("sign", "--tx-file", out, "--signing-key", signingKey(2));
+    const collected = readFileSync(out, "utf8");
+    for (const more of [[], ["--signing-key", signingKey(1)]]) {
+      await expect(generate(...more)).rejects.toThrow(/is not earlier output/);
+    }
+    expect(readFileSync(out, "utf8")).toBe(collected);
+
+    const signed = write("signed-by-others.json", collected);
+    await generate("--overwrite");
+    const again = ["sign", "--tx-file", out, "--out", signed, "--signing-key", signingKey(1)];
+    await expect(run(...again)).rejects.toThrow(/is not earlier output/);
+    await expect(run(...again.slice(0, 4), out, "--signing-key", signingKey(1))).resolves.toContain("has 1");
+  });
+
+  it("dump shows a transaction in hex and decimals", async () => {
+    await run(
+      "generate-mint-tx",
+      ...mint,
+      "--tombstone",
+      "500",
+      "--out",
+      path("e.json"),
+      "--signing-key",
+      signingKey(1),
+    );
+    const shown = JSON.parse(await run("dump", "--tx-file", path("e.json")));
+    expect(shown).toMatchObject({
+      kind: "mintTx",
+      prefix: {
+        tokenId: "1",
+        amount: "18446744073709551615",
+        viewPublicKey: bytesToHex(address.viewPublicKey),
+      },
+    });
+    expect(shown.hash).toBe((await run("hash-tx-file", "--tx-file", path("e.json"))).trim());
+    expect(shown.signatures[0]).toMatch(/^[0-9a-f]{128}$/);
+  });
+
+  it("check-sig reports which keys have signed, and fails unless all have", async () => {
+    const file = path("f.json");
+    await run(
+      "generate-mint-tx",
+      ...mint,
+      "--tombstone",
+      "500",
+      "--out",
+      file,
+      "--signing-key",
+      signingKey(1),
+      signingKey(2),
+    );
+    const [one, two, three] = [1, 2, 3].map((fill) => bytesToHex(ed25519PublicKey(seed(fill))));
+    const pem = write("key.pub.pem", publicKeyPem(2));
+    expect(await run("check-sig", "--tx-file", file, "--public-key", one!, pem)).toBe(
+      `signed by ${one}\nsigned by ${two}\n`,
+    );
+    expect(await run("check-sig", "--tx-file", file, "--public-key", one!)).toContain(
+      "signature from an unknown key: ",
+    );
+    await expect(run("check-sig", "--tx-file", file, "--public-key", three!, one!)).rejects.toThrow(
+      "1 of 2 keys have not signed",
+    );
+  });
+
+  it("exits with the node's result code and suggests a fix", async () => {
+    answer = { kind: "refused", blockCount: 1n, code: 10, reason: "NoGovernors", detail: 1n };
+    const words = ["generate-and-submit-mint-tx", ...atNode, ...mint, "--signing-key", signingKey(1)];
+    await expect(run(...words)).rejects.toMatchObject({
+      name: "CliError",
+      exitCode: 10,
+      message: expect.stringContaining("NoGovernors (1)"),
+      advice: expect.stringContaining("tokens.json"),
+    });
+    expect(closed).toBe(1);
+    for (const reason of [
+      "InvalidSignature",
+      "TombstoneBlockTooFar",
+      "NonceAlreadyUsed",
+      "AmountExceedsMintLimit",
+      "Unknown",
+    ]) {
+      answer = { kind: "refused", blockCount: 1n, code: 5, reason, detail: undefined };
+      await expect(run(...words)).rejects.toMatchObject({ exitCode: 5, advice: expect.any(String) });
+    }
+  });
+
+  it("does not submit an unsigned transaction or merge different transactions", async () => {
+    await expect(run("generate-and-submit-mint-tx", ...atNode, ...mint)).rejects.toMatchObject({
+      code: "MissingSignature",
+    });
+    const [a, b] = [path("g.json"), path("h.json")];
+    for (const out of [a, b]) {
+      await run(
+        "generate-mint-tx",
+        ...mint,
+        "--tombstone",
+        "500",
+        "--out",
+        out,
+        "--signing-key",
+        signingKey(1),
+      );
+    }
+    await expect(run("submit-mint-tx", ...atNode, "--tx-file", a, b)).rejects.toMatchObject({
+      code: "DifferentTransactions",
+    });
+    await expect(run("submit-mint-config-tx", ...atNode, "--tx-file", a)).rejects.toThrow(
+      "contains a mintTx",
+    );
+    expect(proposed).toEqual([]);
+  });
+
+  it("mints to a Fog recipient with a hint for the specified enclave", async () => {
+    const fog = await MemoryReports.create();
+    const ingressKey = Scalar.fromBigInt(7n);
+    fog.reports = [await fog.reportOf(Point.multiplyBase(ingressKey).encode(), 90n)];
+    await using server = await startServer({
+      listen: new ServiceUri("fogReport", "insecure-fog://127.0.0.1:0/"),
+      routes: fog.routes,
+    });
+    const withFog = account.withFog(fog.fogAt(server.uri.href)).defaultSubaddress;
+    const root = write("root.pem", encodePem("CERTIFICATE", fog.trust.root.der));
+    const words = [
+      ...["generate-and-submit-mint-tx", ...atNode, "--token-id", "1", "--amount", "5"],
+      ...["--signing-key", signingKey(1), "--attestation-root", root],
+      ...["--recipient", encodePrintable({ kind: "publicAddress", address: withFog })],
+    ];
+    await run(...words, "--fog-ingest-enclave-css", write("ingest.css", fog.sigStruct));
+    const { prefix } = proposed[0]!.tx as MintTx;
+    expect(prefix.tombstoneBlock).toBe(90n);
+    expect(cryptoBoxOpen(ingressKey, prefix.eFogHint!).subarray(0, 32)).toEqual(withFog.viewPublicKey);
+    const other = simulatedSigStruct({ mrEnclave: new Uint8Array(32), productId: 9, securityVersion: 1 });
+    await expect(run(...words, "--fog-ingest-enclave-css", write("other.css", other))).rejects.toMatchObject({
+      name: "CliError",
+      message: "cannot get a Fog ingress key for the recipient",
+    });
+    expect(proposed).toHaveLength(1);
+  });
+
+  it("rejects recipients that it cannot mint to", async () => {
+    const fog = {
+      ...address,
+      fogReportUrl: "fog://fog.example",
+      fogReportId: "",
+      fogAuthoritySig: new Uint8Array(64),
+    };
+    const code = encodePrintable({ kind: "publicAddress", address: fog });
+    const words = [
+      "generate-and-submit-mint-tx",
+      ...atNode,
+      "--token-id",
+      "1",
+      "--amount",
+      "5",
+      "--signing-key",
+      signingKey(1),
+    ];
+    await expect(run(...words, "--recipient", code)).rejects.toMatchObject({
+      name: "CliError",
+      message: expect.stringContaining("uses Fog"),
+    });
+    await expect(run(...words, "--recipient", recipient.slice(1))).rejects.toThrow(
+      "not a valid address code",
+    );
+    expect(proposed).toEqual([]);
+  });
+
+  it("rejects invalid files and keys by name", async () => {
+    const bad = write("bad.pem", "no key");
+    const words = ["generate-mint-tx", ...mint, "--tombstone", "5", "--out", path("i.json")];
+    await expect(run(...words, "--signing-key", bad)).rejects.toThrow(
+      `${bad} does not contain an Ed25519 private key`,
+    );
+    await expect(run(...words, "--signing-key", path("missing.pem"))).rejects.toThrow("cannot be read");
+    await expect(run(...words, "--signature", bad)).rejects.toThrow(`cannot parse ${bad}`);
+    await expect(run("dump", "--tx-file", bad)).rejects.toThrow(`cannot parse ${bad}`);
+    await expect(run("check-sig", "--tx-file", path("a.json"), "--public-key", bad)).rejects.toThrow(
+      "not an Ed25519 public key",
+    );
+    await expect(run("dump")).rejects.toMatchObject({
+      exitCode: 1,
+      code: "commander.missingMandatoryOptionValue",
+    });
+    for (const option of [
+      ["--amount", "-1"],
+      ["--amount", `${2n ** 64n}`],
+      ["--nonce", "ab"],
+    ]) {
+      await expect(run(...words, ...option)).rejects.toMatchObject({ code: "commander.invalidArgument" });
+    }
+  });
+});

@@ -1,0 +1,314 @@
+import {
+  defaultMintTombstone,
+  type MintTransaction,
+  mergeMintTransactions,
+  mintConfigTxPrefix,
+  mintTransactionHash,
+  mintTxPrefix,
+  parseMintConfigFile,
+  parseTokensConfig,
+  signGovernors,
+  signMintTransaction,
+  withGovernorsSignature,
+  withSignatures,
+} from "@mobilecoin-ts/consensus";
+import { bytesToHex, ed25519VerifyStrict, hexToBytes } from "@mobilecoin-ts/crypto";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { CliError } from "../../core/cli-error.ts";
+import { interruptible } from "../../core/interruptible.ts";
+import { readPublicKey, readSigningKey } from "../../files/key-files.ts";
+import { type OutputRule, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { type OpenNode, openNode } from "../../network/node-connection.ts";
+import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
+import { fogHintFor } from "./fog-hint.ts";
+import {
+  isEarlierResult,
+  isSignedBy,
+  parseFile,
+  readMintRecipient,
+  readMintTransaction,
+  readSignature,
+  signatureFile,
+  writeMintTransaction,
+} from "./mint-files.ts";
+import type {
+  CheckOptions,
+  ConfigOptions,
+  GenerateOptions,
+  GovernorsOptions,
+  MintOptions,
+  NodeOptions,
+  SigningOptions,
+  SignOptions,
+  SubmitOptions,
+} from "./mint-options.ts";
+
+const MAYBE_ACCEPTED =
+  "the node may still have accepted the transaction: check the ledger for its nonce before you retry";
+
+/** A transaction that is yet to be built. */
+interface Request {
+  /** Whether the request specifies a tombstone block. If not, the caller must supply one. */
+  readonly namesTombstone: boolean;
+  /** Builds the transaction. @param tombstoneBlock The fallback if the request specifies none. */
+  readonly make: (tombstoneBlock?: bigint) => MintTransaction;
+}
+
+/** Implements the `mobilecoin mint-client` subcommands. */
+export class MintTool {
+  readonly #terminal: Terminal;
+  readonly #open: OpenNode;
+
+  constructor(terminal: Terminal, open: OpenNode = openNode) {
+    this.#terminal = terminal;
+    this.#open = open;
+  }
+
+  /** Reads a mint configuration request from a file, and applies the overrides from the options. */
+  configRequest({ mintConfigTxFile, nonce, tombstone }: ConfigOptions): Request {
+    const asked = parseFile(mintConfigTxFile, (text) => parseMintConfigFile(text, this.#warning()));
+    const request = {
+      ...asked,
+      nonce: nonce === undefined ? asked.nonce : hexToBytes(nonce),
+      tombstoneBlock: tombstone ?? asked.tombstoneBlock,
+    };
+    return {
+      namesTombstone: isTombstone(request.tombstoneBlock),
+      make: (tombstoneBlock) => ({
+        kind: "mintConfigTx",
+        tx: { prefix: mintConfigTxPrefix(request, { tombstoneBlock }), signature: [] },
+      }),
+    };
+  }
+
+  async mintRequest({ recipient, tokenId, amount, nonce, tombstone, ...fog }: MintOptions): Promise<Request> {
+    const address = readMintRecipient(recipient);
+    const { viewPublicKey, spendPublicKey } = address;
+    const request = {
+      fogHint: address.fogReportUrl === "" ? undefined : await fogHintFor(address, fog),
+      tokenId,
+      amount,
+      viewPublicKey,
+      spendPublicKey,
+      nonce: nonce === undefined ? undefined : hexToBytes(nonce),
+      tombstoneBlock: tombstone,
+    };
+    return {
+      namesTombstone: isTombstone(tombstone),
+      make: (tombstoneBlock) => ({
+        kind: "mintTx",
+        tx: { prefix: mintTxPrefix(request, { tombstoneBlock }), signature: [] },
+      }),
+    };
+  }
+
+  async generateAndSubmit({ make }: Request, options: SigningOptions & NodeOptions): Promise<void> {
+    await using connection = this.#open(options.node, options.chainId);
+    await interruptible(MAYBE_ACCEPTED, async (signal) => {
+      const { index } = await connection.client.lastBlockInfo(signal);
+      await this.#submit(connection, signedBy(make(defaultMintTombstone(index)), options), signal);
+    });
+  }
+
+  /**
+   * Builds and signs a transaction, and writes it to a file. @param inputs The files that the request was read from.
+   */
+  async generate(
+    kind: MintTransaction["kind"],
+    request: Request,
+    options: GenerateOptions,
+    inputs: readonly string[] = [],
+  ): Promise<void> {
+    const signatures = options.signature.map(readSignature);
+    const maker = { kind, signatures, signingKeys: options.signingKey.map(readSigningKey), unsigned: true };
+    const rule: OutputRule = {
+      inputs: [...inputs, ...signingFiles(options)],
+      isOwn: (content) => isEarlierResult(content, maker),
+      overwrite: options.overwrite,
+    };
+    requireFreeOutput(options.out, rule);
+    const tombstone = request.namesTombstone ? undefined : await this.#tombstoneFromNode(options);
+    const transaction = signedBy(request.make(tombstone), options);
+    writeMintTransaction(options.out, transaction, rule);
+    printLine(this.#terminal, `The transaction is in ${options.out}.`);
+    this.printHash(transaction);
+  }
+
+  printHash(transaction: MintTransaction): void {
+    printLine(this.#terminal, `Nonce: ${bytesToHex(transaction.tx.prefix.nonce)}`);
+    printLine(this.#terminal, `Hash: ${bytesToHex(mintTransactionHash(transaction))}`);
+  }
+
+  async submitFiles(options: SubmitOptions, kind: MintTransaction["kind"]): Promise<void> {
+    const [first, ...others] = options.txFile.map(readMintTransaction);
+    if (first === undefined) throw new CliError("there is no transaction file to submit");
+    for (const [i, transaction] of [first, ...others].entries()) {
+      if (transaction.kind === kind) continue;
+      throw new CliError(`${options.txFile[i]} contains a ${transaction.kind}, not a ${kind}`, {
+        advice: "use submit-mint-tx for mint transactions and submit-mint-config-tx for mint configurations",
+      });
+    }
+    await using connection = this.#open(options.node, options.chainId);
+    await interruptible(MAYBE_ACCEPTED, (signal) =>
+      this.#submit(connection, mergeMintTransactions(first, ...others), signal),
+    );
+  }
+
+  printFileHash(txFile: string): void {
+    printLine(this.#terminal, bytesToHex(mintTransactionHash(readMintTransaction(txFile))));
+  }
+
+  signGovernors({ tokens, signingKey, outputJson, overwrite }: GovernorsOptions): void {
+    const { governors } = parseFile(tokens, (text) => parseTokensConfig(text, this.#warning()));
+    const key = readSigningKey(signingKey);
+    const signature = signGovernors(governors, key);
+    if (outputJson !== undefined) {
+      writeOutput(outputJson, withGovernorsSignature(readTextFile(tokens), signature), {
+        inputs: [signingKey],
+        updates: tokens,
+        isOwn: (content) => isSignedBy(content, key),
+        overwrite,
+      });
+    }
+    printLine(this.#terminal, `Signature: ${bytesToHex(signature)}`);
+  }
+
+  dump(txFile: string): void {
+    const transaction = readMintTransaction(txFile);
+    const { prefix, signature: signatures } = transaction.tx;
+    const hash = mintTransactionHash(transaction);
+    printJson(this.#terminal, readable({ kind: transaction.kind, hash, prefix, signatures }));
+  }
+
+  sign(options: SignOptions): void {
+    const { txFile, out = txFile, overwrite } = options;
+    const signed = signedBy(readMintTransaction(txFile), options);
+    const { signature: signatures } = signed.tx;
+    const signingKeys = options.signingKey.map(readSigningKey);
+    const maker = { kind: signed.kind, signatures, signingKeys, unsigned: false };
+    writeMintTransaction(out, signed, {
+      inputs: signingFiles(options),
+      updates: txFile,
+      isOwn: (content) => isEarlierResult(content, maker),
+      overwrite,
+    });
+    printLine(this.#terminal, `${out} has ${signatures.length} signature(s).`);
+  }
+
+  check({ txFile, hash, signature, publicKey }: CheckOptions): void {
+    if (txFile !== undefined) {
+      this.#checkFile(txFile, publicKey);
+      return;
+    }
+    if (hash === undefined || signature === undefined) {
+      throw new CliError("there is nothing to check", {
+        advice: "pass --tx-file, or --hash and --signature",
+        exitCode: 2,
+      });
+    }
+    const [signed, made] = [hexToBytes(hash), readSignature(signature)];
+    const stranger = publicKey.find((key) => !ed25519VerifyStrict(readPublicKey(key), signed, made));
+    if (stranger !== undefined)
+      throw new CliError(`the signature was not created by ${stranger}, or is for a different hash`);
+    printLine(this.#terminal, "signature Ok");
+  }
+
+  #checkFile(txFile: string, keys: readonly string[]): void {
+    const transaction = readMintTransaction(txFile);
+    const hash = mintTransactionHash(transaction);
+    const left = new Set(transaction.tx.signature);
+    const missing: string[] = [];
+    for (const text of keys) {
+      const key = readPublicKey(text);
+      const found = transaction.tx.signature.find((signature) => ed25519VerifyStrict(key, hash, signature));
+      if (found === undefined) missing.push(bytesToHex(key));
+      else left.delete(found);
+      printLine(this.#terminal, `${found === undefined ? "not signed by" : "signed by"} ${bytesToHex(key)}`);
+    }
+    for (const signature of left) {
+      printLine(this.#terminal, `signature from an unknown key: ${bytesToHex(signature)}`);
+    }
+    if (missing.length === 0) return;
+    throw new CliError(`${missing.length} of ${keys.length} keys have not signed the transaction`, {
+      advice: "add their signatures with: mobilecoin mint-client sign",
+    });
+  }
+
+  #warning() {
+    return { onWarning: (warning: string) => void this.#terminal.err.write(`warning: ${warning}\n`) };
+  }
+
+  async #tombstoneFromNode({
+    tombstoneFromNode: uri,
+    chainId,
+  }: GenerateOptions): Promise<bigint | undefined> {
+    if (uri === undefined) return undefined;
+    await using connection = this.#open(uri, chainId);
+    const { index } = await interruptible("nothing was written", (signal) =>
+      connection.client.lastBlockInfo(signal),
+    );
+    return defaultMintTombstone(index);
+  }
+
+  async #submit(
+    { client, uri }: ReturnType<OpenNode>,
+    transaction: MintTransaction,
+    signal: AbortSignal,
+  ): Promise<void> {
+    // Merging also rejects a transaction that has no signatures.
+    const proposal = await client.propose(mergeMintTransactions(transaction), signal);
+    if (proposal.kind === "accepted") {
+      printLine(this.#terminal, `Accepted by ${uri} at block count ${proposal.blockCount}.`);
+      this.printHash(transaction);
+      return;
+    }
+    const detail = proposal.detail === undefined ? "" : ` (${proposal.detail})`;
+    throw new CliError(`the node ${uri} rejected the transaction: ${proposal.reason}${detail}`, {
+      exitCode: proposal.code,
+      advice: adviceOn(proposal.reason),
+    });
+  }
+}
+
+/** Returns whether a tombstone block is set. Zero counts as unset (04 section 2.16). */
+function isTombstone(block: bigint | undefined): boolean {
+  return block !== undefined && block !== 0n;
+}
+
+function signingFiles({ signingKey, signature }: SigningOptions): readonly (string | undefined)[] {
+  return [...signingKey, ...signature.map(signatureFile)];
+}
+
+function signedBy(transaction: MintTransaction, { signingKey, signature }: SigningOptions): MintTransaction {
+  return signingKey
+    .map(readSigningKey)
+    .reduce(signMintTransaction, withSignatures(transaction, signature.map(readSignature)));
+}
+
+/** Returns a copy of a value with all bytes encoded as hex. */
+function readable(value: unknown): unknown {
+  if (value instanceof Uint8Array) return bytesToHex(value);
+  if (Array.isArray(value)) return value.map(readable);
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, readable(item)]));
+}
+
+/** Returns the suggested fix for a node's rejection reason. */
+function adviceOn(reason: string): string {
+  switch (reason) {
+    case "InvalidSignature":
+    case "NoMatchingMintConfig":
+      return "check that enough authorized keys have signed, and that the token's mint configuration is still active";
+    case "TombstoneBlockExceeded":
+    case "TombstoneBlockTooFar":
+      return "rebuild the transaction with a different tombstone block, and have it signed again";
+    case "NonceAlreadyUsed":
+      return "the transaction may already be in the ledger; otherwise rebuild it with a new nonce";
+    case "AmountExceedsMintLimit":
+      return "mint less, or have the governors raise the limit";
+    case "NoGovernors":
+      return "the node's tokens.json lists no governors for the token; check the token id and the network";
+    default:
+      return "correct the transaction, and have it signed again";
+  }
+}

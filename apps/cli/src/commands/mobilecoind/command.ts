@@ -1,0 +1,204 @@
+import { copyOriginLedger } from "@mobilecoin-ts/ledger-store";
+import { startMobilecoindService } from "@mobilecoin-ts/wallet-service";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { type Command, Option } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import { watchArchives } from "../../network/archive-watcher.ts";
+import { openNetworkSource } from "../../network/network-source.ts";
+import { OfflineLedger } from "../../network/offline-ledger.ts";
+import { networkOption, trustedNetwork } from "../../network/trusted-network.ts";
+import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
+import { IgnoredOption } from "../../options/ignored-option.ts";
+import { required, uriOf } from "../../options/service-options.ts";
+import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
+import { userPath } from "../../options/user-path.ts";
+import { allowedHostOption } from "../../server/allowed-callers.ts";
+import { runServer } from "../../server/server-options.ts";
+import { normalizeApiKey } from "../../terminal/secret-text.ts";
+import { printLine } from "../../terminal/terminal.ts";
+
+const MAX_THREADS = 1_024;
+
+interface MobilecoindOptions {
+  readonly ledgerDb: string;
+  readonly ledgerDbBootstrap?: string;
+  readonly watcherDb?: string;
+  readonly chainId: string;
+  readonly peer: readonly string[];
+  readonly quorumSet?: string;
+  readonly txSourceUrl: readonly string[];
+  readonly pollInterval: number;
+  readonly mobilecoindDb?: string;
+  readonly listenUri?: ServiceUri;
+  readonly allowedHost: readonly string[];
+  readonly numWorkers?: number;
+  readonly offline?: boolean;
+  readonly fogIngestEnclaveCss?: string;
+  readonly t3Uri?: ServiceUri;
+  readonly t3ApiKey?: string;
+  readonly network?: string;
+  readonly log: string;
+}
+
+/**
+ * Adds `mobilecoind`, which serves the mobilecoind API over its own ledger, with the reference options and variables.
+ */
+export function addMobilecoindCommand(program: Command, { terminal }: CommandContext): void {
+  withEnvironment(program.command("mobilecoind"), {
+    "--ledger-db": "MC_LEDGER_DB",
+    "--ledger-db-bootstrap": "MC_LEDGER_DB_BOOTSTRAP",
+    "--watcher-db": "MC_WATCHER_DB",
+    "--peer": "MC_PEER",
+    "--quorum-set": "MC_QUORUM_SET",
+    "--tx-source-url": "MC_TX_SOURCE_URL",
+    "--poll-interval": "MC_POLL_INTERVAL",
+    "--mobilecoind-db": "MC_MOBILECOIND_DB",
+    "--num-workers": "MC_NUM_WORKERS",
+    "--offline": "MC_OFFLINE",
+    "--fog-ingest-enclave-css": "MC_FOG_INGEST_ENCLAVE_CSS",
+    "--t3-api-key": "T3_API_KEY",
+  })
+    .description(
+      "sync a ledger with a network and serve the mobilecoind API over it; for more features, see: mobilecoin wallet-service",
+    )
+    .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
+    .option("--ledger-db <folder>", "ledger directory; created if missing", "/tmp/ledgerdb")
+    .option("--ledger-db-bootstrap <folder>", "if the ledger is empty, initialize it with a copy of this one")
+    .option(
+      "--peer <uri...>",
+      "consensus node to use instead of the network's defaults; may be repeated",
+      collectList(),
+      [],
+    )
+    .option("--quorum-set <json>", "the nodes that must agree on a block (default: all)")
+    .option(
+      "--tx-source-url <archive...>",
+      "block archive, which need not be trusted; may be repeated",
+      collectList(userPath),
+      [],
+    )
+    .option("--poll-interval <seconds>", "seconds between checks for new blocks", parseSeconds, 5)
+    .option(
+      "--watcher-db <folder>",
+      "record the block signatures and timestamps of each archive in this directory",
+    )
+    .option(
+      "--mobilecoind-db <folder>",
+      "directory for accounts and payments; monitors that the reference mobilecoind stored there are migrated",
+    )
+    .addOption(
+      new Option("--listen-uri <uri>", "URI to serve the API on; any client that reaches it can spend")
+        .env("MC_LISTEN_URI")
+        .argParser(uriOf("mobilecoind")),
+    )
+    .addOption(allowedHostOption())
+    .option(
+      "--num-workers <n>",
+      "number of threads that scan for payments (default: the number of cores)",
+      parseWholeNumber(1, MAX_THREADS),
+    )
+    .option("--offline", "run without a network, using the ledger as it is")
+    .option("--fog-ingest-enclave-css <file>", "for Fog recipients: SIGSTRUCT of the ingest enclave to trust")
+    .addOption(
+      new IgnoredOption("--ledger-db-migrate", "this program's ledger format needs no migration").env(
+        "MC_LEDGER_DB_MIGRATE",
+      ),
+    )
+    .addOption(
+      new IgnoredOption("--ip-info-token <token>", "this program does not look up the machine's country").env(
+        "MC_IP_INFO_TOKEN",
+      ),
+    )
+    .addOption(
+      new Option("--t3-uri <uri>", "report received payments to this T3 server")
+        .env("T3_URI")
+        .argParser(uriOf("t3")),
+    )
+    .option("--t3-api-key <key>", "API key for the T3 server")
+    .addOption(networkOption())
+    .addOption(logOption())
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin mobilecoind --chain-id test --ledger-db /srv/ledger --mobilecoind-db /srv/mobilecoind \\\n" +
+          "      --listen-uri insecure-mobilecoind://127.0.0.1:4444/ \\\n" +
+          "      --tx-source-url https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node1.test.mobilecoin.com/",
+      ),
+    )
+    .action((options: MobilecoindOptions) => run(options, (line) => printLine(terminal, line)));
+}
+
+async function run(options: MobilecoindOptions, print: (line: string) => void): Promise<void> {
+  const { chainId, ledgerDb, mobilecoindDb: folder, listenUri: listen, offline = false } = options;
+  validateOptionCombinations(options);
+  const network = offline ? undefined : await trustedNetwork(options);
+  await runServer({
+    logName: "mc_mobilecoind",
+    name: "mobilecoind",
+    program: "mobilecoind",
+    id: folder ?? ledgerDb,
+    options,
+    config: {},
+    async start({ keep, stop, logger, metrics }) {
+      if (options.ledgerDbBootstrap !== undefined) {
+        await copyOriginLedger(ledgerDb, options.ledgerDbBootstrap, { signal: stop });
+      }
+      const access =
+        network === undefined
+          ? keep(new OfflineLedger(ledgerDb))
+          : keep(openNetworkSource(network, { ...options, walletDb: options.ledgerDb }, logger, metrics));
+      if (options.watcherDb !== undefined) {
+        const ledger = "ledger" in access ? access.ledger : undefined;
+        keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger }));
+      }
+      if (folder === undefined || listen === undefined) {
+        print(`Syncing ${ledgerDb} with ${chainId} (Ctrl-C to stop)`);
+        return undefined;
+      }
+      const { t3Uri: uri } = options;
+      const apiKey = normalizeApiKey(options.t3ApiKey, "--t3-api-key");
+      const service = keep(
+        await startMobilecoindService({
+          ...{
+            folder,
+            listen,
+            chainId,
+            allowedHosts: options.allowedHost,
+            logger,
+            metrics,
+            network: "access" in access ? access.access : access,
+          },
+          peers: (network?.consensus ?? []).map((peer) => new ServiceUri("consensusClient", peer)),
+          ...(uri === undefined || apiKey === undefined
+            ? {}
+            : { t3: { uri, apiKey, intervalMs: options.pollInterval * 1_000 } }),
+        }),
+      );
+      print(
+        `mobilecoind at ${service.uri.href}${service.isLocked ? ", locked until UnlockDb" : ""} (Ctrl-C to stop)`,
+      );
+      return undefined;
+    },
+  });
+}
+
+/** Checks the dependencies between options, as the reference does. @throws CliError if a combination is invalid */
+function validateOptionCombinations(options: MobilecoindOptions): void {
+  const refuse = (message: string): never => {
+    throw new CliError(message, { exitCode: 2 });
+  };
+  if ((options.mobilecoindDb === undefined) !== (options.listenUri === undefined)) {
+    refuse("the API requires both --mobilecoind-db and --listen-uri");
+  }
+  if (!options.offline && options.txSourceUrl.length === 0)
+    refuse("--tx-source-url is required unless --offline is set");
+  if (options.offline && options.watcherDb !== undefined)
+    refuse("--watcher-db reads from archives and cannot be used with --offline");
+  if ((options.t3Uri === undefined) !== (options.t3ApiKey === undefined)) {
+    refuse("--t3-uri and --t3-api-key must be used together");
+  }
+  if (options.t3Uri !== undefined && options.mobilecoindDb === undefined)
+    refuse("--t3-uri requires --mobilecoind-db");
+  if (options.t3Uri !== undefined && options.offline) refuse("--t3-uri cannot be used with --offline");
+}

@@ -1,0 +1,116 @@
+import { dirname, isAbsolute, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { usualThreshold } from "@mobilecoin-ts/consensus";
+import {
+  list,
+  mapped,
+  optional,
+  readToml,
+  refuseValue,
+  type Shape,
+  struct,
+  text,
+  u32,
+  u64,
+  withDefault,
+} from "@mobilecoin-ts/documents";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { readPublicKey } from "../../files/key-files.ts";
+
+/** The format of a network description, for the help text. */
+export const DESCRIPTION_HELP = `
+Description format (TOML; paths are relative to its directory):
+  threshold = 2                             peers that must agree with a node (default: two thirds)
+  [[nodes]]                                 one per node
+  name = "node1"                            directory name for the node's network.toml
+  peer_uri = "mcp://node1.example:8443/"    URI that the other nodes connect to
+  public_key = "node1.pem.pub"              message signing key: a PEM file or 64 hex digits
+  archive = "https://archive1.example/"     URL or directory where the node publishes blocks
+  [[tokens]]                                one per token other than MOB (optional)
+  token_id = 1
+  minimum_fee = 1024                        in smallest units
+  governors = ["governor.pem.pub"]          keys that authorize the token's minters
+  threshold = 1                             governor signatures required (default: all)
+`;
+
+export interface DescribedNode {
+  readonly name: string;
+  readonly peerUri: ServiceUri;
+  /** The 32-byte Ed25519 public key. */
+  readonly publicKey: Uint8Array;
+  /** The archive URL, with a trailing slash. */
+  readonly archive: string;
+}
+
+interface DescribedToken {
+  readonly tokenId: bigint;
+  /** The minimum fee, in smallest units. */
+  readonly minimumFee: bigint;
+  /** The governors' Ed25519 public keys. */
+  readonly governors: readonly Uint8Array[];
+  readonly threshold: number | undefined;
+}
+
+/** The definition of a new network that its operators agree on. */
+export interface NetworkDescription {
+  readonly threshold: number;
+  readonly nodes: readonly DescribedNode[];
+  readonly tokens: readonly DescribedToken[];
+}
+
+/** Reads a network description. @throws DocumentError with the position of the problem; CliError for an invalid key */
+export function readDescription(file: string): NetworkDescription {
+  const shape = descriptionShape(dirname(resolve(file)));
+  const { threshold, ...network } = readToml(readTextFile(file), shape, { name: file, strict: true });
+  return { ...network, threshold: threshold ?? usualThreshold(network.nodes.length - 1) };
+}
+
+function descriptionShape(folder: string) {
+  const publicKey = checked(text, (key) =>
+    readPublicKey(/^[0-9a-f]{64}$/i.test(key) ? key : resolve(folder, key)),
+  );
+  const node = struct<DescribedNode>({
+    name: ["name", checked(text, requireName)],
+    peerUri: ["peer_uri", checked(text, (uri) => new ServiceUri("consensusPeer", uri))],
+    publicKey: ["public_key", publicKey],
+    archive: ["archive", checked(text, (place) => archiveUrlOf(place, folder))],
+  });
+  const token = struct<DescribedToken>({
+    tokenId: ["token_id", u64],
+    minimumFee: ["minimum_fee", u64],
+    governors: ["governors", list(publicKey)],
+    threshold: ["threshold", optional(u32)],
+  });
+  return struct<Omit<NetworkDescription, "threshold"> & { readonly threshold: number | undefined }>({
+    threshold: ["threshold", optional(u32)],
+    nodes: ["nodes", list(node)],
+    tokens: ["tokens", withDefault(list(token), () => [])],
+  });
+}
+
+/** Returns a schema that parses a string with `read`. Descriptions are never written, so there is no real encoder. */
+function checked<T>(inner: Shape<string>, read: (value: string) => T): Shape<T> {
+  return mapped(
+    inner,
+    (value) => {
+      try {
+        return read(value);
+      } catch (cause) {
+        throw refuseValue(`is invalid: ${reasonOf(cause)}`, cause);
+      }
+    },
+    String,
+  );
+}
+
+function requireName(name: string): string {
+  if (/^[\w.-]+$/.test(name) && !/^\.+$/.test(name)) return name;
+  throw new Error("a name may contain only letters, digits, dots, underscores and dashes");
+}
+
+function archiveUrlOf(place: string, folder: string): string {
+  const url = URL.canParse(place) && !isAbsolute(place) ? place : pathToFileURL(resolve(folder, place)).href;
+  return url.endsWith("/") ? url : `${url}/`;
+}

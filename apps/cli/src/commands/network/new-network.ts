@@ -1,0 +1,82 @@
+import type { Command } from "commander";
+import { addOverwriteOption } from "../../files/output-file.ts";
+import { required } from "../../options/service-options.ts";
+import { examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { printClientToken } from "../../server/client-token.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
+import { DESCRIPTION_HELP } from "./description.ts";
+import type { ConfigureOptions } from "./network-generator.ts";
+
+const MAX_OUTPUTS = 10_000;
+
+/** Adds the `mobilecoin network` subcommands that create the files for a new network. */
+export function addNewNetworkCommands(network: Command, terminal: Terminal): void {
+  const load = async () => new (await import("./network-generator.ts")).NetworkGenerator(terminal);
+
+  network
+    .command("new-key <files...>")
+    .description(
+      "generate signing keys for node messages, governors or the minting trust root; prints each public key and writes it to FILE.pub",
+    )
+    .addHelpText(
+      "after",
+      `${examples(
+        "mobilecoin network new-key node1/messages.pem governor.pem trust-root.pem",
+        'mobilecoin consensus-node --msg-signer-key "$(sed -n 2p node1/messages.pem)" ...',
+      )}
+The second line of the file is the key in the format that consensus-node expects.
+`,
+    )
+    .action(async (files: readonly string[]) => {
+      const maker = await load();
+      for (const file of files) maker.makeKey(file);
+    });
+
+  network
+    .command("new-origin <ledger>")
+    .description(
+      "create a network's initial ledger: one origin block that splits all MOB evenly among the accounts",
+    )
+    .requiredOption("--pay <address...>", "address codes, or .pub files")
+    .option("--outputs <n>", "number of outputs per account", parseWholeNumber(1, MAX_OUTPUTS), 16)
+    .addHelpText(
+      "after",
+      examples('mobilecoin network new-origin origin --pay "$(mobilecoin account address treasury)"'),
+    )
+    .action(
+      async (
+        ledger: string,
+        { pay, outputs }: { readonly pay: readonly string[]; readonly outputs: number },
+      ) => (await load()).makeOrigin(ledger, pay, outputs),
+    );
+
+  addOverwriteOption(
+    network
+      .command("configure <file>")
+      .description("write NAME/network.toml for each node of a new network, and a shared tokens.json")
+      .option("--output <folder>", "output directory", ".."),
+  )
+    .addHelpText("after", `${examples("mobilecoin network configure description.toml")}${DESCRIPTION_HELP}`)
+    .action(async (file: string, options: ConfigureOptions) => (await load()).configure(file, options));
+
+  network
+    .command("client-token <user>")
+    .description("generate a client password for servers that use --client-auth-token-secret")
+    .addOption(
+      required(
+        "--client-auth-token-secret <hex>",
+        "the servers' shared secret, 64 hex digits",
+        "MC_CLIENT_AUTH_TOKEN_SECRET",
+      ),
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "export MC_CLIENT_AUTH_TOKEN_SECRET=$(openssl rand -hex 32)",
+        "mobilecoin network client-token alice",
+      ),
+    )
+    .action((user: string, { clientAuthTokenSecret }: { readonly clientAuthTokenSecret: string }) =>
+      printClientToken(terminal, clientAuthTokenSecret.trim(), user),
+    );
+}

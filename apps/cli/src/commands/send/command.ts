@@ -1,0 +1,51 @@
+import { type Command, InvalidArgumentError } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { rejectRepeatedOptions } from "../../options/option-guards.ts";
+import { addDataDirOption, addFogOptions, addJsonOption, examples } from "../../options/shared-options.ts";
+import type { SendOptions } from "./send-payment.ts";
+
+/** Adds `mobilecoin send`. */
+export function addSendCommand(program: Command, context: CommandContext): void {
+  const send = addFogOptions(addJsonOption(addDataDirOption(program.command("send"))))
+    .description("pay an account, an address code, a payment request or a mob: URI")
+    .requiredOption("--from <account>", "account to pay from")
+    .requiredOption(
+      "--to <recipient>",
+      "account name (or account/subaddress), address code, payment request code, or mob: URI",
+    )
+    .option(
+      "--amount <decimal>",
+      "amount in MOB (or the token's unit), such as 12.5; optional if the payment request includes one",
+    )
+    .option("--token <id>", "token id (default: the payment request's, or 0, which is MOB)", parseTokenId)
+    .option(
+      "--idempotency-key <key>",
+      "pay at most once for this key, even if the command is repeated (default: a new random key)",
+      parseIdempotencyKey,
+    )
+    .option("--no-wait", "return once the node accepts the payment, without waiting for confirmation")
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin send --from devnet-0 --to alice --amount 12.5",
+        "mobilecoin send --from alice --to mob:///b58/<code> --amount 1",
+        "mobilecoin send --from alice --to bob --amount 3 --idempotency-key invoice-1042",
+      ),
+    )
+    .action(async (options: SendOptions) =>
+      (await import("./send-payment.ts")).sendPayment(context, options),
+    );
+  rejectRepeatedOptions(send);
+}
+
+function parseIdempotencyKey(text: string): string {
+  if (text.trim() === "") throw new InvalidArgumentError("The key must not be empty.");
+  return text;
+}
+
+function parseTokenId(text: string): bigint {
+  if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 1n << 64n) {
+    throw new InvalidArgumentError("Expected a whole number. MOB is token 0.");
+  }
+  return BigInt(text);
+}

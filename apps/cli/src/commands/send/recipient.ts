@@ -1,0 +1,66 @@
+import {
+  AccountError,
+  DEFAULT_SUBADDRESS,
+  type Printable,
+  type PublicAddress,
+  readPrintable,
+} from "@mobilecoin-ts/account";
+import { CliError } from "../../core/cli-error.ts";
+import type { AccountStore } from "../../wallet/account-store.ts";
+
+/** A payment recipient, with the details from a payment request if there is one. */
+export interface Recipient {
+  readonly address: PublicAddress;
+  /** The requested amount in smallest units, or undefined if the code specifies none. */
+  readonly amount: bigint | undefined;
+  readonly tokenId: bigint | undefined;
+  readonly paymentRequestId: bigint | undefined;
+}
+
+/**
+ * Parses a recipient: a local account name, `account/subaddress` with a name or an index, an address code, a payment
+ * request code, or a `mob:` URI for either code.
+ *
+ * @throws CliError if the text is not a payable recipient.
+ */
+export function readRecipient(text: string, store: AccountStore): Recipient {
+  const [, name = "", subaddress] = /^([^/]*)(?:\/(.+))?$/.exec(text.trim()) ?? [];
+  if (store.names().includes(name)) {
+    const { key } = store.open(name);
+    const index = subaddress === undefined ? DEFAULT_SUBADDRESS : store.subaddressesOf(name).find(subaddress);
+    return {
+      address: key.subaddress(index),
+      amount: undefined,
+      tokenId: undefined,
+      paymentRequestId: undefined,
+    };
+  }
+  const content = readCode(text, store);
+  if (content.kind === "publicAddress") {
+    return { address: content.address, amount: undefined, tokenId: undefined, paymentRequestId: undefined };
+  }
+  if (content.kind === "paymentRequest") {
+    const { address, value, tokenId, paymentId } = content.request;
+    return {
+      address,
+      amount: value === 0n ? undefined : value,
+      tokenId,
+      paymentRequestId: paymentId === 0n ? undefined : paymentId,
+    };
+  }
+  throw new CliError(`the code is a ${content.kind}, which cannot be paid`, {
+    advice: "pass an account name, an address code, a payment request code or a mob: URI",
+  });
+}
+
+function readCode(text: string, store: AccountStore): Printable {
+  try {
+    return readPrintable(text);
+  } catch (cause) {
+    if (!(cause instanceof AccountError)) throw cause;
+    throw new CliError("the recipient is neither a local account nor a valid code", {
+      cause,
+      advice: `available accounts: ${store.names().join(", ")}. If you copied a code, check that it is complete.`,
+    });
+  }
+}

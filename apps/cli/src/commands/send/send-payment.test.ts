@@ -1,0 +1,119 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { CliError } from "../../core/cli-error.ts";
+import { runWords } from "../../program.ts";
+import { removeWalletStores } from "../../wallet/wallet-stores.ts";
+
+const MOB = 10n ** 12n;
+const payer = devnetAccount(0).defaultSubaddress;
+const payee = AccountKey.random().defaultSubaddress;
+const KEY = ["--idempotency-key", "invoice 1"];
+
+let dataDir: string;
+let ledger: MemoryLedger;
+
+function newLedger(): MemoryLedger {
+  const created = new MemoryLedger();
+  created.fund(payee, Array<bigint>(30).fill(1n));
+  created.fund(payer, [5n * MOB, 5n * MOB]);
+  return created;
+}
+
+async function run(...words: readonly string[]) {
+  const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
+  await runWords(words, { terminal, running: { dataDir, ledger } });
+  return { out: String(terminal.out.read() ?? ""), err: String(terminal.err.read() ?? "") };
+}
+
+const to = encodePrintable({ kind: "publicAddress", address: payee });
+const send = (amount: string, ...flags: readonly string[]) =>
+  run("send", "--from", "devnet-0", "--to", to, "--amount", amount, ...flags);
+const balance = () => run("account", "balance", "devnet-0");
+
+beforeEach(() => {
+  dataDir = mkdtempSync(join(tmpdir(), "send-"));
+  ledger = newLedger();
+});
+afterEach(() => rmSync(dataDir, { recursive: true }));
+
+describe("mobilecoin send", () => {
+  test("pays once per idempotency key, with or without its store", async () => {
+    const first = JSON.parse((await send("1", ...KEY, "--json")).out);
+    expect(first).toMatchObject({ idempotencyKey: "invoice 1", alreadyPaid: false, blockIndex: "2" });
+    expect(first.confirmationNumber).toHaveLength(64);
+    expect(JSON.parse((await send("1", ...KEY, "--json", "--no-wait")).out)).toEqual({
+      ...first,
+      alreadyPaid: true,
+    });
+    await expect(send("2", ...KEY)).rejects.toThrow(/"invoice 1" was already used for a different payment/);
+    removeWalletStores(dataDir);
+    expect((await send("1", ...KEY)).out).toMatch(
+      /^Already paid 1 MOB.*: in block 2\. No new payment was sent/,
+    );
+    expect((await balance()).out).toBe("8.9996 MOB\n");
+  });
+
+  test("pays on every call without a key", async () => {
+    await send("1");
+    expect((await send("1")).out).toMatch(
+      /^Paid 1 MOB, fee 0.0004 MOB: in block 3\.\nTransaction [0-9a-f]{64}\n$/,
+    );
+  });
+
+  test("does not reuse the state of a ledger that was reset", async () => {
+    await send("1", ...KEY);
+    ledger = newLedger();
+    expect((await send("2", ...KEY)).out).toMatch(/^Paid 2 MOB/);
+    expect((await balance()).out).toBe("7.9996 MOB\n");
+  });
+
+  test("prints the key that finishes an interrupted payment", async () => {
+    ledger.fates.push("forgotten");
+    const interrupted = send("1").catch((error: unknown) => error);
+    await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 30_000 });
+    process.emit("SIGINT");
+    const error = await interrupted;
+    expect(error).toMatchObject({ exitCode: 130 });
+    const [flag = ""] =
+      /--idempotency-key \w+$/.exec(error instanceof CliError ? `${error.advice}` : "") ?? [];
+
+    const pending = await balance();
+    expect(pending.out).toBe("10 MOB\n");
+    expect(pending.err).toMatch(new RegExp(`payment of 1 MOB is pending.*${flag}\n$`));
+    expect(ledger.proposed).toHaveLength(1);
+
+    expect((await send("1", ...flag.split(" "))).out).toMatch(/paid 1 MOB/i);
+    expect(await balance()).toEqual({ out: "8.9996 MOB\n", err: "" });
+  });
+});
+
+describe("wallet stores", () => {
+  test("spare later commands from scanning blocks again", async () => {
+    await balance();
+    ledger.fund(payer, [MOB]);
+    const blocks = vi.spyOn(ledger, "blocks");
+    expect((await balance()).out).toBe("11 MOB\n");
+    // Block 0 is read to identify the ledger.
+    expect(blocks.mock.calls.filter(([, end]) => end > 1n)).toEqual([[2n, 3n]]);
+  });
+
+  test("are removed without other files in their directory", async () => {
+    await balance();
+    writeFileSync(join(dataDir, "wallets/notes.txt"), "");
+    removeWalletStores(dataDir);
+    expect(readdirSync(join(dataDir, "wallets"))).toEqual(["notes.txt"]);
+  });
+
+  test("are optional for reading and required for paying", async () => {
+    writeFileSync(join(dataDir, "wallets"), "");
+    expect((await balance()).out).toBe("10 MOB\n");
+    await expect(send("1")).rejects.toThrow();
+    expect(ledger.proposed).toEqual([]);
+  });
+});

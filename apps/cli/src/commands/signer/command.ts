@@ -1,0 +1,113 @@
+import { existsSync } from "node:fs";
+import { type Command, InvalidArgumentError } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { addOverwriteOption } from "../../files/output-file.ts";
+import { IgnoredOption } from "../../options/ignored-option.ts";
+import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";
+import { examples } from "../../options/shared-options.ts";
+import { userPath } from "../../options/user-path.ts";
+import { printLine } from "../../terminal/terminal.ts";
+import type { SignerOptions, SignerRequestOptions, SignTxOptions } from "./signer-files.ts";
+
+const SECRETS_FILE = "mc_secrets.json";
+const FULL_SERVICE_SECRETS_FILE = "mc_account_secrets.json";
+
+/** Adds `mobilecoin signer`, the offline signer, which uses the reference file formats (02 section 2.20). */
+export function addSignerCommands(program: Command, context: CommandContext): void {
+  const files = () => import("./signer-files.ts");
+  const signer = program
+    .command("signer")
+    .description("sign transactions offline: keys stay on this machine, and only JSON files are exchanged")
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin signer create --output mc_secrets.json",
+        "mobilecoin signer get-account --output account.json",
+        "mobilecoin signer sign-tx --input request.json --output signed.json",
+      ),
+    );
+
+  signer
+    .command("create")
+    .description("create a secrets file with a new recovery phrase")
+    .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
+    .action(async ({ output }: SignerOptions) => (await files()).createSecrets(output));
+
+  signer
+    .command("import <phrase...>")
+    .description("create a secrets file from an existing recovery phrase")
+    .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
+    .addOption(new IgnoredOption("-n, --name <name>", "secrets files do not store a name"))
+    .action(async (words: readonly string[], { output }: SignerOptions) =>
+      (await files()).importSecrets(output, words.join(" ")),
+    );
+
+  withSecrets(signer.command("get-account"))
+    .description("export the keys that a view-only wallet needs to find the account's outputs")
+    .action(async (options: SignerOptions) => (await files()).writeAccountInfo(options));
+
+  withSecrets(signer.command("sync-txos"))
+    .description("compute the key images of outputs for a view-only wallet")
+    .requiredOption(
+      "--input <file>",
+      "request of a view-only wallet, or the result of create_view_only_account_sync_request, .json",
+    )
+    .action(async (options: SignerRequestOptions) => (await files()).writeKeyImages(context, options));
+
+  withSecrets(signer.command("sign-tx"))
+    .description("show the recipients, amounts and fee of a view-only wallet's transaction, then sign it")
+    .requiredOption(
+      "--input <file>",
+      "request of a view-only wallet, or the result of build_unsigned_transaction, .json",
+    )
+    .option("-y, --yes", "sign without asking for confirmation (the default without a terminal)")
+    .option(
+      "--subaddress <indices>",
+      "also recognize these subaddresses as your own, separated by commas (the first 10,000 always are)",
+      parseSubaddresses,
+    )
+    .action(async (options: SignTxOptions) => {
+      await (await files()).writeSignedTransaction(context, options);
+      printLine(context.terminal, `The signed transaction is in ${options.output}.`);
+    });
+
+  allowOptionsBeforeSubcommand(signer, "-s, --secret-file <file>", "-a, --account-secrets-file <file>");
+}
+
+function parseSubaddresses(text: string, earlier: readonly bigint[] = []): readonly bigint[] {
+  const indices = text.split(",").map((index) => {
+    if (/^\d{1,20}$/.test(index) && BigInt(index) < 1n << 64n) return BigInt(index);
+    throw new InvalidArgumentError("Expected subaddress indices, such as 25000 or 25000,25001.");
+  });
+  return [...earlier, ...indices];
+}
+
+/** Applies the option and the default file name of full-service's signer. */
+function resolveSecretsFile(command: Command): void {
+  const { secretFile, accountSecretsFile } = command.opts<{
+    secretFile: string;
+    accountSecretsFile?: string;
+  }>();
+  if (command.getOptionValueSource("secretFile") !== "default") {
+    if (accountSecretsFile === undefined || accountSecretsFile === secretFile) return;
+    command.error("error: --secret-file and --account-secrets-file name different files");
+  }
+  const usesOtherDefault = !existsSync(SECRETS_FILE) && existsSync(FULL_SERVICE_SECRETS_FILE);
+  const file = accountSecretsFile ?? (usesOtherDefault ? userPath(FULL_SERVICE_SECRETS_FILE) : secretFile);
+  command.setOptionValue("secretFile", file);
+}
+
+function withSecrets(command: Command): Command {
+  return addOverwriteOption(
+    command
+      .option(
+        "-s, --secret-file <file>",
+        `file with the recovery phrase; if the default is missing, ${FULL_SERVICE_SECRETS_FILE} is used`,
+        SECRETS_FILE,
+      )
+      .option("-a, --account-secrets-file <file>", "full-service's name for --secret-file")
+      .hook("preAction", resolveSecretsFile)
+      .option("--account <n>", "account index within the recovery phrase", "0")
+      .requiredOption("--output <file>", "file to write, .json"),
+  );
+}

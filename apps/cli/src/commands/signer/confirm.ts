@@ -1,0 +1,33 @@
+import { createInterface } from "node:readline";
+import { CliError } from "../../core/cli-error.ts";
+import { INTERRUPTED } from "../../core/interruptible.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
+
+/** Returns whether a person can both see a question and answer it. */
+export function isInteractive({ err, input = process.stdin }: Terminal): boolean {
+  return err.isTTY === true && input.isTTY === true;
+}
+
+/**
+ * Asks a question on standard error and returns true if the answer is "y" or "yes".
+ *
+ * @throws CliError with exit status 130 on Ctrl-C
+ */
+export function confirm({ err, input = process.stdin }: Terminal, question: string): Promise<boolean> {
+  const lines = createInterface({ input, output: err });
+  return new Promise<boolean>((resolve, reject) => {
+    const onUnanswered = () => {
+      err.write("\n");
+      resolve(false);
+    };
+    lines.once("close", onUnanswered);
+    lines.once("SIGINT", () => {
+      reject(new CliError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED }));
+      lines.close();
+    });
+    lines.question(`${question} [y/N] `, (answer) => {
+      lines.off("close", onUnanswered).close();
+      resolve(/^y(?:es)?$/i.test(answer.trim()));
+    });
+  });
+}

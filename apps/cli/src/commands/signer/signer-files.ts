@@ -1,0 +1,194 @@
+import { writeFileSync } from "node:fs";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { decodeText, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import {
+  accountInfoFile,
+  createSignerSecrets,
+  importSignerSecrets,
+  reviewSignRequest,
+  type SignerSecrets,
+  signerAccount,
+  signerAccountId,
+  signerAccountInfo,
+  signerSecretsFile,
+  signTransaction,
+  syncTxos,
+  TransactionError,
+  txoSyncResponseFile,
+  txSignResponseFile,
+} from "@mobilecoin-ts/transaction";
+import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { confirm, isInteractive } from "./confirm.ts";
+import { describeSignRequest } from "./describe-sign-request.ts";
+import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-requests.ts";
+
+/** How many account indices are tried to explain a request for another account. */
+const SIBLING_ACCOUNTS = 20;
+
+/** The options that the offline signer's commands share. */
+export interface SignerOptions {
+  readonly secretFile: string;
+  readonly account: string;
+  readonly output: string;
+  readonly overwrite?: boolean;
+}
+
+export interface SignerRequestOptions extends SignerOptions {
+  readonly input: string;
+}
+
+export interface SignTxOptions extends SignerRequestOptions {
+  readonly yes?: boolean;
+  readonly subaddress?: readonly bigint[];
+}
+
+export function createSecrets(output: string): void {
+  writeSecrets(output, () => createSignerSecrets());
+}
+
+export function importSecrets(output: string, phrase: string): void {
+  writeSecrets(output, () => importSignerSecrets(phrase));
+}
+
+export function writeAccountInfo(options: SignerOptions): void {
+  const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined);
+  write(accountInfoFile.format(signerAccountInfo(readSecrets(options), accountIndex(options))));
+}
+
+export function writeKeyImages({ terminal }: CommandContext, options: SignerRequestOptions): void {
+  const write = resultWriter(
+    options,
+    (json) => isResponseWith(json, ["synced_txos"]) || txoSyncResponseFile.parse(json) !== undefined,
+  );
+  const account = accountOf(options);
+  const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
+  if (!equalBytes(request.accountId, signerAccountId(account.defaultSubaddress))) {
+    rejectIfSibling(request.accountId, options);
+    // The id of an account with Fog also depends on its Fog settings, which the signer does not know.
+    terminal.err.write(
+      `Warning: the request is for account ${bytesToHex(request.accountId)}, which is either a Fog account or not this signer's. ` +
+        "Key images from the wrong account make spent funds look unspent. Check --secret-file and --account before you import them.\n",
+    );
+  }
+  write(formatResponse(syncTxos(account, request)));
+}
+
+/** @throws CliError if the id belongs to one of the first accounts of the same recovery phrase. */
+function rejectIfSibling(accountId: Uint8Array, options: SignerOptions): void {
+  const secrets = readSecrets(options);
+  for (let index = 0; index < SIBLING_ACCOUNTS; index++) {
+    if (!equalBytes(accountId, signerAccountId(signerAccount(secrets, index).defaultSubaddress))) continue;
+    throw new CliError(
+      `the request is for account ${index} of this recovery phrase, not for account ${options.account}`,
+      {
+        advice: `run the command again with --account ${index}`,
+      },
+    );
+  }
+}
+
+/**
+ * Prints where the money goes, asks for confirmation on a terminal, and writes the signed transaction.
+ *
+ * @throws CliError if the request cannot be verified or the user declines
+ */
+export async function writeSignedTransaction(
+  { terminal, running }: CommandContext,
+  options: SignTxOptions,
+): Promise<void> {
+  const write = resultWriter(
+    options,
+    (json) =>
+      isResponseWith(json, ["tx_proposal", "tx_proto"]) || txSignResponseFile.parse(json) !== undefined,
+  );
+  const account = accountOf(options);
+  // The file is read once, so the transaction that is signed is the one that was shown.
+  const { request, formatResponse } = readSignRequest(readJsonFile(options.input), options.input);
+  const outputs = verified(options.input, () => reviewSignRequest(account, request, options.subaddress));
+  terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
+  if (options.yes !== true && isInteractive(terminal)) {
+    if (running !== undefined) {
+      throw new CliError("the devnet prompt cannot ask for confirmation", {
+        advice: "check the summary above, then run the command again with --yes",
+      });
+    }
+    if (!(await confirm(terminal, "Sign this transaction?"))) {
+      throw new CliError("signing was declined", { advice: "nothing was signed" });
+    }
+  }
+  write(formatResponse(signTransaction(account, request)));
+}
+
+function verified<T>(path: string, verify: () => T): T {
+  try {
+    return verify();
+  } catch (cause) {
+    if (!(cause instanceof TransactionError)) throw cause;
+    throw new CliError(`the request in ${path} failed verification`, {
+      cause,
+      advice: "nothing was signed; check the wallet that created the request",
+    });
+  }
+}
+
+function accountOf(options: SignerOptions) {
+  return signerAccount(readSecrets(options), accountIndex(options));
+}
+
+function accountIndex({ account }: SignerOptions): number {
+  if (!/^\d{1,10}$/.test(account)) throw new CliError(`"${account}" is not a valid account index`);
+  return Number(account);
+}
+
+function requireJson(path: string): void {
+  if (/\.json$/i.test(path)) return;
+  throw new CliError(`${path} does not end in .json`, {
+    advice: "the signer's files are JSON and must have the .json extension",
+  });
+}
+
+function readJsonFile(path: string): string {
+  requireJson(path);
+  return readTextFile(path);
+}
+
+function readSecrets({ secretFile }: SignerOptions): SignerSecrets {
+  return signerSecretsFile.parse(readJsonFile(secretFile), { name: secretFile });
+}
+
+/** Returns a function that writes the result. Rejects an output path that is in use before any input is read. */
+function resultWriter(
+  { secretFile, output, overwrite, ...rest }: SignerOptions & { readonly input?: string },
+  isResult: (json: string) => boolean,
+): (json: string) => void {
+  requireJson(output);
+  const rule = {
+    inputs: [secretFile, rest.input],
+    isOwn: (content: Uint8Array) => isResult(decodeText(content)),
+    overwrite,
+  };
+  requireFreeOutput(output, rule);
+  return (json) => writeOutput(output, json, rule);
+}
+
+/** Writes a secrets file that only its owner can read. Never overwrites an existing file. */
+function writeSecrets(path: string, make: () => SignerSecrets): void {
+  requireJson(path);
+  const secrets = make();
+  // full-service's signer requires the public account information next to the phrase.
+  const accountInfo = parseJson(accountInfoFile.format(signerAccountInfo(secrets)));
+  const text = formatJson(
+    new Map([...mapOf(parseJson(signerSecretsFile.format(secrets))), ["account_info", accountInfo]]),
+  );
+  try {
+    writeFileSync(path, text, { mode: 0o600, flag: "wx" });
+  } catch (cause) {
+    throw new CliError(`cannot write ${path}`, {
+      cause,
+      advice: "an existing file is never overwritten",
+    });
+  }
+}

@@ -1,0 +1,134 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { runWords } from "../../program.ts";
+
+const MOB = 10n ** 12n;
+const directory = mkdtempSync(join(tmpdir(), "signer-requests-"));
+const path = (name: string) => join(directory, `${name}.json`);
+const load = (name: string) => JSON.parse(readFileSync(path(name), "utf8"));
+const network = new MemoryLedger();
+const payee = AccountKey.random().defaultSubaddress;
+let service: WalletService;
+let accountId: string;
+
+async function post(request: object) {
+  const headers = { "content-type": "application/json" };
+  const response = await fetch(`${service.url}/wallet/v2`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify(request),
+  });
+  return JSON.parse(await response.text());
+}
+
+const call = (method: string, params: object) => post({ jsonrpc: "2.0", id: 1, method, params });
+
+async function signer(...words: readonly string[]): Promise<void> {
+  await runWords(["signer", ...words], { terminal: { out: new PassThrough(), err: new PassThrough() } });
+}
+
+/** Passes a request through a command of the signer, with the option names of full-service's signer. */
+async function carry(command: string, request: object) {
+  writeFileSync(path("request"), JSON.stringify(request));
+  await signer("-a", path("secrets"), command, "--input", path("request"), "--output", path(command));
+  return load(command);
+}
+
+const balance = async () =>
+  (await call("get_account_status", { account_id: accountId })).result.balance_per_token[0];
+
+const build = (value: bigint | string) =>
+  call("build_unsigned_transaction", {
+    account_id: accountId,
+    recipient_public_address: encodePrintable({ kind: "publicAddress", address: payee }),
+    amount: { value: `${value}`, token_id: "0" },
+  });
+
+async function expectPaid(response: { result?: { transaction_log: { id: string } } }): Promise<void> {
+  expect(response).toHaveProperty("result.transaction_log.id");
+  const params = { transaction_log_id: response.result?.transaction_log.id };
+  await expect
+    .poll(async () => (await call("get_transaction_log", params)).result.transaction_log.status, {
+      timeout: 20_000,
+    })
+    .toBe("succeeded");
+}
+
+beforeAll(async () => {
+  network.fund(payee, Array<bigint>(100).fill(1n));
+  const folder = join(directory, "service");
+  service = await startWalletService({ folder, passphrase: "p", network, port: 0, scryptCostLog2: 4 });
+  await signer("create", "--output", path("secrets"));
+  await signer("get-account", "--account-secrets-file", path("secrets"), "--output", path("account"));
+  const { view_private: view_private_key, spend_public: spend_public_key } = load("account");
+  const { account } = (await call("import_view_only_account", { view_private_key, spend_public_key })).result;
+  accountId = account.id;
+  network.fund(service.engine.account(accountId).mainAddress, [4n * MOB, 4n * MOB]);
+  await vi.waitFor(async () => expect(await balance()).toMatchObject({ unverified: `${8n * MOB}` }), 20_000);
+});
+
+afterAll(async () => {
+  await service.close();
+  rmSync(directory, { recursive: true });
+});
+
+test("the secrets file has the account information that full-service's signer requires", () => {
+  expect(load("secrets").account_info).toEqual(load("account"));
+});
+
+test("a JSON-RPC response is signed into the request that submits it, before any key image is known", async () => {
+  await expectPaid(await post(await carry("sign-tx", await build(MOB))));
+});
+
+test("a sync request yields the request that imports the key images", async () => {
+  const request = await call("create_view_only_account_sync_request", { account_id: accountId });
+  const params = await carry("sync-txos", request.result);
+  expect(await carry("sync-txos", request)).toMatchObject({ method: "sync_view_only_account", params });
+  expect(await call("sync_view_only_account", params)).not.toHaveProperty("error");
+  expect(await balance()).toMatchObject({ unverified: "0", spent: `${4n * MOB}` });
+});
+
+test("a sync request for another account index is rejected", async () => {
+  const request = await call("create_view_only_account_sync_request", { account_id: accountId });
+  writeFileSync(path("request"), JSON.stringify(request));
+  const files = ["--input", path("request"), "--output", path("wrong")];
+  await expect(signer("-a", path("secrets"), "sync-txos", "--account", "1", ...files)).rejects.toThrow(
+    "the request is for account 0 of this recovery phrase",
+  );
+});
+
+test("a result is signed into params, and a bare proposal into a bare proposal", async () => {
+  await expectPaid(await call("submit_transaction", await carry("sign-tx", (await build(MOB)).result)));
+  // This transaction is abandoned, and must not lock its input.
+  await build(MOB);
+  const { unsigned_tx_proposal: unsigned } = (await build((await balance()).max_spendable)).result;
+  const tx_proposal = await carry("sign-tx", unsigned);
+  expect(tx_proposal.input_txos).toEqual(
+    unsigned.unsigned_input_txos.map((txo: object) => ({
+      ...txo,
+      key_image: expect.stringMatching(/^[0-9a-f]{64}$/),
+    })),
+  );
+  await expectPaid(await call("submit_transaction", { tx_proposal, account_id: accountId }));
+});
+
+test("error responses and damaged proposals are rejected with the reason", async () => {
+  await expect(carry("sign-tx", await build(100n * MOB))).rejects.toThrow("contains an error response");
+  await expect(carry("sign-tx", { unsigned_tx_proto_bytes_hex: "0a05" })).rejects.toThrow(
+    "unsigned_tx_proto_bytes_hex",
+  );
+});
+
+test("an account that has its spend key in the service builds unsigned transactions too", async () => {
+  const account = await service.engine.createAccount();
+  accountId = account.id;
+  writeFileSync(path("secrets"), JSON.stringify({ mnemonic: account.secrets().mnemonic }));
+  network.fund(account.mainAddress, [4n * MOB]);
+  await expectPaid(await post(await carry("sign-tx", await build(MOB))));
+});

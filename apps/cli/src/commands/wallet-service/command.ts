@@ -1,0 +1,170 @@
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
+import { requireOptionIf } from "../../options/required-options.ts";
+import { uriOf } from "../../options/service-options.ts";
+import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
+import { userPath } from "../../options/user-path.ts";
+import { allowedHostOption, allowedOriginOption } from "../../server/allowed-callers.ts";
+import { addWalletServiceKeyCommands } from "./api-keys.ts";
+import { addApprovalCommands } from "./approvals.ts";
+import { addMaintenanceCommands } from "./maintenance.ts";
+import { networkInEnvironment } from "./network-in-environment.ts";
+import { conflictOf, runWalletService, type WalletServiceOptions, warnAboutEnvFile } from "./run-service.ts";
+import { impliedNetwork } from "./service-network.ts";
+import { addWebhookCommands } from "./webhooks.ts";
+
+type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
+
+const MOBILECOIND_URI = "insecure-mobilecoind://127.0.0.1:4444/";
+
+const networkOf = (given: WalletServiceOptions) =>
+  given.network ?? networkInEnvironment() ?? impliedNetwork(given);
+const lacksNetwork = (given: WalletServiceOptions) =>
+  networkOf(given) === undefined && given.offline !== true;
+
+/** Adds `mobilecoin wallet-service`, which replaces full-service and mobilecoind and accepts full-service's options and variables. */
+export function addWalletServiceCommand(program: Command, { terminal }: CommandContext): void {
+  const command = withEnvironment(program.command("wallet-service"), {
+    "--network": "MC_WALLET_NETWORK",
+    "--wallet-db": "MC_WALLET_DB",
+    "--passphrase-file": "MC_PASSPHRASE_FILE",
+    "--ledger-db": "MC_LEDGER_DB",
+    "--tx-source-url": "MC_TX_SOURCE_URL",
+    "--peer": "MC_PEER",
+    "--quorum-set": "MC_QUORUM_SET",
+    "--poll-interval": "MC_POLL_INTERVAL",
+    "--listen-host": "MC_LISTEN_HOST",
+    "--listen-port": "MC_LISTEN_PORT",
+    "--chain-id": "MC_CHAIN_ID",
+    "--offline": "MC_OFFLINE",
+    "--ledger-db-bootstrap": "MC_LEDGER_DB_BOOTSTRAP",
+    "--watcher-db": "MC_WATCHER_DB",
+    "--fog-ingest-enclave-css": "MC_FOG_INGEST_ENCLAVE_CSS",
+    "--validator": "MC_VALIDATOR",
+    "--t3-api-key": "T3_API_KEY",
+    "--deposits-webhook-url": "MC_DEPOSITS_WEBHOOK_URL",
+  })
+    .description(
+      "run a wallet service for an exchange, shop or bot, with the full-service and mobilecoind APIs, a deposit feed and payout limits",
+    )
+    .option(
+      "--network <name>",
+      "mainnet, testnet, local (a running devnet), or a file that describes a network (default: inferred from --chain-id or --peer)",
+    )
+    .option("--chain-id <id>", "the network's chain id, such as main or test", (text: string) => text.trim())
+    .option("--wallet-db <folder>", "directory of the encrypted wallet store", "wallet-service")
+    .option(
+      "--passphrase-file <file>",
+      "read the passphrase from this file (default: $MC_PASSWORD, or prompt)",
+    )
+    .option("--standby", "wait until no other service uses the wallet directory, then start", false)
+    .option(
+      "--take-over <path>",
+      "migrate accounts, history and pending payments from full-service's database file or mobilecoind's directory (password: $MC_TAKE_OVER_PASSWORD)",
+    )
+    .option(
+      "--tx-source-url <archive...>",
+      "sync a local ledger from this block archive, which need not be trusted; may be repeated",
+      collectList(userPath),
+      [],
+    )
+    .option(
+      "--ledger-db <folder>",
+      "directory of the ledger; without --tx-source-url, another process must sync it",
+    )
+    .option("--ledger-db-bootstrap <folder>", "if the ledger is empty, initialize it with a copy of this one")
+    .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
+    .option(
+      "--offline",
+      "run without a network: read the local ledger and build transactions, but do not submit them",
+    )
+    .option(
+      "--peer <uri...>",
+      "consensus node to use instead of the network's defaults; may be repeated",
+      collectList(),
+      [],
+    )
+    .option("--quorum-set <json>", "the nodes that must agree on a block, as for ledger-sync (default: all)")
+    .option("--validator <uri>", "not supported; use --ledger-db with mobilecoin ledger-sync")
+    .option(
+      "--fog-ingest-enclave-css <file>",
+      "SIGSTRUCT of the Fog ingest enclave to trust (default: the network's)",
+    )
+    .option("--poll-interval <seconds>", "time between checks for new blocks", parseSeconds, 1)
+    .option(
+      "--listen-host <host>",
+      "address to listen on; without an API key, any client that reaches it can spend",
+      "127.0.0.1",
+    )
+    .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9090)
+    .addOption(allowedHostOption())
+    .addOption(allowedOriginOption())
+    .option("--deposits-webhook-url <url>", "notify this URL of the accounts that have received funds")
+    .addOption(
+      new Option("--t3-uri <uri>", "report received payments to this T3 server")
+        .env("T3_URI")
+        .argParser(uriOf("t3")),
+    )
+    .option("--t3-api-key <key>", "API key for the T3 server")
+    .addOption(
+      new Option("--mobilecoind-listen-uri <uri>", "where to serve mobilecoind's gRPC API")
+        .env("MC_LISTEN_URI")
+        .default(new ServiceUri("mobilecoind", MOBILECOIND_URI), MOBILECOIND_URI)
+        .argParser(uriOf("mobilecoind")),
+    )
+    .option(
+      "--mobilecoind-json-port <port>",
+      "port of mobilecoind's JSON API, on the address of --listen-host",
+      parseWholeNumber(0, 65_535),
+      4445,
+    )
+    .option("--no-mobilecoind", "do not serve mobilecoind's APIs")
+    .option(
+      "--merge <token:payable:fees...>",
+      "merge small outputs until one transaction can pay this amount, within this daily fee budget, in smallest units: 0:500000000000000:8000000000",
+      mergingLimit,
+    )
+    .addOption(logOption())
+    .addHelpText(
+      "after",
+      `${examples(
+        "mobilecoin wallet-service --network testnet \\\n" +
+          "      --tx-source-url https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node1.test.mobilecoin.com/",
+        "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
+      )}
+Without a ledger the service uses Fog, which finds payments only to accounts with Fog addresses.
+MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobilecoin wallet-service new-key --help
+`,
+    )
+    .action((given: WalletServiceOptions) => {
+      warnAboutEnvFile(terminal);
+      const conflict = conflictOf(given);
+      if (conflict !== undefined) command.error(`error: ${conflict}`);
+      const network = networkOf(given);
+      if (lacksNetwork(given)) {
+        command.error(
+          "error: required option '--network <name>' not specified, and --chain-id is not main, test or local",
+        );
+      }
+      return runWalletService(network === undefined ? given : { ...given, network }, terminal);
+    });
+  requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
+  // Falling back to a default for one of these would silently open another wallet or ledger.
+  ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
+  addMaintenanceCommands(command, terminal);
+  addWalletServiceKeyCommands(command, terminal);
+  addApprovalCommands(command, terminal);
+  addWebhookCommands(command, terminal);
+}
+
+function mergingLimit(text: string, before: MergingLimits = new Map()): MergingLimits {
+  if (!/^\d{1,20}:\d{1,20}:\d{1,20}$/.test(text)) {
+    throw new InvalidArgumentError(
+      "Expected a token id, a payable amount and a daily fee budget, separated by colons.",
+    );
+  }
+  const [tokenId = 0n, payable = 0n, dailyFees = 0n] = text.split(":").map(BigInt);
+  return new Map([...before, [tokenId, { payable, dailyFees }]]);
+}

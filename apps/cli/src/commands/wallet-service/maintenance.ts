@@ -1,0 +1,92 @@
+import {
+  backUpWalletService,
+  changeWalletServicePassphrase,
+  restoreWalletService,
+} from "@mobilecoin-ts/wallet-service";
+import type { Command } from "commander";
+import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
+import { readWalletToMigrate } from "./migration-source.ts";
+import { readNewPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
+
+/** The options inherited from the `wallet-service` command. */
+interface WalletDirectoryOptions {
+  readonly walletDb: string;
+  readonly passphraseFile?: string;
+}
+
+interface PassphraseOptions extends WalletDirectoryOptions {
+  readonly newPassphraseFile?: string;
+}
+
+/** Adds the commands that back up, restore and re-encrypt a wallet directory, and that preview a migration. */
+export function addMaintenanceCommands(service: Command, terminal: Terminal): void {
+  // The parent command defines options with the same names and receives their values.
+  const add = (name: string, description: string) =>
+    service
+      .command(name)
+      .description(description)
+      .option("--wallet-db <folder>", "directory of the wallet store (default: wallet-service)");
+  add("backup", "back up the wallet store to one encrypted file, even while the service is running")
+    .argument("<file>", "backup file; an existing file is replaced only once the new backup is complete")
+    .action(async (file: string, _options: unknown, command: Command) => {
+      const { walletDb } = command.optsWithGlobals<WalletDirectoryOptions>();
+      printLine(terminal, `${await backUpWalletService(walletDb, file)} records in ${file}`);
+    });
+  add("restore", "restore a backup into a directory that has no wallet")
+    .argument("<file>", "backup file to restore")
+    .action(async (file: string, _options: unknown, command: Command) => {
+      const { walletDb } = command.optsWithGlobals<WalletDirectoryOptions>();
+      await restoreWalletService(file, walletDb);
+      printLine(terminal, `restored to ${walletDb}`);
+    });
+  add("change-passphrase", "change the passphrase of the wallet store, even while the service is running")
+    .option(
+      "--passphrase-file <file>",
+      "read the current passphrase from this file (default: $MC_PASSWORD, or prompt)",
+    )
+    .option(
+      "--new-passphrase-file <file>",
+      "read the new passphrase from this file (default: $MC_CHANGED_PASSWORD, or prompt)",
+    )
+    .action(async (_options: unknown, command: Command) => {
+      const options = command.optsWithGlobals<PassphraseOptions>();
+      const current = await readPassphrases(options.walletDb, options.passphraseFile, terminal);
+      const next = await readNewPassphrase(options.newPassphraseFile, terminal);
+      await tryPassphrases(current, (passphrase) =>
+        changeWalletServicePassphrase(options.walletDb, passphrase, next),
+      );
+      printLine(terminal, "passphrase changed; earlier backups still require the old passphrase");
+    });
+  service
+    .command("preview")
+    .description("show what --take-over would migrate, without changing anything")
+    .argument("<path>", "full-service's database file, or mobilecoind's database directory")
+    .action((path: string) => preview(path, terminal));
+}
+
+async function preview(path: string, terminal: Terminal): Promise<void> {
+  using wallet = await readWalletToMigrate(path);
+  const { accounts, gifts, monitors } = wallet;
+  printLine(terminal, `${accounts.length} accounts, ${gifts.length} gift codes, ${monitors.length} monitors`);
+  const rows = accounts.map(({ id, summary }) => [
+    id,
+    summary.name,
+    `${summary.addressCount}`,
+    `${summary.transactionCount}`,
+    `${summary.openCount}`,
+    `${summary.blockCount}`,
+    Array.from(summary.unspent, ([tokenId, value]) => `${tokenId}:${value}`).join(" "),
+  ]);
+  const columns = ["account", "name", "addresses", "payments", "pending", "blocks", "unspent by token"];
+  if (rows.length > 0) printTable(terminal, [columns, ...rows]);
+  if (monitors.length === 0) return;
+  printTable(terminal, [
+    ["monitor", "first subaddress", "subaddresses", "first block"],
+    ...monitors.map((monitor) => [
+      monitor.name,
+      `${monitor.firstSubaddress}`,
+      `${monitor.numSubaddresses}`,
+      `${monitor.firstBlock}`,
+    ]),
+  ]);
+}

@@ -1,0 +1,21 @@
+import { networkFileFormat, parseNetworkConfig } from "@mobilecoin-ts/consensus";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { userPath } from "../../options/user-path.ts";
+
+/**
+ * Returns the network in `MC_NETWORK`, the fallback for `MC_WALLET_NETWORK`. Returns undefined for a peer file, which
+ * is meant for a consensus node in the same environment.
+ */
+export function networkInEnvironment(): string | undefined {
+  const { MC_NETWORK: named } = process.env;
+  return named === undefined || isPeerFile(userPath(named)) ? undefined : named;
+}
+
+function isPeerFile(path: string): boolean {
+  try {
+    parseNetworkConfig(readTextFile(path), networkFileFormat(path));
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,106 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { WalletServiceError } from "@mobilecoin-ts/wallet-service";
+import { CliError } from "../../core/cli-error.ts";
+import { readSecret } from "../../terminal/secret-input.ts";
+import { normalizePassphrase } from "../../terminal/secret-text.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
+
+/** The environment variables that full-service uses. */
+const VARIABLE = "MC_PASSWORD";
+const NEW_VARIABLE = "MC_CHANGED_PASSWORD";
+
+/** Passphrases to try in order. A new store is encrypted with the first. */
+export type Passphrases = readonly [string, ...string[]];
+
+/**
+ * Reads the passphrase of a wallet service from a file, the environment or the terminal. It is never an argument, which other users of
+ * the machine could read. Returns the normalized passphrase, followed by the form that release 9ddaf5b encrypted stores with.
+ *
+ * @throws CliError if there is no passphrase, or if a file or the terminal supplies an empty one for a new store.
+ */
+export async function readPassphrases(
+  directory: string,
+  file: string | undefined,
+  terminal: Terminal,
+): Promise<Passphrases> {
+  const variable = file === undefined ? process.env[VARIABLE] : undefined;
+  const isNew = !existsSync(join(directory, "wallet"));
+  let text: string;
+  if (file !== undefined) text = withoutLineEnd(readTextFile(file));
+  else if (variable !== undefined) text = variable;
+  else if (process.stdin.isTTY !== true) {
+    throw new CliError("the wallet service has no passphrase", {
+      advice: `pass --passphrase-file, or set ${VARIABLE}`,
+    });
+  } else if (isNew) text = await askTwice("Passphrase for the new wallet service: ", terminal);
+  else text = await ask("Passphrase: ", terminal);
+
+  const passphrase = normalizePassphrase(text);
+  if (passphrase === "") {
+    // An empty variable is how full-service is configured to run without encryption.
+    if (isNew && variable === undefined) throw emptyPassphrase(file);
+    terminal.err.write(
+      "warning: the passphrase is empty, so anyone who can read the wallet's files can spend its funds; " +
+        "set one with: mobilecoin wallet-service change-passphrase\n",
+    );
+  }
+  return passphrase === text ? [passphrase] : [passphrase, text];
+}
+
+/** Reads the passphrase that replaces the current one. @throws CliError if it is missing or empty. */
+export async function readNewPassphrase(file: string | undefined, terminal: Terminal): Promise<string> {
+  let text = file === undefined ? process.env[NEW_VARIABLE] : readTextFile(file);
+  if (text === undefined && process.stdin.isTTY === true) text = await askTwice("New passphrase: ", terminal);
+  if (text === undefined) {
+    throw new CliError("no new passphrase was provided", {
+      advice: `pass --new-passphrase-file, or set ${NEW_VARIABLE}`,
+    });
+  }
+  const passphrase = normalizePassphrase(text);
+  if (passphrase === "") throw emptyPassphrase(file);
+  return passphrase;
+}
+
+/** Returns the passphrase to change to at startup. As in full-service, that requires both variables to be set. */
+export function changedPassphrase(file: string | undefined): string | undefined {
+  const [current, changed] = [VARIABLE, NEW_VARIABLE].map((name) =>
+    normalizePassphrase(process.env[name] ?? ""),
+  );
+  return file === undefined && current !== "" && changed !== "" ? changed : undefined;
+}
+
+/** Calls `open` with each passphrase until one is correct, and returns its result. Throws the error of the last call. */
+export async function tryPassphrases<T>(
+  [passphrase, next, ...rest]: Passphrases,
+  open: (passphrase: string) => T | Promise<T>,
+): Promise<T> {
+  try {
+    return await open(passphrase);
+  } catch (error) {
+    const isWrong = error instanceof WalletServiceError && error.code === "WrongPassphrase";
+    if (!isWrong || next === undefined) throw error;
+    return tryPassphrases([next, ...rest], open);
+  }
+}
+
+function emptyPassphrase(file: string | undefined): CliError {
+  return new CliError(`the passphrase${file === undefined ? "" : ` in ${file}`} is empty`, {
+    advice: "choose a passphrase, because it encrypts the wallet's keys; nothing was changed",
+  });
+}
+
+async function ask(question: string, terminal: Terminal): Promise<string> {
+  return withoutLineEnd(await readSecret(question, (text) => text.includes("\n"), terminal));
+}
+
+async function askTwice(question: string, terminal: Terminal): Promise<string> {
+  const passphrase = await ask(question, terminal);
+  if ((await ask("Repeat the passphrase: ", terminal)) === passphrase) return passphrase;
+  throw new CliError("the two passphrases differ", { advice: "nothing was changed; run the command again" });
+}
+
+function withoutLineEnd(text: string): string {
+  return text.replace(/\r?\n$/, "");
+}

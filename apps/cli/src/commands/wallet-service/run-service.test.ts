@@ -1,0 +1,173 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { get } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Writable } from "node:stream";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { startWalletService } from "@mobilecoin-ts/wallet-service";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { describeFailure } from "../../core/cli-error.ts";
+import { runWords } from "../../program.ts";
+import { impliedNetwork } from "./service-network.ts";
+
+let directory: string;
+let wallet: string;
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), "run-service-"));
+  wallet = join(directory, "wallet");
+  vi.stubEnv("MC_OFFLINE", "true");
+  vi.stubEnv("MC_PASSWORD", "green cup");
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  process.exitCode = 0;
+  rmSync(directory, { recursive: true });
+});
+
+/** Runs the command until it listens or exits. `url` is undefined if it exited. */
+async function start(...flags: readonly string[]) {
+  let output = "";
+  const listening = Promise.withResolvers<string>();
+  const sink = new Writable({
+    write(chunk, _, done) {
+      output += `${chunk}`;
+      const url = /at (http\S+)/.exec(output)?.[1];
+      if (url !== undefined) listening.resolve(url);
+      done();
+    },
+  });
+  const words = [
+    "wallet-service",
+    "--wallet-db",
+    wallet,
+    "--listen-port",
+    "0",
+    "--no-mobilecoind",
+    "--log",
+    "error",
+  ];
+  const ended = runWords([...words, ...flags], { terminal: { out: sink, err: sink } }).then(
+    () => undefined,
+    (error: unknown) => void sink.write(describeFailure(error)),
+  );
+  const url = await Promise.race([listening.promise, ended]);
+  return {
+    url,
+    output,
+    async call(method: string, params = {}, headers = {}) {
+      const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
+      const response = await fetch(`${url}`, {
+        method: "POST",
+        body,
+        headers: { "content-type": "application/json", ...headers },
+      });
+      return JSON.parse(await response.text());
+    },
+    async [Symbol.asyncDispose]() {
+      if (url !== undefined) process.emit("SIGINT");
+      await ended;
+    },
+  };
+}
+
+/** Creates a store that is encrypted with exactly this passphrase. */
+async function createStore(passphrase: string): Promise<void> {
+  const network = new MemoryLedger();
+  await (
+    await startWalletService({ folder: wallet, passphrase, network, port: 0, scryptCostLog2: 4 })
+  ).close();
+}
+
+function passphraseFile(content: string): readonly string[] {
+  writeFileSync(join(directory, "passphrase"), content);
+  return ["--passphrase-file", join(directory, "passphrase")];
+}
+
+describe("full-service's options", () => {
+  test("offline mode creates accounts without peers, a network or a ledger", async () => {
+    await createStore("green cup");
+    vi.stubEnv("MC_PEER", "");
+    await using service = await start("--chain-id", "test");
+    const { account } = (await service.call("create_account")).result;
+    expect(await service.call("assign_address_for_account", { account_id: account.id })).toHaveProperty(
+      "result",
+    );
+    expect(await service.call("get_account_status", { account_id: account.id })).toHaveProperty("result");
+    const { network_status: status } = (await service.call("get_network_status")).result;
+    expect(status.network_info).toMatchObject({ offline: true, chain_id: "test" });
+  });
+
+  test.for([
+    [["--peer", "insecure-mc://127.0.0.1:1/"], "cannot be used with --peer"],
+    [["--validator", "insecure-validator://127.0.0.1:1/"], "--validator (MC_VALIDATOR) is not supported"],
+    [["--t3-api-key", "key"], "must be used together"],
+    [["--wallet-db", import.meta.filename], "pass --take-over"],
+  ] as const)("%j is rejected", async ([flags, reason]) => {
+    await using service = await start(...flags);
+    expect(service.output).toContain(reason);
+  });
+
+  test("a chain id that contradicts the network is rejected", async () => {
+    vi.stubEnv("MC_OFFLINE", "false\r");
+    await using service = await start("--network", "testnet", "--chain-id", "main");
+    expect(service.output).toContain('has the chain id "test", but --chain-id is "main"');
+  });
+
+  test("the network is inferred from the chain id or the peers", () => {
+    expect(impliedNetwork({ chainId: "test", peer: [] })).toBe("test");
+    expect(impliedNetwork({ peer: ["mc://node2.prod.mobilecoinww.com/"] })).toBe("main");
+    expect(
+      impliedNetwork({ chainId: "private", peer: ["mc://node2.prod.mobilecoinww.com/"] }),
+    ).toBeUndefined();
+    expect(impliedNetwork({ peer: ["mc://node.example.com/"] })).toBeUndefined();
+  });
+
+  test("MC_CHANGED_PASSWORD changes the passphrase, and may stay set", async () => {
+    await createStore("green cup");
+    vi.stubEnv("MC_CHANGED_PASSWORD", "blue plate\n");
+    for (const current of ["green cup", "green cup", "blue plate"]) {
+      vi.stubEnv("MC_PASSWORD", current);
+      await using service = await start();
+      expect(service.url).toBeDefined();
+    }
+    await expect(createStore("green cup")).rejects.toMatchObject({ code: "WrongPassphrase" });
+  });
+
+  test("--allowed-host admits a DNS name to a service without a key", async () => {
+    await createStore("green cup");
+    await using service = await start("--allowed-host", "wallet.shop.example, ");
+    const statusFor = (host: string) =>
+      new Promise((resolve) =>
+        get(`${service.url}`, { headers: { host } }, (response) => resolve(response.resume().statusCode)),
+      );
+    expect([await statusFor("wallet.shop.example"), await statusFor("other.example")]).toEqual([200, 403]);
+  });
+});
+
+describe("secrets", () => {
+  test.for([
+    ["green cup", "\uFEFFgreen cup\r\n\r\n"],
+    // Release 9ddaf5b removed only the last line break, and accepted an empty file.
+    ["green cup\r\n", "green cup\r\n\r\n"],
+    ["", ""],
+  ] as const)("a store with the passphrase %j opens with the file %j", async ([passphrase, content]) => {
+    await createStore(passphrase);
+    await using service = await start(...passphraseFile(content));
+    expect(service.url).toBeDefined();
+    expect(service.output.includes("the passphrase is empty")).toBe(passphrase === "");
+  });
+
+  test("a new store is not created from a blank passphrase file", async () => {
+    await using service = await start(...passphraseFile(" \n"));
+    expect(service).toMatchObject({ url: undefined, output: expect.stringContaining("is empty") });
+  });
+
+  test("variables may end with a line break", async () => {
+    await createStore("green cup");
+    vi.stubEnv("MC_PASSWORD", "green cup\r");
+    vi.stubEnv("MC_API_KEY", "the key\r\n");
+    await using service = await start();
+    expect(await service.call("get_accounts", {}, { "x-api-key": "the key" })).toHaveProperty("result");
+  });
+});

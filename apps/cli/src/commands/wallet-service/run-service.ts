@@ -1,0 +1,167 @@
+import { statSync } from "node:fs";
+import { parseEnv } from "node:util";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { copyOriginLedger } from "@mobilecoin-ts/ledger-store";
+import { type EngineOptions, startT3Reports, startWalletService } from "@mobilecoin-ts/wallet-service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { CliError } from "../../core/cli-error.ts";
+import { watchArchives } from "../../network/archive-watcher.ts";
+import {
+  ledgerDirectoryOf,
+  type NetworkSourceOptions,
+  openNetworkSource,
+} from "../../network/network-source.ts";
+import { OfflineLedger } from "../../network/offline-ledger.ts";
+import { runServer } from "../../server/server-options.ts";
+import { normalizeApiKey } from "../../terminal/secret-text.ts";
+import { printLine, type Terminal } from "../../terminal/terminal.ts";
+import { readWalletToMigrate } from "./migration-source.ts";
+import { changedPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
+import { offlineChainId, type ServiceNetworkOptions, serviceNetwork } from "./service-network.ts";
+
+export interface WalletServiceOptions extends NetworkSourceOptions, ServiceNetworkOptions {
+  readonly offline?: boolean;
+  readonly validator?: string;
+  readonly ledgerDbBootstrap?: string;
+  readonly watcherDb?: string;
+  readonly passphraseFile?: string;
+  readonly standby: boolean;
+  readonly takeOver?: string;
+  readonly listenHost: string;
+  readonly listenPort: number;
+  readonly allowedHost: readonly string[];
+  readonly allowedOrigin: readonly string[];
+  readonly depositsWebhookUrl?: string;
+  readonly t3Uri?: ServiceUri;
+  readonly t3ApiKey?: string;
+  readonly merge?: NonNullable<EngineOptions["merging"]>;
+  readonly mobilecoind: boolean;
+  readonly mobilecoindListenUri: ServiceUri;
+  readonly mobilecoindJsonPort: number;
+  readonly log: string;
+}
+
+/** Runs the wallet service until it is interrupted. @throws CliError for invalid options; the errors of `startWalletService`. */
+export async function runWalletService(options: WalletServiceOptions, terminal: Terminal): Promise<void> {
+  const {
+    walletDb,
+    listenHost: host,
+    listenPort: port,
+    txSourceUrl,
+    depositsWebhookUrl,
+    offline = false,
+  } = options;
+  requireWalletDirectory(walletDb);
+  const apiKey = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
+  const t3ApiKey = normalizeApiKey(options.t3ApiKey, "--t3-api-key");
+  const network =
+    offline || options.network === undefined ? undefined : await serviceNetwork(options.network, options);
+  const chainId = network?.chainId ?? (await offlineChainId(options));
+  const passphrases = await readPassphrases(walletDb, options.passphraseFile, terminal);
+  const changed = changedPassphrase(options.passphraseFile);
+  await runServer({
+    logName: "mc_wallet_service",
+    name: "Wallet Service",
+    program: "mobilecoind",
+    id: walletDb,
+    options,
+    config: {},
+    async start({ keep, stop, logger, metrics }) {
+      using takesOver =
+        options.takeOver === undefined ? undefined : await readWalletToMigrate(options.takeOver);
+      if (options.standby)
+        printLine(terminal, `Standby: waiting until no other service is using ${walletDb}`);
+      const ledgerDb = ledgerDirectoryOf(options);
+      if (options.ledgerDbBootstrap !== undefined) {
+        await copyOriginLedger(ledgerDb, options.ledgerDbBootstrap, { signal: stop });
+      }
+      const source = network && keep(openNetworkSource(network, options, logger, metrics));
+      const access = source?.access ?? keep(new OfflineLedger(ledgerDb, { create: true }));
+      if (access instanceof OfflineLedger && access.store.blockCount() === 0n) {
+        logger.warn(
+          `the ledger in ${ledgerDb} is empty: accounts and addresses can be created, but balances are unknown`,
+        );
+      }
+      const watching =
+        options.watcherDb &&
+        keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger: source?.ledger }));
+      const start = (passphrase: string) =>
+        startWalletService({
+          ...{ folder: walletDb, passphrase, network: access, logger, metrics },
+          ...{ host, port, allowedHosts: options.allowedHost, allowedOrigins: options.allowedOrigin },
+          facts: { offline, chainId, peers: network?.consensus ?? [], txSources: txSourceUrl },
+          ...(options.standby && { standby: { signal: stop } }),
+          ...(watching && { watcher: watching.db }),
+          ...(takesOver && { takesOver }),
+          ...(apiKey && { apiKey }),
+          ...(options.merge && { merging: options.merge }),
+          ...(depositsWebhookUrl && { depositsWebhookUrl }),
+          ...(options.mobilecoind && {
+            mobilecoind: options.mobilecoindListenUri,
+            mobilecoindJson: { host, port: options.mobilecoindJsonPort },
+          }),
+        });
+      // After a restart with the same environment, the store already has the changed passphrase.
+      const { service, passphrase } = await tryPassphrases(
+        changed === undefined ? passphrases : [...passphrases, changed],
+        async (passphrase) => ({ service: keep(await start(passphrase)), passphrase }),
+      );
+      if (changed !== undefined && changed !== passphrase) {
+        await service.engine.changePassphrase(passphrase, changed);
+        logger.info("the passphrase was changed to the value of MC_CHANGED_PASSWORD");
+      }
+      if (options.t3Uri !== undefined && t3ApiKey !== undefined) {
+        const reports = startT3Reports({
+          engine: service.engine,
+          uri: options.t3Uri,
+          apiKey: t3ApiKey,
+          logger,
+        });
+        keep({ close: async () => reports[Symbol.asyncDispose]() });
+      }
+      const name = network?.name ?? "offline use";
+      printLine(terminal, `Wallet service for ${name} at ${service.url}/wallet/v2 (Ctrl-C to stop)`);
+      return undefined;
+    },
+  });
+}
+
+/** Returns why the options cannot be used together, or undefined if they can. */
+export function conflictOf(options: WalletServiceOptions): string | undefined {
+  const { offline, peer, txSourceUrl, quorumSet, watcherDb, t3Uri, t3ApiKey } = options;
+  if (options.validator !== undefined) {
+    return "--validator (MC_VALIDATOR) is not supported: sync the ledger with 'mobilecoin ledger-sync', and pass --ledger-db and --peer";
+  }
+  const online = Object.entries({
+    "--peer (MC_PEER)": peer[0],
+    "--tx-source-url (MC_TX_SOURCE_URL)": txSourceUrl[0],
+    "--quorum-set (MC_QUORUM_SET)": quorumSet,
+    "--watcher-db (MC_WATCHER_DB)": watcherDb,
+    "--t3-uri (T3_URI)": t3Uri,
+    "--merge": options.merge,
+  }).find(([, value]) => value !== undefined);
+  if (offline && online !== undefined) return `--offline (MC_OFFLINE) cannot be used with ${online[0]}`;
+  if (watcherDb !== undefined && txSourceUrl.length === 0)
+    return "--watcher-db (MC_WATCHER_DB) requires --tx-source-url";
+  if ((t3Uri === undefined) !== (t3ApiKey === undefined))
+    return "--t3-uri and --t3-api-key must be used together";
+  return undefined;
+}
+
+/** full-service loads `.env` from its working directory. Ignoring that silently could start the service without its API key. */
+export function warnAboutEnvFile({ err }: Terminal): void {
+  if (statSync(".env", { throwIfNoEntry: false })?.isFile() !== true) return;
+  const ignored = Object.keys(parseEnv(readTextFile(".env"))).filter(
+    (name) => /^(MC|T3)_/.test(name) && process.env[name] === undefined,
+  );
+  if (ignored.length > 0)
+    err.write(`warning: .env is not loaded; export ${ignored.join(", ")} before you start the service\n`);
+}
+
+function requireWalletDirectory(path: string): void {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return;
+  throw new CliError(`--wallet-db must be a directory, but ${path} is a file`, {
+    advice: `to migrate a full-service database, pass --take-over ${path} and a new directory as --wallet-db`,
+    exitCode: 2,
+  });
+}

@@ -1,0 +1,46 @@
+import { type Command, Option } from "commander";
+import { CliError } from "../../core/cli-error.ts";
+import { normalizeApiKey } from "../../terminal/secret-text.ts";
+
+export interface RunningServiceOptions {
+  readonly url: string;
+}
+
+/** Adds a subcommand that calls a running wallet service. */
+export function addServiceCall(service: Command, name: string, description: string, scope: string): Command {
+  return service
+    .command(name)
+    .description(`${description}; if the service has API keys, set MC_API_KEY to one with the ${scope} scope`)
+    .addOption(new Option("--url <url>", "URL of the running service").default("http://127.0.0.1:9090"));
+}
+
+/**
+ * Calls an endpoint of a running wallet service and returns the parsed response.
+ *
+ * @param page The method and path, such as `GET keys`.
+ * @throws CliError if the service is unreachable or rejects the request
+ */
+export async function callService<Answer extends object>(
+  { url }: RunningServiceOptions,
+  page: string,
+  body?: object,
+): Promise<Answer> {
+  const key = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
+  const [method = "", path = ""] = page.split(" ");
+  let response: Response;
+  try {
+    response = await fetch(new URL(path, `${url}/`), {
+      method,
+      headers: { "content-type": "application/json", ...(key ? { "x-api-key": key } : {}) },
+      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+    });
+  } catch (cause) {
+    throw new CliError(`cannot reach a wallet service at ${url}`, {
+      cause,
+      advice: "start it with: mobilecoin wallet-service",
+    });
+  }
+  const answer: Answer & { readonly error?: { readonly message: string } } = await response.json();
+  if (answer.error === undefined) return answer;
+  throw new CliError(answer.error.message, { advice: "nothing was changed" });
+}

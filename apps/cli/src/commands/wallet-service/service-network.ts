@@ -1,0 +1,47 @@
+import { mainnet, type Network, testnet } from "@mobilecoin-ts/sdk";
+import { CliError } from "../../core/cli-error.ts";
+import { networkNamed } from "../../network/network-source.ts";
+import { withOverrides } from "../../network/trusted-network.ts";
+
+export interface ServiceNetworkOptions {
+  readonly network?: string;
+  readonly chainId?: string;
+  readonly peer: readonly string[];
+  readonly fogIngestEnclaveCss?: string;
+}
+
+/** full-service has its network compiled in, so its start scripts name only a chain id or peers. Returns the network that they imply. */
+export function impliedNetwork({ chainId, peer }: ServiceNetworkOptions): string | undefined {
+  if (chainId) return ["main", "test", "local"].includes(chainId) ? chainId : undefined;
+  const domains = new Set(peer.map(domainOf));
+  return [mainnet, testnet].find(({ consensus }) => consensus.some((uri) => domains.has(domainOf(uri))))
+    ?.chainId;
+}
+
+/** Returns the network to connect to. @throws CliError if `--chain-id` contradicts it; the errors of `networkNamed`. */
+export async function serviceNetwork(name: string, options: ServiceNetworkOptions): Promise<Network> {
+  const network = await networkNamed(name);
+  const chainId = options.chainId || network.chainId;
+  if (network.chainId !== "" && network.chainId !== chainId) {
+    throw new CliError(
+      `the network ${network.name} has the chain id "${network.chainId}", but --chain-id is "${chainId}"`,
+      {
+        advice: "correct --network, or --chain-id (MC_CHAIN_ID)",
+        exitCode: 2,
+      },
+    );
+  }
+  return withOverrides(network, { ...options, chainId });
+}
+
+/** Returns the chain id to report in offline mode. A devnet describes itself over HTTP, so it is not consulted. */
+export async function offlineChainId({ network, chainId }: ServiceNetworkOptions): Promise<string> {
+  if (chainId) return chainId;
+  if (network === "local") return network;
+  return network === undefined || /^https?:/.test(network) ? "" : (await networkNamed(network)).chainId;
+}
+
+/** Returns the host of a node's URI without its first label. */
+function domainOf(uri: string): string | undefined {
+  return URL.parse(uri)?.hostname.replace(/^[^.]*\./, "");
+}

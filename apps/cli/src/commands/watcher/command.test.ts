@@ -1,0 +1,70 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Writable } from "node:stream";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type BlockData, sampleLedger } from "@mobilecoin-ts/ledger";
+import { type ContentsSource, Watcher, WatcherDb } from "@mobilecoin-ts/ledger-sync";
+import { Command } from "commander";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { addWatcherCommands } from "./command.ts";
+
+let folder: string;
+let chain: readonly BlockData[];
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), "watcher-command-"));
+  const recipients = [AccountKey.random().defaultSubaddress];
+  chain = [...sampleLedger({ recipients, outputsPerRecipient: 6, blockCount: 3 })];
+  const archive = (name: string): ContentsSource => ({
+    name,
+    fetchBlock: async (index) => chain[Number(index)],
+  });
+  await using db = new WatcherDb(folder, ["a/", "b/"]);
+  // Only one of the archives is synced with --store-block-data.
+  await new Watcher({ db, sources: [archive("a/")], storeBlockData: true }).syncOnce();
+  await new Watcher({ db, sources: [archive("b/")] }).syncOnce();
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const block = (index: string) => run("block", index, "--watcher-db", folder);
+
+async function run(...words: readonly string[]): Promise<string> {
+  let out = "";
+  const sink = new Writable({
+    write(chunk, _, done) {
+      out += `${chunk}`;
+      done();
+    },
+  });
+  const program = new Command("mobilecoin");
+  addWatcherCommands(program, { terminal: { out: sink, err: sink } });
+  await program.parseAsync(["watcher", ...words], { from: "user" });
+  return out;
+}
+
+test("prints a stored block as it appears in each archive", async () => {
+  const id = bytesToHex(chain[2]?.block.id ?? new Uint8Array(0));
+  expect(JSON.parse(await block("2"))).toMatchObject([{ archive: "a/", index: "2", id }]);
+});
+
+test("rejects a block that was not stored and explains how to store it", async () => {
+  await expect(block("9")).rejects.toMatchObject({ advice: expect.stringContaining("--store-block-data") });
+});
+
+test("exits with a distinct status if an archive cannot be read completely", async () => {
+  const config = join(folder, "watcher.toml");
+  writeFileSync(config, '[[sources]]\ntx_source_url = "./nowhere"\n');
+  const said = await run(
+    "sync",
+    "--sources-path",
+    config,
+    "--watcher-db",
+    join(folder, "db"),
+    "--log",
+    "silent",
+  );
+  expect(process.exitCode).toBe(1);
+  process.exitCode = 0;
+  expect(said).toMatch(/^0 blocks read[\s\S]*error: .* there is no folder .*nowhere/);
+});

@@ -1,0 +1,15 @@
+import type { LedgerAccess } from "@mobilecoin-ts/sdk";
+import type { Terminal } from "../terminal/terminal.ts";
+import { dataDirOf } from "./data-dir.ts";
+
+/** The state that commands share: the terminal and, at the devnet prompt, the devnet's ledger. */
+export interface CommandContext {
+  readonly terminal: Terminal;
+  /** The network running in this process, if any. */
+  readonly running?: { readonly dataDir: string; readonly ledger: LedgerAccess };
+}
+
+/** Returns the data directory that a command should use. */
+export function dataDirFor(context: CommandContext, option: string | undefined): string {
+  return option === undefined && context.running !== undefined ? context.running.dataDir : dataDirOf(option);
+}

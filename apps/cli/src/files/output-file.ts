@@ -1,0 +1,138 @@
+import { randomUUID } from "node:crypto";
+import {
+  type BigIntStats,
+  chmodSync,
+  chownSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { basename, dirname, join } from "node:path";
+import type { Command } from "commander";
+import { CliError } from "../core/cli-error.ts";
+
+/** Larger files cannot be earlier output of a command, so they are not inspected. */
+const MAX_RESULT_BYTES = 64n * 1024n * 1024n;
+
+/** The rule that decides which existing files a command may overwrite. */
+export interface OutputRule {
+  /** The files that the command reads, including secrets. They are never overwritten, under any name. */
+  readonly inputs?: readonly (string | undefined)[];
+  /** The one input that the command may update in place. */
+  readonly updates?: string;
+  /**
+   * Returns whether the content is earlier output of the command that can be replaced without losing data. Throwing
+   * counts as false.
+   */
+  readonly isOwn?: (content: Uint8Array) => boolean;
+  /** Whether the user allows replacing any file. Present only for commands that have `--overwrite`. */
+  readonly overwrite?: boolean | undefined;
+}
+
+/** Adds `--overwrite` to a command that writes its result to a file. */
+export function addOverwriteOption(command: Command): Command {
+  return command.option(
+    "--overwrite",
+    "replace the output file regardless of its contents (default: replace only earlier output of this command)",
+  );
+}
+
+/**
+ * Checks that writing to `path` would not destroy the user's data. Missing files, empty files, pipes and `/dev/stdout`
+ * are always allowed. Commands also call this before starting slow work.
+ *
+ * @throws CliError if the file contains anything that the rule does not allow replacing.
+ */
+export function requireFreeOutput(path: string, rule: OutputRule): void {
+  const target = statOf(path);
+  if (target === undefined || isStream(path, target)) return;
+  if (target.isDirectory()) {
+    throw new CliError(`${path} is a directory`, { advice: "specify an output file; nothing was changed" });
+  }
+  if (rule.updates !== undefined && isSameFile(target, rule.updates)) return;
+  if (rule.inputs?.some((input) => input !== undefined && isSameFile(target, input))) {
+    throw new CliError(`${path} is an input of this command and would be overwritten`, {
+      advice: "choose another output file; nothing was changed",
+    });
+  }
+  if (rule.overwrite === true || target.size === 0n || isOwnResult(path, target, rule)) return;
+  const overwriteHint = "overwrite" in rule ? ", or add --overwrite to replace it" : "";
+  throw new CliError(`${path} already exists and is not earlier output of this command`, {
+    advice: `choose another output file${overwriteHint}; nothing was changed`,
+  });
+}
+
+/**
+ * Writes a command's result. An existing file is replaced atomically by renaming a new file over it.
+ *
+ * @throws CliError if `requireFreeOutput` rejects the path or the file cannot be written.
+ */
+export function writeOutput(path: string, content: string | Uint8Array, rule: OutputRule): void {
+  requireFreeOutput(path, rule);
+  const target = statOf(path);
+  try {
+    if (target === undefined || isStream(path, target)) writeFileSync(path, content);
+    else replace(realpathSync(path), content, target);
+  } catch (cause) {
+    throw new CliError(`cannot write ${path}`, {
+      cause,
+      advice: "check that the directory exists and that you can write to it",
+    });
+  }
+}
+
+function replace(path: string, content: string | Uint8Array, old: BigIntStats): void {
+  const next = join(dirname(path), `.${basename(path)}.${randomUUID()}`);
+  try {
+    writeFileSync(next, content, { flag: "wx", mode: Number(old.mode & 0o777n), flush: true });
+    const made = statSync(next, { bigint: true });
+    if (made.uid !== old.uid || made.gid !== old.gid) chownSync(next, Number(old.uid), Number(old.gid));
+    if (made.mode !== old.mode) chmodSync(next, Number(old.mode & 0o777n));
+    renameSync(next, path);
+  } catch (cause) {
+    rmSync(next, { force: true });
+    if (!isRenameForbidden(cause)) throw cause;
+    // A bind-mounted file or one owned by another user can only be written in place.
+    writeFileSync(path, content, { flush: true });
+  }
+}
+
+function isRenameForbidden(error: unknown): boolean {
+  const code = error instanceof Error && "code" in error ? error.code : undefined;
+  return code === "EACCES" || code === "EPERM" || code === "EBUSY" || code === "EROFS";
+}
+
+/** Returns undefined if the path is missing or inaccessible. The write then reports the reason. */
+function statOf(path: string): BigIntStats | undefined {
+  try {
+    return statSync(path, { bigint: true });
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns whether the path is a stream. Standard output counts even if the shell has redirected it to a regular file.
+ */
+function isStream(path: string, target: BigIntStats): boolean {
+  if (/^\/(dev\/std(out|err)$|dev\/fd\/|proc\/[^/]+\/fd\/)/.test(path)) return true;
+  return !target.isFile() && !target.isDirectory();
+}
+
+/** Compares by inode, because links and case-insensitive file systems give one file many names. */
+function isSameFile(target: BigIntStats, path: string): boolean {
+  const other = statOf(path);
+  return other !== undefined && other.dev === target.dev && other.ino === target.ino;
+}
+
+function isOwnResult(path: string, target: BigIntStats, { isOwn }: OutputRule): boolean {
+  if (isOwn === undefined || target.size > MAX_RESULT_BYTES) return false;
+  try {
+    return isOwn(readFileSync(path));
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,105 @@
+import { readFileSync } from "node:fs";
+import {
+  AttestationError,
+  type AttestationRoot,
+  formatTrustedIdentities,
+  INTEL_SGX_ROOT,
+  MITIGATED_HARDENING_ADVISORIES,
+  parseSigStruct,
+  parseTrustedIdentities,
+  type TrustedIdentity,
+} from "@mobilecoin-ts/attestation";
+import { readAttestationRoot } from "@mobilecoin-ts/attestation/files";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { CliError } from "../core/cli-error.ts";
+import { userPath } from "../options/user-path.ts";
+
+/** Reads an attestation root in PEM or DER format. Defaults to Intel's root. @throws CliError */
+export async function readRoot(file: string | undefined): Promise<AttestationRoot> {
+  if (file === undefined) return INTEL_SGX_ROOT;
+  try {
+    return await readAttestationRoot(file);
+  } catch (cause) {
+    throw new CliError(`cannot read a root of trust from ${file}`, {
+      cause,
+      advice:
+        "expected one certificate in PEM or DER format; a devnet stores its root in development-root.pem",
+    });
+  }
+}
+
+/** Reads the identities of one enclave from a trusted identities file. @throws CliError */
+export function readIdentities(file: string, enclave: string): readonly TrustedIdentity[] {
+  try {
+    return parseTrustedIdentities(readTextFile(file), { name: file }).forEnclave(enclave);
+  } catch (cause) {
+    throw new CliError(`cannot read trusted identities from ${file}`, {
+      cause,
+      advice: 'expected JSON such as {"<release>": {"consensus": {"MRENCLAVE": "<64 hex digits>", ...}}}',
+    });
+  }
+}
+
+export interface TrustOptions {
+  readonly release: string;
+  /** Whether to also trust later versions from the same signer. */
+  readonly signer: boolean;
+}
+
+/**
+ * Returns the contents of a trusted identities file.
+ *
+ * @param enclaves One `name=file` entry per enclave, where the file is its SIGSTRUCT.
+ * @throws CliError
+ */
+export function trustedFile(enclaves: readonly string[], { release, signer }: TrustOptions): string {
+  const identities = enclaves.map((text): [string, TrustedIdentity] => {
+    const [, name, file] = /^([\w-]+)=(.+)$/.exec(text) ?? [];
+    if (name === undefined || file === undefined) {
+      throw new CliError(`expected an enclave name and a file, got ${text}`, {
+        advice: "use the format consensus=consensus.css",
+        exitCode: 2,
+      });
+    }
+    const { mrEnclave, identity } = readSigStruct(userPath(file));
+    const { configAdvisories, hardeningAdvisories } = identity;
+    return [
+      name,
+      signer ? identity : { kind: "mrEnclave", mrEnclave, configAdvisories, hardeningAdvisories },
+    ];
+  });
+  return formatTrustedIdentities({ releases: new Map([[release, new Map(identities)]]) });
+}
+
+/**
+ * Reads a SIGSTRUCT (`.css`) and returns an identity that matches every enclave with its signer and product, at its
+ * version or later.
+ *
+ * @throws CliError
+ */
+export function readSignerIdentity(file: string): TrustedIdentity {
+  return readSigStruct(file).identity;
+}
+
+function readSigStruct(file: string): { readonly mrEnclave: Uint8Array; readonly identity: TrustedIdentity } {
+  try {
+    const { mrEnclave, mrSigner, isvProdId, isvSvn } = parseSigStruct(new Uint8Array(readFileSync(file)));
+    return {
+      mrEnclave,
+      identity: {
+        kind: "mrSigner",
+        mrSigner,
+        productId: isvProdId,
+        minimumSvn: isvSvn,
+        configAdvisories: [],
+        hardeningAdvisories: MITIGATED_HARDENING_ADVISORIES,
+      },
+    };
+  } catch (cause) {
+    if (!(cause instanceof AttestationError || (cause instanceof Error && "code" in cause))) throw cause;
+    throw new CliError(`cannot read an enclave identity from ${file}`, {
+      cause,
+      advice: "pass the enclave's SIGSTRUCT, a .css file of 1808 bytes",
+    });
+  }
+}

@@ -1,0 +1,29 @@
+import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { archiveSource, Watcher, WatcherDb } from "@mobilecoin-ts/ledger-sync";
+import type { Closeable, Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { archiveUrl } from "./archive-url.ts";
+import type { NetworkSourceOptions } from "./network-source.ts";
+
+/** Records in a watcher database who signed the blocks of each archive (03 section 2.13), until the result is closed. */
+export function watchArchives(
+  directory: string,
+  { txSourceUrl, pollInterval }: Pick<NetworkSourceOptions, "txSourceUrl" | "pollInterval">,
+  { ledger, ...observed }: { log: Logger; metrics: MetricsRegistry; ledger: LedgerStore | undefined },
+): Closeable & { readonly db: WatcherDb } {
+  const urls = txSourceUrl.map(archiveUrl);
+  const db = new WatcherDb(directory, urls);
+  const stop = new AbortController();
+  const watcher = new Watcher({
+    ...{ db, sources: urls.map((url) => archiveSource(url)), ...observed },
+    ...(ledger && { ledgerBlockCount: () => ledger.blockCount() }),
+  });
+  const watching = watcher.run(stop.signal, pollInterval * 1_000);
+  return {
+    db,
+    async close() {
+      stop.abort();
+      await watching;
+      await db.close();
+    },
+  };
+}

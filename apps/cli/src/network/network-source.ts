@@ -1,0 +1,111 @@
+import { join } from "node:path";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { followLedger, observeLedger } from "@mobilecoin-ts/ledger-sync";
+import {
+  connectNetwork,
+  type FogAccess,
+  type LedgerAccess,
+  localNetwork,
+  mainnet,
+  type Network,
+  testnet,
+} from "@mobilecoin-ts/sdk";
+import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
+import type { Closeable, Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { CliError } from "../core/cli-error.ts";
+import { readNetworkFile } from "../files/network-files.ts";
+import { userPath } from "../options/user-path.ts";
+import { openBlockSources } from "./block-sources.ts";
+
+export interface NetworkSourceOptions {
+  /** The wallet directory. A ledger that the service syncs itself is stored inside it unless `ledgerDb` is set. */
+  readonly walletDb: string;
+  readonly ledgerDb?: string;
+  readonly txSourceUrl: readonly string[];
+  readonly quorumSet?: string;
+  readonly pollInterval: number;
+  /** The number of threads that scan outputs. Defaults to the number of cores. */
+  readonly numWorkers?: number;
+}
+
+/** The connection through which a wallet service reads blocks and submits payments. */
+export interface NetworkSource extends Closeable {
+  readonly access: LedgerAccess | FogAccess;
+  /** The ledger, if this process syncs it. */
+  readonly ledger?: LedgerStore;
+}
+
+/**
+ * Resolves a network by name. @param name `local`, `testnet`, `mainnet`, the URL of a devnet, or a description file.
+ */
+export async function networkNamed(name: string): Promise<Network> {
+  if (name === "local") return localNetwork();
+  if (name === "testnet" || name === "test") return testnet;
+  if (name === "mainnet" || name === "main") return mainnet;
+  return /^https?:/.test(name) ? localNetwork({ url: name }) : readNetworkFile(userPath(name)).network;
+}
+
+/**
+ * Opens the first available block source: a ledger that the service syncs from archives, a ledger that another process
+ * syncs, or Fog, which finds only payments to Fog accounts.
+ *
+ * @throws CliError if none of these is configured
+ */
+export function openNetworkSource(
+  network: Network,
+  options: NetworkSourceOptions,
+  logger: Logger,
+  metrics: MetricsRegistry,
+): NetworkSource {
+  const { ledgerDb, txSourceUrl } = options;
+  if (txSourceUrl.length > 0) {
+    const source = followedLedger(network, options, logger);
+    observeLedger(metrics, source.ledger);
+    return source;
+  }
+  if (ledgerDb === undefined && network.fogView.length === 0) {
+    throw new CliError("the wallet service has no ledger to read", {
+      advice:
+        "pass block archives with --tx-source-url, or pass a ledger that another process syncs with --ledger-db",
+    });
+  }
+  const connection =
+    ledgerDb === undefined ? connectNetwork(network) : connectLedger(ledgerDb, network, threadsOf(options));
+  return { access: connection, close: () => connection.close() };
+}
+
+/** Returns the directory of the ledger that the service syncs itself, or reads in offline mode. */
+export function ledgerDirectoryOf({ walletDb, ledgerDb }: NetworkSourceOptions): string {
+  return ledgerDb ?? join(walletDb, "ledger");
+}
+
+function threadsOf({ numWorkers }: NetworkSourceOptions) {
+  return numWorkers === undefined ? {} : { scanThreads: nodeThreads(numWorkers) };
+}
+
+function followedLedger(network: Network, options: NetworkSourceOptions, log: Logger) {
+  const { txSourceUrl, pollInterval } = options;
+  const sources = openBlockSources({
+    peers: network.consensus,
+    archives: txSourceUrl,
+    quorumSet: options.quorumSet,
+  });
+  const store = LedgerStore.open(ledgerDirectoryOf(options), { create: true });
+  const stop = new AbortController();
+  const following = followLedger({
+    ...{ store, log, signal: stop.signal, acceptOrigin: true, pollIntervalMs: pollInterval * 1_000 },
+    ...{ network: sources.network, peers: sources.peers, archives: sources.archives },
+  });
+  const connection = connectLedger(store, network, threadsOf(options));
+  return {
+    access: connection,
+    ledger: store,
+    async close() {
+      stop.abort();
+      await following;
+      await connection.close();
+      sources[Symbol.dispose]();
+      await store.close();
+    },
+  };
+}

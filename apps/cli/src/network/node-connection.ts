@@ -1,0 +1,43 @@
+import { ConsensusNodeClient } from "@mobilecoin-ts/consensus";
+import { grpcTransport } from "@mobilecoin-ts/service/client";
+import { ServiceUri, WireError } from "@mobilecoin-ts/wire";
+import { CliError } from "../core/cli-error.ts";
+
+/** A disposable connection to one consensus node. */
+export interface NodeConnection extends AsyncDisposable {
+  readonly uri: ServiceUri;
+  readonly client: Pick<ConsensusNodeClient, "lastBlockInfo" | "propose">;
+}
+
+/** Opens a node connection. Commands take this as a parameter so that tests can run without a network. */
+export type OpenNode = (uri: string, chainId: string) => NodeConnection;
+
+/**
+ * Opens a connection that is established on the first call. Sends the URI's username and password as credentials, and
+ * the chain id if it is not empty.
+ */
+export const openNode: OpenNode = (text, chainId) => {
+  const uri = readNodeUri(text);
+  const transport = grpcTransport(uri, chainId === "" ? {} : { chainId });
+  return {
+    uri,
+    client: new ConsensusNodeClient(transport),
+    async [Symbol.asyncDispose]() {
+      transport.close();
+    },
+  };
+};
+
+/** Parses the client URI of a consensus node. @throws CliError if it is invalid */
+export function readNodeUri(text: string): ServiceUri {
+  try {
+    return new ServiceUri("consensusClient", text);
+  } catch (cause) {
+    if (!(cause instanceof WireError)) throw cause;
+    // Do not echo the URI, because it may contain a password.
+    throw new CliError("invalid consensus node URI", {
+      cause,
+      advice: "expected a URI such as mc://node.example:443/ or, without TLS, insecure-mc://localhost:3223/",
+    });
+  }
+}

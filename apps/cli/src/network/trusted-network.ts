@@ -1,0 +1,42 @@
+import type { Network } from "@mobilecoin-ts/sdk";
+import { Option } from "commander";
+import { readSignerIdentity } from "../files/trust-files.ts";
+import { networkNamed } from "./network-source.ts";
+
+export interface TrustedNetworkOptions {
+  readonly chainId: string;
+  readonly network?: string;
+  readonly peer?: readonly string[];
+  readonly fogIngestEnclaveCss?: string;
+}
+
+/**
+ * Returns `--network`, which replaces the trusted enclaves that are compiled into the reference programs. It does not
+ * use `MC_NETWORK`, which is the peer file of a consensus node that may share the environment.
+ */
+export function networkOption(): Option {
+  return new Option(
+    "--network <name>",
+    "network whose enclaves to trust: mainnet, testnet, local, or a network description file (default: inferred from the chain id)",
+  ).env("MC_TRUSTED_NETWORK");
+}
+
+/**
+ * Returns the trusted network with the options applied. @throws CliError for an invalid SIGSTRUCT; the errors of
+ * `networkNamed`.
+ */
+export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Network> {
+  const { chainId, network = ["main", "test"].includes(chainId) ? chainId : "local" } = options;
+  return withOverrides(await networkNamed(network), options);
+}
+
+/** Returns a network with the chain id, nodes and Fog ingest enclave that the options specify. @throws CliError for an invalid SIGSTRUCT. */
+export function withOverrides(known: Network, options: TrustedNetworkOptions): Network {
+  const { chainId, peer = [], fogIngestEnclaveCss: css } = options;
+  return {
+    ...known,
+    chainId,
+    ...(peer.length === 0 ? {} : { consensus: peer }),
+    ...(css === undefined ? {} : { trust: { ...known.trust, fogIngest: [readSignerIdentity(css)] } }),
+  };
+}

@@ -1,0 +1,64 @@
+import { type BlockProvider, mobilecoindBlocks, openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
+import type { MetricsRegistry } from "@mobilecoin-ts/service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { type Command, Option } from "commander";
+import { CliError } from "../core/cli-error.ts";
+import { uriOf } from "../options/service-options.ts";
+
+/** The options that select where Fog servers read the ledger from (06 section 2.10). */
+export interface BlockSourceOptions {
+  readonly ledgerDb?: string;
+  readonly watcherDb?: string;
+  readonly mobilecoindUri?: ServiceUri;
+}
+
+export function addBlockSourceOptions(command: Command): Command {
+  return command
+    .addOption(
+      new Option(
+        "--ledger-db <folder>",
+        "ledger directory; another process may be appending to it (see: mobilecoin ledger-sync --help)",
+      ).env("MC_LEDGER_DB"),
+    )
+    .addOption(
+      new Option(
+        "--watcher-db <folder>",
+        "watcher database that supplies block timestamps (default: use the ledger's own signatures; see: mobilecoin watcher --help)",
+      ).env("MC_WATCHER_DB"),
+    )
+    .addOption(
+      new Option(
+        "--mobilecoind-uri <uri>",
+        "read blocks from this mobilecoind instead of --ledger-db and --watcher-db",
+      )
+        .env("MC_MOBILECOIND_URI")
+        .argParser(uriOf("mobilecoind")),
+    );
+}
+
+/**
+ * Opens the block source that the options select.
+ *
+ * @param metrics The registry that receives the ledger metrics.
+ * @throws CliError unless exactly one source is specified; LedgerError or LedgerSyncError if a directory contains no
+ * database
+ */
+export function openBlockSource(options: BlockSourceOptions, metrics: MetricsRegistry): BlockProvider {
+  const { ledgerDb: ledgerFolder, watcherDb: watcherFolder, mobilecoindUri } = options;
+  if (mobilecoindUri !== undefined && ledgerFolder === undefined && watcherFolder === undefined) {
+    return mobilecoindBlocks(mobilecoindUri);
+  }
+  if (mobilecoindUri === undefined && ledgerFolder !== undefined) {
+    return openLedgerBlocks({
+      ledgerFolder,
+      metrics,
+      ...(watcherFolder === undefined ? {} : { watcherFolder }),
+    });
+  }
+  throw new CliError(
+    "invalid configuration: specify exactly one block source, a ledger directory or a mobilecoind",
+    {
+      advice: "pass --ledger-db (optionally with --watcher-db), or only --mobilecoind-uri",
+    },
+  );
+}

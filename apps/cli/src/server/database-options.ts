@@ -1,0 +1,92 @@
+import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import type { Logger } from "@mobilecoin-ts/service";
+import type { Command } from "commander";
+import { required } from "../options/service-options.ts";
+import { numberOptions } from "./server-options.ts";
+
+/** The database flag for the examples in help texts. */
+export const EXAMPLE_DATABASE_FLAG = "--database-url postgres://fog@localhost/recovery";
+
+/** The connection options for the Fog recovery database (06 section 2.11.4). */
+export interface DatabaseOptions {
+  readonly databaseUrl: string;
+  readonly postgresIdleTimeout: number;
+  readonly postgresMaxLifetime: number;
+  readonly postgresConnectionTimeout: number;
+  readonly postgresMaxConnections: number;
+  readonly postgresRetryCount: number;
+  readonly postgresRetryMillis: number;
+}
+
+export function addDatabaseOptions(command: Command): Command {
+  const number = numberOptions(0);
+  return command
+    .addOption(
+      required(
+        "--database-url <url>",
+        "PostgreSQL URL of the recovery database: postgres://user:password@host/name",
+        "DATABASE_URL",
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-idle-timeout <s>",
+        "seconds before an idle connection is closed",
+        "MC_POSTGRES_IDLE_TIMEOUT",
+        60,
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-max-lifetime <s>",
+        "maximum lifetime of a connection, in seconds",
+        "MC_POSTGRES_MAX_LIFETIME",
+        120,
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-connection-timeout <s>",
+        "connection timeout, in seconds",
+        "MC_POSTGRES_CONNECTION_TIMEOUT",
+        5,
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-max-connections <n>",
+        "maximum number of open connections",
+        "MC_POSTGRES_MAX_CONNECTIONS",
+        1,
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-retry-count <n>",
+        "number of retries after a lost connection",
+        "MC_POSTGRES_RETRY_COUNT",
+        3,
+      ),
+    )
+    .addOption(
+      number(
+        "--postgres-retry-millis <ms>",
+        "delay before the first retry, in milliseconds",
+        "MC_POSTGRES_RETRY_MILLIS",
+        20,
+      ),
+    );
+}
+
+export function recoveryDatabase(options: DatabaseOptions, logger: Logger): RecoveryDatabase {
+  return RecoveryDatabase.onServer({
+    url: options.databaseUrl,
+    idleTimeout: options.postgresIdleTimeout,
+    maxLifetime: options.postgresMaxLifetime,
+    connectionTimeout: options.postgresConnectionTimeout,
+    maxConnections: options.postgresMaxConnections,
+    retryCount: options.postgresRetryCount,
+    retryMillis: options.postgresRetryMillis,
+    onIdleError: (error) => logger.warn({ err: error }, "lost a connection to the recovery database"),
+  });
+}

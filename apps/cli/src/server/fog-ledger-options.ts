@@ -1,0 +1,37 @@
+import type { StoreSettings } from "@mobilecoin-ts/fog-ledger";
+import { type Command, Option } from "commander";
+import { parseWholeNumber } from "../options/shared-options.ts";
+import type { BlockSourceOptions } from "./block-source-options.ts";
+import { MAX_INTEGER_OPTION } from "./server-options.ts";
+import type { RouterOrStoreOptions } from "./shard-server.ts";
+
+export type LedgerOptions = RouterOrStoreOptions & BlockSourceOptions;
+
+export interface MapOptions {
+  readonly omapCapacity: number;
+  /** Spelled with underscores to match the reference flag. */
+  readonly poll_interval_ms: number;
+}
+
+/** The logger name that the router, the store and the combined server share. */
+export const LOG_NAME = "mc_fog_ledger";
+
+export function addMapOptions(command: Command): Command {
+  return command
+    .addOption(
+      new Option("--omap-capacity <n>", "maximum number of key images in the oblivious map")
+        .env("MC_OMAP_CAPACITY")
+        .default(1_048_576)
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
+    )
+    .addOption(
+      new Option("--poll_interval_ms <ms>", "milliseconds between checks for new blocks")
+        .env("MC_POLL_INTERVAL_MS")
+        .default(250)
+        .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
+    );
+}
+
+export function storeSettings(options: MapOptions): StoreSettings {
+  return { mapCapacity: options.omapCapacity, pollIntervalMs: options.poll_interval_ms };
+}

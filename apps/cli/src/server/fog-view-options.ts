@@ -1,0 +1,60 @@
+import type { StoreSettings } from "@mobilecoin-ts/fog-view";
+import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import type { Command } from "commander";
+import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "./database-options.ts";
+import { numberOptions, type ServerRun } from "./server-options.ts";
+
+export interface RecordOptions extends DatabaseOptions {
+  readonly omapCapacity: number;
+  readonly blockQueryBatchSize: number;
+  readonly dbPollingIntervalMs: number;
+}
+
+/** The logger name that the router, the store and the combined server share. */
+export const LOG_NAME = "mc_fog_view";
+
+export function addRecordOptions(command: Command): Command {
+  const number = numberOptions(1);
+  return addDatabaseOptions(command)
+    .addOption(
+      number(
+        "--omap-capacity <n>",
+        "maximum number of records in the oblivious map",
+        "MC_OMAP_CAPACITY",
+        1_048_576,
+      ),
+    )
+    .addOption(
+      number(
+        "--block-query-batch-size <n>",
+        "number of blocks to read per database query",
+        "MC_BLOCK_QUERY_BATCH_SIZE",
+        1000,
+      ),
+    )
+    .addOption(
+      number(
+        "--db-polling-interval-ms <ms>",
+        "milliseconds between database polls",
+        "MC_DB_POLLING_INTERVAL_MS",
+        250,
+      ),
+    );
+}
+
+export function storeSettings(options: RecordOptions): StoreSettings {
+  return {
+    mapCapacity: options.omapCapacity,
+    batchSize: options.blockQueryBatchSize,
+    pollIntervalMs: options.dbPollingIntervalMs,
+  };
+}
+
+export function openDatabase(
+  options: DatabaseOptions,
+  { keep, logger }: Parameters<ServerRun["start"]>[0],
+): RecoveryDatabase {
+  const database = recoveryDatabase(options, logger);
+  keep({ close: () => database[Symbol.asyncDispose]() });
+  return database;
+}

@@ -1,0 +1,111 @@
+import {
+  ALL_BLOCKS,
+  type BlockRange,
+  parseShardBlocks,
+  ShardError,
+  type ShardServer,
+  type ShardServerOptions,
+} from "@mobilecoin-ts/fog-shards";
+import { type ClientCredentials, tokenCredentials } from "@mobilecoin-ts/service";
+import type { ServiceKind } from "@mobilecoin-ts/wire";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { required } from "../options/service-options.ts";
+import { printLine, type Terminal } from "../terminal/terminal.ts";
+import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "./enclave-options.ts";
+import {
+  type AdminRoutes,
+  addServerOptions,
+  addTokenOptions,
+  authenticatorOf,
+  runServer,
+  type ServerOptions,
+  type ServerRun,
+  type TokenOptions,
+  tokenSecretOf,
+} from "./server-options.ts";
+
+// Shared options and startup code for the routers and stores of Fog view and Fog ledger.
+
+export interface RouterOrStoreOptions extends ServerOptions, TokenOptions, EnclaveOptions {
+  readonly clientResponderId: string;
+}
+
+/**
+ * Adds the options that routers and stores share.
+ *
+ * @param kinds The service kinds whose URI schemes the listener accepts, such as `insecure-fog-view://`.
+ */
+export function addRouterOrStoreOptions(command: Command, ...kinds: readonly ServiceKind[]): Command {
+  addServerOptions(command, ...kinds).addOption(
+    required(
+      "--client-responder-id <host:port>",
+      "address that callers use to reach this server",
+      "MC_CLIENT_RESPONDER_ID",
+    ),
+  );
+  return addEnclaveOptions(addTokenOptions(command));
+}
+
+/** Returns `--sharding-strategy`, which selects the blocks that a store holds. */
+export function shardingOption(): Option {
+  const meaning = 'block range with an exclusive end, such as 0-400000, or "default" for all blocks';
+  return new Option("--sharding-strategy <blocks>", meaning)
+    .env("MC_SHARDING_STRATEGY")
+    .default(ALL_BLOCKS, "default")
+    .argParser((text): BlockRange => {
+      try {
+        return parseShardBlocks(text);
+      } catch (error) {
+        if (error instanceof ShardError) throw new InvalidArgumentError(error.message);
+        throw error;
+      }
+    });
+}
+
+/**
+ * Returns the router's credentials for its stores. Stores are assumed to share its secret unless their URIs have
+ * credentials.
+ */
+export function routerCredentials(options: TokenOptions): { readonly storeCredentials?: ClientCredentials } {
+  const secret = tokenSecretOf(options);
+  if (secret === undefined) return {};
+  const lifetimeSeconds = options.clientAuthTokenMaxLifetime;
+  return { storeCredentials: tokenCredentials({ username: "fog-router", secret, lifetimeSeconds }) };
+}
+
+export interface RouterOrStoreRun {
+  /** The logger name, such as `mc_fog_view`. */
+  readonly logName: string;
+  /** The server name that the admin API reports, such as `Fog View Router`. */
+  readonly name: string;
+  readonly program: string;
+  readonly options: RouterOrStoreOptions;
+  readonly terminal: Terminal;
+  readonly start: (
+    server: ShardServerOptions,
+    parts: Parameters<ServerRun["start"]>[0],
+  ) => Promise<ShardServer & { readonly adminRoutes?: AdminRoutes }>;
+}
+
+/** Runs a router or a store until Ctrl-C. */
+export async function runRouterOrStore(run: RouterOrStoreRun): Promise<void> {
+  const { logName, name, program, options, terminal, start } = run;
+  const { chainId, clientResponderId: responderId, clientListenUri: listen, corsOrigins: cors } = options;
+  const authenticator = authenticatorOf(options);
+  const site = await enclaveSite(options, chainId);
+  await runServer({
+    logName,
+    name,
+    program,
+    id: responderId,
+    options,
+    config: { chain_id: chainId, client_responder_id: responderId, client_listen_uri: `${listen}` },
+    async start(parts) {
+      const { keep, stop: signal, logger, metrics, onFatal } = parts;
+      const shared = { chainId, authenticator, site, listen, responderId, logger, metrics, signal, onFatal };
+      const server = keep(await start({ ...shared, ...(cors === undefined ? {} : { cors }) }, parts));
+      printLine(terminal, `${name} at ${server.uri} (Ctrl-C to stop)`);
+      return server.adminRoutes;
+    },
+  });
+}

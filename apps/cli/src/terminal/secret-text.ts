@@ -1,0 +1,26 @@
+import { CliError } from "../core/cli-error.ts";
+
+/**
+ * Removes what editors, shells and secret stores add around a passphrase: a BOM, blank lines, the final line break and carriage
+ * returns. Spaces on the passphrase's own line are kept, because they may be part of it.
+ */
+export function normalizePassphrase(text: string): string {
+  const lines = text.replace(/^\uFEFF+/, "").split(/\r\n|\r|\n/);
+  const hasText = (line: string) => line.trim() !== "";
+  return lines.slice(lines.findIndex(hasText), lines.findLastIndex(hasText) + 1).join("\n");
+}
+
+/**
+ * Returns an API key without surrounding white space, which an HTTP header cannot carry. Returns undefined if the value is unset or empty.
+ *
+ * @param name The variable or option, for error messages.
+ * @throws CliError if no client could send the key.
+ */
+export function normalizeApiKey(text: string | undefined, name: string): string | undefined {
+  if (text === undefined || text === "") return undefined;
+  const key = text.trim();
+  if (key !== "" && !/\p{Cc}/u.test(key)) return key;
+  throw new CliError(`${name} ${key === "" ? "is blank" : "contains a line break or a control character"}`, {
+    advice: "set it to one line of text, or unset it",
+  });
+}

@@ -1,0 +1,123 @@
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { CliError } from "../core/cli-error.ts";
+
+/** A subaddress that the user has created, with its optional name. */
+export interface StoredSubaddress {
+  readonly index: bigint;
+  readonly name: string | undefined;
+}
+
+const FILE = /^(\d{1,19})\.json$/;
+
+/** A valid name is a single line that is neither a number nor a path. */
+const NAME = /^(?!\d+$)[^\p{C}\p{Zl}\p{Zp}/]{1,64}$/u;
+
+/**
+ * Records an account's subaddresses and their names. Each one is a small file named after its index, so two processes
+ * can never create the same subaddress.
+ */
+export class SubaddressStore {
+  readonly #directory: string;
+
+  constructor(folder: string) {
+    this.#directory = folder;
+  }
+
+  /** Returns the recorded indices in ascending order. */
+  indices(): readonly bigint[] {
+    if (!existsSync(this.#directory)) return [];
+    return readdirSync(this.#directory)
+      .flatMap((file) => FILE.exec(file)?.[1] ?? [])
+      .map(BigInt)
+      .sort((a, b) => (a < b ? -1 : 1));
+  }
+
+  list(): readonly StoredSubaddress[] {
+    return this.indices().map((index) => ({ index, name: this.#nameOf(index) }));
+  }
+
+  /**
+   * Creates the first unused subaddress after the default one. Indices are sequential, so a wallet restored from only
+   * the recovery phrase still finds the funds.
+   *
+   * @throws CliError if the name is invalid or in use
+   */
+  makeNext(name: string | undefined): StoredSubaddress {
+    this.#requireFree(name);
+    const made = new Set(this.indices());
+    for (let index = DEFAULT_SUBADDRESS + 1n; ; index++) {
+      if (!made.has(index) && this.#write(index, name)) return { index, name };
+    }
+  }
+
+  /** Records a subaddress that the user requested by index. */
+  note(index: bigint): void {
+    if (index !== DEFAULT_SUBADDRESS) this.#write(index, undefined);
+  }
+
+  /**
+   * Returns the index of a subaddress that is specified by name or number.
+   *
+   * @throws CliError if the name is unknown or the index is reserved
+   */
+  find(text: string): bigint {
+    if (/^\d+$/.test(text)) {
+      const index = BigInt(text);
+      if (index < FIRST_RESERVED_SUBADDRESS) return index;
+      throw new CliError(`${text} is not a subaddress that can receive payments`, {
+        advice: `use an index below ${FIRST_RESERVED_SUBADDRESS}`,
+      });
+    }
+    const noted = this.list();
+    const found = noted.find(({ name }) => name === text);
+    if (found !== undefined) return found.index;
+    const names = noted.flatMap(({ name }) => name ?? []);
+    throw new CliError(`there is no subaddress "${text}"`, {
+      advice: names.length === 0 ? "use its index" : `use its index, or one of: ${names.join(", ")}`,
+    });
+  }
+
+  #requireFree(name: string | undefined): void {
+    if (name === undefined) return;
+    if (!NAME.test(name) || name.trim() !== name) {
+      throw new CliError(`"${name}" is not a valid subaddress name`, {
+        advice: "use up to 64 characters, with no / and at least one non-digit",
+      });
+    }
+    const taken = this.list().find((noted) => noted.name === name);
+    if (taken === undefined) return;
+    throw new CliError(`subaddress ${taken.index} is already named "${name}"`, {
+      advice: "choose another name; nothing was changed",
+    });
+  }
+
+  /** Records a subaddress and returns whether it is new. */
+  #write(index: bigint, name: string | undefined): boolean {
+    const path = join(this.#directory, `${index}.json`);
+    try {
+      mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
+      writeFileSync(path, `${JSON.stringify({ name })}\n`, { mode: 0o600, flag: "wx" });
+      return true;
+    } catch (cause) {
+      if (cause instanceof Error && "code" in cause && cause.code === "EEXIST") return false;
+      throw new CliError(`cannot save the subaddress to ${path}`, {
+        cause,
+        advice: "check that you can write to the directory",
+      });
+    }
+  }
+
+  /** Returns the subaddress name, if any. An unreadable file still reserves its index. */
+  #nameOf(index: bigint): string | undefined {
+    try {
+      const note: unknown = JSON.parse(readTextFile(join(this.#directory, `${index}.json`)));
+      const name = typeof note === "object" && note !== null && "name" in note ? note.name : undefined;
+      return typeof name === "string" ? name : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+}
