@@ -185,20 +185,20 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
 
 /** Checks the dependencies between options, as the reference does. @throws CliError if a combination is invalid */
 function validateOptionCombinations(options: MobilecoindOptions): void {
-  const refuse = (message: string): never => {
+  const fail = (message: string): never => {
     throw new CliError(message, { exitCode: 2 });
   };
   if ((options.mobilecoindDb === undefined) !== (options.listenUri === undefined)) {
-    refuse("the API requires both --mobilecoind-db and --listen-uri");
+    fail("the API requires both --mobilecoind-db and --listen-uri");
   }
   if (!options.offline && options.txSourceUrl.length === 0)
-    refuse("--tx-source-url is required unless --offline is set");
+    fail("--tx-source-url is required unless --offline is set");
   if (options.offline && options.watcherDb !== undefined)
-    refuse("--watcher-db reads from archives and cannot be used with --offline");
+    fail("--watcher-db reads from archives and cannot be used with --offline");
   if ((options.t3Uri === undefined) !== (options.t3ApiKey === undefined)) {
-    refuse("--t3-uri and --t3-api-key must be used together");
+    fail("--t3-uri and --t3-api-key must be used together");
   }
   if (options.t3Uri !== undefined && options.mobilecoindDb === undefined)
-    refuse("--t3-uri requires --mobilecoind-db");
-  if (options.t3Uri !== undefined && options.offline) refuse("--t3-uri cannot be used with --offline");
+    fail("--t3-uri requires --mobilecoind-db");
+  if (options.t3Uri !== undefined && options.offline) fail("--t3-uri cannot be used with --offline");
 }
