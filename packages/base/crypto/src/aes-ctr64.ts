@@ -4,8 +4,8 @@ import { concat, readU64be } from "./bytes.ts";
 const BLOCK_LENGTH = 16;
 
 /**
- * AES-256-CTR whose counter is the low 64 bits of the block, big-endian: when they overflow the upper half stays as
- * it is, unlike in the usual 128-bit counter.
+ * Applies AES-256-CTR with a big-endian counter in the low 64 bits of the block. Unlike the usual 128-bit counter, it
+ * wraps without carrying into the upper half.
  */
 export function aes256Ctr64(key: Uint8Array, initialBlock: Uint8Array, data: Uint8Array): Uint8Array {
   const blocksToOverflow = 2n ** 64n - readU64be(initialBlock, 8);

@@ -5,12 +5,12 @@ import { aesGcm, nativeAesGcm, portableAesGcm } from "./aes-gcm.ts";
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
 const native = nativeAesGcm();
 
-test("Node.js has its own, and it is used", () => {
+test("uses the native implementation in Node.js", () => {
   expect(native).toBeDefined();
   expect(aesGcm).not.toBe(portableAesGcm);
 });
 
-test("both forms make the same bytes, open each other's, and refuse any that were changed", () => {
+test("both implementations produce the same bytes, decrypt each other's output and reject tampering", () => {
   fc.assert(
     fc.property(
       bytes(32),

@@ -1,13 +1,13 @@
 import { blake2b } from "@noble/hashes/blake2.js";
 
-/** As in blake2b-kernel.ts, without WebAssembly. */
+/** Implements `blake2bOfParts` from blake2b-kernel.ts without WebAssembly. */
 export function blake2bOfParts(digestLength: 32 | 64, parts: readonly Uint8Array[]): Uint8Array {
   const hash = blake2b.create({ dkLen: digestLength });
   for (const part of parts) hash.update(part);
   return hash.digest();
 }
 
-/** As in blake2b-kernel.ts. */
+/** Implements `blake2bRoot` from blake2b-kernel.ts without WebAssembly. */
 export function blake2bRoot(
   tag: Uint8Array,
   leaf: Uint8Array,

@@ -9,13 +9,13 @@ describe.each([
   ["with WebAssembly", kernel],
   ["for React Native", portable],
 ])("BLAKE2b %s", (_name, { blake2bOfParts, blake2bRoot }) => {
-  test("gives the digest of RFC 7693, appendix A", () => {
+  test("matches the test vector in RFC 7693, appendix A", () => {
     expect(bytesToHex(blake2bOfParts(64, [utf8("abc")]))).toBe(
       "ba80a53f981c4d0d6a2797b69f12f6e94c212f14685ac4b74b12bb6fdbffa2d17d87c5392aab792dc252d5de4533cc9518d38aa8dbf1925ab92386edd4009923",
     );
   });
 
-  test("agrees with the library at every length around the blocks", () => {
+  test("matches the library at every length near a block boundary", () => {
     const bytes = Uint8Array.from({ length: 400 }, (_, i) => 7 * i);
     for (let length = 0; length <= bytes.length; length++) {
       const message = bytes.subarray(0, length);
@@ -24,7 +24,7 @@ describe.each([
     }
   });
 
-  test("does not depend on how the message is cut", () => {
+  test("does not depend on how the message is split", () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 })), (parts) => {
         expect(blake2bOfParts(32, parts)).toEqual(blake2bOfParts(32, [concat(...parts)]));
@@ -32,7 +32,7 @@ describe.each([
     );
   });
 
-  test("goes up a tree as node by node", () => {
+  test("computes the same Merkle root as hashing node by node", () => {
     const hash = fc.uint8Array({ minLength: 32, maxLength: 32 });
     const levels = fc.array(fc.record({ sibling: hash, isLeft: fc.boolean() }));
     fc.assert(

@@ -5,13 +5,13 @@ const BLOCK_LENGTH = 128;
 const ROUNDS = 12;
 const HALF_LENGTH = 32;
 
-// Memory: chaining value, message block, initialisation vector, chaining value of a digest of 32 bytes to begin with.
+// Memory layout: chaining value, message block, initialization vector, initial chaining value for a 32-byte digest.
 const BLOCK_ADDRESS = 64;
 const VECTOR_ADDRESS = 192;
 const BEGINNING_ADDRESS = 256;
 
-// Parameters: the chaining value to go on from; bytes hashed so far, and -1 for the last block; where the first and the
-// second half of the next chaining value go. Then the working words.
+// Parameters: the address of the input chaining value, the number of bytes hashed so far, a flag (-1 for the last
+// block), and the addresses for the two halves of the output. The working words follow as locals.
 const FROM = 0;
 const COUNTER = 1;
 const IS_LAST = 2;
@@ -19,10 +19,10 @@ const HALVES = [3, 4] as const;
 const word = (i: number) => 5 + i;
 
 const EIGHT = [0, 1, 2, 3, 4, 5, 6, 7];
-/** An address that is a constant. */
+/** The base operand for a constant address. */
 const ZERO = [wasm.I32_CONST, 0];
 
-/** Fractional parts of the square roots of the first primes, as in SHA-512. */
+/** The fractional parts of the square roots of the first eight primes, as in SHA-512. */
 export const INITIAL_VECTOR: BigUint64Array = BigUint64Array.of(
   0x6a09e667f3bcc908n,
   0xbb67ae8584caa73bn,
@@ -62,8 +62,8 @@ function compress(hashed: number, isLast: boolean): void {
 }
 
 /**
- * BLAKE2b (RFC 7693) without key, salt or personalisation of the joined parts, which have less than 2^31 bytes
- * together. Merkle trees take two of these for every output: in WebAssembly one costs a sixth of what it does in
+ * Returns the BLAKE2b hash (RFC 7693) of the concatenated parts, with no key, salt or personalization. The total length
+ * must be less than 2^31 bytes. Merkle trees need two hashes per output, and WebAssembly is six times faster than
  * JavaScript's 32-bit arithmetic.
  */
 export function blake2bOfParts(digestLength: 32 | 64, parts: readonly Uint8Array[]): Uint8Array {
@@ -77,7 +77,7 @@ export function blake2bOfParts(digestLength: 32 | 64, parts: readonly Uint8Array
   for (const part of parts) {
     let read = 0;
     while (read < part.length) {
-      // A full block waits until more bytes come: the last one is compressed differently.
+      // Hold back a full block until more input arrives, because the last block is compressed differently.
       if (filled === BLOCK_LENGTH) {
         hashed += filled;
         compress(hashed, false);
@@ -98,11 +98,13 @@ export function blake2bOfParts(digestLength: 32 | 64, parts: readonly Uint8Array
 }
 
 /**
- * Goes up a Merkle tree by BLAKE2b-256: each node is the hash of `tag`, its left and its right child. Returns the root.
+ * Computes a Merkle root from a leaf and its path. Each node is the BLAKE2b-256 hash of `tag`, the left child and the
+ * right child.
  *
- * @param tag at most 64 bytes
- * @param leaf 32 bytes, as are siblings
- * @param siblings from the leaf's up; `areLeft` tells for each whether it stands on the left
+ * @param tag At most 64 bytes.
+ * @param leaf A 32-byte hash.
+ * @param siblings The 32-byte sibling hashes, from the leaf upward. `areLeft[i]` is true if sibling i is the left
+ * child.
  */
 export function blake2bRoot(
   tag: Uint8Array,
@@ -119,7 +121,7 @@ export function blake2bRoot(
   memory.set(leaf, areLeft[0] ? right : left);
   for (let i = 0; i < siblings.length; i++) {
     memory.set(siblings[i]!, areLeft[i] ? left : right);
-    // What comes out stands where the next level needs it.
+    // Write the output directly to where the next level reads it.
     const next = i + 1 === siblings.length ? 0 : areLeft[i + 1] ? right : left;
     run(BEGINNING_ADDRESS, length, -1, next, HALF_LENGTH);
   }
@@ -152,7 +154,7 @@ function xorWith(i: number, value: readonly number[]): number[] {
   return [wasm.GET, word(i), ...value, wasm.I64_XOR, wasm.SET, word(i)];
 }
 
-/** Columns, then diagonals, each with two words of the message. */
+/** Emits one round, which mixes the columns and then the diagonals, each with two message words. */
 function round(permutation: readonly number[]): number[] {
   return EIGHT.flatMap((i) => {
     const shift = i < 4 ? 0 : 1;
@@ -161,7 +163,7 @@ function round(permutation: readonly number[]): number[] {
   });
 }
 
-/** The function G of the RFC. */
+/** Emits the mixing function G from the RFC. */
 function mix(a: number, b: number, c: number, d: number, message: readonly [number, number]): number[] {
   const half = (index: number, turnD: number, turnB: number) => [
     ...[wasm.GET, word(a), wasm.GET, word(b), wasm.I64_ADD],
@@ -174,7 +176,7 @@ function mix(a: number, b: number, c: number, d: number, message: readonly [numb
   return [...half(message[0], 32, 24), ...half(message[1], 16, 63)];
 }
 
-/** target = (target ⊕ other) turned right. */
+/** Emits target = (target ⊕ other) rotated right by `count` bits. */
 function turn(target: number, other: number, count: number): number[] {
   return [
     ...[wasm.GET, word(target), wasm.GET, word(other), wasm.I64_XOR],
@@ -182,7 +184,7 @@ function turn(target: number, other: number, count: number): number[] {
   ];
 }
 
-/** The initialisation vector, and the same with the parameter block of digests of 32 bytes. */
+/** Returns the initialization vector, followed by a copy XORed with the parameter block for 32-byte digests. */
 function constants(): Uint8Array {
   const words = BigUint64Array.of(...INITIAL_VECTOR, ...INITIAL_VECTOR);
   words[8]! ^= 0x0101_0020n;

@@ -2,14 +2,14 @@ import { blake2bOfParts, blake2bRoot } from "./blake2b-kernel.ts";
 import { encodeLabel } from "./label.ts";
 
 /**
- * BLAKE2b-256 of `tag ‖ parts`, the tag raw: no length byte, no separator (01 section 2.2.1). The digest length is
- * a parameter of BLAKE2b, so this is not a truncation of the 64-byte form. Returns 32 bytes.
+ * Returns the 32-byte BLAKE2b-256 hash of `tag ‖ parts`. The tag has no length prefix or separator (01 section 2.2.1).
+ * The digest length is a BLAKE2b parameter, so the result is not a truncated BLAKE2b-512 hash.
  */
 export function blake2b256(tag: string, ...parts: readonly Uint8Array[]): Uint8Array {
   return digest(32, tag, parts);
 }
 
-/** BLAKE2b-512 of `tag ‖ parts`; 64 bytes. See `blake2b256`. */
+/** Returns the 64-byte BLAKE2b-512 hash of `tag ‖ parts`. See `blake2b256`. */
 export function blake2b512(tag: string, ...parts: readonly Uint8Array[]): Uint8Array {
   return digest(64, tag, parts);
 }
@@ -19,8 +19,9 @@ function digest(length: 32 | 64, tag: string, parts: readonly Uint8Array[]): Uin
 }
 
 /**
- * The root over a leaf and its siblings, upwards, where a node is the BLAKE2b-256 of a tag (at most 64 bytes), its left and
- * its right child. Hashes have 32 bytes each; `areLeft` tells for each sibling whether it stands on the left.
+ * Computes a Merkle root from a leaf and its siblings, ordered from the leaf upward. Each node is the BLAKE2b-256 hash
+ * of `tag` (at most 64 bytes), the left child and the right child. All hashes are 32 bytes. `areLeft[i]` is true if
+ * sibling i is the left child.
  */
 export function blake2b256Root(
   tag: string,

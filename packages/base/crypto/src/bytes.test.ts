@@ -17,7 +17,7 @@ import { CryptoError } from "./error.ts";
 const u64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
 describe("integers", () => {
-  test("round trip in both byte orders", () => {
+  test("round-trip in both byte orders", () => {
     fc.assert(
       fc.property(u64, (value) => {
         expect(readU64le(u64le(value))).toBe(value);
@@ -27,7 +27,7 @@ describe("integers", () => {
     );
   });
 
-  test("refuse what does not fit", () => {
+  test("reject out-of-range values", () => {
     for (const bad of [-1n, 2n ** 64n]) {
       expect(() => u64le(bad)).toThrow(expect.objectContaining({ code: "IntegerOutOfRange" }));
       expect(() => u64be(bad)).toThrow(CryptoError);
@@ -36,7 +36,7 @@ describe("integers", () => {
     expect(u32le(0x04030201)).toEqual(Uint8Array.of(1, 2, 3, 4));
   });
 
-  test("read within bounds only, also from a view into a larger buffer", () => {
+  test("are read only within bounds, including from a view of a larger buffer", () => {
     const inner = Uint8Array.of(9, 9, 1, 0, 0, 0, 0, 0, 0, 0, 9).subarray(1, 10);
     expect(readU64le(inner, 1)).toBe(1n);
     expect(() => readU64le(inner, 2)).toThrow(expect.objectContaining({ code: "LengthMismatch" }));
@@ -45,7 +45,7 @@ describe("integers", () => {
 });
 
 describe("comparison", () => {
-  test("equality agrees with order", () => {
+  test("equality is consistent with ordering", () => {
     fc.assert(
       fc.property(fc.uint8Array(), fc.uint8Array(), (a, b) => {
         expect(equalBytes(a, b)).toBe(compareBytes(a, b) === 0);
@@ -54,7 +54,7 @@ describe("comparison", () => {
     );
   });
 
-  test("finds a difference of one bit anywhere, in short byte strings and in long ones", () => {
+  test("detects a single-bit difference anywhere in short and long byte strings", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 400 }), fc.nat(), (bytes, bit) => {
         expect(equalBytes(bytes, bytes.slice())).toBe(true);
@@ -66,7 +66,7 @@ describe("comparison", () => {
     );
   });
 
-  test("a prefix sorts first, bytes compare unsigned", () => {
+  test("sorts a prefix first and compares bytes as unsigned", () => {
     expect(compareBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBeLessThan(0);
     expect(compareBytes(Uint8Array.of(0x7f), Uint8Array.of(0x80))).toBeLessThan(0);
   });
@@ -82,18 +82,18 @@ describe("hex", () => {
     );
   });
 
-  test("is lowercase, of a view into a larger buffer too", () => {
+  test("is lowercase and handles a view of a larger buffer", () => {
     expect(bytesToHex(Uint8Array.of(0xff, 0x0a, 0xbc, 0, 0xff).subarray(1, 4))).toBe("0abc00");
   });
 
-  test("refuses other text", () => {
+  test("rejects invalid input", () => {
     for (const bad of ["0", "zz", "0x00", " 00"]) {
       expect(() => hexToBytes(bad)).toThrow(expect.objectContaining({ code: "InvalidHex" }));
     }
   });
 });
 
-test("texts and hex are the platform's, short or long", () => {
+test("UTF-8 and hex encoding match the platform for short and long input", () => {
   const ascii = fc.string({ maxLength: 80, size: "max" });
   fc.assert(
     fc.property(ascii, fc.string({ unit: "binary", maxLength: 2 }), (start, end) => {

@@ -5,10 +5,13 @@ export { concatBytes as concat } from "@noble/hashes/utils.js";
 
 const encoder = new TextEncoder();
 
-/** Bytes up to which engines keep an array among their objects; longer ones, and views, have a buffer that costs several times more. */
+/**
+ * The largest typed array, in bytes, that engines store on the heap. Longer arrays and views need a separate buffer,
+ * which costs several times more.
+ */
 const SHORT = 64;
 
-/** UTF-8 bytes of a string. */
+/** Encodes a string as UTF-8. */
 export function utf8(text: string): Uint8Array {
   if (text.length > SHORT) return encoder.encode(text);
   const bytes = new Uint8Array(text.length);
@@ -24,8 +27,8 @@ const NodeBuffer = globalThis.process?.getBuiltinModule?.("node:buffer").Buffer;
 const hexSource = NodeBuffer?.alloc(SHORT);
 
 /**
- * Lowercase hex. In Node.js it is a string of one piece: one that was put together byte by byte takes 30 bytes of memory
- * for each, and nodes keep thousands as keys.
+ * Encodes bytes as lowercase hex. In Node.js the result is a flat string. A string built by concatenation uses 30 bytes
+ * of memory per input byte, and nodes hold thousands of these strings as map keys.
  */
 export function bytesToHex(bytes: Uint8Array): string {
   if (NodeBuffer === undefined || hexSource === undefined) return nobleBytesToHex(bytes);
@@ -37,21 +40,21 @@ export function bytesToHex(bytes: Uint8Array): string {
   return hex;
 }
 
-/** Bytes of a hex string of even length, either case. Throws `InvalidHex`. */
+/** Decodes an even-length hex string in either case. Throws `InvalidHex`. */
 export function hexToBytes(hex: string): Uint8Array {
   try {
     return nobleHexToBytes(hex);
   } catch (cause) {
-    throw new CryptoError("InvalidHex", "not a hex string of even length", { cause });
+    throw new CryptoError("InvalidHex", "expected a hex string of even length", { cause });
   }
 }
 
 const nativeEqual = globalThis.process?.getBuiltinModule?.("node:crypto").timingSafeEqual;
 
-/** From this length on Node.js compares faster than a loop here, the way there included. */
+/** The length from which Node.js's native comparison beats a JavaScript loop, including call overhead. */
 const LONG = 128;
 
-/** Whether two byte strings are equal, in time that depends on their lengths only. */
+/** Returns whether two byte strings are equal. The running time depends only on their lengths. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   if (a.length >= LONG && nativeEqual !== undefined) return nativeEqual(a, b);
@@ -60,14 +63,20 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return difference === 0;
 }
 
-/** All ones (-1) where two byte strings of one length are equal, else 0: for code that must not branch on it. */
+/**
+ * Returns all ones (-1) if two equal-length byte strings match, or 0 otherwise. Use it in code that must not branch on
+ * the result.
+ */
 export function equalMask(a: Uint8Array, b: Uint8Array): number {
   let difference = 0;
   for (let i = 0; i < a.length; i++) difference |= a[i]! ^ b[i]!;
   return (difference - 1) >> 31;
 }
 
-/** Lexicographic order of byte strings (a prefix sorts first): negative, zero or positive. Variable time. */
+/**
+ * Compares byte strings lexicographically (a prefix sorts first), and returns a negative, zero or positive number. Runs
+ * in variable time.
+ */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length);
   for (let i = 0; i < shared; i++) {
@@ -77,42 +86,42 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length;
 }
 
-/** Four bytes, little-endian. Throws `IntegerOutOfRange`. */
+/** Encodes an integer as four little-endian bytes. Throws `IntegerOutOfRange`. */
 export function u32le(value: number): Uint8Array {
   requireUnsigned(value, 0xffff_ffff);
   return lowBytes(value, 4);
 }
 
-/** The low `width` bytes of an integer, little-endian two's complement. */
+/** Returns the low `width` bytes of an integer, in little-endian two's complement. */
 export function lowBytes(value: number, width: 1 | 2 | 4): Uint8Array {
   const out = new Uint8Array(width);
   for (let i = 0; i < width; i++) out[i] = value >>> (8 * i);
   return out;
 }
 
-/** Eight bytes, little-endian. Throws `IntegerOutOfRange`. */
+/** Encodes an integer as eight little-endian bytes. Throws `IntegerOutOfRange`. */
 export function u64le(value: bigint): Uint8Array {
   return u64(value, true);
 }
 
-/** Eight bytes, big-endian. Throws `IntegerOutOfRange`. */
+/** Encodes an integer as eight big-endian bytes. Throws `IntegerOutOfRange`. */
 export function u64be(value: bigint): Uint8Array {
   return u64(value, false);
 }
 
-/** Reads eight little-endian bytes at `offset`. Throws `LengthMismatch` when they are not there. */
+/** Reads a little-endian u64 at `offset`. Throws `LengthMismatch` if fewer than eight bytes remain. */
 export function readU64le(bytes: Uint8Array, offset = 0): bigint {
   requireEight(bytes, offset);
   return joined(littleEndian32(bytes, offset + 4), littleEndian32(bytes, offset));
 }
 
-/** Reads eight big-endian bytes at `offset`. Throws `LengthMismatch` when they are not there. */
+/** Reads a big-endian u64 at `offset`. Throws `LengthMismatch` if fewer than eight bytes remain. */
 export function readU64be(bytes: Uint8Array, offset = 0): bigint {
   requireEight(bytes, offset);
   return joined(bigEndian32(bytes, offset), bigEndian32(bytes, offset + 4));
 }
 
-// Byte by byte: a view would give every small array a buffer of its own, which costs several times as much.
+// Write byte by byte. A DataView would force each small array to allocate a buffer, which is several times slower.
 
 function u64(value: bigint, littleEndian: boolean): Uint8Array {
   requireU64(value);
@@ -140,23 +149,27 @@ function bigEndian32(bytes: Uint8Array, offset: number): number {
 
 function requireEight(bytes: Uint8Array, offset: number): void {
   if (offset < 0 || bytes.length - offset < 8) {
-    throw new CryptoError("LengthMismatch", `need 8 bytes at offset ${offset}, have ${bytes.length} in all`, {
-      data: { found: Math.max(0, bytes.length - offset), required: 8 },
-    });
+    throw new CryptoError(
+      "LengthMismatch",
+      `cannot read 8 bytes at offset ${offset} of a ${bytes.length}-byte input`,
+      {
+        data: { found: Math.max(0, bytes.length - offset), required: 8 },
+      },
+    );
   }
 }
 
-/** Throws `IntegerOutOfRange` unless `value` is an integer of 0..max. */
+/** Throws `IntegerOutOfRange` unless `value` is an integer from 0 to `max`. */
 export function requireUnsigned(value: number, max: number): void {
   if (!Number.isInteger(value) || value < 0 || value > max) {
-    throw new CryptoError("IntegerOutOfRange", `integer must be of 0..${max}`);
+    throw new CryptoError("IntegerOutOfRange", `expected an integer between 0 and ${max}`);
   }
 }
 
-/** Throws `IntegerOutOfRange` unless `value` is of 0..2^64-1. */
+/** Throws `IntegerOutOfRange` unless `value` is between 0 and 2^64-1. */
 export function requireU64(value: bigint): void {
-  // Cheaper than two comparisons: transactions hold thousands of these.
+  // This is faster than two comparisons, which matters because a transaction contains thousands of integers.
   if (BigInt.asUintN(64, value) !== value) {
-    throw new CryptoError("IntegerOutOfRange", "integer must be of 0..2^64-1");
+    throw new CryptoError("IntegerOutOfRange", "expected an integer between 0 and 2^64-1");
   }
 }

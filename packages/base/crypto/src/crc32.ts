@@ -8,7 +8,9 @@ const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   return remainder;
 });
 
-/** CRC-32/ISO-HDLC (the one of zlib) as an unsigned 32-bit number. Guards against typing errors, not attackers. */
+/**
+ * Returns the CRC-32/ISO-HDLC checksum (as used by zlib) as an unsigned 32-bit number. It detects typos, not tampering.
+ */
 export function crc32(bytes: Uint8Array): number {
   let remainder = 0xffff_ffff;
   for (const byte of bytes) remainder = TABLE[(remainder ^ byte) & 0xff]! ^ (remainder >>> 8);

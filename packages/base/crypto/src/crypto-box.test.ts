@@ -16,7 +16,7 @@ const privateKey = Scalar.fromBigInt(12345n);
 const publicKey = Point.multiplyBase(privateKey);
 
 describe("crypto box", () => {
-  test("opens what was sealed", () => {
+  test("decrypts what it encrypted", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (plaintext) => {
         const box = cryptoBoxEncrypt(publicKey, plaintext);
@@ -28,7 +28,7 @@ describe("crypto box", () => {
     );
   });
 
-  test("a wrong tag is an outcome with garbage of the same length, not an exception", () => {
+  test("returns same-length garbage instead of throwing if the tag is wrong", () => {
     const plaintext = new Uint8Array(34).fill(1);
     const box = cryptoBoxEncrypt(publicKey, plaintext);
     const altered = box.slice();
@@ -44,7 +44,7 @@ describe("crypto box", () => {
     expect(() => cryptoBoxOpen(privateKey, altered)).toThrow(expect.objectContaining({ code: "MacFailed" }));
   });
 
-  test("many are opened as one is, whatever stands between them", () => {
+  test("batch decryption matches single decryption, even with invalid boxes in the batch", () => {
     const boxes = [34, 0, 187].map((length) =>
       cryptoBoxEncrypt(publicKey, new Uint8Array(length).fill(length)),
     );
@@ -59,7 +59,7 @@ describe("crypto box", () => {
     expect(cryptoBoxDecrypt(privateKey, altered)).toEqual({ authentic: false, garbage: openings[2]?.bytes });
   });
 
-  test("names what is wrong with bytes that are no box", () => {
+  test("reports why malformed input is not a valid box", () => {
     const box = cryptoBoxEncrypt(publicKey, new Uint8Array(3));
     const patched = (offsetFromEnd: number, value: number) => {
       const copy = box.slice();
@@ -71,11 +71,11 @@ describe("crypto box", () => {
     refusal(new Uint8Array(49), "TooShort");
     refusal(patched(2, 2), "WrongMagicBytes");
     refusal(patched(1, 1), "UnknownAlgorithm");
-    // An odd first byte makes a negative field element: no Ristretto encoding.
+    // An odd first byte encodes a negative field element, which is not a valid Ristretto encoding.
     refusal(concat(new Uint8Array(3), Uint8Array.of(1), box.slice(4)), "Key");
   });
 
-  test("any bytes give an opening or a typed error", () => {
+  test("returns a result or throws a typed error for any input", () => {
     const footer = cryptoBoxEncrypt(publicKey, new Uint8Array(0));
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), fc.boolean(), (bytes, withFooter) => {

@@ -4,34 +4,34 @@ import { concat, equalMask } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 import { hkdfBlake2b512 } from "./hkdf.ts";
 
-/** Bytes a box adds to its plaintext: ephemeral key (32), tag (16), magic (1), algorithm (1). */
+/** The number of bytes that a box adds to its plaintext: ephemeral key (32), tag (16), magic (1) and algorithm (1). */
 export const CRYPTO_BOX_FOOTER_LENGTH = 50;
 
 const TAG_LENGTH = 16;
 const NO_AAD = new Uint8Array(0);
 const MAGIC = 1;
-/** Minor versions this implementation can open and make. */
+/** The minor versions that this implementation can encrypt and decrypt. */
 const SUPPORTED_VERSIONS: readonly number[] = [0];
 
-/** What opening a box yields. A wrong tag is an outcome, not an exception. */
+/** The result of decrypting a box. A tag mismatch is reported here instead of being thrown. */
 export type CryptoBoxOpening =
   | { readonly authentic: true; readonly plaintext: Uint8Array }
   | { readonly authentic: false; readonly garbage: Uint8Array };
 
 /**
- * The same for code that must not tell its host whether a box was genuine (the ingest enclave): it works on with what it
- * got, and selects by the mask.
+ * The result of decrypting a box in code that must not reveal to its host whether the box was authentic, such as the
+ * ingest enclave. The caller processes `bytes` either way and uses the mask to select the outcome.
  */
 export interface MaskedOpening {
-  /** The plaintext, or garbage of its length. */
+  /** The plaintext, or garbage of the same length. */
   readonly bytes: Uint8Array;
-  /** All ones (-1) for a genuine box, else 0. */
+  /** All ones (-1) if the box is authentic, or 0 otherwise. */
   readonly authentic: number;
 }
 
 /**
- * Seals `plaintext` to a Ristretto public key: the sender stays anonymous, the result is 50 bytes longer
- * (01 section 2.8).
+ * Encrypts `plaintext` to a Ristretto public key without identifying the sender. The result is 50 bytes longer than the
+ * plaintext (01 section 2.8).
  */
 export function cryptoBoxEncrypt(
   recipient: Point,
@@ -50,20 +50,20 @@ export function cryptoBoxEncrypt(
 }
 
 /**
- * Opens a box with the recipient's private key. Throws `TooShort`, `WrongMagicBytes`, `UnknownAlgorithm` or `Key`
- * for what is no box at all; the same work is done whether or not the tag matches.
+ * Decrypts a box with the recipient's private key, doing the same work whether or not the tag matches. Throws
+ * `TooShort`, `WrongMagicBytes`, `UnknownAlgorithm` or `Key` if the box is malformed.
  */
 export function cryptoBoxDecrypt(privateKey: Scalar, cryptogram: Uint8Array): CryptoBoxOpening {
   const parts = splitBox(cryptogram);
   const ephemeral = Point.tryDecode(parts.ephemeral);
-  if (ephemeral === undefined) throw new CryptoError("Key", "the ephemeral key of the box does not decode");
+  if (ephemeral === undefined) throw new CryptoError("Key", "the box's ephemeral key is not a valid point");
   const { bytes, authentic } = openWith(ephemeral.multiply(privateKey).encode(), parts);
   return authentic === 0 ? { authentic: false, garbage: bytes } : { authentic: true, plaintext: bytes };
 }
 
 /**
- * Opens many boxes of one recipient, at a lower price each than `cryptoBoxDecrypt`; undefined for what is no box at all.
- * Nothing that is done depends on which of the others are genuine.
+ * Decrypts many boxes for one recipient, faster per box than `cryptoBoxDecrypt`. Malformed boxes yield undefined. The
+ * work done does not depend on which of the well-formed boxes are authentic.
  */
 export function cryptoBoxDecryptBatch(
   privateKey: Scalar,
@@ -86,25 +86,32 @@ export function cryptoBoxDecryptBatch(
   return openings;
 }
 
-/** `cryptoBoxDecrypt` for clients, which need no uniform shape: the plaintext, or `MacFailed` thrown. */
+/**
+ * Decrypts a box and returns the plaintext, or throws `MacFailed`. Intended for clients, which do not need to hide
+ * whether decryption succeeded.
+ */
 export function cryptoBoxOpen(privateKey: Scalar, cryptogram: Uint8Array): Uint8Array {
   const opening = cryptoBoxDecrypt(privateKey, cryptogram);
-  if (!opening.authentic) throw new CryptoError("MacFailed", "the box was altered or is for another key");
+  if (!opening.authentic)
+    throw new CryptoError(
+      "MacFailed",
+      "cannot decrypt the box: it was modified or encrypted to a different key",
+    );
   return opening.plaintext;
 }
 
-/** The largest minor version that both sides know. Throws `NoAcceptableVersions`. */
+/** Returns the highest minor version that both sides support. Throws `NoAcceptableVersions`. */
 export function negotiateCryptoBoxVersion(acceptable: readonly number[]): number {
   const common = acceptable.filter((version) => SUPPORTED_VERSIONS.includes(version));
   if (common.length === 0) {
-    throw new CryptoError("NoAcceptableVersions", "no version of the box is known to both sides");
+    throw new CryptoError("NoAcceptableVersions", "no crypto box version is supported by both sides");
   }
   return Math.max(...common);
 }
 
 interface BoxParts {
   readonly ciphertext: Uint8Array;
-  /** 32 bytes. */
+  /** The 32-byte ephemeral public key. */
   readonly ephemeral: Uint8Array;
   readonly tag: Uint8Array;
 }
@@ -112,12 +119,12 @@ interface BoxParts {
 function splitBox(cryptogram: Uint8Array): BoxParts {
   const start = cryptogram.length - CRYPTO_BOX_FOOTER_LENGTH;
   if (start < 0) {
-    throw new CryptoError("TooShort", `a box has at least 50 bytes, got ${cryptogram.length}`, {
+    throw new CryptoError("TooShort", `expected a box of at least 50 bytes, got ${cryptogram.length}`, {
       data: { found: cryptogram.length, required: CRYPTO_BOX_FOOTER_LENGTH },
     });
   }
   const [magic, algorithm] = cryptogram.subarray(-2);
-  if (magic !== MAGIC) throw new CryptoError("WrongMagicBytes", "not a box: wrong magic byte");
+  if (magic !== MAGIC) throw new CryptoError("WrongMagicBytes", "invalid box: wrong magic byte");
   if (algorithm === undefined || !SUPPORTED_VERSIONS.includes(algorithm)) {
     throw new CryptoError("UnknownAlgorithm", `unknown algorithm ${algorithm}`, {
       data: { algorithm: algorithm ?? -1 },
@@ -141,8 +148,8 @@ function trySplitBox(cryptogram: Uint8Array): BoxParts | undefined {
 
 function openWith(sharedSecret: Uint8Array, { ciphertext, tag }: BoxParts): MaskedOpening {
   const { key, nonce } = deriveKey(sharedSecret);
-  // Decryption proper stops at a wrong tag. Encryption adds the same key stream, which takes it away here; sealing what
-  // comes of it again gives the expected tag, at a cost that does not depend on the outcome.
+  // Normal decryption aborts on a wrong tag. Encrypting the ciphertext applies the same keystream and so recovers the
+  // plaintext. Encrypting that again produces the expected tag, at a cost that does not depend on the outcome.
   const bytes = aesGcm.encrypt(key, nonce, NO_AAD, ciphertext).slice(0, ciphertext.length);
   const expectedTag = aesGcm.encrypt(key, nonce, NO_AAD, bytes).subarray(ciphertext.length);
   return { bytes, authentic: equalMask(expectedTag, tag) };

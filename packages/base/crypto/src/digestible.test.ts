@@ -8,7 +8,7 @@ function hex<T>(context: string, schema: Digestible<T>, value: T): string {
   return bytesToHex(digest32(context, schema, value));
 }
 
-describe("quotable digests of 01 section 5.3", () => {
+describe("example digests from 01 section 5.3", () => {
   test("built-in types", () => {
     expect(hex("test", d.u64, 0n)).toBe("03f063980e019550fa56b4d86e19336b1e0e57d98582a74767331d6be1fb3d1c");
     const none = "23d56dc3e2eba2a6e4b71e17e2b813080ca618c2f754d82d7a134b8c9fe95506";
@@ -97,9 +97,9 @@ describe("omission", () => {
     nested: undefined,
   };
 
-  test("a struct grown by empty fields keeps its digest", () => {
+  test("adding empty fields to a struct does not change its digest", () => {
     expect(hex("r", newer, empty)).toBe(hex("r", older, { id: 5n }));
-    // An option forwards the mode: an empty list inside it vanishes too.
+    // An option forwards the mode, so an empty list inside it is omitted too.
     expect(hex("r", newer, { ...empty, nested: [] })).toBe(hex("r", older, { id: 5n }));
   });
 
@@ -107,7 +107,7 @@ describe("omission", () => {
     expect(hex("r", newer, { ...empty, extra: 0n })).not.toBe(hex("r", newer, empty));
   });
 
-  test("omitWhen leaves out exactly its literal", () => {
+  test("omitWhen omits only the specified value", () => {
     const schema = d.struct<{ id: bigint; version: number }>("Record", [
       ["id", d.u64],
       ["version", d.u32, { omitWhen: 1 }],
@@ -116,7 +116,7 @@ describe("omission", () => {
     expect(hex("r", schema, { id: 5n, version: 0 })).not.toBe(hex("r", older, { id: 5n }));
   });
 
-  test("a field cannot be both never and sometimes omitted", () => {
+  test("a field cannot have both neverOmit and omitWhen", () => {
     expect(() => d.struct<{ a: number }>("X", [["a", d.u32, { neverOmit: true, omitWhen: 1 }]])).toThrow(
       TypeError,
     );
@@ -133,7 +133,7 @@ describe("omission", () => {
   });
 });
 
-test("a value longer than what is absorbed at once is hashed as its messages are", () => {
+test("a value longer than the absorb buffer hashes the same as its individual messages", () => {
   const value = { start: 1n, long: new Uint8Array(25_000).fill(7), end: "e" };
   const schema = d.struct<typeof value>("Long", [
     ["start", d.u64],
@@ -158,7 +158,7 @@ test("a value longer than what is absorbed at once is hashed as its messages are
   expect(hex("r", schema, value)).toBe(bytesToHex(transcript.challenge("digest32", 32)));
 });
 
-test("names may be long, up to ten thousand bytes; the next digest is right", () => {
+test("accepts names of up to ten thousand bytes, and the next digest is still correct", () => {
   const expected = hex("r", d.u64, 1n);
   const nested = (length: number) => {
     const name = "n".repeat(length);
@@ -185,7 +185,7 @@ test("names may be long, up to ten thousand bytes; the next digest is right", ()
   expect(hex("r", nested(6_000), 1n)).toBe(bytesToHex(transcript.challenge("digest32", 32)));
 });
 
-test("bytes of a usual length have the digest of any bytes, whatever their length", () => {
+test("bytesOf produces the same digest as bytes at any length", () => {
   const structOf = (data: Digestible<Uint8Array>) =>
     d.struct<{ id: bigint; data: Uint8Array; key: Uint8Array }>("S", [
       ["id", d.u64],
@@ -203,14 +203,14 @@ test("bytes of a usual length have the digest of any bytes, whatever their lengt
   );
 });
 
-test("what a schema reads may be a digest of its own", () => {
+test("a schema may compute another digest while reading a value", () => {
   const inner = (value: bigint) => digest32("inner", d.u64, value);
   const schema = d.pair(d.u64, d.from(inner, d.bytes));
   const plain = d.pair(d.u64, d.bytes);
   expect(hex("r", schema, [1n, 2n])).toBe(hex("r", plain, [1n, inner(2n)]));
 });
 
-test("schemas that others made, without `d`, can be parts", () => {
+test("custom schemas not built with `d` can be nested", () => {
   const own: Digestible<string> = {
     full: (transcript, context, value) => d.str.full(transcript, context, `own ${value}`),
     mayOmit: (transcript, context, value) => d.str.mayOmit(transcript, context, value && `own ${value}`),
@@ -231,7 +231,7 @@ describe("types", () => {
     expect(new Set(digests).size).toBe(digests.length);
   });
 
-  test("values outside their type are refused", () => {
+  test("rejects values that are out of range for their type", () => {
     const refused = (run: () => unknown) =>
       expect(run).toThrow(expect.objectContaining({ code: "IntegerOutOfRange" }));
     refused(() => digest32("t", d.u16, 65536));
@@ -261,7 +261,7 @@ describe("types", () => {
     );
   });
 
-  test("a transparent choice stands for its payload", () => {
+  test("a transparent enum hashes as its payload", () => {
     const schema = d.transparent<bigint | string>((value) =>
       typeof value === "string" ? d.from((v) => String(v), d.str) : d.from((v) => BigInt(v), d.u64),
     );
@@ -270,7 +270,7 @@ describe("types", () => {
   });
 });
 
-test("a struct in halves is hashed as the whole", () => {
+test("a struct written in halves hashes the same as the whole struct", () => {
   type Both = { a: number; b: string };
   const value = { a: 7, b: "Moose" };
   const halves = new Transcript("digestible");

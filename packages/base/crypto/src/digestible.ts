@@ -17,23 +17,23 @@ import { within } from "./schema-parts.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
 
 /**
- * How values of type T are written to a transcript (01 section 2.4): the schema states names, order and omission
- * rules once.
+ * A schema that defines how values of type T are written to a transcript, including names, order and omission rules (01
+ * section 2.4).
  *
- * `full` always writes a node; `mayOmit` may write nothing for an empty value.
+ * `full` always writes a node. `mayOmit` may write nothing if the value is empty.
  */
 export interface Digestible<T> {
   readonly full: (transcript: Transcript, context: string | Uint8Array, value: T) => void;
   readonly mayOmit: (transcript: Transcript, context: string | Uint8Array, value: T) => void;
-  /** How other schemas write it as a part of theirs; those that `d` makes have it. */
+  /** Prepares this schema for nesting inside another. Every schema built with `d` has it. */
   readonly prepare?: Prepare<T>;
 }
 
-/** How one field departs from "written under its own name, omitted when empty". */
+/** Overrides for a field's default behavior, which is to be omitted when empty. */
 export interface FieldRule {
-  /** Empty values are written too. */
+  /** Writes the field even if it is empty. */
   readonly neverOmit?: true;
-  /** The value that is left out although it is not empty. */
+  /** A non-empty value for which the field is omitted. */
   readonly omitWhen?: string | number | bigint | boolean;
 }
 
@@ -45,16 +45,19 @@ type FieldOf<T, Key extends keyof T & string> =
   | readonly [name: Snake<Key>, schema: Digestible<T[Key]>, rule?: FieldRule & { readonly key?: Key }]
   | readonly [name: string, schema: Digestible<T[Key]>, rule: FieldRule & { readonly key: Key }];
 
-/** `[context, schema, rule?]`; the property is `rule.key`, or the context in camel case. */
+/**
+ * A field, as `[context, schema, rule?]`. It reads the property `rule.key`, which defaults to the context in camel
+ * case.
+ */
 export type StructField<T> = { [Key in keyof T & string]-?: FieldOf<T, Key> }[keyof T & string];
 
-/** `[variant name]` without payload, or `[variant name, schema]` with one. */
+/** An enum variant, as `[name]`, or `[name, schema]` if it has a payload. */
 export type VariantCase<T> = readonly [name: string, payload?: Digestible<T>];
 
-/** The label of a digest, and its length. */
+/** The label and length of the digest challenge. */
 const DIGEST = concat(utf8("digest32"), u32le(32));
 
-/** Writes `value` under `context`, empty or not. */
+/** Appends `value` to the transcript under `context`, even if it is empty. */
 export function appendDigestible<T>(
   transcript: Transcript,
   context: string | Uint8Array,
@@ -66,7 +69,7 @@ export function appendDigestible<T>(
 
 const DIGESTIBLE = new Transcript("digestible");
 
-/** The canonical 32-byte hash of `value` under a context that separates its uses. */
+/** Returns the canonical 32-byte hash of `value`. `context` provides domain separation. */
 export function digest32<T>(context: string | Uint8Array, schema: Digestible<T>, value: T): Uint8Array {
   const transcript = DIGESTIBLE.clone();
   schema.full(transcript, context, value);
@@ -77,7 +80,7 @@ export function digest32<T>(context: string | Uint8Array, schema: Digestible<T>,
 
 const asItIs = (value: Uint8Array): Uint8Array => value;
 
-/** The schemas of 01 section 2.4. */
+/** The schema constructors for the types in 01 section 2.4. */
 export const d = {
   u16: unsigned(2, 0xffff),
   u32: unsigned(4, 0xffff_ffff),
@@ -90,32 +93,32 @@ export const d = {
   i32: signed(4),
   i64: long("int", (value) => {
     if (BigInt.asIntN(64, value) !== value) {
-      throw new CryptoError("IntegerOutOfRange", "integer must be of -2^63..2^63-1");
+      throw new CryptoError("IntegerOutOfRange", "expected an integer between -2^63 and 2^63-1");
     }
     return value;
   }),
   bool: bool(),
-  /** Byte string; left out of a struct when empty. */
+  /** A byte string. Omitted from a struct if empty. */
   bytes: omissible("bytes", asItIs),
-  /** The same, written fastest at the length that it nearly always has. */
+  /** A byte string that hashes like `bytes` but is faster when its length is `usualLength`. */
   bytesOf: (usualLength: number): Digestible<Uint8Array> => omissible("bytes", asItIs, usualLength),
-  /** Text, hashed as UTF-8; left out of a struct when empty. */
+  /** A string, hashed as UTF-8. Omitted from a struct if empty. */
   str: omissible("str", utf8),
-  /** Compressed Ristretto point, 32 bytes. */
+  /** A 32-byte compressed Ristretto point. */
   ristretto: bytes("ristretto", 32),
-  /** Scalar, 32 bytes little-endian. */
+  /** A 32-byte little-endian scalar. */
   scalar: bytes("scalar", 32),
-  /** Compressed Ed25519 point, 32 bytes. The protocol's key type is `ed25519Public`. */
+  /** A 32-byte compressed Ed25519 point. For a public key, use `ed25519PublicDigestible`. */
   ed25519: bytes("ed25519", 32),
-  /** X25519 public key, 32 bytes. The protocol's key type is `x25519Public`. */
+  /** A 32-byte X25519 point. For a public key, use `x25519PublicDigestible`. */
   x25519: bytes("x25519", 32),
-  /** Ed25519 signature, 64 bytes. */
+  /** A 64-byte Ed25519 signature. */
   ed25519Signature: bytes("ed25519-sig", 64),
 
-  /** A list of anything but bytes (a list of u8 is `bytes`); left out of a struct when empty. */
+  /** A list of any type except u8, for which you use `bytes`. Omitted from a struct if empty. */
   list,
 
-  /** A value or nothing. Present values take no wrapper. */
+  /** An optional value. A present value is hashed without a wrapper. */
   option,
 
   pair<A, B>(first: Digestible<A>, second: Digestible<B>): Digestible<readonly [A, B]> {
@@ -131,8 +134,8 @@ export const d = {
   },
 
   /**
-   * The same in two halves, which are written one after the other under one context: a transcript behind the first can be cloned
-   * for all values that begin alike.
+   * A struct split into two schemas, to be written in order under the same context. After writing the first half, you
+   * can clone the transcript for all values that share those fields.
    */
   structInHalves<T>(
     name: string,
@@ -158,27 +161,27 @@ export const d = {
     );
   },
 
-  /** A one-field wrapper that is not transparent: an aggregate with the child "0", written from the bare value. */
+  /** A non-transparent single-field wrapper. The value is hashed as an aggregate with one child named "0". */
   newtype<T>(name: string, inner: Digestible<T>, rule: FieldRule = {}): Digestible<T> {
     return aggregate<T>(name, [child("0", inner, rule.neverOmit ? "full" : "mayOmit")]);
   },
 
   /**
-   * An enum: `which` names the position of a value's variant, `cases` the variants in declaration order.
-   * A payload schema takes the whole value; pick from it with `from`. Several payload fields are a `struct` or
-   * `tupleStruct` with an empty name.
+   * An enum. `which` returns the index of a value's variant, and `cases` lists the variants in declaration order. A
+   * payload schema receives the whole value, so use `from` to select the payload. For several payload fields, use a
+   * `struct` or `tupleStruct` with an empty name.
    */
   variant: variants,
 
-  /** Hashes what the first function finds in the value, in its place: no wrapper, the mode forwarded. */
+  /** Hashes the result of `pick` in place of the value. Adds no wrapper and forwards the mode. */
   from,
 
-  /** A transparent enum: the payload stands for the value. */
+  /** A transparent enum, which is hashed as its payload alone. */
   transparent,
 };
 
 function fieldOf<T>([context, schema, rule = {}]: StructField<T>): Child<T> {
-  // The types above tie each schema to the property it reads; the walk itself is uniform.
+  // The types above match each schema to its property, so the traversal can treat all fields alike.
   return property<T>(context, schema as Digestible<T[keyof T]>, rule, rule.key ?? camelCase(context));
 }
 

@@ -1,16 +1,19 @@
 import { EdwardsKey } from "@mobilecoin-ts/curve";
 import { bytesToHex } from "./bytes.ts";
 
-/** Keys that are kept decoded: the same few nodes and governors stand in message after message, and block after block. */
+/** The maximum number of decoded keys to cache. The same few node and governor keys recur in messages and blocks. */
 const MAX_KEYS = 1024;
 
-/** Signatures after which a key gets a table, which has paid for itself after as many more; and keys that have one at most. */
+/**
+ * The number of verifications after which a key gets a precomputed table (which pays off after as many again), and the
+ * maximum number of tables.
+ */
 const TABLE_AFTER = 8;
 const MAX_TABLES = 32;
 
 interface KnownKey {
   readonly key: EdwardsKey;
-  /** Signatures that were verified by it since tables were last given back. */
+  /** The number of verifications with this key since its table was last freed. */
   uses: number;
 }
 
@@ -30,12 +33,12 @@ function knownKey(publicKey: Uint8Array): KnownKey | undefined {
   return found;
 }
 
-/** Whether bytes stand for a point of the curve, as `EdwardsKey.tryDecode` has it. */
+/** Returns whether the bytes encode a curve point according to `EdwardsKey.tryDecode`. */
 export function isEd25519Point(publicKey: Uint8Array): boolean {
   return knownKey(publicKey) !== undefined;
 }
 
-/** The key to verify a signature by; undefined where the bytes stand for no point. */
+/** Returns the decoded key for verifying a signature, or undefined if the bytes do not encode a point. */
 export function verifyingKey(publicKey: Uint8Array): EdwardsKey | undefined {
   const found = knownKey(publicKey);
   if (found !== undefined && ++found.uses === TABLE_AFTER) {
@@ -46,7 +49,7 @@ export function verifyingKey(publicKey: Uint8Array): EdwardsKey | undefined {
   return found?.key;
 }
 
-/** Keys that are still in use soon have theirs again. */
+/** Frees all tables. Keys that are still in use will soon rebuild theirs. */
 function giveTablesBack(): void {
   for (const found of withTables) {
     found.key.dispose();
@@ -55,7 +58,7 @@ function giveTablesBack(): void {
   withTables.clear();
 }
 
-/** y-coordinates of the points of small order in every encoding, little-endian with the sign bit cleared. */
+/** Every encoding of the y-coordinates of small-order points, little-endian with the sign bit cleared. */
 const SMALL_ORDER = [
   "0000000000000000000000000000000000000000000000000000000000000000",
   "0100000000000000000000000000000000000000000000000000000000000000",
@@ -66,7 +69,7 @@ const SMALL_ORDER = [
   "c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a",
 ].map((hex) => Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16)));
 
-/** Whether 32 bytes stand for a point of order 1, 2, 4 or 8. */
+/** Returns whether 32 bytes encode a point of order 1, 2, 4 or 8. */
 export function isSmallOrderEd25519(bytes: Uint8Array): boolean {
   return SMALL_ORDER.some(
     (y) => y[0] === bytes[0] && y.every((byte, i) => byte === (i === 31 ? bytes[i]! & 0x7f : bytes[i])),

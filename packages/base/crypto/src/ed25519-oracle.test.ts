@@ -17,7 +17,7 @@ const littleEndian = (bytes: Uint8Array): bigint => BigInt(`0x${bytesToHex(bytes
 const le32 = (value: bigint): Uint8Array<ArrayBuffer> =>
   hexToBytes(value.toString(16).padStart(64, "0")).toReversed();
 
-/** Whether a signature holds by OpenSSL, which checks the same equation; where that is so by ours too. */
+/** Returns whether OpenSSL, which checks the same equation, accepts a signature. Our verifier must agree. */
 function agreedVerdict(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   const verdict = openssl.crypto.verify(null, message, openssl.publicKey(publicKey), signature);
   expect(ed25519VerifyStrict(publicKey, message, signature)).toBe(verdict);
@@ -26,7 +26,7 @@ function agreedVerdict(publicKey: Uint8Array, message: Uint8Array, signature: Ui
 
 const thirtyTwo = fc.uint8Array({ minLength: 32, maxLength: 32 });
 
-test("derives and signs as OpenSSL does, and agrees on signatures that were changed anywhere", () => {
+test("matches OpenSSL for key derivation, signing and verification of modified signatures", () => {
   fc.assert(
     fc.property(
       thirtyTwo,
@@ -47,7 +47,7 @@ test("derives and signs as OpenSSL does, and agrees on signatures that were chan
   );
 });
 
-test("takes for points what the library does", () => {
+test("accepts the same points as the library", () => {
   const isPoint = (bytes: Uint8Array): boolean => {
     try {
       Point.fromBytes(bytes, true);
@@ -67,7 +67,7 @@ test("takes for points what the library does", () => {
   );
 });
 
-test("verifies alike before a key has its table, with it, and when more keys are in use than have one", () => {
+test("verifies consistently with and without a table, and after tables are evicted", () => {
   const signers = Array.from({ length: 40 }, (_, i) => {
     const seed = new Uint8Array(32).fill(i);
     return { publicKey: ed25519PublicKey(seed), signature: ed25519Sign(seed, Uint8Array.of(i)) };
@@ -80,7 +80,7 @@ test("verifies alike before a key has its table, with it, and when more keys are
   }
 });
 
-test("agrees with OpenSSL on crafted signatures: torsion, responses beyond the order, coordinates that are not reduced", () => {
+test("agrees with OpenSSL on crafted signatures: torsion, oversized responses and unreduced coordinates", () => {
   const points = [0n, 1n, 2n, 3n, 4n, 5n, 6n, 7n].map((k) =>
     k === 0n ? Point.ZERO : torsion.multiplyUnsafe(k),
   );
@@ -100,7 +100,7 @@ test("agrees with OpenSSL on crafted signatures: torsion, responses beyond the o
       }
     }
   }
-  // Those whose challenge cancels the torsion, and no others.
+  // Only signatures whose challenge cancels the torsion are valid.
   expect(accepted).toBeGreaterThan(24);
   const large = (bytes: Uint8Array) => !isSmallOrderEd25519(bytes);
   const mixed = points.map((point) => Point.BASE.multiply(5n).add(point).toBytes());
@@ -113,7 +113,7 @@ test("agrees with OpenSSL on crafted signatures: torsion, responses beyond the o
   }
 });
 
-test("every encoding of a point of small order is known, and refused as key and as commitment", () => {
+test("rejects every encoding of a small-order point as a key or commitment", () => {
   const eight = [0n, 1n, 2n, 3n, 4n, 5n, 6n, 7n].map((k) =>
     k === 0n ? Point.ZERO : torsion.multiplyUnsafe(k),
   );

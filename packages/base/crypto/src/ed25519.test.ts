@@ -24,7 +24,7 @@ function challenge(commitment: Uint8Array, publicKey: Uint8Array, message: Uint8
 const torsion = Point.fromHex("c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a");
 
 describe("Ed25519", () => {
-  test("signs with the key that the bytes are now", () => {
+  test("signs with the current contents of a reused seed array", () => {
     const seed = new Uint8Array(32).fill(1);
     const message = utf8("a");
     const before = ed25519Sign(seed, message);
@@ -46,7 +46,7 @@ describe("Ed25519", () => {
     expect(ed25519VerifyStrict(publicKey, message, signature)).toBe(true);
   });
 
-  test("refuses other messages, keys and signatures", () => {
+  test("rejects the wrong message, key or signature", () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
@@ -66,7 +66,7 @@ describe("Ed25519", () => {
     );
   });
 
-  test("refuses a response that is not below the group order", () => {
+  test("rejects a response that is not below the group order", () => {
     const seed = new Uint8Array(32).fill(1);
     const message = utf8("m");
     const signature = ed25519Sign(seed, message);
@@ -74,7 +74,7 @@ describe("Ed25519", () => {
     expect(ed25519VerifyStrict(ed25519PublicKey(seed), message, shifted)).toBe(false);
   });
 
-  test("refuses a key of small order, under which anything verifies", () => {
+  test("rejects a small-order key, for which any message would verify", () => {
     const identity = Point.ZERO.toBytes();
     const commitment = Point.BASE.multiply(5n).toBytes();
     const signature = concat(commitment, scalarBytes(5n));
@@ -83,7 +83,7 @@ describe("Ed25519", () => {
     expect(() => checkEd25519PublicKey(identity)).not.toThrow();
   });
 
-  test("refuses a commitment of small order", () => {
+  test("rejects a small-order commitment", () => {
     const secret = 7n;
     const publicKey = Point.BASE.multiply(secret).toBytes();
     const commitment = Point.ZERO.toBytes();
@@ -93,7 +93,7 @@ describe("Ed25519", () => {
     expect(ed25519VerifyStrict(publicKey, message, concat(commitment, scalarBytes(response)))).toBe(false);
   });
 
-  test("is cofactorless: a torsion component in R or A is not forgiven", () => {
+  test("is cofactorless, so it rejects a torsion component in R or A", () => {
     const secret = 7n;
     const message = utf8("m");
     const publicKey = Point.BASE.multiply(secret).toBytes();
@@ -118,17 +118,17 @@ describe("Ed25519", () => {
     }
   });
 
-  test("a key whose coordinate is not reduced decodes, as upstream's does", () => {
-    // y = p + 3: not below the field's order.
+  test("decodes a key with an unreduced coordinate, as the reference does", () => {
+    // y = p + 3, which exceeds the field modulus.
     const unreduced = scalarBytes(2n ** 255n - 19n + 3n);
     expect(() => checkEd25519PublicKey(unreduced)).not.toThrow();
-    // y = p + 1 is the identity with its coordinate not reduced, here with the sign bit set.
+    // y = p + 1 is an unreduced encoding of the identity, here with the sign bit set.
     const identity = scalarBytes(2n ** 255n - 19n + 1n + 2n ** 255n);
     expect(() => checkEd25519PublicKey(identity)).not.toThrow();
     expect(ed25519VerifyStrict(identity, utf8("m"), new Uint8Array(64))).toBe(false);
   });
 
-  test("refuses keys that are none", () => {
+  test("rejects invalid keys", () => {
     const noPoint = scalarBytes(2n);
     expect(() => checkEd25519PublicKey(noPoint)).toThrow(
       expect.objectContaining({ code: "InvalidPublicKey" }),

@@ -4,26 +4,26 @@ import { isEd25519Point, isSmallOrderEd25519, verifyingKey } from "./ed25519-key
 import { CryptoError, requireLength } from "./error.ts";
 import { sha512 } from "./sha512-kernel.ts";
 
-/** Length of an Ed25519 public key and of a private seed. */
+/** The length of an Ed25519 public key or private seed, in bytes. */
 export const ED25519_KEY_LENGTH = 32;
 export const ED25519_SIGNATURE_LENGTH = 64;
 
-/** What signing needs of a seed (RFC 8032 section 5.1.5). */
+/** The signing key expanded from a seed (RFC 8032 section 5.1.5). */
 interface SigningKey {
   readonly seed: Uint8Array;
   readonly scalar: Scalar;
-  /** What makes the nonces of its signatures, 32 bytes. */
+  /** The 32-byte secret from which signature nonces are derived. */
   readonly prefix: Uint8Array;
   readonly publicKey: Uint8Array;
 }
 
-/** To derive one takes as long as to sign with it. It is kept as long as the caller keeps the bytes of the seed. */
+/** A cache of expanded keys, because expansion costs as much as signing. An entry lives as long as its seed array. */
 const signingKeys = new WeakMap<Uint8Array, SigningKey>();
 
 function signingKey(seed: Uint8Array): SigningKey {
   requireLength(seed, ED25519_KEY_LENGTH, "Ed25519 private key");
   const kept = signingKeys.get(seed);
-  // The caller may have put another seed in its place.
+  // The caller may have overwritten the array with a different seed.
   if (kept !== undefined && equalBytes(kept.seed, seed)) return kept;
   const digest = sha512(seed);
   digest[0]! &= 0xf8;
@@ -43,12 +43,12 @@ function hashToScalar(...parts: readonly Uint8Array[]): Scalar {
   return Scalar.fromBytesWide(sha512(concat(...parts)));
 }
 
-/** Public key (32 bytes) of a 32-byte seed (RFC 8032). Throws `LengthMismatch`. */
+/** Derives the 32-byte public key from a 32-byte seed (RFC 8032). Throws `LengthMismatch`. */
 export function ed25519PublicKey(seed: Uint8Array): Uint8Array {
   return signingKey(seed).publicKey.slice();
 }
 
-/** Plain Ed25519 signature (64 bytes): no prehash, no context. Constant time. Throws `LengthMismatch`. */
+/** Returns a 64-byte Ed25519 signature, with no prehash or context. Runs in constant time. Throws `LengthMismatch`. */
 export function ed25519Sign(seed: Uint8Array, message: Uint8Array): Uint8Array {
   const { scalar, prefix, publicKey } = signingKey(seed);
   const nonce = hashToScalar(prefix, message);
@@ -58,9 +58,9 @@ export function ed25519Sign(seed: Uint8Array, message: Uint8Array): Uint8Array {
 }
 
 /**
- * Strict, cofactorless verification (01 section 2.6). Nodes must agree on crafted signatures too, so the checks are
- * exactly these: s below the group order; R and A decompress and neither is of small order; s·B − k·A encodes to R
- * byte for byte. False for malformed keys and signatures.
+ * Verifies a signature using strict, cofactorless rules (01 section 2.6). Nodes must agree even on crafted signatures,
+ * so the checks are exactly these: s is below the group order, R and A decompress and are not of small order, and s·B −
+ * k·A encodes to exactly the bytes of R. Returns false for malformed keys and signatures.
  */
 export function ed25519VerifyStrict(
   publicKey: Uint8Array,
@@ -81,11 +81,12 @@ export function ed25519VerifyStrict(
 }
 
 /**
- * Checks that 32 bytes are an Ed25519 public key, as decoders must: they decompress. A small order or an unreduced
- * coordinate is accepted here; verification refuses the former. Throws `LengthMismatch`, `InvalidPublicKey`.
+ * Checks that 32 bytes decompress to an Ed25519 public key, as decoders require. Small-order points and unreduced
+ * coordinates are accepted here, although verification rejects the former. Throws `LengthMismatch` or
+ * `InvalidPublicKey`.
  */
 export function checkEd25519PublicKey(publicKey: Uint8Array): void {
   requireLength(publicKey, ED25519_KEY_LENGTH, "Ed25519 public key");
   if (!isEd25519Point(publicKey))
-    throw new CryptoError("InvalidPublicKey", "bytes are not an Ed25519 public key");
+    throw new CryptoError("InvalidPublicKey", "invalid Ed25519 public key: not a point on the curve");
 }

@@ -1,35 +1,35 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Every reason this package refuses an input, named as the protocol names it (01 section 3). */
+/** The reasons that this package rejects input, named as in the protocol (01 section 3). */
 export type CryptoErrorCode =
-  /** A key, signature or DER form has the wrong length; `data` holds `found` and `required`. */
+  /** A key, signature or DER encoding has the wrong length. `data` contains `found` and `required`. */
   | "LengthMismatch"
-  /** The object identifier of a DER form names another algorithm. */
+  /** The object identifier in a DER encoding specifies a different algorithm. */
   | "AlgorithmMismatch"
   | "InvalidPublicKey"
   | "InvalidPrivateKey"
-  /** Malformed signature: wrong length, missing marker bit, response not reduced. */
+  /** A signature has the wrong length, lacks the marker bit or has an unreduced response. */
   | "InvalidSignature"
-  /** A PEM text without the expected label, or with a body that is no base64. */
+  /** The PEM input lacks the expected label, or its body is not valid base64. */
   | "InvalidPem"
   | "InvalidHex"
   /** A number does not fit the declared width. */
   | "IntegerOutOfRange"
-  /** Box or message shorter than its fixed part; `data` holds `found` and `required`. */
+  /** A box or message is shorter than its fixed overhead. `data` contains `found` and `required`. */
   | "TooShort"
   | "WrongMagicBytes"
   | "UnknownAlgorithm"
-  /** The ephemeral key of a box does not decode. */
+  /** A box's ephemeral key is not a valid point. */
   | "Key"
   /** The authentication tag of a box does not match. */
   | "MacFailed"
   | "NoAcceptableVersions"
   | "UnknownKey"
   | "MacFailure"
-  /** A decrypted message does not decode. */
+  /** A decrypted message cannot be decoded. */
   | "Prost"
-  /** A key-exchange generator of a version unknown here. */
+  /** The version of a key exchange RNG is not supported. */
   | "UnknownVersion"
-  /** A Noise message shorter than its keys and tags (05 section 3). */
+  /** A Noise message is too short to contain its keys and tags (05 section 3). */
   | "MessageTooShort"
   /** A Noise tag does not match. */
   | "Aead"
@@ -42,11 +42,11 @@ export type CryptoErrorCode =
 
 export interface CryptoErrorOptions {
   readonly cause?: unknown;
-  /** Lengths, versions and algorithm numbers; never key material. */
+  /** Details such as lengths, versions and algorithm numbers. Never includes key material. */
   readonly data?: Readonly<Record<string, number | bigint | string>>;
 }
 
-/** A refusal by this package; `code` tells which rule was broken. */
+/** The error that this package throws for invalid input. `code` identifies the failure. */
 export class CryptoError extends CodedError<CryptoErrorCode> {
   constructor(code: CryptoErrorCode, message: string, options?: CryptoErrorOptions) {
     super("CryptoError", code, message, options);

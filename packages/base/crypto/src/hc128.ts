@@ -1,15 +1,15 @@
 import { requireLength } from "./error.ts";
 
 /**
- * The HC-128 stream cipher as a random generator (01 section 2.5). Deterministic signing depends on its exact
- * output; it is no general source of randomness.
+ * A random number generator based on the HC-128 stream cipher (01 section 2.5). Deterministic signing depends on its
+ * exact output. Do not use it as a general source of randomness.
  */
 export class Hc128Rng {
   /** P (words 0..511) and Q (words 512..1023) in one table. */
   readonly #tables: Uint32Array;
   #step = 0;
 
-  /** `seed`: key (16 bytes) and initialisation vector (16 bytes). */
+  /** @param seed A 16-byte key followed by a 16-byte initialization vector. */
   constructor(seed: Uint8Array) {
     requireLength(seed, 32, "HC-128 seed");
     const words = expandSeed(seed);
@@ -17,7 +17,7 @@ export class Hc128Rng {
     for (let i = 0; i < 1024; i++) this.#tables[i] = this.nextU32();
   }
 
-  /** The next 32-bit word. */
+  /** Returns the next 32-bit word. */
   nextU32(): number {
     const step = this.#step;
     this.#step = (step + 1) & 1023;
@@ -39,13 +39,13 @@ export class Hc128Rng {
     return (sum ^ updated) >>> 0;
   }
 
-  /** The next 64 bits: two words, the low one first. */
+  /** Returns the next 64 bits, drawn as two words with the low word first. */
   nextU64(): bigint {
     const low = BigInt(this.nextU32());
     return low | (BigInt(this.nextU32()) << 32n);
   }
 
-  /** The next `length` bytes. Whole words are used up: five bytes cost two words. */
+  /** Returns the next `length` bytes. Consumes whole words, so five bytes use two words. */
   bytes(length: number): Uint8Array {
     const out = new Uint8Array(length);
     for (let i = 0; i < length; i += 4) {
@@ -69,12 +69,12 @@ function expandSeed(seed: Uint8Array): Uint32Array {
   return words;
 }
 
-/** f1 of the HC-128 paper. */
+/** Computes f1 from the HC-128 paper. */
 function mixLow(x: number): number {
   return rotateRight(x, 7) ^ rotateRight(x, 18) ^ (x >>> 3);
 }
 
-/** f2 of the HC-128 paper. */
+/** Computes f2 from the HC-128 paper. */
 function mixHigh(x: number): number {
   return rotateRight(x, 17) ^ rotateRight(x, 19) ^ (x >>> 10);
 }

@@ -25,14 +25,14 @@ describe("HMAC and HKDF", () => {
     );
   });
 
-  test("key and nonce of the quotable box (01 section 5.3)", () => {
+  test("derives the key and nonce of the example box (01 section 5.3)", () => {
     const shared = hexToBytes("049470f8804549379831f1980c47d49f8f721152c9364e3f50f75544017adf6a");
     expect(
       bytesToHex(hkdfBlake2b512({ salt: "dei-salty-box", key: shared, info: "aead-key-iv", length: 44 })),
     ).toBe("cf1bdabdb36e0b195705ff0a282d1c05ceee59f8441576d7bf9c989d0c7ac48b9faddc27ce4d7a3c264c2b15");
   });
 
-  test("no salt means a zero salt of the hash's length", () => {
+  test("defaults to an all-zero salt of the hash length", () => {
     const key = utf8("key");
     const zero = new Uint8Array(64);
     expect(hkdfSha512({ key, length: 80 })).toEqual(hkdfSha512({ key, salt: zero, length: 80 }));

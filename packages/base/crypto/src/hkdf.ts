@@ -2,34 +2,34 @@ import { blake2bOfParts } from "./blake2b-kernel.ts";
 import { concat, requireUnsigned, utf8 } from "./bytes.ts";
 import { HmacSha512 } from "./sha512-kernel.ts";
 
-/** The inputs of HKDF (RFC 5869); salt and info default to none. Strings stand for their UTF-8 bytes. */
+/** The inputs to HKDF (RFC 5869). `salt` and `info` default to empty. Strings are encoded as UTF-8. */
 export interface HkdfInput {
   readonly salt?: string | Uint8Array;
   readonly key: Uint8Array;
   readonly info?: string | Uint8Array;
-  /** Bytes wanted. */
+  /** The output length, in bytes. */
   readonly length: number;
 }
 
 const BLAKE2B_BLOCK_LENGTH = 128;
 const NOTHING = new Uint8Array(0);
 
-/** HKDF over SHA-512. */
+/** Derives key material with HKDF-SHA-512. */
 export function hkdfSha512(input: HkdfInput): Uint8Array {
   return hkdf(64, hmacSha512, input);
 }
 
-/** HKDF over HMAC-BLAKE2b-256 with 128-byte blocks: the HMAC construction, not keyed BLAKE2. */
+/** Derives key material with HKDF over HMAC-BLAKE2b-256. Uses HMAC with 128-byte blocks, not keyed BLAKE2. */
 export function hkdfBlake2b256(input: HkdfInput): Uint8Array {
   return hkdf(32, (key, ...parts) => hmacBlake2b(32, key, ...parts), input);
 }
 
-/** HKDF over HMAC-BLAKE2b-512 with 128-byte blocks: the HMAC construction, not keyed BLAKE2. */
+/** Derives key material with HKDF over HMAC-BLAKE2b-512. Uses HMAC with 128-byte blocks, not keyed BLAKE2. */
 export function hkdfBlake2b512(input: HkdfInput): Uint8Array {
   return hkdf(64, (key, ...parts) => hmacBlake2b(64, key, ...parts), input);
 }
 
-/** HMAC-SHA-512 of the concatenated parts; 64 bytes. */
+/** Returns the 64-byte HMAC-SHA-512 of the concatenated parts. */
 export function hmacSha512(key: Uint8Array, ...parts: readonly Uint8Array[]): Uint8Array {
   return new HmacSha512(key).digest(concat(...parts));
 }
@@ -37,7 +37,8 @@ export function hmacSha512(key: Uint8Array, ...parts: readonly Uint8Array[]): Ui
 type Hmac = (key: Uint8Array, ...parts: readonly Uint8Array[]) => Uint8Array;
 
 /**
- * Written out, as the library's takes none but its own hashes: with the kernels' a box is opened in half the time.
+ * Implements HKDF directly, because the library's version accepts only its own hash functions. Using our WebAssembly
+ * hashes halves the time to decrypt a box.
  */
 function hkdf(hashLength: number, hmac: Hmac, { salt, key, info, length }: HkdfInput): Uint8Array {
   requireUnsigned(length, 255 * hashLength);

@@ -1,24 +1,26 @@
 /*
- * What stands where in the memory that transcripts and the permutation share: the state, where in a block the last STROBE
- * operation began, then what is to be absorbed.
+ * The layout of the memory shared by transcripts and the permutation: the state, then the position in the block at which the
+ * last STROBE operation started, then the input waiting to be absorbed.
  */
 
-/** Bytes of the state: 25 lanes of 64 bits, little-endian. */
+/** The size of the state in bytes: 25 little-endian 64-bit lanes. */
 export const STATE_LENGTH = 200;
 
-/** Bytes of a STROBE-128 block: the Keccak rate of 168 less the two that close it. */
+/** The size of a STROBE-128 block in bytes: the Keccak rate of 168 minus two padding bytes. */
 export const BLOCK_LENGTH = 166;
 
 export const BLOCKS_ADDRESS: number = STATE_LENGTH + 8;
 
-/** Where the last operation began in the block under way, plus one; 0 where none did. One byte. */
+/**
+ * The address of the byte that holds the last operation's offset in the current block plus one, or 0 if there is none.
+ */
 export const BEGIN_ADDRESS: number = BLOCKS_ADDRESS - 1;
 
 export const BLOCKS_END: number = BLOCKS_ADDRESS + 64 * BLOCK_LENGTH;
 
-/** STROBE's flags of the two operations that a transcript's messages consist of. */
+/** The STROBE flags for the two operations that make up a transcript message. */
 export const AD = 2;
 export const META_AD = 18;
 
-/** What closes a block behind the place of its last operation. */
+/** The final padding byte of a block, which follows the position of its last operation. */
 export const CLOSING = 0x84;

@@ -10,12 +10,12 @@ import {
   STATE_LENGTH,
 } from "./keccak-memory.ts";
 
-/** As in keccak.ts. */
+/** The shared memory. See keccak.ts. */
 export const memory: Uint8Array = new Uint8Array(BLOCKS_END);
 
 const words = new Uint32Array(memory.buffer, 0, STATE_LENGTH / 4);
 
-/** As in keccak.ts, without WebAssembly. */
+/** Implements `absorb` from keccak.ts without WebAssembly. */
 export function absorb(operation: number, end: number): void {
   let next = operation;
   for (let block = BLOCKS_ADDRESS; ; block += BLOCK_LENGTH) {

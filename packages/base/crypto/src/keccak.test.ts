@@ -14,7 +14,7 @@ import {
   STATE_LENGTH,
 } from "./keccak-memory.ts";
 
-/** By absorbing a block of zeros, whose closing is taken back beforehand. */
+/** Runs the bare permutation by absorbing a zero block whose padding has been canceled in advance. */
 function permuted(state: Uint8Array): Uint8Array {
   kernel.memory.fill(0);
   kernel.memory.set(state);
@@ -23,7 +23,7 @@ function permuted(state: Uint8Array): Uint8Array {
   return kernel.memory.slice(0, STATE_LENGTH);
 }
 
-test("permutes the zero state as published (first lanes)", () => {
+test("matches the published permutation of the zero state (first lanes)", () => {
   expect(bytesToHex(permuted(new Uint8Array(STATE_LENGTH)).subarray(0, 16))).toBe(
     "e7dde140798f25f18a47c033f9ccd584",
   );
@@ -39,7 +39,7 @@ test("agrees with the library on any state", () => {
   );
 });
 
-test("adds blocks and what closes them, as React Native's does", () => {
+test("absorbs and pads blocks like the React Native implementation", () => {
   const start = Uint8Array.from({ length: BLOCKS_END }, (_, i) => 7 * i + (i >> 8));
   const end = BLOCKS_ADDRESS + 3 * BLOCK_LENGTH + 5;
   for (const { memory, absorb } of [kernel, portable]) {
@@ -56,7 +56,7 @@ test("adds blocks and what closes them, as React Native's does", () => {
   expect(kernel.memory.slice(0, STATE_LENGTH)).toEqual(permuted(added));
 });
 
-test("gives operations of any length their first bytes, as React Native's does", () => {
+test("frames operations of any length like the React Native implementation", () => {
   const operations = fc.array(fc.record({ length: fc.nat(400), isMeta: fc.boolean() }), { maxLength: 25 });
   fc.assert(
     fc.property(operations, fc.nat(BLOCK_LENGTH - 1), (all, position) => {

@@ -16,11 +16,11 @@ const ROUNDS_A_LOOP = 2;
 const CONSTANTS_ADDRESS = 8 * Math.ceil(BLOCKS_END / 8);
 const CONSTANTS_END = CONSTANTS_ADDRESS + 8 * ROUNDS;
 
-/** Lanes of a block that are whole in it; the next one takes six bytes and those that close the block. */
+/** The number of complete lanes in a block. The next lane holds six data bytes and the two padding bytes. */
 const WHOLE_LANES = 20;
 
-// Parameters: the next operation, and where what is to be absorbed ends; then the block under way, where in it the last
-// operation began, how long the next is, the address of the round constant, and lanes.
+// Parameters: the address of the next operation and the end of the input. Locals: the current block, the position of
+// the last operation in it, the next operation's header, the address of the round constant, and the lanes.
 const OPERATION = 0;
 const LIMIT = 1;
 const BLOCK = 2;
@@ -31,7 +31,7 @@ const FIRST_LANE = 6;
 const place = (x: number, y: number) => (x % 5) + 5 * (y % 5);
 /** The state before even rounds (0) and before odd ones (1). */
 const lane = (parity: number, i: number) => FIRST_LANE + parity * LANES + i;
-/** Of the columns; then what each row is made of. */
+/** Temporaries: the column parities, the values that theta adds, and the rotated lanes of the current row. */
 const parityOf = (x: number) => FIRST_LANE + 2 * LANES + (x % 5);
 const added = (x: number) => FIRST_LANE + 2 * LANES + 5 + (x % 5);
 const turned = (x: number) => FIRST_LANE + 2 * LANES + 10 + (x % 5);
@@ -41,8 +41,8 @@ const ALL_LANES = Array.from({ length: LANES }, (_, i) => i);
 const INVERT = [wasm.I64_CONST, wasm.MINUS_ONE, wasm.I64_XOR];
 
 /**
- * Lanes that are kept inverted between rounds: with these, the inversions in chi are two a row at most instead of five
- * (Keccak implementation overview, section 2.2).
+ * The lanes that are stored complemented between rounds. This reduces the NOT operations in chi from five per row to at
+ * most two (Keccak implementation overview, section 2.2).
  */
 const INVERTED: ReadonlySet<number> = new Set([1, 2, 8, 12, 17, 20]);
 
@@ -53,19 +53,21 @@ const kernel = wasm.assemble({
   data: { address: CONSTANTS_ADDRESS, bytes: roundConstants() },
 });
 
-/** Laid out as keccak-memory.ts says. Whoever writes secrets here clears them. */
+/**
+ * The shared memory, laid out as described in keccak-memory.ts. Callers must clear any secrets that they write to it.
+ */
 export const memory: Uint8Array = kernel.memory.subarray(0, BLOCKS_END);
 
 /**
- * Absorbs the blocks of `memory` that are complete: each is added to the state with the two bytes that close it and
- * followed by the permutation Keccak-f[1600] (FIPS 202). Hashing one transaction takes a thousand of them; 64-bit integers
- * make one ten times as fast as JavaScript's 32-bit arithmetic.
+ * Absorbs every complete block in `memory`. Each block and its two padding bytes are XORed into the state, followed by
+ * the Keccak-f[1600] permutation (FIPS 202). Hashing a transaction takes about a thousand permutations, and 64-bit
+ * integers make them ten times faster than JavaScript's 32-bit arithmetic.
  *
- * Before that all operations of STROBE get their first two bytes, which depend on where in a block they begin. Until then
- * these hold twice the length of what follows them, plus one for meta-AD.
+ * It first fills in the two framing bytes of each STROBE operation, which depend on the operation's position in its
+ * block. Until then, those bytes hold twice the length of the operation's data, plus one for meta-AD.
  *
- * @param operation address of the first that has not got them
- * @param end where the last one ends
+ * @param operation The address of the first unframed operation.
+ * @param end The address at which the last operation ends.
  */
 export const absorb: (operation: number, end: number) => void = kernel.run;
 
@@ -105,14 +107,14 @@ function absorption(): number[] {
   ];
 }
 
-/** Gives the operations that begin in the block under way their first two bytes. */
+/** Emits the code that writes the two framing bytes of each operation that starts in the current block. */
 function framing(): number[] {
   const place = [wasm.GET, OPERATION, wasm.GET, BLOCK, wasm.I32_SUB];
   return [
     ...[wasm.LOOP, wasm.VOID, wasm.GET, OPERATION, wasm.GET, LIMIT, wasm.I32_LT_U],
     ...[...place, wasm.I32_CONST, ...leb128(BLOCK_LENGTH), wasm.I32_LT_U, wasm.I32_AND, wasm.IF, wasm.VOID],
     ...[wasm.GET, OPERATION, wasm.I32_LOAD16_U, wasm.ALIGN_1, 0, wasm.SET, HEADER],
-    // Where the one before it began, and the flags.
+    // Write the previous operation's start position and the flags.
     ...[wasm.GET, OPERATION, wasm.GET, HEADER, wasm.I32_CONST, 1, wasm.I32_AND],
     ...[wasm.I32_CONST, ...leb128((META_AD - AD) << 8), wasm.I32_MUL],
     ...[wasm.I32_CONST, ...leb128(AD << 8), wasm.I32_ADD, wasm.GET, BEGIN, wasm.I32_ADD],
@@ -123,7 +125,10 @@ function framing(): number[] {
   ];
 }
 
-/** One round, from the lanes of its parity to those of the other; `parity` also counts the constants. */
+/**
+ * Emits one round, which reads the lanes of `parity` and writes the other set. `parity` also selects the round
+ * constant.
+ */
 function round(parity: number): number[] {
   const offsets = rotationOffsets();
   const from = (x: number, y: number) => lane(parity, place(x, y));
@@ -138,7 +143,7 @@ function round(parity: number): number[] {
       ...[wasm.I64_XOR, wasm.SET, added(x)],
     ]),
   ];
-  // Row by row, so that few values wait for their use.
+  // Work row by row to keep few values live at a time.
   const rows = FIVE.flatMap((y) => [
     ...FIVE.flatMap((x) => {
       const source = place(x + 3 * y, x);
@@ -156,11 +161,14 @@ function round(parity: number): number[] {
   return [...theta, ...rows];
 }
 
-/** A lane after chi, a ⊕ (¬b ∧ c) of three in its row, from such as may be inverted to one that is where it should be. */
+/**
+ * Emits chi for one lane, a ⊕ (¬b ∧ c), accounting for complemented inputs and whether the output is stored
+ * complemented.
+ */
 function chi(x: number, y: number): number[] {
   const [a, b, c] = [x, x + 1, x + 2].map((column) => isInvertedBefore(column % 5, y)) as [...boolean[]];
   const isWanted = INVERTED.has(place(x, y));
-  // The second operand inverted and the third not: a conjunction. The other way round a disjunction gives its inverse.
+  // If only the second operand is complemented, use AND. If only the third is, OR produces the complement.
   const isInverse = b === c ? a !== isWanted : c!;
   const operand = (column: number, isTurned: boolean) => [
     ...[wasm.GET, turned(column), ...(isTurned ? INVERT : [])],
@@ -173,14 +181,17 @@ function chi(x: number, y: number): number[] {
   ];
 }
 
-/** Whether what pi brings to a place is inverted: by the lane it was, and by the columns that theta added to that. */
+/**
+ * Returns whether the lane that pi moves to (x, y) is complemented, based on its source lane and the columns that theta
+ * added.
+ */
 function isInvertedBefore(x: number, y: number): boolean {
   const column = (x + 3 * y) % 5;
   const isOdd = (at: number) => FIVE.filter((row) => INVERTED.has(place(at, row))).length % 2 === 1;
   return (INVERTED.has(place(column, x)) !== isOdd(column + 4)) !== isOdd(column + 1);
 }
 
-/** How far each lane is turned, by x + 5y: triangular numbers along the walk of pi. */
+/** Returns each lane's rotation offset, indexed by x + 5y. The offsets are triangular numbers along the path of pi. */
 function rotationOffsets(): number[] {
   const offsets = new Array<number>(LANES).fill(0);
   let [x, y] = [1, 0];
@@ -191,7 +202,7 @@ function rotationOffsets(): number[] {
   return offsets;
 }
 
-/** The constants of iota: the bits 2^j - 1 of each come from a linear feedback shift register. */
+/** Returns the iota round constants. Bits 2^j - 1 of each constant come from a linear feedback shift register. */
 function roundConstants(): Uint8Array {
   const constants = new Uint8Array(8 * ROUNDS);
   const view = new DataView(constants.buffer);

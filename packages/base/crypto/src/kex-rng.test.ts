@@ -11,7 +11,7 @@ test("both ends produce the same sequence", () => {
   for (let i = 0; i < 3; i++) expect(one.next()).toEqual(other.next());
 });
 
-test("peek stays, advance moves, a stored position resumes", () => {
+test("peek keeps the position, advance moves it, and a stored position can be resumed", () => {
   const secret = new Uint8Array(32).fill(1);
   const rng = new KexRng(secret);
   expect(rng.peek()).toEqual(rng.peek());
@@ -25,7 +25,7 @@ test("peek stays, advance moves, a stored position resumes", () => {
   expect(rng.peek()).toEqual(fourth);
 });
 
-test("other versions and lengths are refused", () => {
+test("rejects unsupported versions and wrong lengths", () => {
   expect(() => KexRng.fromKeyExchange(a, Point.BASE, 1)).toThrow(
     expect.objectContaining({ code: "UnknownVersion" }),
   );

@@ -62,7 +62,7 @@ describe.each(forms)("DER of $name", ({ content, length, encode, decode, invalid
     expect(decode(encode(content))).toEqual(content);
   });
 
-  test("is refused by length, then algorithm, then structure", () => {
+  test("is checked for length, then algorithm, then structure", () => {
     const good = encode(content);
     const refusal = (bytes: Uint8Array, code: string) =>
       expect(() => decode(bytes)).toThrow(expect.objectContaining({ code }));
@@ -77,7 +77,7 @@ describe.each(forms)("DER of $name", ({ content, length, encode, decode, invalid
     expect(() => encode(content.slice(1))).toThrow(expect.objectContaining({ code: "LengthMismatch" }));
   });
 
-  test("any bytes are accepted or refused with a typed error", () => {
+  test("decodes or throws a typed error for any input", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: length, maxLength: length }), (bytes) => {
         try {
@@ -90,14 +90,14 @@ describe.each(forms)("DER of $name", ({ content, length, encode, decode, invalid
   });
 });
 
-test("a DER public key must hold a point", () => {
+test("a DER public key must contain a valid point", () => {
   const noPoint = der.encodeEd25519PublicDer(Uint8Array.of(2, ...new Uint8Array(31)));
   expect(() => der.decodeEd25519PublicDer(noPoint)).toThrow(
     expect.objectContaining({ code: "InvalidPublicKey" }),
   );
 });
 
-test("fingerprints hash the whole DER form", () => {
+test("fingerprints hash the entire DER encoding", () => {
   const fingerprint = der.keyFingerprint(
     der.encodeX25519PublicDer(x25519PublicKey(new ChaChaRng(seedFromU64(0n), 20).bytes(32))),
   );
@@ -117,7 +117,7 @@ describe("PEM", () => {
     );
   });
 
-  test("is found whatever stands around it and however its lines end", () => {
+  test("is found regardless of surrounding text and line endings", () => {
     const text = encodePem("PUBLIC KEY", key);
     for (const written of [
       `\ufeff  ${text.replaceAll("\n", "\r")}`,
@@ -131,7 +131,7 @@ describe("PEM", () => {
     }
   });
 
-  test("is refused with what is there instead", () => {
+  test("reports what was found instead of the expected block", () => {
     const encrypted = encodePem("PRIVATE KEY", key).replaceAll("PRIVATE", "ENCRYPTED PRIVATE");
     expect(() => decodePem("PRIVATE KEY", encrypted)).toThrow(/encrypted; decrypt it/);
     expect(() => decodePem("PUBLIC KEY", encodePem("PRIVATE KEY", key))).toThrow(
@@ -139,7 +139,7 @@ describe("PEM", () => {
     );
   });
 
-  test("is refused without its label or with a body that is no base64", () => {
+  test("is rejected if the label is missing or the body is not base64", () => {
     const text = encodePem("PUBLIC KEY", key);
     for (const bad of [
       "",

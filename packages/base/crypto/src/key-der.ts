@@ -3,11 +3,11 @@ import { bytesToHex, concat, equalBytes, hexToBytes } from "./bytes.ts";
 import { checkEd25519PublicKey } from "./ed25519.ts";
 import { CryptoError, type CryptoErrorCode, requireLength } from "./error.ts";
 
-/** A DER form with a fixed prefix: the object is `contentLength` bytes behind it (01 section 2.6). */
+/** A DER encoding that consists of a fixed prefix followed by `contentLength` bytes of content (01 section 2.6). */
 interface DerForm {
   readonly what: string;
   readonly prefix: Uint8Array;
-  /** Where the object identifier's content lies in the prefix. */
+  /** The offset of the object identifier's content within the prefix. */
   readonly oidOffset: number;
   readonly contentLength: number;
   readonly invalid: CryptoErrorCode;
@@ -43,61 +43,64 @@ const X25519_PRIVATE = form(
 );
 const ED25519_SIGNATURE = form("Ed25519 signature", "304a300506032b6570034100", 6, 64, "InvalidSignature");
 
-/** SubjectPublicKeyInfo (44 bytes) of an Ed25519 public key. */
+/** Encodes an Ed25519 public key as a 44-byte SubjectPublicKeyInfo. */
 export function encodeEd25519PublicDer(publicKey: Uint8Array): Uint8Array {
   return encode(ED25519_PUBLIC, publicKey);
 }
 
-/** Throws `LengthMismatch`, `AlgorithmMismatch`, `InvalidPublicKey`, in this order of checks. */
+/**
+ * Decodes an Ed25519 SubjectPublicKeyInfo. Throws `LengthMismatch`, `AlgorithmMismatch` or `InvalidPublicKey`, checked
+ * in that order.
+ */
 export function decodeEd25519PublicDer(der: Uint8Array): Uint8Array {
   const publicKey = decode(ED25519_PUBLIC, der);
   checkEd25519PublicKey(publicKey);
   return publicKey;
 }
 
-/** SubjectPublicKeyInfo (44 bytes) of an X25519 public key. */
+/** Encodes an X25519 public key as a 44-byte SubjectPublicKeyInfo. */
 export function encodeX25519PublicDer(publicKey: Uint8Array): Uint8Array {
   return encode(X25519_PUBLIC, publicKey);
 }
 
-/** Throws `LengthMismatch`, `AlgorithmMismatch`, `InvalidPublicKey`. */
+/** Decodes an X25519 SubjectPublicKeyInfo. Throws `LengthMismatch`, `AlgorithmMismatch` or `InvalidPublicKey`. */
 export function decodeX25519PublicDer(der: Uint8Array): Uint8Array {
   return decode(X25519_PUBLIC, der);
 }
 
-/** PKCS#8 (48 bytes) of an Ed25519 seed. */
+/** Encodes an Ed25519 seed as 48 bytes of PKCS#8. */
 export function encodeEd25519PrivateDer(seed: Uint8Array): Uint8Array {
   return encode(ED25519_PRIVATE, seed);
 }
 
-/** Throws `LengthMismatch`, `AlgorithmMismatch`, `InvalidPrivateKey`. */
+/** Decodes an Ed25519 seed from PKCS#8. Throws `LengthMismatch`, `AlgorithmMismatch` or `InvalidPrivateKey`. */
 export function decodeEd25519PrivateDer(der: Uint8Array): Uint8Array {
   return decode(ED25519_PRIVATE, der);
 }
 
-/** PKCS#8 (48 bytes) of X25519 private bytes. */
+/** Encodes an X25519 private key as 48 bytes of PKCS#8. */
 export function encodeX25519PrivateDer(privateKey: Uint8Array): Uint8Array {
   return encode(X25519_PRIVATE, privateKey);
 }
 
-/** Throws `LengthMismatch`, `AlgorithmMismatch`, `InvalidPrivateKey`. */
+/** Decodes an X25519 private key from PKCS#8. Throws `LengthMismatch`, `AlgorithmMismatch` or `InvalidPrivateKey`. */
 export function decodeX25519PrivateDer(der: Uint8Array): Uint8Array {
   return decode(X25519_PRIVATE, der);
 }
 
-/** The protocol's own DER form of an Ed25519 signature (76 bytes). */
+/** Encodes an Ed25519 signature in the protocol's custom 76-byte DER format. */
 export function encodeEd25519SignatureDer(signature: Uint8Array): Uint8Array {
   return encode(ED25519_SIGNATURE, signature);
 }
 
-/** Throws `LengthMismatch`, `AlgorithmMismatch`, `InvalidSignature`. */
+/** Decodes an Ed25519 signature from DER. Throws `LengthMismatch`, `AlgorithmMismatch` or `InvalidSignature`. */
 export function decodeEd25519SignatureDer(der: Uint8Array): Uint8Array {
   return decode(ED25519_SIGNATURE, der);
 }
 
 /**
- * Fingerprint of a DER-encoded public key: its hash (SHA-256 unless another is given) as lower-case hex bytes joined
- * by colons.
+ * Returns the fingerprint of a DER-encoded public key: its hash as colon-separated lowercase hex bytes. The hash
+ * defaults to SHA-256.
  */
 export function keyFingerprint(
   publicKeyDer: Uint8Array,
@@ -115,7 +118,10 @@ function decode({ what, prefix, oidOffset, contentLength, invalid }: DerForm, de
   requireLength(der, prefix.length + contentLength, `${what} in DER`);
   const oid = (bytes: Uint8Array) => bytes.subarray(oidOffset, oidOffset + OID_LENGTH);
   if (!equalBytes(oid(der), oid(prefix))) {
-    throw new CryptoError("AlgorithmMismatch", `${what}: the object identifier names another algorithm`);
+    throw new CryptoError(
+      "AlgorithmMismatch",
+      `${what}: the object identifier specifies a different algorithm`,
+    );
   }
   if (!equalBytes(der.subarray(0, prefix.length), prefix)) {
     throw new CryptoError(invalid, `${what}: unexpected DER structure`);

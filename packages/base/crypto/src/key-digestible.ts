@@ -1,7 +1,7 @@
 import { type Digestible, d } from "./digestible.ts";
 
-/** Ed25519 public key (32 bytes) as the protocol hashes it: an aggregate, unlike the bare curve point. */
+/** The hashing schema for a 32-byte Ed25519 public key. Unlike a bare curve point, a key is hashed as an aggregate. */
 export const ed25519PublicDigestible: Digestible<Uint8Array> = d.newtype("Ed25519Public", d.ed25519);
 
-/** X25519 public key (32 bytes), likewise. */
+/** The hashing schema for a 32-byte X25519 public key, which is hashed as an aggregate. */
 export const x25519PublicDigestible: Digestible<Uint8Array> = d.newtype("X25519Public", d.x25519);

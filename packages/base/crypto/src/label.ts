@@ -1,13 +1,13 @@
 import { utf8 } from "./bytes.ts";
 
 /**
- * Labels are names in source code: few, and each used thousands of times. The bound keeps a caller who passes
- * data as a label from growing the cache without end.
+ * The maximum number of cached labels. Labels are normally a few string literals, each used thousands of times. The
+ * limit stops the cache from growing indefinitely if a caller passes data as a label.
  */
 const MAX_CACHED_LABELS = 4096;
 const cache = new Map<string, Uint8Array>();
 
-/** The UTF-8 bytes of a transcript label, encoded once per name. */
+/** Returns the UTF-8 encoding of a transcript label, caching the result. */
 export function encodeLabel(label: string | Uint8Array): Uint8Array {
   if (typeof label !== "string") return label;
   let bytes = cache.get(label);

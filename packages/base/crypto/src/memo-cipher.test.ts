@@ -30,16 +30,16 @@ describe("AES-256-CTR with a 64-bit counter", () => {
   const key = new Uint8Array(32).fill(2);
   const upper = new Uint8Array(8).fill(0xaa);
 
-  test("is ordinary CTR while the counter does not overflow", () => {
+  test("matches standard CTR until the counter overflows", () => {
     const block = concat(upper, u64be(7n));
     const data = new Uint8Array(66);
     expect(aes256Ctr64(key, block, data)).toEqual(ctr(key, block).encrypt(data));
   });
 
-  test("leaves the upper half alone when it does", () => {
+  test("does not carry into the upper half on overflow", () => {
     const block = concat(upper, u64be(2n ** 64n - 2n));
     const stream = aes256Ctr64(key, block, new Uint8Array(66));
-    // Block by block: a CBC encryption of one block with IV zero is the bare cipher.
+    // Compute each block separately. CBC on one block with a zero IV is the raw block cipher.
     const bare = (counter: bigint) =>
       cbc(key, new Uint8Array(16), { disablePadding: true }).encrypt(concat(upper, u64be(counter)));
     const expected = concat(...[2n ** 64n - 2n, 2n ** 64n - 1n, 0n, 1n, 2n].map(bare)).subarray(0, 66);
@@ -55,7 +55,7 @@ describe("memo MAC", () => {
     memoData: new Uint8Array(64).fill(3),
   };
 
-  test("covers everything but the place it goes to", () => {
+  test("covers everything except the bytes that hold the MAC", () => {
     const mac = memoMac(input);
     expect(mac.length).toBe(MEMO_MAC_LENGTH);
     const changed = (at: number) => {

@@ -2,24 +2,24 @@ import { utf8 } from "./bytes.ts";
 import { requireLength } from "./error.ts";
 import { hmacSha512 } from "./hkdf.ts";
 
-/** Length of a memo's authentication code, the last bytes of its data. */
+/** The length of a memo's MAC, which occupies the last bytes of the memo data. */
 export const MEMO_MAC_LENGTH = 16;
 
 const LABEL = utf8("mc-memo-mac");
 
-/** What a memo's authentication code covers. */
+/** The inputs to a memo's MAC. */
 export interface MemoMacInput {
-  /** Encoded product of sender spend key and recipient view key, 32 bytes. */
+  /** The 32-byte encoded product of the sender's spend key and the recipient's view key. */
   readonly sharedSecret: Uint8Array;
-  /** Public key of the TxOut, 32 bytes: binds the memo to its output. */
+  /** The TxOut's 32-byte public key, which binds the memo to its output. */
   readonly txOutPublicKey: Uint8Array;
-  /** Two bytes. */
+  /** The two-byte memo type. */
   readonly memoType: Uint8Array;
-  /** 64 bytes; the last 16, where the code goes, are not covered. */
+  /** The 64 bytes of memo data. The last 16 hold the MAC and are not authenticated. */
   readonly memoData: Uint8Array;
 }
 
-/** Authentication code (16 bytes) of a memo (01 section 2.9). Compare with `equalBytes`. */
+/** Computes a memo's 16-byte MAC (01 section 2.9). Compare MACs with `equalBytes`. */
 export function memoMac({ sharedSecret, txOutPublicKey, memoType, memoData }: MemoMacInput): Uint8Array {
   requireLength(sharedSecret, 32, "memo shared secret");
   requireLength(txOutPublicKey, 32, "TxOut public key");

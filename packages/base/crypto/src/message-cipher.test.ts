@@ -16,7 +16,7 @@ describe("MessageCipher", () => {
     );
   });
 
-  test("counts nonces little-endian", () => {
+  test("increments nonces as little-endian integers", () => {
     const cipher = new MessageCipher();
     const nonces = Array.from({ length: 257 }, () => cipher.encrypt(new Uint8Array(0)).slice(-12));
     expect(nonces[0]).toEqual(new Uint8Array(12));
@@ -24,7 +24,7 @@ describe("MessageCipher", () => {
     expect(nonces[256]).toEqual(Uint8Array.of(0, 1, ...new Uint8Array(10)));
   });
 
-  test("takes a new key, different from all before, when the nonces run out", () => {
+  test("rotates to a new, unique key when the nonces run out", () => {
     const draws = [1, 1, 2];
     const random = (length: number) => new Uint8Array(length).fill(draws.shift()!);
     const cipher = new MessageCipher(
@@ -41,7 +41,7 @@ describe("MessageCipher", () => {
     expect(cipher.decrypt(first)).toEqual(utf8("first of the second"));
   });
 
-  test("names what is wrong", () => {
+  test("reports why decryption failed", () => {
     const cipher = new MessageCipher();
     const message = cipher.encrypt(utf8("m"));
     const refusal = (bytes: Uint8Array, code: string) =>
@@ -59,7 +59,7 @@ describe("MessageCipher", () => {
 });
 
 describe("TypedMessageCipher", () => {
-  test("carries values, and reports plaintexts that do not decode", () => {
+  test("round-trips typed values and reports plaintexts that cannot be decoded", () => {
     const inner = new MessageCipher();
     const codec = {
       encode: (value: string) => utf8(value),

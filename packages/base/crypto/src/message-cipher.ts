@@ -4,19 +4,19 @@ import { concat, equalBytes, readU64le, u64le } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 
 const NONCE_LENGTH = 12;
-/** Key number (8) and nonce (12). */
+/** The length of the key number (8) and nonce (12). */
 const TRAILER_LENGTH = 20;
 const NO_AAD = new Uint8Array(0);
 
-/** Anything that turns values into bytes and back; the codecs of the wire package do. */
+/** Converts values to and from bytes. The codecs in the wire package implement this interface. */
 export interface MessageCodec<T> {
   encode(value: T): Uint8Array;
   decode(bytes: Uint8Array): T;
 }
 
 /**
- * Symmetric cipher with which an enclave parks messages in memory it does not trust (01 section 2.10). Keys live as
- * long as the object; a message is `ciphertext ‖ tag 16 ‖ LE64 key number ‖ nonce 12`.
+ * A symmetric cipher that an enclave uses to store messages in untrusted memory (01 section 2.10). Keys last for the
+ * lifetime of the object. The message format is `ciphertext ‖ tag 16 ‖ LE64 key number ‖ nonce 12`.
  */
 export class MessageCipher {
   readonly #random: RandomBytes;
@@ -40,21 +40,22 @@ export class MessageCipher {
     return concat(ciphertext, u64le(BigInt(keyNumber)), nonce);
   }
 
-  /** Throws `TooShort`, `UnknownKey`, `MacFailure`. */
+  /** Decrypts a message. Throws `TooShort`, `UnknownKey` or `MacFailure`. */
   decrypt(message: Uint8Array): Uint8Array {
     const trailer = message.length - TRAILER_LENGTH;
     if (trailer < 0) {
-      throw new CryptoError("TooShort", `a message has at least 20 bytes, got ${message.length}`, {
+      throw new CryptoError("TooShort", `expected a message of at least 20 bytes, got ${message.length}`, {
         data: { found: message.length, required: TRAILER_LENGTH },
       });
     }
     const keyNumber = readU64le(message, trailer);
     const key = keyNumber < BigInt(this.#keys.length) ? this.#keys[Number(keyNumber)] : undefined;
-    if (key === undefined) throw new CryptoError("UnknownKey", "the message names a key of another process");
+    if (key === undefined)
+      throw new CryptoError("UnknownKey", "unknown key number: the message was encrypted by another process");
     try {
       return aesGcm.decrypt(key, message.slice(trailer + 8), NO_AAD, message.subarray(0, trailer));
     } catch (cause) {
-      throw new CryptoError("MacFailure", "the message was altered", { cause });
+      throw new CryptoError("MacFailure", "authentication failed: the message was modified", { cause });
     }
   }
 
@@ -79,18 +80,18 @@ export class TypedMessageCipher<T> {
     return this.#cipher.encrypt(this.#codec.encode(value));
   }
 
-  /** Throws `TooShort`, `UnknownKey`, `MacFailure`, or `Prost` when the plaintext does not decode. */
+  /** Decrypts and decodes a message. Throws `TooShort`, `UnknownKey`, `MacFailure`, or `Prost` if decoding fails. */
   decrypt(message: Uint8Array): T {
     const plaintext = this.#cipher.decrypt(message);
     try {
       return this.#codec.decode(plaintext);
     } catch (cause) {
-      throw new CryptoError("Prost", "the decrypted message does not decode", { cause });
+      throw new CryptoError("Prost", "cannot decode the decrypted message", { cause });
     }
   }
 }
 
-/** Twelve bytes that count up, little-endian, from zero; exhausted when all are ff. */
+/** A 12-byte little-endian counter that starts at zero and is exhausted when every byte is 0xff. */
 export class MessageNonce {
   readonly #bytes: Uint8Array;
 
@@ -102,7 +103,7 @@ export class MessageNonce {
     return this.#bytes.every((byte) => byte === 0xff);
   }
 
-  /** The current value; the next call returns the one after it. */
+  /** Returns the current value and increments the counter. */
   take(): Uint8Array {
     const current = this.#bytes.slice();
     for (let i = 0; i < NONCE_LENGTH; i++) {

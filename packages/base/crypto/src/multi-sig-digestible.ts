@@ -2,15 +2,15 @@ import { type Digestible, d } from "./digestible.ts";
 import { ed25519PublicDigestible } from "./key-digestible.ts";
 import type { SignerSet } from "./multi-sig.ts";
 
-/** A multi-signature: the list of its Ed25519 signatures (64 bytes each). */
+/** The hashing schema for a multi-signature, which is a list of 64-byte Ed25519 signatures. */
 export const multiSigDigestible: Digestible<readonly Uint8Array[]> = d.from(
   (signatures) => ({ signatures }),
   d.struct<{ signatures: readonly Uint8Array[] }>("MultiSig", [["signatures", d.list(d.ed25519Signature)]]),
 );
 
 /**
- * A signer set. Its fields hash in another order than their wire tags, and the individual keys under another name
- * than on the wire.
+ * The hashing schema for a signer set. The field order differs from the wire tag order, and the individual keys are
+ * hashed under a different name than they have on the wire.
  */
 export const signerSetDigestible: Digestible<SignerSet> = d.struct<SignerSet>("SignerSet", [
   ["signers", d.list(ed25519PublicDigestible), { key: "individualSigners" }],

@@ -19,7 +19,7 @@ function sorted(bytes: Uint8Array[]): Uint8Array[] {
 }
 
 describe("signer sets", () => {
-  test("need a threshold from one to the number of members, at every level", () => {
+  test("require a threshold between one and the number of members, at every level", () => {
     const valid = set(keys.slice(0, 2), 2);
     expect(isValidSignerSet(valid)).toBe(true);
     expect(isValidSignerSet(set([], 1, [valid]))).toBe(true);
@@ -32,7 +32,7 @@ describe("signer sets", () => {
     }
   });
 
-  test("may not be nested beyond what the decoder would take", () => {
+  test("cannot be nested deeper than the decoder allows", () => {
     let nested = set(keys.slice(0, 1), 1);
     for (let depth = 1; depth < MAX_SIGNER_SET_DEPTH; depth++) nested = set([], 1, [nested]);
     expect(isValidSignerSet(nested)).toBe(true);
@@ -50,7 +50,7 @@ describe("multi-signatures", () => {
     expect(verifyMultiSig(three, message, signatures.slice(0, 3))).toEqual(sorted(keys.slice(0, 3)));
   });
 
-  test("fail below the threshold, with other keys, for another message", () => {
+  test("fail below the threshold, with the wrong keys or for a different message", () => {
     const three = set(keys.slice(0, 3), 2);
     expect(verifyMultiSig(three, message, [signatures[0]!])).toBeUndefined();
     expect(verifyMultiSig(three, message, [signatures[0]!, signatures[5]!])).toBeUndefined();
@@ -58,7 +58,7 @@ describe("multi-signatures", () => {
     expect(verifyMultiSig(three, message, [])).toBeUndefined();
   });
 
-  test("count a key once, however often it or its signature is repeated", () => {
+  test("count a key once, even if the key or its signature is repeated", () => {
     expect(
       verifyMultiSig(set([keys[0]!, keys[0]!], 2), message, [signatures[0]!, signatures[0]!]),
     ).toBeUndefined();
@@ -73,13 +73,13 @@ describe("multi-signatures", () => {
     expect(verifyMultiSig(any, message, signatures.slice(0, 11))).toBeUndefined();
   });
 
-  test("count a nested set once when it is satisfied by itself", () => {
+  test("count a nested set as one signer if its own threshold is met", () => {
     const inner = set(keys.slice(1, 4), 2);
     const outer = set(keys.slice(0, 1), 2, [inner]);
     expect(verifyMultiSig(outer, message, signatures.slice(0, 3))).toEqual(sorted(keys.slice(0, 3)));
     expect(verifyMultiSig(outer, message, signatures.slice(0, 2))).toBeUndefined();
     expect(verifyMultiSig(outer, message, signatures.slice(1, 4))).toBeUndefined();
-    // Written twice alike, it still counts once.
+    // A duplicated set still counts only once.
     expect(verifyMultiSig(set([], 2, [inner, inner]), message, signatures.slice(1, 4))).toBeUndefined();
     expect(
       verifyMultiSig(set([], 2, [inner, set(keys.slice(1, 4), 3)]), message, signatures.slice(1, 4)),

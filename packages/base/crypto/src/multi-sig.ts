@@ -1,32 +1,33 @@
 import { bytesToHex, compareBytes } from "./bytes.ts";
 import { ed25519VerifyStrict } from "./ed25519.ts";
 
-/** More signatures than this fail outright. */
+/** The maximum number of signatures. Verification fails immediately if there are more. */
 export const MAX_MULTI_SIG_SIGNATURES = 10;
 
 /**
- * Depth of nesting at which a signer set counts as invalid: the protobuf decoder of the reference refuses messages
- * nested deeper, so no such set can be received, and recursion stays bounded for sets made in memory.
+ * The maximum nesting depth of a valid signer set. The reference's protobuf decoder rejects deeper messages, so a
+ * deeper set cannot be received. The limit also bounds recursion for sets built in memory.
  */
 export const MAX_SIGNER_SET_DEPTH = 100;
 
-/** Who must sign: at least `threshold` of the keys and nested sets together. */
+/** A signing policy: at least `threshold` of the individual keys and nested sets, combined, must sign. */
 export interface SignerSet {
   /** Ed25519 public keys, 32 bytes each. */
   readonly individualSigners: readonly Uint8Array[];
   readonly multiSigners: readonly SignerSet[];
-  /** u32 */
+  /** The number of members that must sign (u32). */
   readonly threshold: number;
 }
 
-/** Whether every set within has a threshold of 1 to its number of members. */
+/** Returns whether the set and every nested set have a threshold between 1 and their number of members. */
 export function isValidSignerSet(signerSet: SignerSet): boolean {
   return isValidAtDepth(signerSet, 1);
 }
 
 /**
- * Checks the signatures (64 bytes each) of a multi-signature against a signer set (01 section 2.15). Returns the
- * keys that signed, sorted and without duplicates, or undefined: the protocol gives one opaque failure.
+ * Verifies the 64-byte signatures of a multi-signature against a signer set (01 section 2.15). Returns the keys that
+ * signed, sorted and deduplicated. Returns undefined on any failure, because the protocol does not distinguish between
+ * causes.
  */
 export function verifyMultiSig(
   signerSet: SignerSet,
@@ -35,7 +36,7 @@ export function verifyMultiSig(
 ): Uint8Array[] | undefined {
   if (!isValidSignerSet(signerSet) || signatures.length > MAX_MULTI_SIG_SIGNATURES) return undefined;
   const distinct = uniqueBytes(signatures);
-  // A key may stand in many nested sets: check it once.
+  // A key may appear in many nested sets, so cache each result.
   const known = new Map<string, boolean>();
   const hasSigned = (key: Uint8Array): boolean => {
     const name = bytesToHex(key);
@@ -80,7 +81,7 @@ function uniqueBytes(values: readonly Uint8Array[]): Uint8Array[] {
     .filter((value, i, sorted) => i === 0 || compareBytes(value, sorted[i - 1]!) !== 0);
 }
 
-/** Sets that are written alike count once; the same members in another order make a different set. */
+/** Removes duplicate sets. Two sets with the same members in a different order are considered distinct. */
 function uniqueSets(sets: readonly SignerSet[]): SignerSet[] {
   return [...new Map(sets.map((set) => [describeSet(set), set])).values()];
 }

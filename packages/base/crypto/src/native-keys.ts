@@ -1,17 +1,17 @@
 import { concat } from "./bytes.ts";
 
-/** Last byte of the curve's object identifier, 1.3.101.x (RFC 8410). */
+/** The last byte of each curve's object identifier, 1.3.101.x (RFC 8410). */
 const CURVES = { x25519: 0x6e, ed25519: 0x70 } as const;
 
 /**
- * Makes keys of 32 bytes into those of OpenSSL, and back. Asked for at run time, so that this module loads in browsers;
- * undefined there.
+ * Returns converters between raw 32-byte keys and OpenSSL key objects, or undefined outside Node.js. `node:crypto` is
+ * loaded at run time so that this module also works in browsers.
  */
 export function nativeKeys(curve: keyof typeof CURVES) {
   const crypto = globalThis.process?.getBuiltinModule?.("node:crypto");
   if (crypto === undefined) return undefined;
   const algorithm = [0x30, 5, 6, 3, 0x2b, 0x65, CURVES[curve]];
-  // What comes before the bytes in a PKCS #8 key, and in a SubjectPublicKeyInfo.
+  // The DER prefixes that precede the raw key in PKCS #8 and in SubjectPublicKeyInfo.
   const privatePrefix = Uint8Array.of(0x30, 0x2e, 2, 1, 0, ...algorithm, 4, 0x22, 4, 0x20);
   const publicPrefix = Uint8Array.of(0x30, 0x2a, ...algorithm, 3, 0x21, 0);
   const der = (prefix: Uint8Array, key: Uint8Array) => globalThis.Buffer.from(concat(prefix, key));
@@ -21,7 +21,7 @@ export function nativeKeys(curve: keyof typeof CURVES) {
       crypto.createPrivateKey({ key: der(privatePrefix, bytes), format: "der", type: "pkcs8" }),
     publicKey: (bytes: Uint8Array) =>
       crypto.createPublicKey({ key: der(publicPrefix, bytes), format: "der", type: "spki" }),
-    /** The 32 bytes of the public key that belongs to a private one. */
+    /** Returns the 32-byte public key for a private key. */
     publicBytes(privateKey: ReturnType<typeof crypto.createPrivateKey>): Uint8Array {
       const encoded = crypto.createPublicKey(privateKey).export({ format: "der", type: "spki" });
       return new Uint8Array(encoded.subarray(publicPrefix.length));

@@ -1,11 +1,11 @@
 import { CryptoError } from "./error.ts";
 
-/** Labels in use: keys, the 76-byte form of an Ed25519 signature, and certificates. */
+/** The supported PEM labels. `SIGNATURE` holds the 76-byte DER encoding of an Ed25519 signature. */
 export type PemLabel = "PUBLIC KEY" | "PRIVATE KEY" | "SIGNATURE" | "CERTIFICATE";
 
 const LINE_LENGTH = 64;
 
-/** PEM text of a DER object, with 64-column lines and a final newline. */
+/** Encodes a DER object as PEM, with 64-column lines and a trailing newline. */
 export function encodePem(label: PemLabel, der: Uint8Array): string {
   const base64 = btoa(String.fromCharCode(...der));
   const lines = base64.match(new RegExp(`.{1,${LINE_LENGTH}}`, "g")) ?? [];
@@ -13,17 +13,21 @@ export function encodePem(label: PemLabel, der: Uint8Array): string {
 }
 
 /**
- * Bytes, mostly DER, of the one PEM block in `text` that carries `label`; of the only one there is where no label is asked
- * for. Other blocks, what programs write around them, and white space are skipped. Throws `InvalidPem`.
+ * Returns the contents (usually DER) of the single PEM block in `text` that has the given label. If `label` is
+ * undefined, `text` must contain exactly one block. Other blocks, surrounding text and whitespace are ignored. Throws
+ * `InvalidPem`.
  */
 export function decodePem(label: PemLabel | undefined, text: string): Uint8Array {
   const [block, another] = decodePemBlocks(label, text);
   if (another !== undefined)
-    throw refusal(`there are several PEM blocks${labelled(label)}: keep the one that is meant`);
+    throw refusal(`found several PEM blocks${labelled(label)}: remove all but the one you want to use`);
   return block!;
 }
 
-/** As `decodePem`, of every block that carries the label, in their order; there is one at least. Throws `InvalidPem`. */
+/**
+ * Returns the contents of every PEM block with the given label, in order. Throws `InvalidPem` if there are none or one
+ * is invalid.
+ */
 export function decodePemBlocks(label: PemLabel | undefined, text: string): Uint8Array[] {
   const blocks = [
     ...text
@@ -35,13 +39,13 @@ export function decodePemBlocks(label: PemLabel | undefined, text: string): Uint
 }
 
 function decodeBody(label: PemLabel | undefined, body: string): Uint8Array {
-  // In JSON and environment variables line ends are often written as two characters.
+  // In JSON and environment variables, line breaks are often written as literal `\n` escapes.
   const base64 = body.replace(/\s+|\\r|\\n/g, "");
   try {
     return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
   } catch {
     throw refusal(
-      `the body of the PEM block${labelled(label)} is not base64: it may have been cut or changed`,
+      `the body of the PEM block${labelled(label)} is not base64: it may be truncated or modified`,
     );
   }
 }
@@ -53,9 +57,9 @@ function labelled(label: PemLabel | undefined): string {
 function describeOther(text: string): string {
   const found = /-----BEGIN ([A-Z0-9 ]+)-----/.exec(text)?.[1];
   if (found === "ENCRYPTED PRIVATE KEY")
-    return "and this one is encrypted; decrypt it with: openssl pkey -in FILE";
-  if (found !== undefined) return `and the first one here begins with ${found}`;
-  return "which begins with five hyphens, BEGIN and the label";
+    return "but this one is encrypted; decrypt it with: openssl pkey -in FILE";
+  if (found !== undefined) return `but the first block found is ${found}`;
+  return "which starts with five hyphens, BEGIN and the label";
 }
 
 function refusal(message: string): CryptoError {

@@ -6,11 +6,11 @@ import { joined, none, type Part, type Write, within } from "./schema-parts.ts";
 import { prepareMessage } from "./strobe.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
 
-/* How the schemas of digestible.ts write values that consist of others. */
+/* The schemas for composite values, used by digestible.ts. */
 
 type Mode = "full" | "mayOmit";
 
-/** The parts that a schema writes of a value under a context, in order. */
+/** Returns the parts that a schema writes for a value under a context, in order. */
 export type Prepare<T> = (context: Uint8Array, mode: Mode) => readonly Part<T>[];
 
 const SEQ = utf8("seq");
@@ -21,7 +21,10 @@ const NAME = utf8("name");
 const VAR = utf8("var");
 const WHICH = utf8("which");
 
-/** Contexts are names in source code, and few; whoever passes data as one shall not fill the memory. */
+/**
+ * The maximum number of cached contexts. Contexts are normally a few literals; the limit bounds memory if a caller
+ * passes data.
+ */
 const MAX_KEPT_CONTEXTS = 64;
 
 export function schema<T>(prepare: Prepare<T>): Digestible<T> {
@@ -79,15 +82,15 @@ export function list<T>(element: Digestible<T>): Digestible<readonly T[]> {
 /** A part of an aggregate. */
 export type Child<T> = () => readonly Part<T>[];
 
-/** The value itself as the only part. */
+/** Returns a child that hashes the value itself. */
 export function child<T>(context: string, schema: Digestible<T>, mode: Mode): Child<T> {
   return () => partsOf(schema, utf8(context), mode);
 }
 
-/** Which of the messages around the parts of an aggregate are written. */
+/** Selects which of an aggregate's opening and closing messages are written. */
 type Brackets = "both" | "opening" | "closing";
 
-/** A struct itself is never left out, even when all its fields are. */
+/** Returns the schema for an aggregate. The aggregate is never omitted, even if all of its fields are. */
 export function aggregate<T>(
   name: string,
   children: readonly Child<T>[],
@@ -108,7 +111,7 @@ export function property<T>(
   key: string,
 ): Child<T> {
   if (neverOmit && omitWhen !== undefined) {
-    throw new TypeError(`${context}: neverOmit and omitWhen exclude each other`);
+    throw new TypeError(`${context}: neverOmit and omitWhen are mutually exclusive`);
   }
   const property = key as keyof T & string;
   const field = child(context, schema, neverOmit ? "full" : "mayOmit");
@@ -172,7 +175,7 @@ export function variants<T>(
 
 export function transparent<T>(choose: (value: T) => Digestible<T>): Digestible<T> {
   return schema((context, mode) => {
-    // What is chosen may contain this schema, so it is prepared when it is met.
+    // The chosen schema may refer back to this one, so prepare it lazily.
     const writers = new WeakMap<Digestible<T>, Write<T>>();
     return [
       (strobe, value) => {

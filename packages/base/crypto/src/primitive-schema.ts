@@ -8,8 +8,10 @@ import { prepareMessage } from "./strobe.ts";
 const PRIM = utf8("prim");
 
 /**
- * @param encode gives the content; a number has 64 bits
- * @param usualLength of the content, at which it is written in one piece with what stands around it
+ * Prepares a primitive type for hashing.
+ *
+ * @param encode Returns the content, as bytes or a 64-bit integer.
+ * @param usualLength The typical content length, at which the value is written in a single copy with its neighbors.
  */
 function primitive<T>(
   type: string,
@@ -35,17 +37,17 @@ function primitive<T>(
   };
 }
 
-/** A primitive of any length. */
+/** Returns the schema for a primitive of any length. */
 export function bytes(type: string, usual?: number): Digestible<Uint8Array> {
   return schema(primitive(type, (value: Uint8Array) => value, usual, false));
 }
 
-/** The same of what `encode` gives, left out of a struct when empty. */
+/** Returns the schema for a primitive encoded by `encode`, which is omitted from a struct if empty. */
 export function omissible<T>(type: string, encode: (value: T) => Uint8Array, usual?: number): Digestible<T> {
   return schema(primitive(type, encode, usual, true));
 }
 
-/** A primitive of 64 bits; `checked` gives back what is in its range. */
+/** Returns the schema for a 64-bit primitive. `checked` returns its argument, or throws if it is out of range. */
 export function long(type: string, checked: (value: bigint) => bigint): Digestible<bigint> {
   return schema(primitive(type, checked, 8, false));
 }
@@ -66,7 +68,7 @@ export function signed(width: 1 | 2 | 4): Digestible<number> {
   const limit = 2 ** (8 * width - 1);
   const encode = (value: number) => {
     if (!Number.isInteger(value) || value < -limit || value >= limit) {
-      throw new CryptoError("IntegerOutOfRange", `integer must be of ${-limit}..${limit - 1}`);
+      throw new CryptoError("IntegerOutOfRange", `expected an integer between ${-limit} and ${limit - 1}`);
     }
     return lowBytes(value, width);
   };

@@ -2,44 +2,44 @@ import { concat, u64le } from "./bytes.ts";
 import { MAX_PIECE, prepareMessage, type Strobe128 } from "./strobe.ts";
 
 /*
- * What is written of a value: most of it is names. Whatever is the same for all values is put together beforehand, with room for
- * the numbers, keys and hashes between, and copied in one piece.
+ * Most of the bytes hashed for a value are field and type names. These constant bytes are assembled into a template in advance,
+ * with slots for the numbers, keys and hashes, so that they can be copied in one operation.
  */
 
-/** Messages that are the same for all values, a value that has room among them, or what is written when it is met. */
+/** Part of a hashed value: constant messages, a slot for a primitive, or a function that writes dynamic content. */
 export type Part<T> = Uint8Array | Room | Write<T>;
 
 export type Write<T> = (strobe: Strobe128, value: T) => void;
 
 export type Content = Uint8Array | bigint;
 
-/** The content of a primitive's last message. */
+/** A slot for the content of a primitive's last message. */
 interface Room {
-  /** Its messages, the last without content. */
+  /** The primitive's messages, with the last one's content left empty. */
   readonly head: Uint8Array;
-  /** The same with zeros for a content of the usual length; undefined where there is none. */
+  /** The messages with zeroed content of the usual length, or undefined if there is no usual length. */
   readonly filled: Uint8Array | undefined;
-  /** Whether nothing is written of an empty one. */
+  /** Whether the primitive is omitted if it is empty. */
   readonly isOmissible: boolean;
-  /** The properties that lead to the primitive, one within the other. */
+  /** The path of nested properties that leads to the primitive. */
   readonly path: readonly string[];
-  /** The content of the primitive that is found there. */
+  /** Returns the content of the primitive at `path`. */
   readonly encode: (primitive: never) => Content;
 }
 
 function read({ path, encode }: Room, value: unknown): Content {
   let found = value;
   for (let i = 0; i < path.length; i++) found = (found as Readonly<Record<string, unknown>>)[path[i]!];
-  // The types of schemas tie each primitive to the property that it is read from.
+  // The schema types guarantee that the property has the type that `encode` expects.
   return encode(found as never);
 }
 
-/** A message without content. */
+/** Returns a prepared message with no content. */
 export function none(context: Uint8Array): Uint8Array {
   return prepareMessage(context, new Uint8Array(0));
 }
 
-/** Writes parts, as many of them in one piece as can be. */
+/** Returns a writer for the parts that merges as many as possible into each copy. */
 export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   const writers: Write<T>[] = [];
   let piece: (Uint8Array | Room)[] = [];
@@ -87,7 +87,7 @@ function inOnePiece<T>(piece: readonly (Uint8Array | Room)[]): Write<T> {
     length += part.filled!.length;
   }
   return (strobe, value) => {
-    // All is read before anything is written: reading may hash something else.
+    // Read all values before writing any, because reading one may compute another hash.
     const contents = new Array<Content>(rooms.length);
     let fits = true;
     for (let i = 0; i < rooms.length; i++) {
@@ -116,7 +116,7 @@ function writeAlone(
   if (bytes.length > 0 || !isOmissible) strobe.appendBytes(head, bytes);
 }
 
-/** The parts of a value that is a property of another. */
+/** Adapts a value's parts so that they read it from property `key` of an outer value. */
 export function within<Outer, Key extends keyof Outer & string>(
   key: Key,
   parts: readonly Part<Outer[Key]>[],
@@ -125,7 +125,7 @@ export function within<Outer, Key extends keyof Outer & string>(
     if (part instanceof Uint8Array) return part;
     if (typeof part === "function") return (strobe, value) => part(strobe, value[key]);
     const { head, filled, isOmissible, path, encode } = part;
-    // Written out, so that the engine finds all rooms to be of one shape.
+    // List the properties explicitly, so that all slots share one hidden class in the engine.
     return { head, filled, isOmissible, path: [key, ...path], encode };
   });
 }

@@ -11,7 +11,7 @@ const publicKey = Point.multiplyBase(privateKey).encode();
 const message = utf8("foobar");
 
 describe("Schnorrkel", () => {
-  test("reproduces the quotable signature (01 section 5.3)", () => {
+  test("reproduces the example signature (01 section 5.3)", () => {
     expect(bytesToHex(publicKey)).toBe("ca5e7ce4f86cf2446b5915c048c82088ffa770545f85ff9196ee200fc26b5209");
     expect(bytesToHex(schnorrkelSign(privateKey, "test", message))).toBe(
       "862fd9469e4d21e1f75ef090c29c789ecd8f10e174175b194f282c7591976d2146a6e9f49062f560558af9c0b4aee5abdf9c8aa7f3b42146a1fd0e6f9386308d",
@@ -38,7 +38,7 @@ describe("Schnorrkel", () => {
     );
   });
 
-  test("refuses a signature with any bit changed", () => {
+  test("rejects a signature with any bit flipped", () => {
     const signature = schnorrkelSign(privateKey, "test", message);
     for (let bit = 0; bit < 512; bit += 7) {
       const altered = signature.slice();
@@ -47,7 +47,7 @@ describe("Schnorrkel", () => {
     }
   });
 
-  test("malformed signatures and keys are false to the verifier, an error to the parser", () => {
+  test("the verifier returns false for malformed signatures and keys, and the parser throws", () => {
     const signature = schnorrkelSign(privateKey, "test", message);
     const unmarked = signature.slice();
     unmarked[63]! &= 0x7f;

@@ -4,21 +4,21 @@ import { CryptoError } from "./error.ts";
 import { Hc128Rng } from "./hc128.ts";
 import { Transcript } from "./transcript.ts";
 
-/** Length of a Ristretto signature: R (32 bytes) and s (32 bytes, the top bit marking the scheme). */
+/** The length of a Ristretto signature: R (32 bytes) and s (32 bytes, whose top bit marks the scheme). */
 export const SCHNORRKEL_SIGNATURE_LENGTH = 64;
 
 const MARKER = 0x80;
 
 /** The parts of a well-formed signature. */
 export interface SchnorrkelSignature {
-  /** Encoding of R as received: it is compared, never decompressed. */
+  /** The encoding of R as received. It is only compared, never decompressed. */
   readonly commitment: Uint8Array;
   readonly response: Scalar;
 }
 
 /**
- * Signs deterministically (01 section 2.5); 64 bytes. The same key, context and message give the same signature in
- * every implementation, which matters because public addresses contain one.
+ * Returns a deterministic 64-byte signature (01 section 2.5). The same key, context and message produce the same
+ * signature in every implementation, which matters because public addresses contain one.
  */
 export function schnorrkelSign(
   privateKey: Scalar,
@@ -36,7 +36,7 @@ export function schnorrkelSign(
   const transcript = signingTranscript(context, message, publicKey);
   const rng = transcript.rng(
     [{ label: "signing", witness: nonceSeed }],
-    // The reference's seeded generator stands where a random one usually would.
+    // The reference uses a seeded generator here in place of the usual random one.
     new Hc128Rng(nonceSeed).bytes(32),
   );
   const nonce = Scalar.fromBytesWide(rng.bytes(64));
@@ -52,8 +52,8 @@ export function schnorrkelSign(
 }
 
 /**
- * Whether `signature` is a signature of `message` under `context` by the holder of `publicKey` (32 bytes). False for
- * malformed keys and signatures too. Variable time: all inputs are public.
+ * Returns whether `signature` is a valid signature of `message` under `context` for the 32-byte `publicKey`. Returns
+ * false for malformed keys and signatures. Runs in variable time, since all inputs are public.
  */
 export function schnorrkelVerify(
   publicKey: Uint8Array,
@@ -70,11 +70,14 @@ export function schnorrkelVerify(
   return equalBytes(expected.encode(), parsed.commitment);
 }
 
-/** Splits a signature. Throws `InvalidSignature` for a wrong length, a missing marker bit or a response ≥ ℓ. */
+/** Parses a signature. Throws `InvalidSignature` for a wrong length, a missing marker bit or a response ≥ ℓ. */
 export function parseSchnorrkelSignature(signature: Uint8Array): SchnorrkelSignature {
   const parsed = tryParse(signature);
   if (parsed === undefined) {
-    throw new CryptoError("InvalidSignature", "not a Ristretto signature: wrong length, marker or response");
+    throw new CryptoError(
+      "InvalidSignature",
+      "invalid Ristretto signature: wrong length, marker bit or response",
+    );
   }
   return parsed;
 }

@@ -3,7 +3,7 @@ import { sha512 } from "@noble/hashes/sha2.js";
 
 export { sha512 };
 
-/** As in sha512-kernel.ts, without WebAssembly. */
+/** Implements `HmacSha512` from sha512-kernel.ts without WebAssembly. */
 export class HmacSha512 {
   readonly #keyed: ReturnType<typeof hmac.create>;
 

@@ -3,7 +3,7 @@ import * as wasm from "./wasm-assembler.ts";
 import { leb128 } from "./wasm-assembler.ts";
 
 const BLOCK_LENGTH = 128;
-/** Where the message's length stands in its last block, 16 bytes. */
+/** The offset of the 16-byte message length in the last block. */
 const LENGTH_PLACE = 112;
 const DIGEST_LENGTH = 64;
 const ROUNDS = 80;
@@ -13,7 +13,7 @@ const WORDS = 16;
 const BLOCK_ADDRESS = 64;
 const CONSTANTS_ADDRESS = 192;
 
-// Locals: the place among the constants, working variables, and the message schedule's next words.
+// Locals: the offset into the round constants, the working variables and the next words of the message schedule.
 const PLACE = 0;
 const variable = (i: number) => 1 + (i & 7);
 const word = (i: number) => 9 + (i & 15);
@@ -29,17 +29,17 @@ const block = memory.subarray(BLOCK_ADDRESS, BLOCK_ADDRESS + BLOCK_LENGTH);
 const blockWords = new DataView(memory.buffer, BLOCK_ADDRESS);
 const initial = new Uint8Array(INITIAL_VECTOR.buffer);
 
-/** SHA-512 (FIPS 180-4) of a message, 64 bytes. */
+/** Returns the 64-byte SHA-512 hash (FIPS 180-4) of a message. */
 export function sha512(message: Uint8Array): Uint8Array {
   return hash(initial, 0, message);
 }
 
 /**
- * HMAC-SHA-512 (RFC 2104) by one key, whose two blocks are hashed once for all messages. Every output of a ledger that is scanned
- * takes three of these: in WebAssembly one costs a sixth of what it does in JavaScript's 32-bit arithmetic.
+ * HMAC-SHA-512 (RFC 2104) with a fixed key, whose two padded blocks are hashed once and reused. Scanning a ledger takes
+ * three HMACs per output, and WebAssembly is six times faster than JavaScript's 32-bit arithmetic.
  */
 export class HmacSha512 {
-  /** Chaining values behind the key's blocks. */
+  /** The chaining values after the inner and outer key blocks. */
   readonly #inner: Uint8Array;
   readonly #outer: Uint8Array;
 
@@ -49,7 +49,7 @@ export class HmacSha512 {
     this.#outer = afterKey(short, 0x5c);
   }
 
-  /** The code of a message, 64 bytes. */
+  /** Returns the 64-byte MAC of a message. */
   digest(message: Uint8Array): Uint8Array {
     return hash(this.#outer, BLOCK_LENGTH, hash(this.#inner, BLOCK_LENGTH, message));
   }
@@ -65,11 +65,11 @@ function afterKey(key: Uint8Array, padding: number): Uint8Array {
   return state;
 }
 
-/** Goes on from a chaining value, behind so many bytes, to the end of a message. */
+/** Hashes `message` and returns the digest, resuming from a chaining value that covers `hashed` bytes. */
 function hash(state: Uint8Array, hashed: number, message: Uint8Array): Uint8Array {
   chaining.set(state);
   let filled = 0;
-  // The words of the kernel have their lowest byte first, those of SHA-512 their highest.
+  // The kernel's words are little-endian, whereas SHA-512's are big-endian.
   for (let i = 0; i < message.length; i++) {
     block[filled++ ^ 7] = message[i]!;
     if (filled === BLOCK_LENGTH) {
@@ -114,7 +114,9 @@ function compression(): number[] {
   ];
 }
 
-/** FIPS 180-4, section 6.4.2, step 3. Instead of moving on, the variables change their parts from round to round. */
+/**
+ * Emits one round (FIPS 180-4, section 6.4.2, step 3). The variables rotate roles each round instead of being moved.
+ */
 function round(i: number): number[] {
   const [a, b, c, d, e, f, g, h] = [0, 1, 2, 3, 4, 5, 6, 7].map((part) => variable(part - i)) as [
     ...[number, number, number, number],
@@ -132,7 +134,7 @@ function round(i: number): number[] {
   ];
 }
 
-/** Puts the word that is used 16 rounds later in place of the one just used. */
+/** Emits the code that replaces the word just used with the one needed 16 rounds later. */
 function nextWord(i: number): number[] {
   return [
     ...[wasm.GET, word(i), ...turned(word(i + 1), [1, 8], 7), wasm.I64_ADD],
@@ -141,14 +143,14 @@ function nextWord(i: number): number[] {
   ];
 }
 
-/** A local turned right by each of these, and shifted where told, joined by exclusive or. */
+/** Emits the XOR of a local rotated right by each of `counts` and, optionally, shifted right by `shift`. */
 function turned(local: number, counts: readonly number[], shift?: number): number[] {
   const parts = counts.map((count) => [wasm.GET, local, wasm.I64_CONST, ...leb128(count), wasm.I64_ROTR]);
   if (shift !== undefined) parts.push([wasm.GET, local, wasm.I64_CONST, shift, wasm.I64_SHR_U]);
   return parts.flatMap((part, i) => (i === 0 ? part : [...part, wasm.I64_XOR]));
 }
 
-/** First 64 bits behind the point of the cube roots of the first 80 primes. */
+/** Returns the first 64 fractional bits of the cube roots of the first 80 primes. */
 function roundConstants(): Uint8Array {
   const constants = new BigUint64Array(ROUNDS);
   for (let count = 0, candidate = 2; count < ROUNDS; candidate++) {
@@ -159,7 +161,7 @@ function roundConstants(): Uint8Array {
   return new Uint8Array(constants.buffer);
 }
 
-/** Rounded down; by Newton's method from above. */
+/** Returns the cube root rounded down, using Newton's method from above. */
 function cubeRoot(value: bigint): bigint {
   let root = 1n << 68n;
   for (;;) {

@@ -15,47 +15,47 @@ const KEY = 6;
 
 const PADDING = 0x04;
 
-/** "STROBEv1.0.2" behind the cSHAKE-like domain header (01 section 2.3). */
+/** The cSHAKE-style domain header followed by "STROBEv1.0.2" (01 section 2.3). */
 const INITIAL = Uint8Array.of(1, 168, 1, 0, 1, 96, 83, 84, 82, 79, 66, 69, 118, 49, 46, 48, 46, 50);
 
 const view = new DataView(memory.buffer, memory.byteOffset, memory.byteLength);
 
-/** The state and the block under way. */
+/** The state and the current block. */
 const kept = memory.subarray(0, BLOCKS_ADDRESS + BLOCK_LENGTH);
 
 /*
- * Of all transcripts the one in use has its state in the kernel's memory, and behind it what was appended and is not
- * absorbed yet: hashing a transaction is thousands of short messages, which are written one behind the other and absorbed
- * many blocks at a time. Behind `end` that memory is zero.
+ * The active transcript keeps its state in kernel memory, followed by input that has been appended but not yet absorbed.
+ * Hashing a transaction involves thousands of short messages, so they are buffered and absorbed many blocks at a time.
+ * All memory after `end` is zero.
  */
 
 let inUse: Strobe128 | undefined;
-/** Where the next byte goes. */
+/** The address at which the next byte is written. */
 let end = BLOCKS_ADDRESS;
-/** Where the first operation begins that has not got its first two bytes. */
+/** The address of the first operation whose two framing bytes have not been filled in. */
 let unframed = BLOCKS_ADDRESS;
-/** The flags of the operation under way. */
+/** The flags of the current operation. */
 let operation = 0;
 
-/** Absorbs the blocks that are complete, and moves what is left to the front. */
+/** Absorbs all complete blocks and moves the remainder to the start of the buffer. */
 function absorbAll(): void {
   absorb(unframed, end);
   const rest = (end - BLOCKS_ADDRESS) % BLOCK_LENGTH;
   if (end - BLOCKS_ADDRESS !== rest) {
     memory.copyWithin(BLOCKS_ADDRESS, end - rest, end);
-    // What was hashed may be secret.
+    // Clear the absorbed input, which may be secret.
     memory.fill(0, BLOCKS_ADDRESS + rest, end);
   }
   moveTo(BLOCKS_ADDRESS + rest);
 }
 
-/** Goes on behind what needs no more first bytes. */
+/** Moves the write position to `address` and marks everything before it as framed. */
 function moveTo(address: number): void {
   end = address;
   unframed = address;
 }
 
-/** Writes bytes of the operation under way, of any length. */
+/** Appends data of any length to the current operation. */
 function write(bytes: Uint8Array): void {
   if (end + bytes.length <= BLOCKS_END) {
     memory.set(bytes, end);
@@ -71,7 +71,7 @@ function write(bytes: Uint8Array): void {
   }
 }
 
-/** Begins an operation where there is nothing left to be absorbed. */
+/** Starts an operation. All complete blocks must already have been absorbed. */
 function beginOperation(flags: number): void {
   memory[end] = memory[BEGIN_ADDRESS]!;
   memory[end + 1] = flags;
@@ -79,13 +79,15 @@ function beginOperation(flags: number): void {
   operation = flags;
   moveTo(end + 2);
   if (flags === AD || flags === META_AD) return;
-  // What is read or replaced stands at the beginning of the state.
+  // PRF and KEY operate on the start of the state, so they need a fresh block.
   absorbAll();
   const position = end - BLOCKS_ADDRESS;
   if (position > 0) closeBlock(position);
 }
 
-/** Closes the block under way at a position before its end, where the kernel would: that it adds there is taken back. */
+/**
+ * Pads the current block early, at `position`, and cancels the padding that the kernel adds at the end of the block.
+ */
 function closeBlock(position: number): void {
   memory[position]! ^= memory[BEGIN_ADDRESS]!;
   memory[position + 1]! ^= PADDING;
@@ -96,8 +98,8 @@ function closeBlock(position: number): void {
 }
 
 /**
- * Goes through the next `length` bytes of the state, which an operation reads or replaces: `replace` gets them in parts,
- * each with its place among them. Nothing is added to these bytes.
+ * Passes the next `length` bytes of the state to `replace`, in chunks with their offsets, for an operation that reads
+ * or overwrites them. No input is XORed into these bytes.
  */
 function replaceState(length: number, replace: (part: Uint8Array, place: number) => void): void {
   for (let place = 0; place < length; ) {
@@ -110,22 +112,22 @@ function replaceState(length: number, replace: (part: Uint8Array, place: number)
   }
 }
 
-/** The longest messages that are written in one piece: a block may be under way before them. */
+/** The maximum number of bytes in a single write, leaving room for a partial block before it. */
 export const MAX_PIECE: number = BLOCKS_END - BLOCKS_ADDRESS - BLOCK_LENGTH;
 
-/** Bytes of a message besides label and content: the first two of both its operations, and its length. */
+/** The overhead of a message in bytes: two framing bytes for each of its two operations, plus its length. */
 const FRAME_LENGTH = 8;
 
-/** Writes the length of a message's content before it: as part of the message, and for the kernel. */
+/** Writes the content length before the content, both as part of the message and as a header for the kernel. */
 function setLength(view: DataView, contentStart: number, length: number): void {
   view.setUint32(contentStart - 6, length, true);
   view.setUint16(contentStart - 2, 2 * length, true);
 }
 
-/** A labelled message as `Strobe128` takes prepared ones: the kernel gives its operations their first bytes. */
+/** Encodes a labeled message in the prepared format that `Strobe128` accepts. The kernel fills in the framing bytes. */
 export function prepareMessage(label: Uint8Array, content: Uint8Array): Uint8Array {
   const message = new Uint8Array(FRAME_LENGTH + label.length + content.length);
-  if (message.length > MAX_PIECE) throw new TypeError("a name of what is hashed is too long");
+  if (message.length > MAX_PIECE) throw new TypeError("a name in the hashed value is too long");
   const parts = new DataView(message.buffer);
   parts.setUint16(0, 2 * (label.length + 4) + 1, true);
   message.set(label, 2);
@@ -135,20 +137,21 @@ export function prepareMessage(label: Uint8Array, content: Uint8Array): Uint8Arr
 }
 
 /**
- * STROBE-128 as Merlin uses it: the operations meta-AD, AD, PRF and KEY over Keccak-f[1600] (01 section 2.3).
+ * The subset of STROBE-128 that Merlin uses: the meta-AD, AD, PRF and KEY operations over Keccak-f[1600] (01 section
+ * 2.3).
  *
- * `more` continues the operation before it, which must have been of the same kind.
+ * Passing `more` continues the previous operation, which must be of the same kind.
  */
 export class Strobe128 {
-  /** The state and the block under way while another transcript is in use. */
+  /** The saved state and current block while another transcript is active. */
   #memory: Uint8Array | undefined;
-  /** Whether a clone has the same memory, which is then never written to. */
+  /** Whether `#memory` is shared with a clone, in which case it must not be modified. */
   #isShared = true;
-  /** Where that block ends so far. */
+  /** The end of the data in the saved block. */
   #end = BLOCKS_ADDRESS;
   #operation = 0;
 
-  /** A state bound to a protocol by its label. */
+  /** Creates a state bound to a protocol label. */
   static create(protocolLabel: Uint8Array): Strobe128 {
     const strobe = new Strobe128(new Uint8Array(BLOCKS_ADDRESS + BLOCK_LENGTH));
     strobe.#use();
@@ -165,7 +168,7 @@ export class Strobe128 {
     this.#memory = memory;
   }
 
-  /** An independent copy. */
+  /** Returns an independent copy. */
   clone(): Strobe128 {
     if (inUse === this) this.#leave();
     this.#isShared = true;
@@ -180,7 +183,7 @@ export class Strobe128 {
     write(data);
   }
 
-  /** meta-AD of a 32-bit little-endian number. */
+  /** Runs meta-AD on a 32-bit little-endian number. */
   metaAdU32(value: number, more: boolean): void {
     this.metaAd(u32le(value), more);
   }
@@ -190,7 +193,7 @@ export class Strobe128 {
     write(data);
   }
 
-  /** The two operations of a labelled message: meta-AD of its label and length, AD of its content. */
+  /** Appends a labeled message: meta-AD of its label and length, then AD of its content. */
   appendMessage(label: Uint8Array, content: Uint8Array): void {
     const length = FRAME_LENGTH + label.length + content.length;
     if (length > MAX_PIECE) {
@@ -207,9 +210,9 @@ export class Strobe128 {
   }
 
   /**
-   * Appends prepared messages, one behind the other, of at most `MAX_PIECE` bytes.
+   * Appends consecutive prepared messages that total at most `MAX_PIECE` bytes.
    *
-   * @param places where among them `contents` go, for which they have room: byte strings, and numbers of 64 bits
+   * @param places The offsets in `messages` of the slots for `contents`, which are byte strings or 64-bit integers.
    */
   appendPrepared(
     messages: Uint8Array,
@@ -225,7 +228,7 @@ export class Strobe128 {
     }
   }
 
-  /** Appends prepared messages, the last of which gets its content and length here. */
+  /** Appends prepared messages, filling in the content and length of the last one. */
   appendBytes(messages: Uint8Array, content: Uint8Array): void {
     const isLong = messages.length + content.length > MAX_PIECE;
     const start = this.#take(messages.length + (isLong ? 0 : content.length));
@@ -241,7 +244,7 @@ export class Strobe128 {
     }
   }
 
-  /** Pseudo-random output that depends on all that went before. */
+  /** Returns pseudorandom output that depends on all previous operations. */
   prf(length: number, more: boolean): Uint8Array {
     this.#operate(PRF, more);
     const out = new Uint8Array(length);
@@ -253,7 +256,7 @@ export class Strobe128 {
     return out;
   }
 
-  /** As `prf` of at most a block, after which this transcript is spent: nothing of it is kept. */
+  /** Returns up to one block of PRF output and then erases the state. The transcript cannot be used afterwards. */
   lastPrf(length: number): Uint8Array {
     this.#operate(PRF, false);
     const out = memory.slice(0, length);
@@ -263,7 +266,7 @@ export class Strobe128 {
     return out;
   }
 
-  /** Rekeys the state: what went before cannot be recovered from what follows. */
+  /** Rekeys the state, so that earlier input cannot be recovered from later states. */
   key(data: Uint8Array, more: boolean): void {
     this.#operate(KEY, more);
     replaceState(data.length, (part, place) => {
@@ -279,7 +282,7 @@ export class Strobe128 {
     else if (flags !== operation) throw new TypeError("STROBE: `more` must continue the same operation");
   }
 
-  /** Where so many bytes of whole messages go: at most `MAX_PIECE`. */
+  /** Reserves `length` bytes (at most `MAX_PIECE`) for complete messages and returns their address. */
   #take(length: number): number {
     if (inUse !== this) this.#use();
     if (end + length > BLOCKS_END) absorbAll();
@@ -292,7 +295,7 @@ export class Strobe128 {
   #use(): void {
     if (inUse === this) return;
     if (this.#memory === undefined)
-      throw new TypeError("STROBE: a transcript goes on behind its last output");
+      throw new TypeError("STROBE: a transcript cannot be used after its last output");
     if (inUse !== undefined) inUse.#leave();
     memory.set(this.#memory);
     moveTo(this.#end);
@@ -300,7 +303,7 @@ export class Strobe128 {
     inUse = this;
   }
 
-  /** Leaves the kernel's memory to others, and nothing in it: what was hashed may be secret. */
+  /** Saves this transcript's state and clears kernel memory for the next one, since the hashed data may be secret. */
   #leave(): void {
     absorbAll();
     if (this.#isShared) this.#memory = kept.slice();

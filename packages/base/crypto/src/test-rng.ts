@@ -1,6 +1,4 @@
-/**
- * Generators with which the reference's seeded test material is rebuilt (01 section 5.2). For tests only.
- */
+/** Random number generators that reproduce the reference's seeded test data (01 section 5.2). For tests only. */
 
 const MASK_64 = (1n << 64n) - 1n;
 
@@ -18,7 +16,7 @@ export function seedFromU64(state: bigint): Uint8Array {
   return seed;
 }
 
-/** ChaCha as a generator: 12 rounds (`StdRng` of rand 0.8) or 20 (`ChaChaRng`), 64-bit counter, nonce zero. */
+/** A ChaCha generator with 12 rounds (`StdRng` in rand 0.8) or 20 (`ChaChaRng`), a 64-bit counter and a zero nonce. */
 export class ChaChaRng {
   readonly #rounds: 12 | 20;
   readonly #key: Uint32Array;
@@ -31,7 +29,7 @@ export class ChaChaRng {
     this.#rounds = rounds;
   }
 
-  /** The next `length` bytes; like the reference, whole 32-bit words are used up. */
+  /** Returns the next `length` bytes. Like the reference, it consumes whole 32-bit words. */
   bytes(length: number): Uint8Array {
     const whole = Math.ceil(length / 4) * 4;
     while (this.#buffer.length < whole) {
@@ -86,7 +84,7 @@ export class ChaChaRng {
   }
 }
 
-/** xoshiro256**, the generator of the Swift fixtures; outputs as little-endian u64. */
+/** The xoshiro256** generator used by the Swift fixtures. Outputs are little-endian u64 values. */
 export class Xoshiro256StarStar {
   readonly #state: [bigint, bigint, bigint, bigint];
 

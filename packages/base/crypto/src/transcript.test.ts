@@ -7,7 +7,7 @@ import { Strobe128 } from "./strobe.ts";
 import { Transcript } from "./transcript.ts";
 
 describe("Transcript", () => {
-  test("gives the published challenge", () => {
+  test("produces the published challenge", () => {
     const transcript = new Transcript("test protocol");
     transcript.append("some label", "some data");
     expect(bytesToHex(transcript.challenge("challenge", 32))).toBe(
@@ -15,7 +15,7 @@ describe("Transcript", () => {
     );
   });
 
-  test("labels mean the same as text and as bytes, integers the same as their bytes", () => {
+  test("treats string labels and integers the same as their byte encodings", () => {
     fc.assert(
       fc.property(
         fc.string({ unit: "grapheme" }),
@@ -33,7 +33,7 @@ describe("Transcript", () => {
     );
   });
 
-  test("how messages are split matters, how long they are does not", () => {
+  test("is sensitive to message boundaries and accepts any message length", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 600 }), fc.nat(), (message, seed) => {
         const cut = seed % message.length;
@@ -47,7 +47,7 @@ describe("Transcript", () => {
     );
   });
 
-  test("a clone continues on its own", () => {
+  test("a clone is independent of the original", () => {
     const transcript = new Transcript("t");
     const clone = transcript.clone();
     clone.append("m", "only the clone");
@@ -56,7 +56,7 @@ describe("Transcript", () => {
     expect(clone.challenge("c", 32)).not.toEqual(new Transcript("t").challenge("c", 32));
   });
 
-  test("refuses integers beyond 64 bits", () => {
+  test("rejects integers wider than 64 bits", () => {
     expect(() => new Transcript("t").appendU64("n", 2n ** 64n)).toThrow(
       expect.objectContaining({ code: "IntegerOutOfRange" }),
     );
@@ -67,7 +67,7 @@ describe("witness generator", () => {
   const witness = { label: "w", witness: new Uint8Array(32).fill(7) };
   const randomness = new Uint8Array(32);
 
-  test("depends on transcript, witness and randomness, and leaves the transcript alone", () => {
+  test("depends on the transcript, witness and randomness, and does not modify the transcript", () => {
     const transcript = new Transcript("t");
     const draw = (from: Transcript, witnesses = [witness], random = randomness) =>
       bytesToHex(from.rng(witnesses, random).bytes(32));
@@ -83,21 +83,21 @@ describe("witness generator", () => {
     expect(transcript.challenge("c", 32)).toEqual(new Transcript("t").challenge("c", 32));
   });
 
-  test("keeps going, and draws are not interchangeable", () => {
+  test("produces fresh output that depends on how draws are split", () => {
     const rng = new Transcript("t").rng([witness], randomness);
     const first = rng.bytes(32);
     expect(rng.bytes(32)).not.toEqual(first);
     expect(new Transcript("t").rng([witness], randomness).bytes(64).subarray(0, 32)).not.toEqual(first);
   });
 
-  test("wants 32 bytes of randomness", () => {
+  test("requires 32 bytes of randomness", () => {
     expect(() => new Transcript("t").rng([], new Uint8Array(31))).toThrow(
       expect.objectContaining({ code: "LengthMismatch", data: { found: 31, required: 32 } }),
     );
   });
 });
 
-/** Merlin as it is defined, byte by byte (01 section 2.3). */
+/** A byte-by-byte implementation of the Merlin specification (01 section 2.3). */
 class PlainTranscript {
   readonly #state = new Uint8Array(200);
   #position = 0;
@@ -155,13 +155,13 @@ class PlainTranscript {
   }
 }
 
-test("a STROBE operation cannot continue another", () => {
+test("a STROBE operation cannot continue one of a different kind", () => {
   const strobe = Strobe128.create(utf8("p"));
   strobe.ad(utf8("x"), false);
   expect(() => strobe.metaAd(utf8("y"), true)).toThrow(TypeError);
 });
 
-test("a STROBE state is spent after its last output", () => {
+test("a STROBE state is unusable after its last output", () => {
   const [one, other] = [Strobe128.create(utf8("p")), Strobe128.create(utf8("p"))];
   expect(one.lastPrf(32)).toEqual(other.prf(32, false));
   expect(() => one.ad(utf8("x"), false)).toThrow(TypeError);
@@ -179,7 +179,7 @@ describe("messages of any length, in any order", () => {
     { maxLength: 12 },
   );
 
-  test("give what the definition gives, also where two transcripts take turns and are copied", () => {
+  test("match the specification, even when two transcripts are interleaved and cloned", () => {
     fc.assert(
       fc.property(steps, (all) => {
         const plain = [new PlainTranscript(utf8("a")), new PlainTranscript(utf8("b"))];
@@ -201,7 +201,7 @@ describe("messages of any length, in any order", () => {
     );
   });
 
-  test("may be longer than what is absorbed at once", () => {
+  test("may be longer than the absorb buffer", () => {
     const plain = new PlainTranscript(utf8("a"));
     const transcript = new Transcript("a");
     for (const length of [10_270, 10_450, 10_460, 10_624, 21_500]) {
@@ -217,7 +217,7 @@ describe("messages of any length, in any order", () => {
     expect(transcript.challenge("c", 32)).toEqual(plain.challenge(utf8("c"), 32));
   });
 
-  test("leave nothing in the memory that transcripts share once there is an output", () => {
+  test("are cleared from shared memory once output is produced", () => {
     const transcript = new Transcript("t");
     transcript.append("secret", new Uint8Array(500).fill(0xa5));
     transcript.challenge("c", 32);

@@ -4,7 +4,7 @@ import { requireLength } from "./error.ts";
 import { encodeLabel } from "./label.ts";
 import { Strobe128 } from "./strobe.ts";
 
-/** Where the witness generator gets the secret values it is bound to. */
+/** A labeled secret value that the witness generator is bound to. */
 export interface TranscriptWitness {
   readonly label: string | Uint8Array;
   readonly witness: Uint8Array;
@@ -16,14 +16,14 @@ const RNG_LABEL = utf8("rng");
 
 let readStrobe: (transcript: Transcript) => Strobe128;
 
-/** What stands under a transcript, for schemas to write to. */
+/** Returns a transcript's underlying STROBE state, so that schemas can write to it directly. */
 export function strobeOf(transcript: Transcript): Strobe128 {
   return readStrobe(transcript);
 }
 
 /**
- * A Merlin transcript: what is appended, in order, determines every later challenge (01 section 2.3).
- * Labels and messages may be any bytes; strings stand for their UTF-8 bytes.
+ * A Merlin transcript. Each challenge depends on everything appended before it, in order (01 section 2.3). Labels and
+ * messages may be arbitrary bytes, and strings are encoded as UTF-8.
  */
 export class Transcript {
   static {
@@ -56,26 +56,26 @@ export class Transcript {
     this.append(label, lowBytes(value, width));
   }
 
-  /** `length` pseudo-random bytes that depend on everything appended so far. */
+  /** Returns `length` pseudorandom bytes that depend on everything appended so far. */
   challenge(label: string | Uint8Array, length: number): Uint8Array {
     this.#strobe.metaAd(encodeLabel(label), false);
     this.#strobe.metaAdU32(length, true);
     return this.#strobe.prf(length, false);
   }
 
-  /** A uniform scalar: 64 challenge bytes reduced by the group order. */
+  /** Returns a uniform scalar, computed by reducing 64 challenge bytes modulo the group order. */
   challengeScalar(label: string | Uint8Array): Scalar {
     return Scalar.fromBytesWide(this.challenge(label, 64));
   }
 
-  /** An independent copy of the current state. */
+  /** Returns an independent copy of the current state. */
   clone(): Transcript {
     return new Transcript(this.#strobe.clone());
   }
 
   /**
-   * A generator bound to this transcript's state, to secret witnesses and to 32 bytes of outside randomness:
-   * as long as one of the three is unpredictable, so is its output. The transcript itself is unaffected.
+   * Returns a generator bound to this transcript's state, the secret witnesses and 32 bytes of external randomness. Its
+   * output is unpredictable as long as any one of the three is. The transcript is not modified.
    */
   rng(witnesses: readonly TranscriptWitness[], randomness: Uint8Array): TranscriptRng {
     requireLength(randomness, 32, "transcript randomness");
@@ -91,7 +91,7 @@ export class Transcript {
   }
 }
 
-/** The generator made by `Transcript.rng`. */
+/** The generator returned by `Transcript.rng`. */
 export class TranscriptRng {
   readonly #strobe: Strobe128;
 
@@ -99,9 +99,9 @@ export class TranscriptRng {
     this.#strobe = strobe;
   }
 
-  /** The next `length` bytes; two draws of 32 differ from one of 64. */
+  /** Returns the next `length` bytes. Two 32-byte draws produce different output than one 64-byte draw. */
   bytes(length: number): Uint8Array {
-    // Unlike append and challenge, the length here starts an operation of its own.
+    // Unlike in append and challenge, the length starts a new operation here.
     this.#strobe.metaAdU32(length, false);
     return this.#strobe.prf(length, false);
   }

@@ -5,13 +5,13 @@ import { compareU64Ratios, mulRoundDown, mulRoundUp, u64Ratio } from "./u64-rati
 const MAX = 2n ** 64n - 1n;
 const u64 = fc.bigInt({ min: 0n, max: MAX });
 
-test("four sevenths of the largest integer", () => {
+test("computes four sevenths of the largest u64", () => {
   const ratio = u64Ratio(4n, 7n)!;
   expect(mulRoundDown(ratio, MAX)).toBe(10540996613548315208n);
   expect(mulRoundUp(ratio, MAX)).toBe(10540996613548315209n);
 });
 
-test("no ratio with a zero denominator, no product beyond 64 bits", () => {
+test("returns undefined for a zero denominator or a product that overflows 64 bits", () => {
   expect(u64Ratio(1n, 0n)).toBeUndefined();
   const ratio = u64Ratio(MAX, 1n)!;
   expect(mulRoundDown(ratio, 1n)).toBe(MAX);

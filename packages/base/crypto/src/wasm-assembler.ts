@@ -1,7 +1,7 @@
 /**
- * Just enough of WebAssembly's binary format (core specification, chapter 5) to assemble a module of one function
- * when a file is loaded. Hash kernels are a few loops over 64-bit words: writing their instructions out is shorter
- * than shipping binaries, and needs no build step.
+ * A minimal assembler for the WebAssembly binary format (core specification, chapter 5) that builds a single-function
+ * module at load time. The hash kernels are just a few loops over 64-bit words, so emitting their instructions takes
+ * less code than shipping binaries and needs no build step.
  */
 
 const I32 = 0x7f;
@@ -43,21 +43,21 @@ export const I64_ROTR = 0x8a;
 export const I64_EXTEND_I32_S = 0xac;
 export const I64_EXTEND_I32_U = 0xad;
 
-/** Alignment operands of loads and stores: any address, and multiples of 8. */
+/** The alignment operands for loads and stores: unaligned and 8-byte aligned. */
 export const ALIGN_1 = 0;
 export const ALIGN_8 = 3;
 
-/** The operand -1 of a constant. */
+/** The encoding of the constant operand -1. */
 export const MINUS_ONE = 0x7f;
 
-/** A module with one memory page and one exported function without result. */
+/** A module with one memory page and one exported function that returns nothing. */
 export interface FunctionSource {
-  /** How many i32 parameters it takes. */
+  /** The number of i32 parameters. */
   readonly parameters: number;
-  /** How many i32 and i64 locals follow the parameters, in this order. */
+  /** The number of i32 and i64 locals that follow the parameters, in that order. */
   readonly locals: readonly [i32: number, i64: number];
   readonly body: readonly number[];
-  /** Bytes that lie in memory from the start. */
+  /** The initial contents of memory. */
   readonly data: { readonly address: number; readonly bytes: Uint8Array };
 }
 
@@ -66,7 +66,7 @@ export interface AssembledFunction {
   readonly run: (...parameters: number[]) => void;
 }
 
-/** Assembles and instantiates; the memory view stays valid, as the memory never grows. */
+/** Assembles and instantiates a module. The memory never grows, so the returned view stays valid. */
 export function assemble({ parameters, locals, body, data }: FunctionSource): AssembledFunction {
   const name = (text: string) => [text.length, ...new TextEncoder().encode(text)];
   const section = (id: number, content: readonly number[]) => [id, ...leb128(content.length), ...content];
@@ -95,10 +95,10 @@ export function assemble({ parameters, locals, body, data }: FunctionSource): As
   return { memory: new Uint8Array(memory.buffer), run };
 }
 
-/** A small number that is not negative, in a form that both signed and unsigned operands take. */
+/** Encodes a small non-negative number as LEB128 that is valid for both signed and unsigned operands. */
 export function leb128(value: number): number[] {
   const low = value & 0x7f;
   const rest = value >> 7;
-  // A last byte with bit 6 set would read as negative where the operand is signed.
+  // A final byte with bit 6 set would be read as negative in a signed operand.
   return rest === 0 && low < 0x40 ? [low] : [low | 0x80, ...leb128(rest)];
 }

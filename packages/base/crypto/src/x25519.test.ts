@@ -18,7 +18,7 @@ test("both ends of an exchange agree", () => {
   );
 });
 
-test("does not refuse an all-zero shared secret", () => {
+test("does not reject an all-zero shared secret", () => {
   const secret = new Uint8Array(32).fill(5);
   for (const lowOrder of [new Uint8Array(32), Uint8Array.of(1, ...new Uint8Array(31))]) {
     expect(bytesToHex(x25519SharedSecret(secret, lowOrder))).toBe("00".repeat(32));
@@ -35,7 +35,7 @@ test("checks lengths only", () => {
   expect(x25519SharedSecret(new Uint8Array(32), new Uint8Array(32).fill(0xff)).length).toBe(32);
 });
 
-test("OpenSSL's form makes the bytes of the portable one", () => {
+test("the OpenSSL and portable implementations produce the same bytes", () => {
   const key = fc.uint8Array({ minLength: 32, maxLength: 32 });
   const native = nativeX25519()!;
   fc.assert(

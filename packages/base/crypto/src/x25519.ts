@@ -2,29 +2,29 @@ import { x25519 } from "@noble/curves/ed25519.js";
 import { requireLength } from "./error.ts";
 import { nativeKeys } from "./native-keys.ts";
 
-/** Length of X25519 keys and shared secrets. */
+/** The length of X25519 keys and shared secrets, in bytes. */
 export const X25519_KEY_LENGTH = 32;
 
-/** What X25519 asks of a platform; all arguments and results are 32 bytes. */
+/** A platform's implementation of X25519. All arguments and results are 32 bytes. */
 export interface X25519Arithmetic {
   publicKey(privateKey: Uint8Array): Uint8Array;
   sharedSecret(privateKey: Uint8Array, publicKey: Uint8Array): Uint8Array;
 }
 
-/** Runs everywhere. */
+/** The pure JavaScript implementation, which runs on every platform. */
 export const portableX25519: X25519Arithmetic = {
   publicKey: (privateKey) => x25519.getPublicKey(privateKey),
   sharedSecret(privateKey, publicKey) {
     try {
       return x25519.getSharedSecret(privateKey, publicKey);
     } catch {
-      // Lengths are right, so the library can only have refused a zero result.
+      // The lengths are valid, so the library can only have rejected an all-zero result.
       return new Uint8Array(X25519_KEY_LENGTH);
     }
   },
 };
 
-/** OpenSSL's where the program runs in Node.js: faster, and constant-time. Undefined in browsers. */
+/** Returns the OpenSSL implementation, which is faster and constant time, or undefined outside Node.js. */
 export function nativeX25519(): X25519Arithmetic | undefined {
   const native = nativeKeys("x25519");
   if (native === undefined) return undefined;
@@ -35,7 +35,7 @@ export function nativeX25519(): X25519Arithmetic | undefined {
         const keys = { privateKey: native.privateKey(privateKey), publicKey: native.publicKey(publicKey) };
         return new Uint8Array(native.crypto.diffieHellman(keys));
       } catch {
-        // OpenSSL refuses zero results, and may refuse the curve: that must not pass for a zero result.
+        // OpenSSL rejects all-zero results but may also lack the curve. Fall back instead of assuming a zero result.
         return portableX25519.sharedSecret(privateKey, publicKey);
       }
     },
@@ -44,15 +44,17 @@ export function nativeX25519(): X25519Arithmetic | undefined {
 
 const arithmetic = nativeX25519() ?? portableX25519;
 
-/** Public key of 32 private bytes, which are clamped in use only (RFC 7748). Throws `LengthMismatch`. */
+/**
+ * Derives the public key from a 32-byte private key, which is clamped only on use (RFC 7748). Throws `LengthMismatch`.
+ */
 export function x25519PublicKey(privateKey: Uint8Array): Uint8Array {
   requireLength(privateKey, X25519_KEY_LENGTH, "X25519 private key");
   return arithmetic.publicKey(privateKey);
 }
 
 /**
- * Shared secret (32 bytes). Any 32 public bytes are accepted and an all-zero result is not refused: the reference
- * makes no such check (01 section 2.7). Throws `LengthMismatch`.
+ * Computes the 32-byte shared secret. Like the reference, it accepts any 32-byte public key and does not reject an
+ * all-zero result (01 section 2.7). Throws `LengthMismatch`.
  */
 export function x25519SharedSecret(privateKey: Uint8Array, publicKey: Uint8Array): Uint8Array {
   requireLength(privateKey, X25519_KEY_LENGTH, "X25519 private key");

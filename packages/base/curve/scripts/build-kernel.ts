@@ -1,9 +1,11 @@
 /**
- * Makes the forms of the kernel from src/kernel: in src/generated/kernel.ts with fused multiply-add (relaxed SIMD) for the
- * engines that have it, and with integers for others with SIMD; in plain-kernel.ts without SIMD; and in javascript-kernel.ts the
- * latter translated.
+ * Builds the kernel variants from src/kernel into src/generated:
  *
- * With --counting: only src/generated/counting-kernel.ts, as the first but counting field multiplications (see counting.ts).
+ * - kernel.ts has the fused multiply-add variant (relaxed SIMD) and the integer variant for other SIMD engines.
+ * - plain-kernel.ts has the variant without SIMD.
+ * - javascript-kernel.ts has the variant without SIMD, translated to JavaScript.
+ *
+ * With --counting, builds only counting-kernel.ts, whose variants count field multiplications (see counting.ts).
  */
 import { fileURLToPath } from "node:url";
 import { compileKernel } from "../../../../scripts/kernel/compile-kernel.ts";
@@ -39,7 +41,7 @@ if (!counting) {
     packageRoot,
     target: "src/generated/plain-kernel.ts",
     forms: [plainForm],
-    // Neither has a short translation.
+    // Neither feature translates compactly to JavaScript.
     flags: [...memory, "--disable", "nontrapping-f2i,sign-extension"],
   });
   report("plain kernel", plain);

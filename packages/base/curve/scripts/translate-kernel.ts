@@ -3,10 +3,10 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 /**
- * Translates a kernel without SIMD to JavaScript, and writes it as the function `javaScriptKernel`. Does nothing when neither the
- * kernel nor this file changed.
+ * Translates the non-SIMD kernel to JavaScript and writes it as the function `javaScriptKernel`. Does nothing if
+ * neither the kernel nor this file has changed.
  *
- * @returns bytes written, or undefined where all was up to date
+ * @returns The number of bytes written, or undefined if the output was up to date.
  */
 export async function translateKernel(code: Uint8Array, target: string): Promise<number | undefined> {
   const hash = createHash("sha256")
@@ -14,13 +14,13 @@ export async function translateKernel(code: Uint8Array, target: string): Promise
     .update(readFileSync(fileURLToPath(import.meta.url)))
     .digest("hex");
   if (existsSync(target) && readFileSync(target, "utf8").includes(hash)) return undefined;
-  // They take long to load, and are seldom needed.
+  // Import these lazily, because they are slow to load and rarely needed.
   const { default: binaryen } = await import("assemblyscript/binaryen");
   const { transform } = await import("esbuild");
   const module = binaryen.readBinary(code);
   module.setFeatures(binaryen.Features.All);
   binaryen.setOptimizeLevel(3);
-  // A module of one instance: what it exports by name is in `retasmFunc` too.
+  // The output is a single-instance module whose named exports are also available on `retasmFunc`.
   const translated = module.emitAsmjs().replace(/^export .*$/gm, "");
   const { code: minified } = await transform(
     `export function javaScriptKernel() {\n${translated}\nreturn retasmFunc;\n}`,

@@ -5,9 +5,10 @@ import type * as Generated from "./generated/kernel.ts";
 import type * as GeneratedPlain from "./generated/plain-kernel.ts";
 import { Scalar } from "./index.ts";
 
-// Products of doubles are exact while limbs keep to four units (with fused multiply-add) or 16.4 (without SIMD): so few inputs
-// come near that no test of results would notice a carry left out. The counting kernel notes the largest product it was given,
-// which random inputs bring close to what the formulas allow, and a little for limbs just over one unit.
+// Products of doubles are exact only up to four units (with fused multiply-add) or 16.4 units (without SIMD). So few
+// inputs approach these limits that testing results alone would miss an omitted carry. The counting kernel records the
+// largest product that it sees. Random inputs bring this close to the formulas' bound, with a small margin for limbs
+// just over one unit.
 
 const packageRoot = fileURLToPath(new URL("..", import.meta.url));
 let generated: typeof Generated & typeof GeneratedPlain;
@@ -23,10 +24,10 @@ beforeAll(async () => {
 it.each([
   ["with fused multiply-add", "fusedKernel", 3],
   ["without SIMD", "plainKernel", 12],
-] as const)("no product of limbs exceeds what the kernel %s allows", (_name, form, units) => {
+] as const)("no limb product exceeds the bound of the kernel %s", (_name, form, units) => {
   const exports = new WebAssembly.Instance(new WebAssembly.Module(generated[form]()), { env: { abort() {} } })
     .exports;
-  // Room for the work of sums, whatever the kernel keeps itself.
+  // Reserve working memory for the sums, beyond the kernel's own data.
   (exports.memory as WebAssembly.Memory).grow(10);
   const memory = new Uint8Array((exports.memory as WebAssembly.Memory).buffer);
   const call = (name: string, ...values: number[]): number =>
@@ -67,7 +68,7 @@ it.each([
     call("multiplyFixedSecret", r, scalar, call("baseFixed"));
     call("doubleMultiplyBasePublic", r, scalar, p, other);
     call("doubleMultiplyPublic", r, scalar, p, other, q);
-    // Members of two rings: their scalars, and their points.
+    // The scalars and points for members of two rings.
     const operands = work + 4096;
     for (let i = 0; i < 6; i++) memory.set(Scalar.random().toBytes(), operands + 32 * i);
     for (let i = 0; i < 8; i++)

@@ -4,7 +4,7 @@ import { fusedKernel, integerKernel } from "./generated/kernel.ts";
 import { plainKernel } from "./generated/plain-kernel.ts";
 import { ORDER } from "./index.ts";
 
-// The kernel, all forms of it in WebAssembly, reports what it does. The report of an operation on secrets must not depend on them.
+// Each WebAssembly variant of the kernel is instrumented to trace its execution. The trace must not depend on secrets.
 
 function scalarBytes(value: bigint): Uint8Array {
   return Uint8Array.from({ length: 32 }, (_, i) => Number((value >> BigInt(8 * i)) & 255n));
@@ -23,14 +23,16 @@ const secrets = [
   0x0f3a91c5d27be84016d5f0c29ab38e7745ab01def23698cb74105e8d2f6a9bc3n,
 ];
 
-// Where things are put: past everything the kernel keeps.
+// Offsets for test data, located after the kernel's own data.
 const SCALARS = 0;
 const POINTS = 2048;
 const OUT = 8192;
 const LIST = 12288;
 const WORK = 16384;
 
-/** Operations on secrets, each run with all the secrets above; `at` is the address of free memory, `size` of a point. */
+/**
+ * The operations to run with each secret above. `at` is the address of free memory, and `size` is the size of a point.
+ */
 const operations: Record<string, (kernel: TracedKernel, at: number, size: number) => void> = {
   "one point by a secret": (k, at) => k.call("multiplySecret", at + OUT, at + SCALARS, at + POINTS),
   "two points by a secret": (k, at, size) =>
@@ -88,7 +90,7 @@ describe.each([
   ["with fused multiply-add", fusedKernel],
   ["with integers", integerKernel],
   ["without SIMD", plainKernel],
-])("the kernel %s takes the same steps and addresses for every secret", (_name, codeOf) => {
+])("the kernel %s has the same control flow and memory accesses for every secret", (_name, codeOf) => {
   const kernel = tracedKernel(codeOf());
   const at = kernel.call("heapBase");
   const size = kernel.call("pointBytes");
@@ -111,7 +113,7 @@ describe.each([
     for (let index = 1; index < secrets.length; index++) expect(traceOf(operation, index)).toEqual(expected);
   });
 
-  it("(and would be caught if it did not: a public multiplication)", () => {
+  it("(control: detects that a public multiplication is not constant time)", () => {
     const traces = secrets.map((_, index) =>
       traceOf((k) => k.call("multiplyPublic", at + OUT, at + SCALARS, at + POINTS), index),
     );

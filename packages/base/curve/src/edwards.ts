@@ -14,11 +14,11 @@ import { type Scalar, scalarBytes } from "./scalar.ts";
 import { Storage } from "./storage.ts";
 
 /*
- * What Ed25519 (RFC 8032) needs of the curve that ristretto255 is made of. Its points are those of the whole curve, with eight
- * times as many as the group of the base point: they are no `Point`s, and never meet any.
+ * The Ed25519 (RFC 8032) operations on the curve that underlies ristretto255. They use the full curve, which has eight times as
+ * many points as the base point's subgroup. These points are not `Point` values, and the two are never mixed.
  */
 
-/** scalar · B as Ed25519 encodes points, 32 bytes. Constant time. */
+/** Returns the 32-byte Ed25519 encoding of scalar · B, in constant time. */
 export function edwardsBaseMultiple(scalar: Scalar): Uint8Array {
   memory().set(scalarBytes(scalar), scalarSlot(0));
   kernel.multiplyFixedSecret(pointSlot(0), scalarSlot(0), kernel.baseFixed());
@@ -28,18 +28,21 @@ export function edwardsBaseMultiple(scalar: Scalar): Uint8Array {
   return encoding;
 }
 
-/** A public key A of Ed25519, which may be any point of the curve. */
+/** An Ed25519 public key A, which may be any point on the curve. */
 export class EdwardsKey implements Disposable {
   /** The coordinates of −A. */
   readonly #negative: Uint8Array;
-  /** Its multiples. */
+  /** The precomputed multiples of −A. */
   #table: Storage | undefined;
 
   private constructor(negative: Uint8Array) {
     this.#negative = negative;
   }
 
-  /** From 32 bytes, of which y may be unreduced and an x of 0 may have a sign; undefined where they stand for no point. */
+  /**
+   * Decodes a 32-byte key, or returns undefined if it is not a point. Accepts an unreduced y, and a sign bit when x is
+   * 0.
+   */
   static tryDecode(bytes: Uint8Array): EdwardsKey | undefined {
     if (bytes.length !== ENCODED_BYTES) return undefined;
     memory().set(bytes, bytesSlot(0));
@@ -48,7 +51,10 @@ export class EdwardsKey implements Disposable {
     return new EdwardsKey(read(pointSlot(0), POINT_BYTES));
   }
 
-  /** Makes `commitment` three times as fast, for the time of three and 80 KiB of the kernel's memory until `dispose`. */
+  /**
+   * Precomputes a table that makes `commitment` three times faster. Building it costs about three calls, and it uses 80
+   * KiB of kernel memory until `dispose` is called.
+   */
   makeTable(): void {
     if (this.#table !== undefined) return;
     this.#table = new Storage(FIXED_TABLE_BYTES);
@@ -56,7 +62,10 @@ export class EdwardsKey implements Disposable {
     kernel.makeFixedTable(this.#table.address, pointSlot(0));
   }
 
-  /** The encoding of response · B − challenge · A, 32 bytes, without any multiplication by the cofactor. Variable time. */
+  /**
+   * Returns the 32-byte encoding of response · B − challenge · A, without cofactor multiplication. Runs in variable
+   * time.
+   */
   commitment(response: Scalar, challenge: Scalar): Uint8Array {
     const bytes = memory();
     bytes.set(scalarBytes(challenge), scalarSlot(0));
@@ -73,7 +82,7 @@ export class EdwardsKey implements Disposable {
     return read(bytesSlot(0), ENCODED_BYTES);
   }
 
-  /** Gives the memory of the table back; the key works on without. */
+  /** Frees the table. The key remains usable without it. */
   dispose(): void {
     this.#table?.dispose();
     this.#table = undefined;

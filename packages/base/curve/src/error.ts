@@ -1,5 +1,5 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** What can be wrong with bytes or arguments handed to this package. */
+/** The reasons that this package rejects an input. */
 export type CurveErrorCode =
   | "SCALAR_LENGTH"
   | "SCALAR_NOT_CANONICAL"
@@ -10,7 +10,7 @@ export type CurveErrorCode =
   | "INDEX_RANGE"
   | "DISPOSED";
 
-/** The only error this package throws; `code` says which rule was broken. */
+/** The error that this package throws for invalid input. `code` identifies the failure. */
 export class CurveError extends CodedError<CurveErrorCode> {
   constructor(code: CurveErrorCode, message: string) {
     super("CurveError", code, message);

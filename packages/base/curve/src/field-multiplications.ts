@@ -1,9 +1,9 @@
 import { kernel } from "./kernel.ts";
 
 /**
- * The field multiplications (and squarings) done since the kernel was loaded, where it was loaded with
- * scripts/counting.ts; undefined in the ordinary kernel, which does not count. They come in pairs: work on a single
- * point's encoding, say, counts both of each pair, though it uses one.
+ * Returns the number of field multiplications and squarings since the kernel was loaded with scripts/counting.ts.
+ * Returns undefined for the normal kernel, which does not count. Multiplications run in pairs, so an operation that
+ * uses only one lane, such as encoding a single point, still counts both.
  */
 export function fieldMultiplications(): number | undefined {
   const count = kernel.fieldMultiplications();

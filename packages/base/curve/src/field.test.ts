@@ -2,14 +2,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { kernelForms } from "./testing/kernel-forms.ts";
 
-// Field arithmetic with limbs as large as they get. The formulas of point operations are polynomials, so they can be
-// checked with any field elements as coordinates, on the curve or not.
+// Tests field arithmetic with the largest possible limbs. The point formulas are polynomials, so they can be checked
+// with any field elements as coordinates, even off the curve.
 
 const P = 2n ** 255n - 19n;
 const mod = (v: bigint): bigint => ((v % P) + P) % P;
 const D = 37095705934669439343138083508754565189542113879843219016388785533085940283555n;
 
-/** The same limb at every place of a radix. */
+/** Returns the number that has the same limb at every position of a radix. */
 function repeated(limb: bigint, bits: bigint, count: bigint): bigint {
   let value = 0n;
   for (let i = 0n; i < count; i++) value += limb << (bits * i);
@@ -24,7 +24,7 @@ const extremes = [
   P - 1n,
   P - 2n,
   P - 19n,
-  // The largest and smallest balanced limbs of 51 bits, all at once and alternating.
+  // The largest and smallest balanced 51-bit limbs, both uniform and alternating.
   repeated(2n ** 50n - 1n, 51n, 5n),
   repeated(2n ** 50n, 51n, 5n),
   -repeated(2n ** 50n, 51n, 5n),
@@ -33,7 +33,7 @@ const extremes = [
   repeated(2n ** 50n, 102n, 2n) << 51n,
   2n ** 50n,
   2n ** 254n,
-  // Limbs of ones of the radix of 25.5 bits.
+  // All-ones limbs in radix 2^25.5.
   repeated(2n ** 26n - 1n, 51n, 5n),
   repeated(2n ** 25n - 1n, 51n, 5n) << 26n,
   2n ** 254n - 1n,
@@ -76,10 +76,13 @@ function inverse(v: bigint): bigint {
   return result;
 }
 
-/** The sum of digits from -8 to 8 times points, by buckets: as the kernel goes, for off the curve the order counts. */
+/**
+ * Computes the bucket sum of points times digits from -8 to 8, in the kernel's order, which matters for off-curve
+ * points.
+ */
 function bucketSum(points: readonly Coordinates[], digits: readonly number[]): Coordinates {
   const buckets = Array<Coordinates>(9).fill(IDENTITY);
-  // Those of the first half and of the second in turns.
+  // Alternate between points from the first and second halves.
   const half = points.length >> 1;
   const order = points.map((_, i) => (i < 2 * half ? (i >> 1) + (i & 1) * half : i));
   for (const i of order) {
@@ -139,7 +142,7 @@ describe.each(kernelForms)("field arithmetic of the kernel %s", (_name, form) =>
         expect(get(out)).toEqual(added(first, negated(second)));
         kernel.negate(out, p);
         expect(get(out)).toEqual(negated(first));
-        // On results, whose limbs are not canonical.
+        // Repeat on the results, whose limbs are not canonical.
         kernel.double(out, p);
         kernel.double(out, out);
         kernel.add(out, out, q);
@@ -165,7 +168,7 @@ describe.each(kernelForms)("field arithmetic of the kernel %s", (_name, form) =>
           put(address, coordinates);
           const scalar = at + 6144 + 32 * i;
           memory.fill(0, scalar, scalar + 32);
-          // A negative digit is what is left of a digit of 1 in the next window.
+          // A negative digit results from carrying 1 into the next window.
           memory[scalar] = d < 0 ? d + 16 : d;
           list.set([scalar, address], 2 * i);
         }
@@ -181,7 +184,7 @@ describe.each(kernelForms)("field arithmetic of the kernel %s", (_name, form) =>
         );
         const sixteenfold = doubled(doubled(doubled(doubled(added(IDENTITY, high)))));
         const expected = added(sixteenfold, low);
-        // Equal but for a common factor.
+        // The coordinates are equal up to a common factor.
         const found = get(out);
         for (const i of [0, 1, 2, 3])
           for (const j of [0, 1, 2, 3])

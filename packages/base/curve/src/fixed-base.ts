@@ -16,8 +16,8 @@ import { type Scalar, scalarBytes } from "./scalar.ts";
 const abandoned = new FinalizationRegistry<number>(release);
 
 /**
- * A point with a table of its multiples (80 KiB of kernel memory, given back when the object is garbage), which makes
- * multiplication about three times as fast.
+ * A point with a precomputed table of multiples, which makes multiplication about three times faster. The table uses 80
+ * KiB of kernel memory, which is freed when the object is garbage collected.
  */
 export class FixedBase {
   readonly point: Point;
@@ -31,7 +31,7 @@ export class FixedBase {
     abandoned.register(this, this.#table);
   }
 
-  /** scalar · point, constant time. */
+  /** Returns scalar · point, in constant time. */
   multiply(scalar: Scalar): Point {
     memory().set(scalarBytes(scalar), scalarSlot(0));
     kernel.multiplyFixedSecret(pointSlot(0), scalarSlot(0), this.#table);
@@ -40,7 +40,7 @@ export class FixedBase {
     return product;
   }
 
-  /** scalar · point, variable time. */
+  /** Returns scalar · point, in variable time. */
   multiplyPublic(scalar: Scalar): Point {
     memory().set(scalarBytes(scalar), scalarSlot(0));
     kernel.multiplyFixedPublic(pointSlot(0), scalarSlot(0), this.#table);

@@ -2,8 +2,8 @@ import { fusedKernel, integerKernel } from "./generated/kernel.ts";
 import { instantiate, type KernelExports } from "./instantiate.ts";
 
 /**
- * The forms of the kernel, fastest first. React Native's bundler takes forms.react-native.ts instead, by the field
- * `react-native` of package.json: nobody else loads what is only for engines without SIMD.
+ * The kernel variants, fastest first. React Native's bundler substitutes forms.react-native.ts through the
+ * `react-native` field in package.json, so other platforms never load the fallbacks for engines without SIMD.
  */
 export const forms: readonly (() => KernelExports)[] = [
   () => instantiate(fusedKernel()),

@@ -1,4 +1,4 @@
-/** What every form of the kernel exports; numbers are addresses unless said otherwise (see src/kernel/index.ts). */
+/** The exports of every kernel variant. Numbers are addresses unless noted otherwise (see src/kernel/index.ts). */
 export interface KernelExports {
   readonly memory: Pick<WebAssembly.Memory, "buffer" | "grow">;
   isFused(): number;
@@ -6,7 +6,7 @@ export interface KernelExports {
   io(): number;
   scratchSize(): number;
   basePoint(): number;
-  /** Bytes of a point. */
+  /** Returns the size of a point in bytes. */
   pointBytes(): number;
   heapBase(): number;
   wipe(): void;
@@ -59,7 +59,7 @@ export interface KernelExports {
   batchInvert(scalars: number, n: number, work: number): void;
 }
 
-/** Synchronously. @throws Error where the engine lacks WebAssembly, or what the code uses of it */
+/** Instantiates the kernel synchronously. @throws Error if the engine lacks WebAssembly or a required feature. */
 export function instantiate(code: Uint8Array<ArrayBuffer>): KernelExports {
   const instance = new WebAssembly.Instance(new WebAssembly.Module(code), {
     env: {

@@ -3,7 +3,7 @@ import { FixedBase, Point, PointVector, Scalar, ScalarVector, sumOfProducts } fr
 import { io, kernel, memory } from "./kernel.ts";
 
 describe("kernel memory", () => {
-  it("keeps nothing of a secret after an operation", () => {
+  it("retains no secrets after an operation", () => {
     const secret = Scalar.random();
     const point = Point.multiplyBase(Scalar.random());
     const fixed = new FixedBase(point);
@@ -44,8 +44,8 @@ describe("kernel memory", () => {
     }
   });
 
-  it("is clear when given back, and joins what is free", async () => {
-    // A kernel that nothing was asked of yet: in one that was, there are holes.
+  it("is zeroed when freed, and adjacent free blocks are merged", async () => {
+    // Use a fresh kernel, because the heap of a used one is fragmented.
     vi.resetModules();
     const { allocate, memory, release } = await import("./kernel.ts");
     const blocks = [100, 5000, 1, 70_000].map((bytes) => ({ at: allocate(bytes), bytes }));
@@ -58,11 +58,11 @@ describe("kernel memory", () => {
           .findIndex((byte) => byte !== 0),
       ).toBe(-1);
     }
-    // All of it again, in one piece, at the same place.
+    // The whole range can be allocated again as one block at the same address.
     const all = allocate(75_000);
     expect(all).toBe(blocks[0]!.at);
     release(all);
-    // Giving back twice is harmless.
+    // Freeing twice is harmless.
     release(all);
   });
 });

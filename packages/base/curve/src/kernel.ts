@@ -1,11 +1,11 @@
 import { forms } from "./forms.ts";
 import type { KernelExports } from "./instantiate.ts";
 
-/** The encoding of twice the base point (RFC 9496 appendix A.1), as characters. */
+/** The encoding of twice the base point (RFC 9496 appendix A.1), as a binary string. */
 const TWICE_BASE =
   "jI2\x10\xf7I\x9c\xd1\x7f\xec\xb5\x10\xae\x0c\xea#\xa1\x10\xe8\xd5\xb9\x01\xf8\xac\xad\xd3\t\x5cs\xa3\xb9\x19";
 
-/** Whether a kernel calculates right: one without fused multiply-add in the processor cannot. */
+/** Checks that a variant computes correctly. The fused variant does not if the CPU lacks fused multiply-add. */
 function isRight(candidate: KernelExports): boolean {
   const at = candidate.io();
   candidate.double(at, candidate.basePoint());
@@ -14,7 +14,7 @@ function isRight(candidate: KernelExports): boolean {
   return String.fromCharCode(...encoding) === TWICE_BASE;
 }
 
-/** The first form, the fastest, that this engine runs and that calculates right. */
+/** Loads the fastest variant that runs correctly on this engine. */
 function load(): KernelExports {
   const reasons: unknown[] = [];
   for (const form of forms) {
@@ -25,39 +25,39 @@ function load(): KernelExports {
       reasons.push(reason);
     }
   }
-  throw new Error("no form of the curve kernel runs here: it needs WebAssembly with SIMD", {
+  throw new Error("cannot load the curve kernel: it requires WebAssembly with SIMD", {
     cause: reasons,
   });
 }
 
-/** The one instance of the module in this realm. */
+/** The single kernel instance in this realm. */
 export const kernel: KernelExports = load();
 
-/** Bytes of a scalar, of an encoded point, and of a point in kernel memory. */
+/** The sizes in bytes of a scalar, an encoded point and a point in kernel memory. */
 export const SCALAR_BYTES = 32;
 export const ENCODED_BYTES = 32;
 export const POINT_BYTES: number = kernel.pointBytes();
 
-/** Cached multiples of a point for one multiplication by a secret (src/kernel/multiply.ts, FIXED_TABLE). */
+/** The size of a fixed-base table of cached multiples (FIXED_TABLE in src/kernel/multiply.ts). */
 export const FIXED_TABLE_BYTES: number = 64 * 8 * POINT_BYTES;
 
-/** Shifted multiples of a point in a static table (src/kernel/shifted-table.ts). */
+/** The size of one point's shifted multiples in a static table (src/kernel/shifted-table.ts). */
 export const STATIC_TABLE_BYTES: number = kernel.shiftedTableBytes();
 
-/** Work of `encodeDoubled` for every two points (src/kernel/encode-doubled.ts). */
+/** The working memory that `encodeDoubled` needs per pair of points (src/kernel/encode-doubled.ts). */
 export const DOUBLED_WORK_BYTES: number = 7 * (POINT_BYTES / 2);
 
-/** The block for arguments and results, and where in it scalars, bytes and points are put. */
+/** The address of the block for arguments and results, followed by the slots within it. */
 export const io: number = kernel.io();
 const IO_BYTES = 512 + 6 * POINT_BYTES;
 export const scalarSlot = (i: number): number => io + i * SCALAR_BYTES; // 0..7
 export const wideSlot: number = io + 256;
 export const bytesSlot = (i: number): number => io + 320 + i * ENCODED_BYTES; // 0..5
-export const pointSlot = (i: number): number => io + 512 + i * POINT_BYTES; // 0..5, and 6 and 7 for what is public
+export const pointSlot = (i: number): number => io + 512 + i * POINT_BYTES; // 0..5, plus 6 and 7 for public data
 
 let view = new Uint8Array(kernel.memory.buffer);
 
-/** All of the kernel's memory. Valid until the next allocation, which may move it. */
+/** Returns a view of all kernel memory. The next allocation may invalidate it. */
 export function memory(): Uint8Array {
   if (view.buffer !== kernel.memory.buffer) view = new Uint8Array(kernel.memory.buffer);
   return view;
@@ -68,13 +68,13 @@ export function read(address: number, length: number): Uint8Array {
   return view.slice(address, address + length);
 }
 
-/** Forgets arguments, results and everything in between. Called after each operation on secrets. */
+/** Zeroes arguments, results and intermediate values. Called after every operation on secrets. */
 export function forget(): void {
   kernel.wipe();
   view.fill(0, io, io + IO_BYTES);
 }
 
-// The heap: blocks of whole kilobytes, first fit, neighbours joined when freed.
+// The heap is a first-fit allocator of whole kilobytes that merges adjacent free blocks.
 interface Block {
   address: number;
   size: number;
@@ -84,7 +84,10 @@ const GRAIN = 1024;
 const free: Block[] = [{ address: kernel.heapBase(), size: view.length - kernel.heapBase() }];
 const sizes = new Map<number, number>();
 
-/** Reserves memory (not cleared), growing the kernel's memory if need be. The views `memory()` gave may be void. */
+/**
+ * Allocates uninitialized memory, growing the kernel's memory if necessary. May invalidate views returned by
+ * `memory()`.
+ */
 export function allocate(bytes: number): number {
   const size = Math.ceil(Math.max(bytes, 1) / GRAIN) * GRAIN;
   for (let i = 0; ; i++) {
@@ -124,14 +127,14 @@ function giveBack(address: number, size: number): void {
   }
 }
 
-/** Clears and gives back what `allocate` gave. */
+/** Zeroes and frees a block returned by `allocate`. */
 export function release(address: number): void {
   const size = sizes.get(address);
   if (size !== undefined) memory().fill(0, address, address + size);
   releasePublic(address);
 }
 
-/** Gives back what `allocate` gave, if no secret was ever in it. */
+/** Frees a block without zeroing it. Use only if the block never held a secret. */
 export function releasePublic(address: number): void {
   const size = sizes.get(address);
   if (size === undefined) return;

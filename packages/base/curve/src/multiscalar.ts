@@ -1,22 +1,22 @@
 import { allocate, kernel, memory, POINT_BYTES, release, releasePublic } from "./kernel.ts";
 
-/** Up to here interleaved windows are faster than buckets. */
+/** The largest number of points for which Straus's method is faster than Pippenger's. */
 const STRAUS_LIMIT = 120;
 
 const ODD_MULTIPLES_BYTES = 8 * POINT_BYTES;
 
-/** Addresses of products in kernel memory: scalar, point, scalar, point, ... (or scalar, table of a static point). */
+/** The kernel addresses of products, alternating between a scalar and its point (or static table). */
 export type ProductList = number[];
 
-/** From here on the buckets of a sum over static tables cost less than the doublings they save. */
+/** The number of points from which a static table's buckets cost less than the doublings that they save. */
 export const STATIC_FROM = 28;
 
-/** The window that takes the fewest field multiplications for n points. */
+/** Returns the window width that needs the fewest field multiplications for n points. */
 function bucketBits(n: number): number {
   let best = 4;
   let least = Number.POSITIVE_INFINITY;
   for (let bits = 4; bits <= 13; bits++) {
-    // Seven products for every two points, and eighteen for every two buckets.
+    // It takes seven multiplications per two points, and eighteen per two buckets.
     const cost = Math.ceil(253 / bits) * (3.5 * n + 9 * 2 ** (bits - 1));
     if (cost < least) {
       least = cost;
@@ -39,7 +39,7 @@ function withWork(list: ProductList, workBytes: number, run: (list: number, work
   releasePublic(addresses);
 }
 
-/** Writes to `out` the sum of products, variable time. */
+/** Writes the sum of the products to `out`, in variable time. */
 export function sumPublic(out: number, list: ProductList): void {
   const n = list.length / 2;
   if (n <= STRAUS_LIMIT) {
@@ -54,13 +54,13 @@ export function sumPublic(out: number, list: ProductList): void {
   }
 }
 
-/** Writes to `out` the sum of products with static tables, variable time. */
+/** Writes the sum of the products to `out` using static tables, in variable time. */
 export function sumStatic(out: number, list: ProductList): void {
   const n = list.length / 2;
   withWork(list, kernel.shiftedSumWork(), (addresses, work) => kernel.shiftedSum(out, n, addresses, work));
 }
 
-/** Writes to `out` the sum of products, constant time. */
+/** Writes the sum of the products to `out`, in constant time. */
 export function sumSecret(out: number, points: ProductList): void {
   const n = points.length / 2;
   const list = allocate(4 * points.length);

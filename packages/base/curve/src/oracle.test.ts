@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type * as Curve from "./index.ts";
 import { curveWith, kernelForms, restoreForms } from "./testing/kernel-forms.ts";
 
-// Every operation of the package, with every form of the kernel, against @noble/curves.
+// Checks every operation in the package against @noble/curves, with every kernel variant.
 
 const OraclePoint = ristretto255.Point;
 const ORDER = OraclePoint.Fn.ORDER;
@@ -54,7 +54,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
 
   afterAll(restoreForms);
 
-  // The forms share their runs: above the field all do the same.
+  // The test runs are divided among the variants, which share all code above the field layer.
   const check = <Ts extends [unknown, ...unknown[]]>(
     runs: number,
     arbitraries: { [K in keyof Ts]: fc.Arbitrary<Ts[K]> },
@@ -68,13 +68,13 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     );
   };
 
-  /** The same point here and there. */
+  /** The same point in this package and in the oracle. */
   const both = (bytes: Uint8Array) => {
     const theirs = ristretto255_hasher.deriveToCurve!(bytes) as InstanceType<typeof OraclePoint>;
     return { mine: curve.Point.fromUniformBytes(bytes), theirs };
   };
 
-  it("scalars add, subtract, multiply, negate, invert", () => {
+  it("adds, subtracts, multiplies, negates and inverts scalars", () => {
     check(300, [scalarValue, scalarValue, scalarValue], (a, b, c) => {
       const { Scalar } = curve;
       const x = Scalar.fromBigInt(a);
@@ -97,7 +97,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     });
   });
 
-  it("scalars are reduced from 32 and 64 bytes, and refused where not canonical", () => {
+  it("reduces 32-byte and 64-byte scalars, and rejects non-canonical ones", () => {
     const { Scalar } = curve;
     const edges = [
       new Uint8Array(64),
@@ -125,7 +125,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     expect(Scalar.fromBigInt(ORDER + 5n).toBigInt()).toBe(5n);
   });
 
-  it("points: one-way map, encoding, group operations", () => {
+  it("maps to points, encodes them and applies group operations", () => {
     check(60, [wide, wide], (first, second) => {
       const { Point } = curve;
       const p = both(first);
@@ -150,7 +150,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     });
   });
 
-  it("points multiplied, every way", () => {
+  it("multiplies points with every method", () => {
     check(40, [wide, scalarValue, scalarValue], (bytes, a, b) => {
       const { FixedBase, Point, PointVector, Scalar } = curve;
       const { mine, theirs } = both(bytes);
@@ -183,7 +183,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     });
   });
 
-  it("a step of a ring is three sums, by itself and together with one of another ring", () => {
+  it("computes a ring step's three sums, both alone and paired with another ring", () => {
     const kinds = ["random", "identity", "opposite", "cancelling"] as const;
     const member = fc.tuple(wide, scalarValue, scalarValue, scalarValue, fc.constantFrom(...kinds));
     type Member = typeof member extends fc.Arbitrary<infer T> ? T : never;
@@ -217,7 +217,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       const { ringStepPublic, encodedRingStepsPublic: steps } = curve;
       const a = made(first);
       const b = made(second);
-      // What is kept of key images is right for the next members of their rings, and not taken for that of others.
+      // Cached key image tables are reused for later members of the same ring, but not for other rings.
       for (let again = 0; again < 2; again++) {
         expect(ringStepPublic(...a.operands)).toEqual(a.sums);
         expect(steps(a.encoded, b.encoded)).toEqual([a.sums, b.sums]);
@@ -225,7 +225,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       expect(steps(a.encoded, a.encoded)).toEqual([a.sums, a.sums]);
       expect(steps(b.encoded, a.encoded)).toEqual([b.sums, a.sums]);
       expect(steps(b.encoded)).toEqual([b.sums]);
-      // What is no point does the other ring no harm.
+      // An invalid point in one ring does not affect the other.
       const odd = new Uint8Array(32).fill(1);
       expect(steps({ ...a.encoded, key: odd }, b.encoded)).toEqual([undefined, b.sums]);
       expect(steps(a.encoded, { ...b.encoded, commitment: odd })).toEqual([a.sums, undefined]);
@@ -237,7 +237,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     compare([bytes, 5n, 0n, 0n, "cancelling"], [bytes, 0n, 1n, 0n, "identity"]);
   });
 
-  it("the identity behaves as one", () => {
+  it("handles the identity correctly", () => {
     const { Point, Scalar } = curve;
     const s = Scalar.random();
     expect(Point.IDENTITY.encode()).toEqual(new Uint8Array(32));
@@ -251,8 +251,8 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     expect(Point.BASE.isIdentity()).toBe(false);
   });
 
-  it("points that differ by torsion are one element, with one encoding", async () => {
-    // Coordinates of B + T for each T of the eight-torsion's even part, put into the kernel by hand.
+  it("treats points that differ by torsion as equal, with the same encoding", async () => {
+    // Write the coordinates of B + T directly into the kernel, for each T in the even part of the eight-torsion.
     const { kernel, memory, POINT_BYTES, read } = await import("./kernel.ts");
     const { pointCoordinates, pointOfCoordinates } = await import("./point.ts");
     const torsion = ed25519.Point.fromHex("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05");
@@ -261,7 +261,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       const t = torsion.multiplyUnsafe(i);
       const sum = ed25519.Point.BASE.multiply(7n).add(t).toAffine();
       const at = kernel.heapBase();
-      // Lanes from bytes through the kernel's own decoder of coordinates.
+      // Use the kernel's own coordinate decoder to fill the lanes.
       memory().set(bytesOf(sum.x), at);
       memory().set(bytesOf(sum.y), at + 32);
       memory().set(bytesOf(field.mul(sum.x, sum.y)), at + 64);

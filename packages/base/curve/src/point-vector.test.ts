@@ -3,17 +3,17 @@ import { Point, PointVector, Scalar } from "./index.ts";
 
 const points = Array.from({ length: 5 }, (_, i) => Point.multiplyBase(Scalar.fromBigInt(BigInt(i))));
 
-describe("a vector of points", () => {
+describe("PointVector", () => {
   it.each([0, 1, 2, 5])("decodes and encodes %i points", (n) => {
     const encodings = Point.encodeBatch(points.slice(0, n));
     const vector = PointVector.tryDecode(encodings);
-    if (!(vector instanceof PointVector)) throw new Error("does not decode");
+    if (!(vector instanceof PointVector)) throw new Error("expected the points to decode");
     expect(vector.encode()).toEqual(encodings);
     expect(vector.toPoints().map((p) => p.encode())).toEqual(encodings);
     vector.dispose();
   });
 
-  it("says which encoding is no point", () => {
+  it("returns the index of the first invalid encoding", () => {
     const encodings = Point.encodeBatch(points);
     for (let bad = 0; bad < encodings.length; bad++) {
       for (const wrong of [new Uint8Array(32).fill(255), new Uint8Array(31), new Uint8Array(0)])
@@ -32,7 +32,7 @@ describe("a vector of points", () => {
     expect(() => vector.slice(0, 6)).toThrow(expect.objectContaining({ code: "INDEX_RANGE" }));
   });
 
-  it("is dead after disposal, with its views", () => {
+  it("is unusable after disposal, as are its views", () => {
     const vector = PointVector.from(points);
     const view = vector.slice(1);
     vector.dispose();
@@ -40,7 +40,7 @@ describe("a vector of points", () => {
       expect(use).toThrow(expect.objectContaining({ code: "DISPOSED" }));
   });
 
-  it("survives the growth of the kernel's memory", () => {
+  it("remains valid when kernel memory grows", () => {
     using small = PointVector.from(points);
     const large = Array.from({ length: 4 }, () =>
       PointVector.from(Array.from({ length: 20_000 }, () => Point.BASE)),

@@ -14,9 +14,9 @@ import { type Scalar, scalarBytes } from "./scalar.ts";
 import { checkIndex, checkRange, Storage } from "./storage.ts";
 
 /**
- * Points in the kernel's memory (160 bytes each), to be summed, multiplied and encoded without a JavaScript object for
- * each. `slice` is a view of the same memory. Dispose of a vector (`using`, or `dispose()`) when done; views of it are
- * dead from then on.
+ * A vector of points stored in kernel memory (160 bytes each with SIMD), which can be summed, multiplied and encoded
+ * without creating a JavaScript object per point. `slice` returns a view of the same memory. Dispose of the vector when
+ * you are done (with `using` or `dispose()`), which also invalidates its views.
  */
 export class PointVector implements Disposable {
   readonly length: number;
@@ -42,8 +42,8 @@ export class PointVector implements Disposable {
   }
 
   /**
-   * Decodes encodings of 32 bytes, two at a time.
-   * @returns the points, or the index of the first encoding that is no point
+   * Decodes 32-byte encodings, two at a time.
+   * @returns The points, or the index of the first invalid encoding.
    */
   static tryDecode(encodings: readonly Uint8Array[]): PointVector | number {
     const vector = PointVector.#empty(encodings.length);
@@ -66,7 +66,10 @@ export class PointVector implements Disposable {
     return vector;
   }
 
-  /** Where the points are: for this package. @throws CurveError DISPOSED */
+  /**
+   * The address of the points in kernel memory. Internal to this package.
+   * @throws CurveError DISPOSED
+   */
   get address(): number {
     return this.#storage.address + this.#start * POINT_BYTES;
   }
@@ -83,7 +86,10 @@ export class PointVector implements Disposable {
     memory().set(pointCoordinates(point), this.address + index * POINT_BYTES);
   }
 
-  /** A view of elements start to end − 1. @throws CurveError INDEX_RANGE */
+  /**
+   * Returns a view of elements `start` to `end` − 1.
+   * @throws CurveError INDEX_RANGE
+   */
   slice(start: number, end: number = this.length): PointVector {
     checkRange(start, end, this.length);
     return new PointVector(this.#storage, this.#start + start, end - start);
@@ -93,7 +99,7 @@ export class PointVector implements Disposable {
     return Array.from({ length: this.length }, (_, i) => this.get(i));
   }
 
-  /** The encodings, two at a time. */
+  /** Encodes all points, two at a time. */
   encode(): Uint8Array[] {
     const encodings: Uint8Array[] = [];
     for (let i = 0; i < this.length; i += 2) {
@@ -107,7 +113,10 @@ export class PointVector implements Disposable {
     return encodings;
   }
 
-  /** scalar · each point, constant time, two at a time: a quarter faster each than `Point.multiply`. */
+  /**
+   * Multiplies each point by `scalar` in constant time. Processes two at a time, 25% faster per point than
+   * `Point.multiply`.
+   */
   multiply(scalar: Scalar): PointVector {
     const products = PointVector.#empty(this.length);
     memory().set(scalarBytes(scalar), scalarSlot(0));
@@ -124,7 +133,7 @@ export class PointVector implements Disposable {
     return products;
   }
 
-  /** Clears the memory and gives it back. */
+  /** Zeroes and frees the vector's memory. */
   dispose(): void {
     this.#storage.dispose();
   }

@@ -24,16 +24,16 @@ const HALF = Scalar.fromBigInt(2n).invert();
 let coordinatesWithin: (point: Point) => Uint8Array;
 let wrap: (coordinates: Uint8Array) => Point;
 
-/** Lets this file into the class, as a static block would: React Native's compiler refuses those. */
+/** Exposes the class's private members to this module. React Native's compiler does not support static blocks. */
 function letIn(coordinates: typeof coordinatesWithin, create: typeof wrap): typeof wrap {
   coordinatesWithin = coordinates;
   wrap = create;
   return create;
 }
 
-/** An element of ristretto255 (RFC 9496), immutable. */
+/** An immutable element of ristretto255 (RFC 9496). */
 export class Point {
-  /** Extended coordinates as the kernel keeps them. */
+  /** The extended coordinates, in the kernel's representation. */
   readonly #coordinates: Uint8Array;
 
   private constructor(coordinates: Uint8Array) {
@@ -45,7 +45,7 @@ export class Point {
     (point) => point.#coordinates,
     (coordinates) => new Point(coordinates),
   )(read(kernel.basePoint(), POINT_BYTES));
-  /** The neutral element; its encoding is 32 zeros. */
+  /** The identity element, which encodes as 32 zero bytes. */
   static readonly IDENTITY: Point = Point.#make((out) => kernel.setIdentity(out));
 
   static #make(write: (out: number) => void): Point {
@@ -60,7 +60,7 @@ export class Point {
   }
 
   /**
-   * From a canonical 32-byte encoding (RFC 9496 section 4.3.1).
+   * Decodes a point from its canonical 32-byte encoding (RFC 9496 section 4.3.1).
    * @throws CurveError POINT_LENGTH, POINT_INVALID
    */
   static decode(bytes: Uint8Array): Point {
@@ -72,7 +72,7 @@ export class Point {
     return point;
   }
 
-  /** From a canonical 32-byte encoding; undefined for anything else. */
+  /** Decodes a point from its canonical 32-byte encoding. Returns undefined for any other input. */
   static tryDecode(bytes: Uint8Array): Point | undefined {
     if (bytes.length !== ENCODED_BYTES) return undefined;
     memory().set(bytes, bytesSlot(0));
@@ -80,10 +80,13 @@ export class Point {
     return (valid & 1) === 1 ? new Point(read(pointSlot(0), POINT_BYTES)) : undefined;
   }
 
-  /** As `tryDecode` for many, two at a time: half the price each. The points share a buffer, which lives as long as any of them. */
+  /**
+   * Decodes many points, two at a time, at half the per-point cost of `tryDecode`. Invalid encodings yield undefined.
+   * The points share one buffer, which stays alive as long as any of them does.
+   */
   static tryDecodeBatch(encodings: readonly Uint8Array[]): (Point | undefined)[] {
     const bytes = memory();
-    // A buffer for each would cost a tenth of decoding it.
+    // Allocating a buffer per point would add 10% to the cost of decoding.
     const decoded = new Uint8Array((encodings.length + 1) * POINT_BYTES);
     const pair = bytes.subarray(pointSlot(0), pointSlot(2));
     let valid = 0;
@@ -102,17 +105,17 @@ export class Point {
   }
 
   /**
-   * The one-way map from 64 uniform bytes (RFC 9496 section 4.3.4).
+   * Maps 64 uniformly random bytes to a point with the one-way map of RFC 9496 section 4.3.4.
    * @throws CurveError UNIFORM_LENGTH
    */
   static fromUniformBytes(bytes: Uint8Array): Point {
     if (bytes.length !== 64)
-      throw new CurveError("UNIFORM_LENGTH", `need 64 uniform bytes, got ${bytes.length}`);
+      throw new CurveError("UNIFORM_LENGTH", `expected 64 uniform bytes, got ${bytes.length}`);
     memory().set(bytes, wideSlot);
     return Point.#makeSecret((out) => kernel.fromUniform(out, wideSlot));
   }
 
-  /** The encodings of many points, two at a time: half the price each. */
+  /** Encodes many points, two at a time, at half the per-point cost of `encode`. */
   static encodeBatch(points: readonly Point[]): Uint8Array[] {
     const encodings: Uint8Array[] = [];
     const bytes = memory();
@@ -133,7 +136,7 @@ export class Point {
     return encodings;
   }
 
-  /** The canonical 32 bytes (RFC 9496 section 4.3.2). */
+  /** Returns the canonical 32-byte encoding (RFC 9496 section 4.3.2). */
   encode(): Uint8Array {
     memory().set(this.#coordinates, pointSlot(0));
     kernel.encodePair(bytesSlot(0), bytesSlot(1), pointSlot(0), pointSlot(0));
@@ -186,7 +189,7 @@ export class Point {
     return identity;
   }
 
-  /** scalar · this, constant time. */
+  /** Returns scalar · this, in constant time. */
   multiply(scalar: Scalar): Point {
     const bytes = memory();
     bytes.set(scalarBytes(scalar), scalarSlot(0));
@@ -197,7 +200,10 @@ export class Point {
     return product;
   }
 
-  /** scalar · each point, constant time, two at a time: a quarter faster each than `multiply`. For view-key scanning. */
+  /**
+   * Multiplies each point by `scalar` in constant time. Processes two points at a time, which is 25% faster per point
+   * than `multiply`. Used for view key scanning.
+   */
   static multiplyBatch(scalar: Scalar, points: readonly Point[]): Point[] {
     const bytes = memory();
     bytes.set(scalarBytes(scalar), scalarSlot(0));
@@ -219,12 +225,12 @@ export class Point {
   }
 
   /**
-   * The encodings of scalar · each point, constant time: as `multiplyBatch`, and the encodings take one inversion for
-   * all instead of a square root each.
+   * Multiplies each point by `scalar` in constant time, like `multiplyBatch`, and returns the encodings. Encoding takes
+   * one shared inversion instead of one square root per point.
    */
   static multiplyBatchEncoded(scalar: Scalar, points: readonly Point[]): Uint8Array[] {
     const n = points.length;
-    // Half the scalar now, doubled when encoded.
+    // Multiply by half the scalar, because the encoding step doubles each point.
     const products = Point.multiplyBatch(scalar.multiply(HALF), points);
     const work = Math.ceil(n / 2) * DOUBLED_WORK_BYTES;
     const at = allocate(n * (POINT_BYTES + ENCODED_BYTES) + work);
@@ -238,7 +244,7 @@ export class Point {
     return encodings;
   }
 
-  /** scalar · this, variable time: for public scalars only. */
+  /** Returns scalar · this, in variable time. Use only with public scalars. */
   multiplyPublic(scalar: Scalar): Point {
     const bytes = memory();
     bytes.set(scalarBytes(scalar), scalarSlot(0));
@@ -246,7 +252,7 @@ export class Point {
     return Point.#make((out) => kernel.multiplyPublic(out, scalarSlot(0), pointSlot(1)));
   }
 
-  /** scalar · B, constant time, from a table. */
+  /** Returns scalar · B in constant time, using a precomputed table. */
   static multiplyBase(scalar: Scalar): Point {
     memory().set(scalarBytes(scalar), scalarSlot(0));
     kernel.multiplyFixedSecret(pointSlot(0), scalarSlot(0), kernel.baseFixed());
@@ -255,13 +261,13 @@ export class Point {
     return product;
   }
 
-  /** scalar · B, variable time. */
+  /** Returns scalar · B, in variable time. */
   static multiplyBasePublic(scalar: Scalar): Point {
     memory().set(scalarBytes(scalar), scalarSlot(0));
     return Point.#make((out) => kernel.multiplyFixedPublic(out, scalarSlot(0), kernel.baseFixed()));
   }
 
-  /** a · A + b · B, variable time. */
+  /** Returns a · A + b · B, where B is the base point, in variable time. */
   static doubleMultiplyBasePublic(a: Scalar, A: Point, b: Scalar): Point {
     const bytes = memory();
     bytes.set(scalarBytes(a), scalarSlot(0));
@@ -272,7 +278,7 @@ export class Point {
     );
   }
 
-  /** a · A + b · B, variable time. */
+  /** Returns a · A + b · B, in variable time. */
   static doubleMultiplyPublic(a: Scalar, A: Point, b: Scalar, B: Point): Point {
     const bytes = memory();
     bytes.set(scalarBytes(a), scalarSlot(0));
@@ -285,7 +291,7 @@ export class Point {
   }
 
   /**
-   * The sum of scalars[i] · points[i], constant time.
+   * Returns the sum of scalars[i] · points[i], in constant time.
    * @throws CurveError LENGTH_MISMATCH
    */
   static multiMultiply(scalars: readonly Scalar[], points: readonly Point[]): Point {
@@ -293,7 +299,8 @@ export class Point {
   }
 
   /**
-   * The sum of scalars[i] · points[i], variable time: interleaved windows (Straus) for few, buckets (Pippenger) for many.
+   * Returns the sum of scalars[i] · points[i], in variable time. Uses Straus's interleaved windows for small inputs and
+   * Pippenger's bucket method for large ones.
    * @throws CurveError LENGTH_MISMATCH
    */
   static multiMultiplyPublic(scalars: readonly Scalar[], points: readonly Point[]): Point {
@@ -303,7 +310,7 @@ export class Point {
   static #sum(scalars: readonly Scalar[], points: readonly Point[], secret: boolean): Point {
     const n = points.length;
     if (scalars.length !== n)
-      throw new CurveError("LENGTH_MISMATCH", `${scalars.length} scalars for ${n} points`);
+      throw new CurveError("LENGTH_MISMATCH", `expected ${n} scalars (one per point), got ${scalars.length}`);
     if (n === 0) return Point.IDENTITY;
     const at = allocate(n * (POINT_BYTES + SCALAR_BYTES));
     const bytes = memory();
@@ -326,12 +333,14 @@ export class Point {
   }
 }
 
-/** The coordinates a point holds, not a copy: for this package only, never to be written. */
+/**
+ * Returns the point's internal coordinates without copying them. Internal to this package; do not modify the result.
+ */
 export function pointCoordinates(point: Point): Uint8Array {
   return coordinatesWithin(point);
 }
 
-/** A point that takes over coordinates read from the kernel. */
+/** Creates a point that takes ownership of coordinates read from the kernel. */
 export function pointOfCoordinates(coordinates: Uint8Array): Point {
   return wrap(coordinates);
 }

@@ -76,7 +76,7 @@ const uniform: readonly (readonly [string, string])[] = [
   ],
 ];
 
-describe.each(kernelForms)("RFC 9496 vectors of ristretto255, the kernel %s", (_name, form) => {
+describe.each(kernelForms)("RFC 9496 ristretto255 test vectors (kernel %s)", (_name, form) => {
   let Point: typeof Curve.Point;
   let Scalar: typeof Curve.Scalar;
   let CurveError: typeof Curve.CurveError;
@@ -87,7 +87,7 @@ describe.each(kernelForms)("RFC 9496 vectors of ristretto255, the kernel %s", (_
 
   afterAll(restoreForms);
 
-  it("small multiples of the base point", () => {
+  it("computes small multiples of the base point", () => {
     let sum = Point.IDENTITY;
     for (const [i, hex] of multiplesOfBase.entries()) {
       const encoding = hexToBytes(hex);
@@ -102,17 +102,17 @@ describe.each(kernelForms)("RFC 9496 vectors of ristretto255, the kernel %s", (_
     }
   });
 
-  it.each(badEncodings)("no point: %s", (hex) => {
+  it.each(badEncodings)("rejects the invalid encoding %s", (hex) => {
     const bytes = hexToBytes(hex);
     expect(Point.tryDecode(bytes)).toBeUndefined();
     expect(() => Point.decode(bytes)).toThrow(CurveError);
-    // In either lane, whatever the other holds.
+    // It must be rejected in either lane, regardless of what the other lane holds.
     const good = Point.BASE.encode();
     expect(Point.tryDecodeBatch([good, bytes]).map((p) => p === undefined)).toEqual([false, true]);
     expect(Point.tryDecodeBatch([bytes, good]).map((p) => p === undefined)).toEqual([true, false]);
   });
 
-  it.each(uniform)("one-way map of %s", (input, output) => {
+  it.each(uniform)("applies the one-way map to %s", (input, output) => {
     expect(Point.fromUniformBytes(hexToBytes(input)).encode()).toEqual(hexToBytes(output));
   });
 });

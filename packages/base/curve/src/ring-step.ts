@@ -3,7 +3,7 @@ import { bytesSlot, ENCODED_BYTES, kernel, memory, pointSlot, read, scalarSlot, 
 import { type Point, pointCoordinates } from "./point.ts";
 import { type Scalar, scalarBytes } from "./scalar.ts";
 
-/** What a member of a ring brings to its step, in the order of `ringStepPublic`. */
+/** The operands for one ring member, in the order that `ringStepPublic` takes them. */
 export type RingStepOperands = readonly [
   c: Scalar,
   r0: Scalar,
@@ -14,25 +14,28 @@ export type RingStepOperands = readonly [
   difference: Point,
 ];
 
-/** Three encodings, 32 bytes each. */
+/** Three point encodings of 32 bytes each. */
 export type RingStepEncodings = [Uint8Array, Uint8Array, Uint8Array];
 
-/** The same of a member as a transaction has it: its points are decoded, and its key is mapped, in the step. */
+/**
+ * The operands for one ring member as they appear in a transaction. The step decodes the points and maps the key hash
+ * to a point.
+ */
 export interface EncodedRingStep {
   readonly c: Scalar;
   readonly r0: Scalar;
   readonly r1: Scalar;
-  /** Encodings of points, of any length. */
+  /** The encoded key and commitment. Their lengths need not be validated beforehand. */
   readonly key: Uint8Array;
   readonly commitment: Uint8Array;
-  /** What `Point.fromUniformBytes` makes the hashed key of, 64 bytes. */
+  /** The 64 bytes that `Point.fromUniformBytes` maps to the hashed key. */
   readonly keyHash: Uint8Array;
   readonly keyImage: Point;
-  /** The difference is this less the commitment. */
+  /** The output commitment. The step's `difference` is this point minus `commitment`. */
   readonly outputCommitment: Point;
 }
 
-// Where the kernel takes the points of a member: four slots for each.
+// The kernel reads each member's points from four consecutive slots.
 const KEY = 0;
 const HASHED_KEY = 1;
 const KEY_IMAGE = 2;
@@ -46,11 +49,11 @@ function putScalars(member: number, c: Scalar, r0: Scalar, r1: Scalar): void {
   bytes.set(scalarBytes(r1), scalarSlot(3 * member + 2));
 }
 
-/** False where the key or the commitment is no point. */
+/** Writes a member's operands to the kernel. Returns false if the key or commitment is not a valid point. */
 function putEncoded(member: number, step: EncodedRingStep): boolean {
   const { key, commitment, keyHash } = step;
   if (keyHash.length !== 64)
-    throw new CurveError("UNIFORM_LENGTH", `need 64 uniform bytes, got ${keyHash.length}`);
+    throw new CurveError("UNIFORM_LENGTH", `expected 64 uniform bytes, got ${keyHash.length}`);
   if (key.length !== ENCODED_BYTES || commitment.length !== ENCODED_BYTES) return false;
   const bytes = memory();
   bytes.set(key, bytesSlot(0));
@@ -73,8 +76,9 @@ function encodingsOf(member: number): RingStepEncodings {
 }
 
 /**
- * What the verifier of a linkable ring signature over commitments calculates for a member: the encodings of
- * `r0·B + c·key`, `r0·hashedKey + c·keyImage` and `r1·B + c·difference`, for less than three separate sums. Variable time.
+ * Computes one member's step in verifying a linkable ring signature over commitments. Returns the encodings of `r0·B +
+ * c·key`, `r0·hashedKey + c·keyImage` and `r1·B + c·difference`, faster than computing the three sums separately. Runs
+ * in variable time.
  */
 export function ringStepPublic(...[c, r0, r1, ...points]: RingStepOperands): RingStepEncodings {
   putScalars(0, c, r0, r1);
@@ -84,9 +88,10 @@ export function ringStepPublic(...[c, r0, r1, ...points]: RingStepOperands): Rin
 }
 
 /**
- * As `ringStepPublic` for one member, or for a member each of two rings, which costs each a sixth less. Variable time.
+ * Computes `ringStepPublic` from encoded operands, for one member or for one member from each of two rings. Pairing two
+ * rings reduces the cost per member by a sixth. Runs in variable time.
  *
- * @returns for each its encodings; undefined where its key or commitment is no point
+ * @returns The encodings for each member, or undefined for a member whose key or commitment is not a valid point.
  * @throws CurveError UNIFORM_LENGTH
  */
 export function encodedRingStepsPublic(

@@ -5,7 +5,7 @@ import { ScalarSteps } from "./scalar-steps.ts";
 const scalars = (...values: number[]) => values.map((value) => Scalar.fromBigInt(BigInt(value)));
 
 describe("ScalarSteps", () => {
-  it("calculates each step from inputs and earlier results", () => {
+  it("computes each step from the inputs and earlier results", () => {
     const steps = new ScalarSteps(3);
     const first = steps.multiplyAdd(0, 1, 2);
     expect(steps.multiplyAdd(first, first, 0)).toBe(4);
@@ -25,7 +25,7 @@ describe("ScalarSteps", () => {
     }
   });
 
-  it("can be continued after it was run", () => {
+  it("accepts more steps after a run", () => {
     const steps = new ScalarSteps(1);
     steps.run(scalars(3)).dispose();
     steps.multiplyAdd(0, 0, 0);
@@ -33,12 +33,12 @@ describe("ScalarSteps", () => {
     expect(all.get(1).toBigInt()).toBe(12n);
   });
 
-  it.each([-1, 1, 0.5])("refuses a step that uses the scalar %s before it is there", (place) => {
+  it.each([-1, 1, 0.5])("rejects a step that refers to the undefined scalar %s", (place) => {
     const steps = new ScalarSteps(1);
     expect(() => steps.multiplyAdd(0, place, 0)).toThrow(expect.objectContaining({ code: "INDEX_RANGE" }));
   });
 
-  it("refuses another number of inputs", () => {
+  it("rejects the wrong number of inputs", () => {
     expect(() => new ScalarSteps(2).run(scalars(1))).toThrow(
       expect.objectContaining({ code: "LENGTH_MISMATCH" }),
     );

@@ -4,12 +4,13 @@ import { type Scalar, scalarBytes } from "./scalar.ts";
 import { ScalarVector } from "./scalar-vector.ts";
 import { Storage } from "./storage.ts";
 
-/** The most scalars that steps can name, in two bytes. */
+/** The maximum number of scalars that a two-byte index can address. */
 const MAX_SCALARS = 65536;
 
 /**
- * Arithmetic that is written down once and then done with any inputs, in one call of the kernel. Scalars are named by their
- * places in the vector that `run` returns: first the inputs, then the result of each step. The same steps whatever the values.
+ * A sequence of scalar operations that is recorded once and can then be run on any inputs in a single kernel call.
+ * Scalars are identified by their index in the vector that `run` returns: the inputs come first, followed by the result
+ * of each step. Runs in constant time.
  */
 export class ScalarSteps {
   readonly #inputs: number;
@@ -20,30 +21,33 @@ export class ScalarSteps {
     this.#inputs = inputs;
   }
 
-  /** How many scalars there are so far: the place of the next result. */
+  /** The number of scalars so far, which is also the index of the next result. */
   get length(): number {
     return this.#inputs + this.#places.length / 3;
   }
 
   /**
-   * Adds the step a · b + c; returns the place of its result.
-   * @throws CurveError INDEX_RANGE unless the operands are there already
+   * Appends the step a · b + c and returns the index of its result.
+   * @throws CurveError INDEX_RANGE if an operand is not an input or an earlier result.
    */
   multiplyAdd(a: number, b: number, c: number): number {
     const result = this.length;
     for (const place of [a, b, c])
       if (!Number.isInteger(place) || place < 0 || place >= result || result >= MAX_SCALARS)
-        throw new CurveError("INDEX_RANGE", `step ${result} cannot use the scalar ${place}`);
+        throw new CurveError("INDEX_RANGE", `step ${result} cannot use scalar ${place}: index out of range`);
     this.#places.push(a, b, c);
     this.#storage?.dispose();
     this.#storage = undefined;
     return result;
   }
 
-  /** The inputs and all results. @throws CurveError LENGTH_MISMATCH */
+  /**
+   * Runs the steps and returns the inputs followed by all results.
+   * @throws CurveError LENGTH_MISMATCH
+   */
   run(inputs: readonly Scalar[]): ScalarVector {
     if (inputs.length !== this.#inputs)
-      throw new CurveError("LENGTH_MISMATCH", `${inputs.length} inputs where ${this.#inputs} are used`);
+      throw new CurveError("LENGTH_MISMATCH", `expected ${this.#inputs} inputs, got ${inputs.length}`);
     const steps = this.#stored();
     const scalars = ScalarVector.uninitialized(this.length);
     const bytes = memory();
@@ -53,7 +57,7 @@ export class ScalarSteps {
     return scalars;
   }
 
-  /** Where the kernel has the places. */
+  /** Returns the kernel address of the operand indices, copying them there on first use. */
   #stored(): number {
     if (this.#storage === undefined) {
       this.#storage = new Storage(2 * this.#places.length);

@@ -13,8 +13,8 @@ const vectorOf = (all: readonly bigint[]): ScalarVector =>
   ScalarVector.from(all.map((v) => Scalar.fromBigInt(v)));
 const valuesOf = (vector: ScalarVector): bigint[] => vector.toScalars().map((s) => s.toBigInt());
 
-describe("a vector of scalars", () => {
-  it("adds, subtracts and multiplies element by element", () => {
+describe("ScalarVector", () => {
+  it("adds, subtracts and multiplies element-wise", () => {
     fc.assert(
       fc.property(pairs, (all) => {
         using a = vectorOf(all.map(([x]) => x));
@@ -57,7 +57,7 @@ describe("a vector of scalars", () => {
     );
   });
 
-  it("makes powers, zeros and random scalars", () => {
+  it("creates vectors of powers, zeros and random scalars", () => {
     const x = Scalar.fromBigInt(7n);
     using powers = ScalarVector.powers(x, 5);
     expect(valuesOf(powers)).toEqual([1n, 7n, 49n, 343n, 2401n]);
@@ -77,7 +77,7 @@ describe("a vector of scalars", () => {
     expect(random.toScalars()).toEqual([1, 2].map((b) => Scalar.fromBytesWide(new Uint8Array(64).fill(b))));
   });
 
-  it("has slices that are views, also of slices", () => {
+  it("returns slices as views, including nested slices", () => {
     using a = vectorOf([1n, 2n, 3n, 4n, 5n]);
     const middle = a.slice(1, 4);
     expect(valuesOf(middle)).toEqual([2n, 3n, 4n]);
@@ -87,7 +87,7 @@ describe("a vector of scalars", () => {
     expect(valuesOf(a.slice(5))).toEqual([]);
   });
 
-  it("refuses indices, lengths and use after disposal", () => {
+  it("rejects invalid indices, mismatched lengths and use after disposal", () => {
     const a = vectorOf([1n, 2n]);
     const b = vectorOf([1n]);
     const withCode = (code: string) => expect.objectContaining({ code });

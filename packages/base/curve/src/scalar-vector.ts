@@ -5,9 +5,9 @@ import { Scalar, scalarBytes, scalarOfBytes } from "./scalar.ts";
 import { checkIndex, checkRange, Storage } from "./storage.ts";
 
 /**
- * Scalars in the kernel's memory. Arithmetic makes a new vector and takes the same steps whatever the values; `set`,
- * `fill` and the methods named `...InPlace` write. `slice` is a view of the same memory. Dispose of a vector
- * (`using`, or `dispose()`) when done: its memory is cleared; views of it are dead from then on.
+ * A vector of scalars stored in kernel memory. Arithmetic runs in constant time and returns a new vector. Only `set`,
+ * `fill` and the `...InPlace` methods modify the vector. `slice` returns a view of the same memory. Dispose of the
+ * vector when you are done (with `using` or `dispose()`), which zeroes its memory and invalidates its views.
  */
 export class ScalarVector implements Disposable {
   readonly length: number;
@@ -24,12 +24,15 @@ export class ScalarVector implements Disposable {
     return new ScalarVector(new Storage(length * SCALAR_BYTES), 0, length);
   }
 
-  /** n scalars that the caller writes before anything else is done with them: for this package. */
+  /**
+   * Allocates a vector without initializing it. The caller must write every element before use. Internal to this
+   * package.
+   */
   static uninitialized(length: number): ScalarVector {
     return ScalarVector.#empty(length);
   }
 
-  /** n zeros. */
+  /** Creates a vector of `length` zeros. */
   static zeros(length: number): ScalarVector {
     const vector = ScalarVector.#empty(length);
     memory().fill(0, vector.address, vector.address + length * SCALAR_BYTES);
@@ -44,14 +47,14 @@ export class ScalarVector implements Disposable {
     return vector;
   }
 
-  /** n uniform scalars, 64 random bytes each, in order. */
+  /** Creates a vector of uniformly random scalars, drawing 64 bytes for each in order. */
   static random(length: number, random: RandomBytes = systemRandom): ScalarVector {
     const vector = ScalarVector.#empty(length);
     for (let i = 0; i < length; i++) vector.set(i, Scalar.random(random));
     return vector;
   }
 
-  /** first, first · x, first · x², ... (`first` is 1 if not given). */
+  /** Creates the vector first, first · x, first · x², and so on. `first` defaults to 1. */
   static powers(x: Scalar, length: number, first: Scalar = Scalar.ONE): ScalarVector {
     const vector = ScalarVector.#empty(length);
     const bytes = memory();
@@ -62,7 +65,10 @@ export class ScalarVector implements Disposable {
     return vector;
   }
 
-  /** Where the scalars are: for this package. @throws CurveError DISPOSED */
+  /**
+   * The address of the scalars in kernel memory. Internal to this package.
+   * @throws CurveError DISPOSED
+   */
   get address(): number {
     return this.#storage.address + this.#start * SCALAR_BYTES;
   }
@@ -79,25 +85,28 @@ export class ScalarVector implements Disposable {
     memory().set(scalarBytes(scalar), this.address + index * SCALAR_BYTES);
   }
 
-  /** Sets every element here. */
+  /** Sets every element to `scalar`. */
   fill(scalar: Scalar): this {
     const bytes = memory();
     const start = this.address;
     const end = start + this.length * SCALAR_BYTES;
     if (this.length > 0) bytes.set(scalarBytes(scalar), start);
-    // Each copy makes twice as many.
+    // Each copy doubles the number of filled elements.
     for (let filled = SCALAR_BYTES; start + filled < end; filled *= 2)
       bytes.copyWithin(start + filled, start, Math.min(start + filled, end - filled));
     return this;
   }
 
-  /** A view of elements start to end − 1. @throws CurveError INDEX_RANGE */
+  /**
+   * Returns a view of elements `start` to `end` − 1.
+   * @throws CurveError INDEX_RANGE
+   */
   slice(start: number, end: number = this.length): ScalarVector {
     checkRange(start, end, this.length);
     return new ScalarVector(this.#storage, this.#start + start, end - start);
   }
 
-  /** The same scalars in memory of their own. */
+  /** Returns a copy that has its own memory. */
   copy(): ScalarVector {
     const vector = ScalarVector.#empty(this.length);
     memory().copyWithin(vector.address, this.address, this.address + this.length * SCALAR_BYTES);
@@ -114,7 +123,10 @@ export class ScalarVector implements Disposable {
     operation: (out: number, a: number, b: number, n: number, step: number) => void,
   ): ScalarVector {
     if (other.length !== this.length)
-      throw new CurveError("LENGTH_MISMATCH", `vectors of ${this.length} and ${other.length} scalars`);
+      throw new CurveError(
+        "LENGTH_MISMATCH",
+        `vector lengths differ: ${this.length} and ${other.length} scalars`,
+      );
     operation(out.address, this.address, other.address, this.length, SCALAR_BYTES);
     return out;
   }
@@ -130,36 +142,36 @@ export class ScalarVector implements Disposable {
     return out;
   }
 
-  /** Element by element. @throws CurveError LENGTH_MISMATCH */
+  /** Returns the element-wise sum. @throws CurveError LENGTH_MISMATCH */
   add(other: ScalarVector): ScalarVector {
     return this.#pair(other, ScalarVector.#empty(this.length), kernel.scalarsAdd);
   }
 
-  /** Element by element. @throws CurveError LENGTH_MISMATCH */
+  /** Returns the element-wise difference. @throws CurveError LENGTH_MISMATCH */
   subtract(other: ScalarVector): ScalarVector {
     return this.#pair(other, ScalarVector.#empty(this.length), kernel.scalarsSubtract);
   }
 
-  /** Element by element. @throws CurveError LENGTH_MISMATCH */
+  /** Returns the element-wise product. @throws CurveError LENGTH_MISMATCH */
   multiply(other: ScalarVector): ScalarVector {
     return this.#pair(other, ScalarVector.#empty(this.length), kernel.scalarsMultiply);
   }
 
-  /** Adds to each element here. @throws CurveError LENGTH_MISMATCH */
+  /** Adds `other` element-wise, in place. @throws CurveError LENGTH_MISMATCH */
   addInPlace(other: ScalarVector): this {
     this.#pair(other, this, kernel.scalarsAdd);
     return this;
   }
 
-  /** Multiplies each element here. @throws CurveError LENGTH_MISMATCH */
+  /** Multiplies by `other` element-wise, in place. @throws CurveError LENGTH_MISMATCH */
   multiplyInPlace(other: ScalarVector): this {
     this.#pair(other, this, kernel.scalarsMultiply);
     return this;
   }
 
   /**
-   * Adds to element i here: `first` times those of the factors whose bit is set in i, `factors[t]` standing for bit t.
-   * @throws CurveError LENGTH_MISMATCH unless there are as many elements as sets of factors
+   * Adds to each element i the product of `first` and every `factors[t]` for which bit t of i is set.
+   * @throws CurveError LENGTH_MISMATCH if the vector's length is not 2^factors.length.
    */
   addTensorInPlace(first: Scalar, factors: readonly Scalar[]): this {
     const vector = ScalarVector.from([first, ...factors]);
@@ -170,49 +182,55 @@ export class ScalarVector implements Disposable {
     }
   }
 
-  /** As `addTensorInPlace`, with the first and the factors one after another in a vector. @throws CurveError LENGTH_MISMATCH */
+  /**
+   * Works like `addTensorInPlace`, but takes one vector that holds `first` followed by the factors.
+   * @throws CurveError LENGTH_MISMATCH
+   */
   addTensorOfInPlace(factors: ScalarVector): this {
     const count = factors.length - 1;
     if (this.length !== 2 ** count)
-      throw new CurveError("LENGTH_MISMATCH", `${this.length} scalars for ${count} factors`);
+      throw new CurveError("LENGTH_MISMATCH", `expected 2^${count} scalars, got ${this.length}`);
     const work = allocate(kernel.tensorWork(count));
     kernel.scalarsAddTensor(this.address, factors.address, count, work);
     release(work);
     return this;
   }
 
-  /** Each element times the scalar. */
+  /** Returns a new vector with each element multiplied by `scalar`. */
   scale(scalar: Scalar): ScalarVector {
     return this.#withOne(scalar, ScalarVector.#empty(this.length), kernel.scalarsMultiply);
   }
 
-  /** Multiplies each element here by the scalar. */
+  /** Multiplies each element by `scalar`, in place. */
   scaleInPlace(scalar: Scalar): this {
     this.#withOne(scalar, this, kernel.scalarsMultiply);
     return this;
   }
 
-  /** Each element plus the scalar. */
+  /** Returns a new vector with `scalar` added to each element. */
   addScalar(scalar: Scalar): ScalarVector {
     return this.#withOne(scalar, ScalarVector.#empty(this.length), kernel.scalarsAdd);
   }
 
-  /** Each element minus the scalar. */
+  /** Returns a new vector with `scalar` subtracted from each element. */
   subtractScalar(scalar: Scalar): ScalarVector {
     return this.#withOne(scalar, ScalarVector.#empty(this.length), kernel.scalarsSubtract);
   }
 
-  /** The sum of products of elements. @throws CurveError LENGTH_MISMATCH */
+  /** Returns the sum of the element-wise products. @throws CurveError LENGTH_MISMATCH */
   innerProduct(other: ScalarVector): Scalar {
     if (other.length !== this.length)
-      throw new CurveError("LENGTH_MISMATCH", `vectors of ${this.length} and ${other.length} scalars`);
+      throw new CurveError(
+        "LENGTH_MISMATCH",
+        `vector lengths differ: ${this.length} and ${other.length} scalars`,
+      );
     kernel.scalarsInnerProduct(scalarSlot(0), this.address, other.address, this.length);
     const product = scalarOfBytes(read(scalarSlot(0), SCALAR_BYTES));
     forget();
     return product;
   }
 
-  /** The inverse of each element, 0 for 0, at three products each and one inversion for all. */
+  /** Returns the inverse of each element (0 maps to 0). Costs one inversion plus three multiplications per element. */
   invert(): ScalarVector {
     const vector = this.copy();
     const work = allocate((this.length + 2) * SCALAR_BYTES);
@@ -222,7 +240,7 @@ export class ScalarVector implements Disposable {
     return vector;
   }
 
-  /** The elements from last to first. */
+  /** Returns a new vector with the elements in reverse order. */
   reverse(): ScalarVector {
     const vector = ScalarVector.#empty(this.length);
     const bytes = memory();
@@ -236,7 +254,7 @@ export class ScalarVector implements Disposable {
     return vector;
   }
 
-  /** Clears the memory and gives it back. */
+  /** Zeroes and frees the vector's memory. */
   dispose(): void {
     this.#storage.dispose();
   }

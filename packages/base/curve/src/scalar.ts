@@ -13,7 +13,7 @@ import {
 } from "./kernel.ts";
 import { type RandomBytes, systemRandom } from "./random.ts";
 
-/** Order of ristretto255, ℓ = 2^252 + 27742317777372353535851937790883648493 (RFC 9496). */
+/** The order of ristretto255, ℓ = 2^252 + 27742317777372353535851937790883648493 (RFC 9496). */
 export const ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
 
 const ORDER_BYTES = bytesOf(ORDER);
@@ -30,7 +30,7 @@ function checkLength(bytes: Uint8Array, length: number, what: string): void {
     throw new CurveError("SCALAR_LENGTH", `${what} must be ${length} bytes, got ${bytes.length}`);
 }
 
-/** Whether 32 little-endian bytes are below the order; the same steps for all. */
+/** Checks in constant time whether 32 little-endian bytes encode a number below the group order. */
 function isCanonical(bytes: Uint8Array): boolean {
   let borrow = 0;
   for (let i = 0; i < SCALAR_BYTES; i++) borrow = ((bytes[i]! - ORDER_BYTES[i]! - borrow) >> 8) & 1;
@@ -40,14 +40,14 @@ function isCanonical(bytes: Uint8Array): boolean {
 let bytesWithin: (scalar: Scalar) => Uint8Array;
 let wrap: (bytes: Uint8Array) => Scalar;
 
-/** Lets this file into the class, as a static block would: React Native's compiler refuses those. */
+/** Exposes the class's private members to this module. React Native's compiler does not support static blocks. */
 function letIn(bytes: typeof bytesWithin, create: typeof wrap): typeof wrap {
   bytesWithin = bytes;
   wrap = create;
   return create;
 }
 
-/** An integer modulo ℓ, immutable. Arithmetic takes the same steps whatever the values. */
+/** An immutable integer modulo ℓ. Arithmetic runs in constant time. */
 export class Scalar {
   readonly #bytes: Uint8Array;
 
@@ -62,8 +62,8 @@ export class Scalar {
   static readonly ONE: Scalar = new Scalar(bytesOf(1n));
 
   /**
-   * From 32 little-endian bytes.
-   * @throws CurveError SCALAR_LENGTH, SCALAR_NOT_CANONICAL (ℓ or more)
+   * Decodes a scalar from 32 little-endian bytes.
+   * @throws CurveError SCALAR_LENGTH, or SCALAR_NOT_CANONICAL if the value is ℓ or greater.
    */
   static fromBytes(bytes: Uint8Array): Scalar {
     checkLength(bytes, SCALAR_BYTES, "scalar");
@@ -73,7 +73,7 @@ export class Scalar {
   }
 
   /**
-   * From 32 little-endian bytes, reduced modulo ℓ.
+   * Creates a scalar from 32 little-endian bytes, reducing modulo ℓ.
    * @throws CurveError SCALAR_LENGTH
    */
   static fromBytesModOrder(bytes: Uint8Array): Scalar {
@@ -82,7 +82,7 @@ export class Scalar {
   }
 
   /**
-   * From 64 little-endian bytes, reduced modulo ℓ: uniform if the bytes are.
+   * Creates a scalar from 64 little-endian bytes, reducing modulo ℓ. Uniform bytes produce a uniform scalar.
    * @throws CurveError SCALAR_LENGTH
    */
   static fromBytesWide(bytes: Uint8Array): Scalar {
@@ -90,19 +90,19 @@ export class Scalar {
     return reduceWide(bytes);
   }
 
-  /** From any integer, reduced modulo ℓ. Not constant time (no bigint is). */
+  /** Creates a scalar from any integer, reducing modulo ℓ. Like all bigint arithmetic, this is not constant time. */
   static fromBigInt(value: bigint): Scalar {
     const inRange = value >= 0n && value < ORDER;
     const rest = inRange ? value : value % ORDER;
     return new Scalar(bytesOf(rest < 0n ? rest + ORDER : rest));
   }
 
-  /** A uniform scalar from 64 random bytes. */
+  /** Generates a uniformly random scalar from 64 random bytes. */
   static random(random: RandomBytes = systemRandom): Scalar {
     return Scalar.fromBytesWide(random(64));
   }
 
-  /** The inverses of all, for the price of one inversion and three products each; the inverse of 0 is 0. */
+  /** Inverts every scalar (0 maps to 0). Costs one inversion plus three multiplications per scalar. */
   static batchInvert(scalars: readonly Scalar[]): Scalar[] {
     const n = scalars.length;
     if (n === 0) return [];
@@ -128,7 +128,7 @@ export class Scalar {
     return multiplyAdd(this.#bytes, other.#bytes, Scalar.ZERO.#bytes);
   }
 
-  /** this · factor + addend, for the price of the product. */
+  /** Returns this · factor + addend, at the cost of a single multiplication. */
   multiplyAdd(factor: Scalar, addend: Scalar): Scalar {
     return multiplyAdd(this.#bytes, factor.#bytes, addend.#bytes);
   }
@@ -137,7 +137,7 @@ export class Scalar {
     return multiplyAdd(this.#bytes, MINUS_ONE.#bytes, Scalar.ZERO.#bytes);
   }
 
-  /** The inverse modulo ℓ; 0 for 0. */
+  /** Returns the inverse modulo ℓ, or 0 if this scalar is 0. */
   invert(): Scalar {
     memory().set(this.#bytes, scalarSlot(0));
     kernel.invert(scalarSlot(1), scalarSlot(0));
@@ -156,7 +156,7 @@ export class Scalar {
     return this.equals(Scalar.ZERO);
   }
 
-  /** From 0 to ℓ − 1. */
+  /** Returns the value as an integer from 0 to ℓ − 1. */
   toBigInt(): bigint {
     const words = new DataView(this.#bytes.buffer, this.#bytes.byteOffset, SCALAR_BYTES);
     let value = 0n;
@@ -164,7 +164,7 @@ export class Scalar {
     return value;
   }
 
-  /** The 32 canonical little-endian bytes. */
+  /** Returns the canonical 32-byte little-endian encoding. */
   toBytes(): Uint8Array {
     return this.#bytes.slice();
   }
@@ -193,12 +193,12 @@ function reduceWide(bytes: Uint8Array): Scalar {
   return result;
 }
 
-/** The bytes a scalar holds, not a copy: for this package only, never to be written. */
+/** Returns the scalar's internal bytes without copying them. Internal to this package; do not modify the result. */
 export function scalarBytes(scalar: Scalar): Uint8Array {
   return bytesWithin(scalar);
 }
 
-/** A scalar that takes over 32 bytes known to be canonical. */
+/** Creates a scalar that takes ownership of 32 bytes that are known to be canonical. */
 export function scalarOfBytes(bytes: Uint8Array): Scalar {
   return wrap(bytes);
 }

@@ -25,7 +25,7 @@ const edges = [
 
 describe("sums over static tables", () => {
   it.each([28, 33, 64, 200])(
-    "%i generators, edge scalars among random ones, agree with products one by one",
+    "matches individual multiplications for %i generators with random and edge-case scalars",
     (n) => {
       const points = randomPoints(n);
       points[0] = Point.IDENTITY;
@@ -52,7 +52,7 @@ describe("sums over static tables", () => {
     },
   );
 
-  it("all scalars zero give the identity", () => {
+  it("returns the identity if all scalars are zero", () => {
     using table = StaticTable.from(randomPoints(60));
     const scalars = Array.from({ length: 60 }, () => Scalar.ZERO);
     expect(sumOfProductsPublic([{ scalars, points: table }]).isIdentity()).toBe(true);

@@ -4,12 +4,12 @@ import { PointVector } from "./point-vector.ts";
 import { checkRange, Storage } from "./storage.ts";
 
 /**
- * Generators that never change, with 23 multiples each (2.7 KiB a point): a public sum of products costs 23 additions a
- * point with it, and no doublings. `slice` is a view.
+ * A precomputed table for fixed generators, with 23 multiples (2.7 KiB) per point. With it, a public sum of products
+ * costs 23 additions per point and no doublings. `slice` returns a view.
  */
 export class StaticTable implements Disposable {
   readonly length: number;
-  /** The points themselves. */
+  /** The generators. */
   readonly points: PointVector;
   readonly #storage: Storage;
   readonly #start: number;
@@ -30,18 +30,24 @@ export class StaticTable implements Disposable {
     return new StaticTable(vector, storage, 0);
   }
 
-  /** Where the tables are: for this package. @throws CurveError DISPOSED */
+  /**
+   * The address of the tables in kernel memory. Internal to this package.
+   * @throws CurveError DISPOSED
+   */
   get address(): number {
     return this.#storage.address + this.#start * STATIC_TABLE_BYTES;
   }
 
-  /** A view of generators start to end − 1. @throws CurveError INDEX_RANGE */
+  /**
+   * Returns a view of generators `start` to `end` − 1.
+   * @throws CurveError INDEX_RANGE
+   */
   slice(start: number, end: number = this.length): StaticTable {
     checkRange(start, end, this.length);
     return new StaticTable(this.points.slice(start, end), this.#storage, this.#start + start);
   }
 
-  /** Gives the memory back. */
+  /** Frees the table's memory. */
   dispose(): void {
     this.points.dispose();
     this.#storage.dispose();

@@ -3,7 +3,7 @@ import { allocate, release } from "./kernel.ts";
 
 const abandoned = new FinalizationRegistry<number>(release);
 
-/** A piece of kernel memory with an owner; given back, cleared, when disposed of or when nobody refers to it any more. */
+/** An owned block of kernel memory. It is zeroed and freed when it is disposed or garbage collected. */
 export class Storage {
   readonly #address: number;
   #live = true;
@@ -15,7 +15,7 @@ export class Storage {
 
   /** @throws CurveError DISPOSED */
   get address(): number {
-    if (!this.#live) throw new CurveError("DISPOSED", "used after its memory was given back");
+    if (!this.#live) throw new CurveError("DISPOSED", "cannot use this object: it has been disposed");
     return this.#address;
   }
 
@@ -30,11 +30,11 @@ export class Storage {
 /** @throws CurveError INDEX_RANGE unless 0 <= start <= end <= length */
 export function checkRange(start: number, end: number, length: number): void {
   if (!Number.isInteger(start) || !Number.isInteger(end) || start < 0 || end < start || end > length)
-    throw new CurveError("INDEX_RANGE", `no elements ${start} to ${end} in ${length}`);
+    throw new CurveError("INDEX_RANGE", `range ${start} to ${end} is out of bounds for length ${length}`);
 }
 
-/** @throws CurveError INDEX_RANGE unless the index is of an element */
+/** @throws CurveError INDEX_RANGE if the index is out of bounds */
 export function checkIndex(index: number, length: number): void {
   if (!Number.isInteger(index) || index < 0 || index >= length)
-    throw new CurveError("INDEX_RANGE", `no element ${index} in ${length}`);
+    throw new CurveError("INDEX_RANGE", `index ${index} is out of bounds for length ${length}`);
 }

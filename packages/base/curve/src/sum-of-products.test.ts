@@ -49,7 +49,7 @@ const special = [
 ];
 
 describe("sums of products", () => {
-  it.each([1, 2, 3, 17, 120, 121, 300, 700])("of %i products are the sum of the products", (n) => {
+  it.each([1, 2, 3, 17, 120, 121, 300, 700])("match the sum of %i individual products", (n) => {
     const points = randomPoints(n);
     const scalars = randomScalars(n);
     for (const [i, scalar] of special.entries()) if (i < n) scalars[i] = scalar;
@@ -73,7 +73,7 @@ describe("sums of products", () => {
     expect(sumOfProducts(fixed).equals(expected)).toBe(true);
   });
 
-  it.each([5, 250])("mix tables, vectors, views and plain points (%i)", (n) => {
+  it.each([5, 250])("accept a mix of tables, vectors, views and plain points (%i)", (n) => {
     using table = StaticTable.from(randomPoints(40));
     using vector = PointVector.from(randomPoints(n));
     using scalars = ScalarVector.random(n);
@@ -88,14 +88,14 @@ describe("sums of products", () => {
     expect(sumOfProducts(products).equals(expected)).toBe(true);
   });
 
-  it("of nothing is the identity", () => {
+  it("return the identity for empty input", () => {
     expect(sumOfProductsPublic([]).isIdentity()).toBe(true);
     expect(sumOfProducts([]).isIdentity()).toBe(true);
     expect(Point.multiMultiply([], []).isIdentity()).toBe(true);
     expect(Point.multiMultiplyPublic([], []).isIdentity()).toBe(true);
   });
 
-  it("choose by bits", () => {
+  it("select points by bit", () => {
     const zeros = randomPoints(20);
     const ones = randomPoints(20);
     using zeroVector = PointVector.from(zeros);
@@ -110,7 +110,7 @@ describe("sums of products", () => {
     );
   });
 
-  it("want as many scalars as points", () => {
+  it("require one scalar per point", () => {
     const mismatch = expect.objectContaining({ code: "LENGTH_MISMATCH" });
     expect(() => sumOfProductsPublic([{ scalars: [Scalar.ONE], points: [] }])).toThrow(mismatch);
     expect(() => Point.multiMultiply([Scalar.ONE], [])).toThrow(mismatch);

@@ -18,7 +18,7 @@ import type { Scalar } from "./scalar.ts";
 import { ScalarVector } from "./scalar-vector.ts";
 import { StaticTable } from "./static-table.ts";
 
-/** Scalars and as many points: each scalar multiplies the point at its index. */
+/** Equal-length lists of scalars and points. Each scalar multiplies the point at the same index. */
 export interface Product {
   readonly scalars: ScalarVector | readonly Scalar[];
   readonly points: PointVector | StaticTable | readonly Point[];
@@ -36,7 +36,10 @@ function run(products: readonly Product[], secret: boolean): Point {
   try {
     for (const { scalars, points } of products) {
       if (scalars.length !== points.length)
-        throw new CurveError("LENGTH_MISMATCH", `${scalars.length} scalars for ${points.length} points`);
+        throw new CurveError(
+          "LENGTH_MISMATCH",
+          `expected ${points.length} scalars (one per point), got ${scalars.length}`,
+        );
       let scalarsAt: ScalarVector;
       if (scalars instanceof ScalarVector) scalarsAt = scalars;
       else {
@@ -75,8 +78,8 @@ function run(products: readonly Product[], secret: boolean): Point {
 }
 
 /**
- * The sum of all products, variable time. Points of a StaticTable use its tables where there are many; of the others,
- * few are interleaved (Straus), more than 120 go through buckets (Pippenger).
+ * Returns the sum of all products, in variable time. Points from a `StaticTable` use its precomputed multiples if there
+ * are enough of them. The remaining points use Straus's method, or Pippenger's if there are more than 120.
  * @throws CurveError LENGTH_MISMATCH, DISPOSED
  */
 export function sumOfProductsPublic(products: readonly Product[]): Point {
@@ -84,7 +87,7 @@ export function sumOfProductsPublic(products: readonly Product[]): Point {
 }
 
 /**
- * The sum of all products, constant time: for secret scalars.
+ * Returns the sum of all products, in constant time. Use this for secret scalars.
  * @throws CurveError LENGTH_MISMATCH, DISPOSED
  */
 export function sumOfProducts(products: readonly Product[]): Point {
@@ -92,15 +95,18 @@ export function sumOfProducts(products: readonly Product[]): Point {
 }
 
 /**
- * The sum over i of ones[i] where bits[i] is 1 and of zeros[i] where it is 0: a commitment to secret bits at one
- * addition each. Constant time.
- * @param bits a byte 0 or 1 for each point
+ * Returns the sum over i of `ones[i]` if `bits[i]` is 1, or `zeros[i]` if it is 0. This commits to secret bits with one
+ * addition per bit, in constant time.
+ * @param bits One byte per point, either 0 or 1.
  * @throws CurveError LENGTH_MISMATCH, DISPOSED
  */
 export function selectedSum(bits: Uint8Array, zeros: PointVector, ones: PointVector): Point {
   const n = bits.length;
   if (zeros.length !== n || ones.length !== n)
-    throw new CurveError("LENGTH_MISMATCH", `${n} bits for ${zeros.length} and ${ones.length} points`);
+    throw new CurveError(
+      "LENGTH_MISMATCH",
+      `expected ${n} points in each vector (one per bit), got ${zeros.length} and ${ones.length}`,
+    );
   const at = allocate(n);
   memory().set(bits, at);
   kernel.selectedSum(pointSlot(0), n, at, zeros.address, ones.address);

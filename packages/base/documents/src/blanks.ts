@@ -1,11 +1,12 @@
-/** A text without the codes by which terminals colour it, which stay in it when a program's output is kept in a file. */
+/** Removes ANSI color codes, which end up in text when a command's output is redirected to a file. */
 export function withoutColours(text: string): string {
   return text.replace(/\p{Cc}\[[0-9;]*m/gu, "");
 }
 
 /**
- * A code or an address without what mail programs, messengers and terminals put into it: white space, line breaks,
- * colours and invisible characters, wherever they stand. Letters of full width become plain ones.
+ * Cleans up a pasted code or address by removing everything that email clients, messaging apps and terminals insert:
+ * whitespace, line breaks, color codes and invisible characters. Also converts full-width letters to their ASCII
+ * equivalents.
  */
 export function withoutBlanks(text: string): string {
   return withoutColours(text)

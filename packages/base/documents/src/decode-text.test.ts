@@ -18,18 +18,18 @@ function refusalOf(bytes: Uint8Array, options?: Parameters<typeof decodeText>[1]
     if (error instanceof DocumentError) return error;
     throw error;
   }
-  throw new Error("the bytes were taken");
+  throw new Error("expected decoding to fail");
 }
 
 describe("decodeText", () => {
-  it("reads every way in which a text is saved", () => {
+  it("decodes every supported encoding", () => {
     const text = fc.array(
       fc.string({ unit: fc.constantFrom(...'{}[]":,=#ab01 \r\n\t', "é", "ж", "語", "😀") }),
     );
     fc.assert(
       fc.property(text, (words) => {
         const content = words.join("");
-        // Files are mostly ASCII; that is how UTF-16 without a mark is known.
+        // Files are mostly ASCII, which is how UTF-16 is detected without a BOM.
         const file = `{"name": "${content}"}${" ".repeat(2 * content.length)}`;
         for (const mark of ["", "\uFEFF"]) {
           expect(decodeText(utf8(mark + file))).toBe(file);
@@ -40,13 +40,13 @@ describe("decodeText", () => {
     );
   });
 
-  it("reads an empty file, a mark alone and two marks", () => {
+  it("decodes an empty file, a lone BOM and a repeated BOM", () => {
     expect(decodeText(new Uint8Array())).toBe("");
     expect(decodeText(utf8("\uFEFF"))).toBe("");
     expect(decodeText(utf8("\uFEFF\uFEFF{}"))).toBe("{}");
   });
 
-  it("names the file and the place of a character in a legacy code page", () => {
+  it("reports the file and position of a character in a legacy code page", () => {
     const latin1 = Uint8Array.from([...utf8('{\r\n "née": 1,\n "Z'), 0xfc, ...utf8('rich": 2 }')]);
     const error = refusalOf(latin1, { name: "tokens.json" });
     expect(error.code).toBe("Malformed");
@@ -54,16 +54,16 @@ describe("decodeText", () => {
     expect(error.place).toEqual({ name: "tokens.json", line: 3, column: 4 });
   });
 
-  it("refuses what is no text", () => {
-    expect(refusalOf(Uint8Array.of(0x61, 0, 0, 0x62)).message).toMatch(/column 2: a zero byte/);
+  it("rejects data that is not text", () => {
+    expect(refusalOf(Uint8Array.of(0x61, 0, 0, 0x62)).message).toMatch(/column 2: unexpected NUL byte/);
     expect(refusalOf(utf8(`{ "a": "\0" }${" ".repeat(50)}`)).place).toEqual({ line: 1, column: 9 });
-    // Cut in the middle of a character, and half a surrogate pair.
-    expect(refusalOf(utf16("\uFEFFab", true).subarray(0, 5)).message).toMatch(/damaged or cut off/);
+    // Truncated in the middle of a character, then an unpaired surrogate.
+    expect(refusalOf(utf16("\uFEFFab", true).subarray(0, 5)).message).toMatch(/corrupt or truncated/);
     expect(refusalOf(utf16("\uFEFFab\ud800c", false)).code).toBe("Malformed");
     expect(refusalOf(utf8("aé").subarray(0, 2)).place).toEqual({ line: 1, column: 2 });
   });
 
-  it("refuses a text that is too long", () => {
+  it("rejects input that exceeds the size limit", () => {
     expect(decodeText(utf8("abcd"), { maxBytes: 4 })).toBe("abcd");
     expect(refusalOf(utf8("abcde"), { maxBytes: 4, name: "phrase.txt" })).toMatchObject({
       code: "LimitExceeded",

@@ -2,9 +2,9 @@ import { DocumentError } from "./error.ts";
 import { placeAt } from "./place.ts";
 
 export interface TextOptions {
-  /** What errors call the text, mostly its file. */
+  /** The name to use in error messages, usually the file name. */
   readonly name?: string | undefined;
-  /** Bytes that are read at most; 64 MiB unless given. */
+  /** The maximum number of bytes to read. Defaults to 64 MiB. */
   readonly maxBytes?: number | undefined;
 }
 
@@ -13,10 +13,10 @@ export const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 type Encoding = "utf-8" | "utf-16le" | "utf-16be";
 
 /**
- * The text of a file as people save it: UTF-8, or UTF-16 of either byte order, with or without a byte-order mark, which
- * is left out. Line ends stay as they are.
+ * Decodes a text file saved as UTF-8 or as UTF-16 in either byte order. Removes the byte order mark (BOM), if any, and
+ * preserves line endings.
  *
- * @throws DocumentError `Malformed` with the place of the first byte that is in neither, `LimitExceeded`
+ * @throws DocumentError `Malformed` with the position of the first invalid byte, or `LimitExceeded`.
  */
 export function decodeText(bytes: Uint8Array, options: TextOptions = {}): string {
   const { name, maxBytes = MAX_TEXT_BYTES } = options;
@@ -26,17 +26,16 @@ export function decodeText(bytes: Uint8Array, options: TextOptions = {}): string
   if (text === undefined) throw notText(bytes, encoding, name);
   const zero = text.indexOf("\0");
   if (zero !== -1) {
-    const reason =
-      "a zero byte stands here, which no text has: this is another kind of file, or a damaged one";
+    const reason = "unexpected NUL byte: the file is either binary or corrupt";
     throw new DocumentError("Malformed", reason, { name, ...placeAt(text, zero) });
   }
-  // Programs that join files leave one mark after the other.
+  // Concatenating files can leave several BOMs in a row.
   return text.replace(/^\uFEFF+/, "");
 }
 
 export function tooLong(maxBytes: number, name: string | undefined): DocumentError {
   const most = maxBytes >= 2 ** 20 ? `${Math.floor(maxBytes / 2 ** 20)} MiB` : `${maxBytes} bytes`;
-  return new DocumentError("LimitExceeded", `this is longer than the ${most} that are read of such a text`, {
+  return new DocumentError("LimitExceeded", `the input exceeds the size limit of ${most}`, {
     name,
   });
 }
@@ -49,8 +48,8 @@ function encodingOf(bytes: Uint8Array): Encoding {
 }
 
 /**
- * UTF-16 without a mark is known by the zero byte beside every character of ASCII, always on the same side; no text in
- * UTF-8 has one. A few characters of other scripts have a zero on the other side, and binary files have them anywhere.
+ * Detects UTF-16 without a BOM. Every ASCII character has a zero byte, always on the same side, whereas UTF-8 text has
+ * none. A few characters in other scripts have a zero on the other side, and binary files have zeros anywhere.
  */
 function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
   let first = 0;
@@ -59,7 +58,7 @@ function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
     if (at % 2 === 0) first += 1;
     else second += 1;
   }
-  // Names and signs of a file are in ASCII, whatever the language of its values.
+  // A file's keys and punctuation are ASCII, whatever language its values are in.
   if (Math.max(first, second) < bytes.length / 8) return undefined;
   if (second > 4 * first) return "utf-16le";
   if (first > 4 * second) return "utf-16be";
@@ -78,13 +77,13 @@ function notText(bytes: Uint8Array, encoding: Encoding, name: string | undefined
   const before = textBeforeFault(bytes, encoding);
   const place = { name, ...placeAt(before, before.length) };
   if (encoding !== "utf-8") {
-    return new DocumentError("Malformed", "the UTF-16 text is damaged or cut off here", place);
+    return new DocumentError("Malformed", "invalid UTF-16: the file is corrupt or truncated", place);
   }
-  const reason = "the character here is not in UTF-8: save the file with the encoding UTF-8";
+  const reason = "invalid UTF-8 character: save the file with UTF-8 encoding";
   return new DocumentError("Malformed", reason, place);
 }
 
-/** All that decodes before the first fault. */
+/** Returns the text that precedes the first decoding error. */
 function textBeforeFault(bytes: Uint8Array, encoding: Encoding): string {
   let text = "";
   let good = 0;
@@ -92,7 +91,7 @@ function textBeforeFault(bytes: Uint8Array, encoding: Encoding): string {
   while (good + 1 < bad) {
     const middle = Math.floor((good + bad) / 2);
     try {
-      // As a stream, so that a character which the middle cuts is no fault.
+      // Decode in streaming mode, so that a character split at the midpoint is not an error.
       const decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
       text = decoder.decode(bytes.subarray(0, middle), { stream: true });
       good = middle;

@@ -1,11 +1,11 @@
 import { DocumentError } from "./error.ts";
 
-/** A value of a kind that no field of any document takes (a float, an undefined value). */
+/** A placeholder for a value of a type that no field accepts, such as a float or undefined. */
 export const UNREADABLE: unique symbol = Symbol("unreadable");
 
 /**
- * What CBOR, JSON and TOML have in common: the tree that shapes are read from and written to. Integers beyond 2^53-1
- * are `bigint`, smaller ones `number`; a `number` is always an integer.
+ * The data model shared by CBOR, JSON and TOML: the tree that a `Shape` reads and writes. Integers above 2^53-1 are
+ * represented as `bigint` and smaller ones as `number`. A `number` is always an integer.
  */
 export type Document =
   | null
@@ -18,10 +18,10 @@ export type Document =
   | readonly Document[]
   | ReadonlyMap<string, Document>;
 
-/** Where a value stands within a document: names of maps, indices of arrays. */
+/** The path to a value in a document, as a list of map keys and array indices. */
 export type DocumentPath = readonly (string | number)[];
 
-/** A place in a document where something else stands than its shape says. */
+/** An error thrown when a value in a document does not match its schema. */
 export class ShapeError extends DocumentError {
   readonly refused: string;
   readonly path: DocumentPath;
@@ -33,7 +33,7 @@ export class ShapeError extends DocumentError {
   }
 }
 
-/** `tokens[0].minimum_fee` */
+/** Formats a path for display, for example `tokens[0].minimum_fee`. */
 export function describePath(path: DocumentPath): string {
   if (path.length === 0) return "the document";
   return path
@@ -42,12 +42,15 @@ export function describePath(path: DocumentPath): string {
     .replace(/^\./, "");
 }
 
-/** A refusal of the value at hand; the shapes around it add where it stands. The reason never quotes the value. */
+/**
+ * Creates an error for the value being read. Enclosing schemas prepend the value's path, so `reason` must be a
+ * predicate such as "must be a string". It must never quote the value.
+ */
 export function refuseValue(reason: string, cause?: unknown): DocumentError {
   return new ShapeError(reason, [], cause);
 }
 
-/** Runs `read`, adding a step to the place that a refusal names. */
+/** Calls `read`, and prepends `step` to the path of any `ShapeError` that it throws. */
 export function at<T>(step: string | number, read: () => T): T {
   try {
     return read();

@@ -1,32 +1,32 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Refusals of files, texts and other documents as such. */
+/** The reasons that a file or other document can be rejected. */
 export type DocumentErrorCode =
-  /** No text, or text in another form than was expected. */
+  /** The input is not text, or is not in the expected format. */
   | "Malformed"
-  /** A value is missing, of the wrong kind or outside its range; the message names the place. */
+  /** A value is missing, has the wrong type or is out of range. The message includes its location. */
   | "InvalidField"
-  /** Longer, deeper or with more parts than is read. */
+  /** The input exceeds a limit on size, nesting depth or number of elements. */
   | "LimitExceeded"
-  /** There is no such file. */
+  /** The file does not exist. */
   | "NotFound"
-  /** The file is there, and cannot be read; the cause says why. */
+  /** The file exists but cannot be read. See the error's `cause` for the reason. */
   | "Unreadable";
 
-/** Where in a document something is wrong. */
+/** The location of an error in a document. */
 export interface DocumentPlace {
-  /** What the document is called, mostly its file. */
+  /** The document's name, usually its file name. */
   readonly name?: string | undefined;
-  /** From 1 on. */
+  /** The line number, starting at 1. */
   readonly line?: number | undefined;
-  /** Characters into the line, from 1 on. */
+  /** The column in characters, starting at 1. */
   readonly column?: number | undefined;
-  /** The value that is wrong, as in `tokens[0].minimum_fee`; the reason names it too. */
+  /** The path of the invalid value, such as `tokens[0].minimum_fee`. It also appears in the error's `reason`. */
   readonly field?: string | undefined;
 }
 
-/** A refusal of a document; the message begins with the place as far as it is known. */
+/** An error thrown for an invalid or unreadable document. The message starts with the location, if known. */
 export class DocumentError extends CodedError<DocumentErrorCode> {
-  /** The message without the place. */
+  /** The message without the location prefix. */
   readonly reason: string;
   readonly place: DocumentPlace;
 
@@ -37,7 +37,7 @@ export class DocumentError extends CodedError<DocumentErrorCode> {
   }
 }
 
-/** `tokens.json, line 3, column 7: what is wrong there`, with as much of the place as is known. */
+/** Prefixes a message with the known parts of its location, as in `tokens.json, line 3, column 7: message`. */
 export function describeAt({ name, line, column }: DocumentPlace, what: string): string {
   const place = [name, line && `line ${line}`, column && `column ${column}`].filter(Boolean).join(", ");
   return place === "" ? what : `${place}: ${what}`;

@@ -4,14 +4,14 @@ import { nearestNames } from "./nearest.ts";
 const NAMES = ["minimum_fee", "governors", "token_id", "art", "arm", "abandon", "ability"];
 
 it.each<[string, string, readonly string[]]>([
-  ["a letter more", "minimum_fees", ["minimum_fee"]],
-  ["a letter less", "governor", ["governors"]],
-  ["letters changed about", "abadnon", ["abandon"]],
-  ["another letter case", "Token_ID", ["token_id"]],
-  ["only the beginning", "abil", ["ability"]],
-  ["several at the same distance", "ars", ["arm", "art"]],
-  ["nothing like it", "zebra", []],
-  ["far too long", "a".repeat(100_000), []],
-])("finds names near one with %s", (_, typed, near) => {
+  ["an extra letter", "minimum_fees", ["minimum_fee"]],
+  ["a missing letter", "governor", ["governors"]],
+  ["transposed letters", "abadnon", ["abandon"]],
+  ["different capitalization", "Token_ID", ["token_id"]],
+  ["only a prefix", "abil", ["ability"]],
+  ["several equally close matches", "ars", ["arm", "art"]],
+  ["no close match", "zebra", []],
+  ["excessive length", "a".repeat(100_000), []],
+])("suggests names for input with %s", (_, typed, near) => {
   expect(nearestNames(typed, NAMES)).toEqual(near);
 });

@@ -1,9 +1,9 @@
-/** Names that are longer are nobody's slip of the finger, and comparing takes the product of both lengths. */
+/** The longest input to compare. Longer names are unlikely to be typos, and comparison takes quadratic time. */
 const MAX_LENGTH = 64;
 
 /**
- * The names that a mistyped one most likely stands for, the likeliest first: a few letters wrong, missing, added or
- * changed about, or the rest left out. Letter case does not count.
+ * Returns the names that a mistyped name most likely refers to, best match first. A name matches if a few letters are
+ * wrong, missing, added or transposed, or if the input is a prefix of it. Matching is case-insensitive.
  */
 export function nearestNames(typed: string, names: Iterable<string>, most = 3): readonly string[] {
   const wanted = typed.toLowerCase();
@@ -21,7 +21,7 @@ export function nearestNames(typed: string, names: Iterable<string>, most = 3): 
   return found.slice(0, most).map(({ name }) => name);
 }
 
-/** Letters to insert, remove, replace or swap with their neighbour until one word is the other. */
+/** Returns the number of insertions, deletions, substitutions and adjacent transpositions that turn `a` into `b`. */
 function editDistance(a: string, b: string): number {
   let beforeLast: readonly number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, j) => j);

@@ -6,7 +6,7 @@ export interface LineAndColumn {
 const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 
-/** Line and column of a character of a text, both from 1 on. */
+/** Returns the line and column of the character at `index`. Both start at 1. */
 export function placeAt(text: string, index: number): LineAndColumn {
   let line = 1;
   let column = 1;

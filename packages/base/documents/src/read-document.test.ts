@@ -40,7 +40,7 @@ minimum_fee = 1
 
 const FORMATS = [
   { format: "JSON", read: readJson, content: JSON_TEXT, port: "line 4, column 20", fee: "line 6, column 14" },
-  // What the library tells is the line where the statement begins.
+  // For TOML, the reported position is the first line of the statement.
   { format: "TOML", read: readToml, content: TOML_TEXT, port: "line 2", fee: "line 9" },
 ] as const;
 
@@ -50,8 +50,8 @@ function warningsOf(read: typeof readJson, content: string): string[] {
   return warnings;
 }
 
-describe.each(FORMATS)("a file of $format", ({ read, content, port, fee }) => {
-  it("is read", () => {
+describe.each(FORMATS)("a $format file", ({ read, content, port, fee }) => {
+  it("is parsed", () => {
     expect(read(content, settings)).toEqual({
       peers: [
         { host: "a", port: undefined },
@@ -64,63 +64,63 @@ describe.each(FORMATS)("a file of $format", ({ read, content, port, fee }) => {
     expect(warningsOf(read, content.replaceAll("\n", "\r"))).toEqual([]);
   });
 
-  it("is refused with name, place and path of the field that is wrong", () => {
+  it("is rejected with the file name, position and path of the invalid field", () => {
     expect(() => read(content.replace(/(port.*?)1/, "$1-1"), settings, { name: "settings" })).toThrow(
       expect.objectContaining({
         code: "InvalidField",
-        message: `settings, ${port}: peers[1].port is not of 0..18446744073709551615`,
+        message: `settings, ${port}: peers[1].port must be between 0 and 18446744073709551615`,
       }),
     );
   });
 
-  it("names a required field that is missing, and what was probably meant for it", () => {
+  it("reports a missing required field and its likely misspelling", () => {
     expect(() => read(content.replace("minimum_fee", "minimumFee"), settings)).toThrow(
-      "limit.minimum_fee is missing; is minimumFee meant for it?",
+      "limit.minimum_fee is missing; is minimumFee a misspelling of it?",
     );
     expect(() => read(content.replace("minimum_fee", "x"), settings)).toThrow(/minimum_fee is missing$/);
   });
 
-  it("is read with a warning where a name means nothing", () => {
+  it("is parsed with a warning for each unknown key", () => {
     expect(warningsOf(read, content.replace("port", "prot"))).toEqual([
-      `settings, ${port}: peers[1].prot is no known name and is ignored; is port meant?`,
+      `settings, ${port}: peers[1].prot is not a known key and is ignored; did you mean port?`,
     ]);
     const [where = "", ...rest] = fee.split(", ");
     const misplaced = content.replace(/"?minimum_fee"?( ?[=:])/, (found, sign) =>
       read === readJson ? `"note"${sign} "x", ${found}` : `note${sign} "x"\n${found}`,
     );
     expect(warningsOf(read, misplaced)).toEqual([
-      `settings, ${[where, ...rest].join(", ")}: note stands inside limit, where it means nothing and is ignored; it belongs at the top of the file, before any section`,
+      `settings, ${[where, ...rest].join(", ")}: note is not valid inside limit and is ignored; it belongs at the top of the file, before any section`,
     ]);
   });
 });
 
-it("refuses names that come twice or mean nothing where that is wanted", () => {
+it("rejects duplicate and unknown keys in strict mode", () => {
   const refusal = (content: string) => () => readJson(content, settings, { strict: true });
   const limit = '"limit": { "minimum_fee": 1 }';
   expect(refusal(JSON_TEXT)).not.toThrow();
   expect(refusal(`{ "peers": [], ${limit}, ${limit} }`)).toThrow(
-    /limit stands here again: remove one of them$/,
+    /limit is defined more than once: remove one of them$/,
   );
   expect(refusal(`{ "peers": [], ${limit}, "not": "x" }`)).toThrow(
-    /column 47: not is no known name; is note meant\?$/,
+    /column 47: not is not a known key; did you mean note\?$/,
   );
-  expect(refusal(`{ "peers": [], ${limit}, "_x": 1 }`)).toThrow(/_x is no known name$/);
+  expect(refusal(`{ "peers": [], ${limit}, "_x": 1 }`)).toThrow(/_x is not a known key$/);
 });
 
-it("tells a name that comes twice, of which the last counts", () => {
+it("warns about a duplicate key and uses its last value", () => {
   const warnings: string[] = [];
   const onWarning = (warning: string) => warnings.push(warning);
   const content = '{ "peers": [],\n "limit": { "minimum_fee": 1, "minimum_fee": 2 } }';
   expect(readJson(content, settings, { onWarning }).limit.fee).toBe(2n);
   expect(warnings).toEqual([
-    "line 2, column 31: limit.minimum_fee stands here again, and the last one counts",
+    "line 2, column 31: limit.minimum_fee is defined more than once; the last value is used",
   ]);
 });
 
-it("tells a name that nothing knows once, and notes not at all", () => {
+it("warns once per unknown key and ignores annotation keys", () => {
   const peers = Array.from({ length: 50 }, () => ({ host: "a", _comment: "x", colour: "red" }));
   const content = JSON.stringify({ $schema: "x", peers, limit: { minimum_fee: 1 } });
   expect(warningsOf(readJson, content)).toEqual([
-    expect.stringMatching(/peers\[0\]\.colour is no known name and is ignored$/),
+    expect.stringMatching(/peers\[0\]\.colour is not a known key and is ignored$/),
   ]);
 });

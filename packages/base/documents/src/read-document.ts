@@ -14,12 +14,18 @@ interface Format {
 const JSON_FORMAT: Format = { parse: parseJson, placeOf: placeInJson };
 const TOML_FORMAT: Format = { parse: parseToml, placeOf: placeInToml };
 
-/** Reads a JSON file. @throws DocumentError `Malformed`, `InvalidField`, `LimitExceeded`, with the place */
+/**
+ * Parses JSON and validates it against a schema.
+ * @throws DocumentError `Malformed`, `InvalidField` or `LimitExceeded`, with the location.
+ */
 export function readJson<T>(text: string, shape: Shape<T>, options: ParseOptions = {}): T {
   return read(JSON_FORMAT, text, shape, options);
 }
 
-/** Reads a TOML file. @throws DocumentError `Malformed`, `InvalidField`, `LimitExceeded`, with the place */
+/**
+ * Parses TOML and validates it against a schema.
+ * @throws DocumentError `Malformed`, `InvalidField` or `LimitExceeded`, with the location.
+ */
 export function readToml<T>(text: string, shape: Shape<T>, options: ParseOptions = {}): T {
   return read(TOML_FORMAT, text, shape, options);
 }

@@ -2,59 +2,59 @@ import { at, type Document, refuseValue } from "./document.ts";
 import { DocumentError } from "./error.ts";
 import { nearestNames } from "./nearest.ts";
 
-/** How a value stands in a document, stated once for both directions. */
+/** A schema that defines how a value is both read from and written to a document. */
 export interface Shape<T> {
-  /** Takes `undefined` for a field that is missing. @throws DocumentError `InvalidField` */
+  /** Reads a value, which is `undefined` if the field is missing. @throws DocumentError `InvalidField` */
   readonly read: (value: Document | undefined) => T;
   readonly write: (value: T) => Document;
 }
 
-/** Maps with more names are not written by hand, and nobody misspelt one. */
+/** The largest map in which to look for misspelled keys. Larger maps are not written by hand. */
 const MAX_COMPARED_NAMES = 100;
 
 const U32_MAX = 0xffff_ffffn;
 const U64_MAX = 0xffff_ffff_ffff_ffffn;
 
-/** A refusal of another kind of value than stands here. */
+/** Creates the error for a value that is missing or has the wrong type. */
 function refuseKind(wanted: string, value: Document | undefined): DocumentError {
-  return refuseValue(value === undefined ? "is missing" : `is not ${wanted}${butKind(value)}`);
+  return refuseValue(value === undefined ? "is missing" : `must be ${wanted}${butKind(value)}`);
 }
 
 function butKind(value: Document): string {
-  if (value === null) return " but empty (null)";
-  if (value instanceof Uint8Array) return " but bytes";
-  if (Array.isArray(value)) return " but a list";
-  if (value instanceof Map) return " but a map";
+  if (value === null) return ", not null";
+  if (value instanceof Uint8Array) return ", not a byte string";
+  if (Array.isArray(value)) return ", not an array";
+  if (value instanceof Map) return ", not a map";
   switch (typeof value) {
     case "string":
-      return " but a text";
+      return ", not a string";
     case "boolean":
-      return ` but ${value}`;
+      return `, not ${value}`;
     case "symbol":
-      // A number with decimals, a date.
+      // A float or a date.
       return "";
     default:
-      return " but a number";
+      return ", not a number";
   }
 }
 
 function unsigned(value: Document | undefined, max: bigint): bigint {
   if (typeof value === "string" && /^[0-9]+$/.test(value)) {
-    throw refuseValue("is a text and not an integer: remove its quotation marks");
+    throw refuseValue("must be an integer, not a string: remove the quotation marks");
   }
   if (typeof value !== "number" && typeof value !== "bigint") throw refuseKind("an integer", value);
   const integer = BigInt(value);
-  if (integer < 0n || integer > max) throw refuseValue(`is not of 0..${max}`);
+  if (integer < 0n || integer > max) throw refuseValue(`must be between 0 and ${max}`);
   return integer;
 }
 
-/** An integer of 0..2^64-1. */
+/** An integer from 0 to 2^64-1. */
 export const u64: Shape<bigint> = {
   read: (value) => unsigned(value, U64_MAX),
   write: (value) => value,
 };
 
-/** An integer of 0..2^32-1. */
+/** An integer from 0 to 2^32-1. */
 export const u32: Shape<number> = {
   read: (value) => Number(unsigned(value, U32_MAX)),
   write: (value) => value,
@@ -62,7 +62,7 @@ export const u32: Shape<number> = {
 
 export const text: Shape<string> = {
   read(value) {
-    if (typeof value !== "string") throw refuseKind("a text", value);
+    if (typeof value !== "string") throw refuseKind("a string", value);
     return value;
   },
   write: (value) => value,
@@ -76,7 +76,9 @@ export const bool: Shape<boolean> = {
   write: (value) => value,
 };
 
-/** Bytes as an array of integers, of one length where that is given; a byte string is refused. */
+/**
+ * Returns a schema for bytes stored as an array of integers, optionally of a fixed length. Byte strings are rejected.
+ */
 export function byteArray(length?: number): Shape<Uint8Array> {
   return {
     read(value) {
@@ -87,23 +89,25 @@ export function byteArray(length?: number): Shape<Uint8Array> {
   };
 }
 
-/** Bytes of one length, written as an array of integers and read as that or as a byte string. */
+/** Returns a schema for fixed-length bytes. It writes an array of integers, and reads an array or a byte string. */
 export function byteArrayOrString(length: number): Shape<Uint8Array> {
   return { read: (value) => fixedBytes(value, length), write: (value) => [...value] };
 }
 
-/** Bytes of one length, written as a byte string and read as that or as an array of integers. */
+/**
+ * Returns a schema for fixed-length bytes. It writes a byte string, and reads a byte string or an array of integers.
+ */
 export function byteString(length: number): Shape<Uint8Array> {
   return { read: (value) => fixedBytes(value, length), write: (value) => value };
 }
 
-/** Bytes of one length as a text of hex digits. */
+/** Returns a schema for fixed-length bytes stored as a hex string. */
 export function hexBytes(length: number): Shape<Uint8Array> {
   return {
     read(value) {
       const digits = text.read(value);
       if (digits.length !== 2 * length || !/^[0-9a-fA-F]*$/.test(digits)) {
-        throw refuseValue(`is not ${length} bytes in hex`);
+        throw refuseValue(`must be ${length} bytes in hex`);
       }
       return Uint8Array.from({ length }, (_, i) => Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16));
     },
@@ -113,14 +117,14 @@ export function hexBytes(length: number): Shape<Uint8Array> {
 
 function fixedBytes(value: Document | undefined, length: number): Uint8Array {
   if (Array.isArray(value)) return bytesOf(value, length);
-  if (!(value instanceof Uint8Array)) throw refuseValue("is neither bytes nor an array of bytes");
-  if (value.length !== length) throw refuseValue(`has ${value.length} bytes instead of ${length}`);
+  if (!(value instanceof Uint8Array)) throw refuseValue("must be a byte string or an array of bytes");
+  if (value.length !== length) throw refuseValue(`must be ${length} bytes long, got ${value.length}`);
   return value;
 }
 
 function bytesOf(items: readonly Document[], length: number | undefined): Uint8Array {
   if (length !== undefined && items.length !== length) {
-    throw refuseValue(`has ${items.length} bytes instead of ${length}`);
+    throw refuseValue(`must be ${length} bytes long, got ${items.length}`);
   }
   const bytes = new Uint8Array(items.length);
   for (let i = 0; i < items.length; i++) {
@@ -133,7 +137,7 @@ function bytesOf(items: readonly Document[], length: number | undefined): Uint8A
 
 function refuseByte(index: number): never {
   return at(index, () => {
-    throw refuseValue("is not a byte");
+    throw refuseValue("must be a byte (0 to 255)");
   });
 }
 
@@ -147,7 +151,7 @@ export function list<T>(element: Shape<T>): Shape<readonly T[]> {
   };
 }
 
-/** A value that may be missing or null. */
+/** Returns a schema for a value that may be missing or null. */
 export function optional<T>(inner: Shape<T>): Shape<T | undefined> {
   return {
     read: (value) => (value === undefined || value === null ? undefined : inner.read(value)),
@@ -155,12 +159,14 @@ export function optional<T>(inner: Shape<T>): Shape<T | undefined> {
   };
 }
 
-/** A value that stands for itself when it is missing. */
+/** Returns a schema that uses the result of `fallback` if the value is missing. */
 export function withDefault<T>(inner: Shape<T>, fallback: () => T): Shape<T> {
   return { read: (value) => (value === undefined ? fallback() : inner.read(value)), write: inner.write };
 }
 
-/** The same value in another form; `toOuter` may throw `refuseValue`. */
+/**
+ * Returns a schema that converts values to and from `inner`. `toOuter` may reject a value by throwing `refuseValue`.
+ */
 export function mapped<Inner, Outer>(
   inner: Shape<Inner>,
   toOuter: (value: Inner) => Outer,
@@ -169,10 +175,10 @@ export function mapped<Inner, Outer>(
   return { read: (value) => toOuter(inner.read(value)), write: (value) => inner.write(toInner(value)) };
 }
 
-/** The name and shape of each property of T, in the order in which they are written. */
+/** The key and schema for each property of T, in the order in which they are written. */
 export type ShapeFields<T> = { readonly [Key in keyof T]-?: readonly [name: string, shape: Shape<T[Key]>] };
 
-/** A map from names to values. Names it does not know are ignored. */
+/** Returns a schema for a map with fixed keys. Unknown keys are ignored. */
 export function struct<T extends object>(fields: ShapeFields<T>): Shape<T> {
   const entries = Object.entries(fields) as [
     keyof T & string,
@@ -198,11 +204,13 @@ function readMember<T>(map: ReadonlyMap<string, Document>, name: string, shape: 
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;
     const [similar] = map.size > MAX_COMPARED_NAMES ? [] : nearestNames(name, map.keys());
-    throw refuseValue(similar === undefined ? "is missing" : `is missing; is ${similar} meant for it?`);
+    throw refuseValue(
+      similar === undefined ? "is missing" : `is missing; is ${similar} a misspelling of it?`,
+    );
   }
 }
 
-/** A value that stands alone in a map: `{name: value}`. */
+/** Returns a schema for a value wrapped in a single-entry map: `{name: value}`. */
 export function wrapped<T>(name: string, inner: Shape<T>): Shape<T> {
   return mapped(
     struct<{ readonly value: T }>({ value: [name, inner] }),
@@ -211,7 +219,7 @@ export function wrapped<T>(name: string, inner: Shape<T>): Shape<T> {
   );
 }
 
-/** A map from names of the document's own choice to values of one shape. */
+/** Returns a schema for a map with arbitrary keys whose values all match `inner`. */
 export function record<T>(inner: Shape<T>): Shape<ReadonlyMap<string, T>> {
   return {
     read: (value) =>
@@ -220,24 +228,25 @@ export function record<T>(inner: Shape<T>): Shape<ReadonlyMap<string, T>> {
   };
 }
 
-/** One alternative of a union: `{name: payload}`. */
+/** One variant of a union, stored as `{name: payload}`. */
 export interface Variant<T> {
   readonly name: string;
   readonly read: (payload: Document) => T;
-  /** The payload, where the value is of this alternative. */
+  /** Returns the payload if the value belongs to this variant, or undefined otherwise. */
   readonly write: (value: T) => Document | undefined;
 }
 
-/** A map of one entry, whose name tells the alternative. */
+/** Returns a schema for a union stored as a single-entry map whose key identifies the variant. */
 export function externallyTagged<T>(variants: readonly Variant<T>[]): Shape<T> {
   return {
     read(value) {
       const map = mapOf(value);
       const [entry] = map;
-      if (entry === undefined || map.size !== 1) throw refuseValue(`has ${map.size} entries instead of one`);
+      if (entry === undefined || map.size !== 1)
+        throw refuseValue(`must have exactly one entry, got ${map.size}`);
       const [name, payload] = entry;
       const variant = variants.find((candidate) => candidate.name === name);
-      if (variant === undefined) throw refuseValue("names no alternative that is known here");
+      if (variant === undefined) throw refuseValue("specifies an unknown variant");
       return at(name, () => variant.read(payload));
     },
     write(value) {
@@ -245,7 +254,7 @@ export function externallyTagged<T>(variants: readonly Variant<T>[]): Shape<T> {
         const payload = write(value);
         if (payload !== undefined) return new Map([[name, payload]]);
       }
-      throw new TypeError("the value is of no alternative");
+      throw new TypeError("the value does not match any variant");
     },
   };
 }

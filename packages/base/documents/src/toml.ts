@@ -4,15 +4,18 @@ import { DocumentError } from "./error.ts";
 import type { ParseOptions } from "./json/parse-json.ts";
 import { describeStrayCharacter } from "./stray-character.ts";
 
-/** Arrays and tables within one another that are read at most. */
+/** The maximum nesting depth of arrays and tables. */
 const MAX_TOML_DEPTH = 128;
 
-/** A line that may begin a statement: a table's header, or a name and =. */
+/** Matches a line that may start a statement: a table header, or a key followed by `=`. */
 const STATEMENT = /^(?:\s*\[|(?:[\w.\s-]|"[^"]*"|'[^']*')+=)/;
 
-/** @throws DocumentError `Malformed`, `LimitExceeded`, with line and column */
+/**
+ * Parses TOML into a document.
+ * @throws DocumentError `Malformed` or `LimitExceeded`, with the line and column.
+ */
 export function parseToml(text: string, options: ParseOptions = {}): Document {
-  // The library knows no line ends of a carriage return alone.
+  // The library does not recognize a bare carriage return as a line ending.
   const toml = text.replace(/\r\n?/g, "\n");
   try {
     return documentOf(parse(toml, { integersAsBigInt: true }), 0);
@@ -23,7 +26,7 @@ export function parseToml(text: string, options: ParseOptions = {}): Document {
   }
 }
 
-/** The library's message without what it quotes of the text. */
+/** Returns the library's error message without the excerpt that it quotes from the input. */
 function reasonOf({ message, line, column }: TomlError, text: string): string {
   const rest = text.split("\n")[line - 1]?.slice(column - 1) ?? "";
   const [firstLine = ""] = message.split("\n");
@@ -31,8 +34,8 @@ function reasonOf({ message, line, column }: TomlError, text: string): string {
 }
 
 /**
- * The line where the statement begins that gives a value, or the first of what is left of the way to it. The library
- * tells no places, so beginnings of the text are read: the value is missing from those that end before its statement.
+ * Returns the first line of the statement that defines the value at `path`, or its nearest existing ancestor. The
+ * library does not report positions, so this searches for the shortest prefix of the text that contains the value.
  */
 export function placeInToml(text: string, path: DocumentPath): { readonly line?: number } {
   const lines = text.split(/\r\n|\r|\n/);
@@ -42,14 +45,14 @@ export function placeInToml(text: string, path: DocumentPath): { readonly line?:
   let [first, last] = [0, starts.length - 1];
   while (first < last) {
     const middle = Math.floor((first + last) / 2);
-    // A beginning that ends within a text of several lines cannot be read, and counts as one without the value.
+    // A prefix that ends inside a multiline string does not parse, and is treated as not containing the value.
     if ((stepsFound(lines, starts[middle + 1]!, path) ?? 0) < depth) first = middle + 1;
     else last = middle;
   }
   return { line: (starts[first] ?? 0) + 1 };
 }
 
-/** How many steps of a path lead somewhere in the first lines, unless these cannot be read. */
+/** Returns how many steps of `path` exist in the first `count` lines, or undefined if those lines do not parse. */
 function stepsFound(lines: readonly string[], count: number, path: DocumentPath): number | undefined {
   let value: unknown;
   try {
@@ -67,7 +70,7 @@ function stepsFound(lines: readonly string[], count: number, path: DocumentPath)
 
 function documentOf(value: unknown, depth: number): Document {
   if (depth > MAX_TOML_DEPTH) {
-    throw new DocumentError("LimitExceeded", `TOML nested more than ${MAX_TOML_DEPTH} deep`);
+    throw new DocumentError("LimitExceeded", `TOML nesting exceeds the maximum depth of ${MAX_TOML_DEPTH}`);
   }
   switch (typeof value) {
     case "string":
@@ -80,7 +83,7 @@ function documentOf(value: unknown, depth: number): Document {
       if (value === null || value instanceof Date) return UNREADABLE;
       return new Map(Object.entries(value).map(([name, item]) => [name, documentOf(item, depth + 1)]));
     default:
-      // Floats: integers come as bigint.
+      // This is a float, because integers are parsed as bigint.
       return UNREADABLE;
   }
 }

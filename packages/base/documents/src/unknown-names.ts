@@ -1,21 +1,22 @@
 import { type Document, type DocumentPath, describePath } from "./document.ts";
 import { nearestNames } from "./nearest.ts";
 
-/** A name in a document that its reader does not know. */
+/** A key in a document that the schema does not recognize. */
 export interface UnknownName {
   readonly path: DocumentPath;
-  /** What is wrong with it, for a person. */
+  /** A human-readable description of the problem. */
   readonly fault: string;
-  /** What was probably meant; empty where that is not known. */
+  /** A suggested fix, or an empty string if there is none. */
   readonly advice: string;
 }
 
 /**
- * Names that mean nothing where they stand: a misspelt one is as good as missing. Names that begin with a sign, as
- * `_comment` and `$schema` do, are notes. Of one name in many places the first is told.
+ * Finds keys that the schema does not recognize at their position, since a misspelled key is effectively missing. Keys
+ * that start with a symbol, such as `_comment` and `$schema`, are annotations. A key that repeats across array elements
+ * is reported only once.
  *
- * @param known the same document as its shape writes it, with every name that could stand there.
- * @param areNotesKnown whether notes may stand there too.
+ * @param known The same document as written by its schema, which includes every valid key.
+ * @param areNotesKnown Whether annotation keys are allowed.
  */
 export function unknownNames(
   document: Document,
@@ -54,20 +55,20 @@ function describe(
   places: ReadonlyMap<string, DocumentPath>,
 ): Omit<UnknownName, "path"> {
   const name = String(path.at(-1));
-  const fault = `${describePath(path)} is no known name`;
+  const fault = `${describePath(path)} is not a known key`;
   const [nearest] = nearestNames(name, siblings);
-  if (nearest !== undefined) return { fault, advice: `; is ${nearest} meant?` };
+  if (nearest !== undefined) return { fault, advice: `; did you mean ${nearest}?` };
   const home = places.get(name);
   if (home === undefined) return { fault, advice: "" };
   const belongs =
-    home.length === 0 ? "at the top of the file, before any section" : `into ${describePath(home)}`;
+    home.length === 0 ? "at the top of the file, before any section" : `in ${describePath(home)}`;
   return {
-    fault: `${name} stands inside ${describePath(path.slice(0, -1))}, where it means nothing`,
+    fault: `${name} is not valid inside ${describePath(path.slice(0, -1))}`,
     advice: `; it belongs ${belongs}`,
   };
 }
 
-/** Where each known name has its place; the outermost counts. */
+/** Maps each known key to the path of its parent. If a key occurs at several levels, the outermost wins. */
 function placesOfNames(known: Document): ReadonlyMap<string, DocumentPath> {
   const places = new Map<string, DocumentPath>();
   const level: { readonly document: Document; readonly path: DocumentPath }[] = [
@@ -84,7 +85,7 @@ function placesOfNames(known: Document): ReadonlyMap<string, DocumentPath> {
   return places;
 }
 
-/** The path without its indices. */
+/** Returns a string that identifies the path, ignoring array indices. */
 function kindOf(path: DocumentPath): string {
   return JSON.stringify(path.map((step) => (typeof step === "number" ? null : step)));
 }

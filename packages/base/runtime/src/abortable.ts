@@ -1,4 +1,7 @@
-/** Settles as `work` does, or rejects with the signal's reason, for work that does not heed its signal. */
+/**
+ * Returns a promise that settles with `work`, or rejects with the abort reason if `signal` aborts first. Use it for
+ * operations that do not support cancellation.
+ */
 export function abortable<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (signal === undefined) return work;
   return new Promise((resolve, reject) => {

@@ -1,19 +1,19 @@
 import { type Sleep, sleep } from "./sleep.ts";
 
-/** Time as the code sees it; given where tests and simulations bring their own. */
+/** A source of time. Tests and simulations inject their own. */
 export interface Clock {
-  /** Milliseconds; only differences count, unless it is said to be since the Unix epoch. */
+  /** Returns the time in milliseconds. Only differences are meaningful, unless the clock is documented as Unix time. */
   now(): number;
   readonly sleep: Sleep;
 }
 
-/** The platform's, which never goes back. */
+/** The platform's monotonic clock. */
 export const systemClock: Clock = { now: () => performance.now(), sleep };
 
-/** The time of day: milliseconds since the Unix epoch. */
+/** The wall clock, in milliseconds since the Unix epoch. */
 export const wallClock: Clock = { now: () => Date.now(), sleep };
 
-/** Waits, or goes on at once where the signal aborts. */
+/** Waits for `delayMs` milliseconds. Resolves early, without throwing, if `signal` aborts. */
 export async function pause(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
   try {
     await clock.sleep(delayMs, signal);
@@ -22,7 +22,10 @@ export async function pause(clock: Clock, delayMs: number, signal?: AbortSignal)
   }
 }
 
-/** How long to wait after so many failures in a row, from 1 on: the first pause, doubled with each up to the longest. */
+/**
+ * Returns the exponential backoff delay after `failures` consecutive failures (1 or more). The delay starts at
+ * `firstMs` and doubles with each failure, up to `mostMs`.
+ */
 export function growingPause(failures: number, firstMs: number, mostMs = Number.POSITIVE_INFINITY): number {
   return Math.min(firstMs * 2 ** (failures - 1), mostMs);
 }

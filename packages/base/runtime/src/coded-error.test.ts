@@ -11,7 +11,7 @@ class GateError extends CodedError<"Busy" | "Closed", DataOf> {
   }
 }
 
-test("an error tells which rule was broken, and what belongs to it", () => {
+test("exposes the error code and its details", () => {
   const cause = new TypeError("inner");
   const error = new GateError("Busy", "the gate is busy", { cause, data: { pauseMs: 5 }, retryable: true });
   expect(`${error}`).toBe("GateError: the gate is busy");
@@ -22,7 +22,7 @@ test("an error tells which rule was broken, and what belongs to it", () => {
   expect(error.data.pauseMs).toBe(5);
 });
 
-test("there need not be more than a reason", () => {
+test("requires only a code and a message", () => {
   const error = new GateError("Closed", "the gate is closed");
   expect(error).toMatchObject({ code: "Closed", data: {}, retryable: false });
   expect("cause" in error).toBe(false);

@@ -1,18 +1,19 @@
-/** Counts, indices and names that explain a failure; never a secret. */
+/** Counts, indices and names that describe a failure. They must never include secrets. */
 export type ErrorData = Readonly<Record<string, string | number | bigint>>;
 
 export interface CodedErrorOptions {
   readonly cause?: unknown;
   readonly data?: ErrorData;
-  /** Whether the same may succeed later. */
+  /** Whether the operation may succeed if it is retried. */
   readonly retryable?: boolean;
 }
 
 /**
- * What the errors of all packages are: each package has its class, and `code` says which rule was broken.
+ * The base class for the project's errors. Packages define their own subclasses, and `code` identifies the specific
+ * failure.
  *
- * @typeParam Code every reason there is, literally
- * @typeParam DataOf what `data` holds, for the codes whose data programs read
+ * @typeParam Code The union of all error codes, as string literals.
+ * @typeParam DataOf The type of `data` for each code whose data callers read.
  */
 export abstract class CodedError<
   Code extends string,
@@ -30,7 +31,7 @@ export abstract class CodedError<
     this.retryable = options.retryable ?? false;
   }
 
-  /** Whether it is for this reason; `data` then has the type of that reason's. */
+  /** Returns whether the error has the given code, and narrows the type of `data` accordingly. */
   is<const Known extends Code>(
     code: Known,
   ): this is CodedError<Known> & { readonly data: DataFor<Known, DataOf> } {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LruMap } from "./lru-map.ts";
 
-test("what was used least recently goes first", () => {
+test("evicts the least recently used entry first", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 4 }),
@@ -22,7 +22,7 @@ test("what was used least recently goes first", () => {
   );
 });
 
-test("an entry is taken once", () => {
+test("removes an entry when it is taken", () => {
   const map = new LruMap<number>(2);
   map.set("a", 1);
   expect([map.has("a"), map.take("a"), map.take("a"), map.size]).toEqual([true, 1, undefined, 0]);

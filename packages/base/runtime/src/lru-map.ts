@@ -1,7 +1,7 @@
-/** A map of bounded size: an insertion past the limit drops the entry that was used least recently (05 section 2.7). */
+/** A bounded map that evicts the least recently used entry when an insertion exceeds the limit (05 section 2.7). */
 export class LruMap<Value> {
   readonly #limit: number;
-  // A Map iterates in the order of insertion; every use puts its entry at the end.
+  // A Map iterates in insertion order, so each access moves its entry to the end.
   readonly #entries = new Map<string, Value>();
 
   constructor(limit: number) {
@@ -12,7 +12,7 @@ export class LruMap<Value> {
     return this.#entries.size;
   }
 
-  /** The value, which counts as a use. */
+  /** Returns the value for `key` and marks it as recently used. */
   get(key: string): Value | undefined {
     const value = this.#entries.get(key);
     if (value === undefined) return undefined;

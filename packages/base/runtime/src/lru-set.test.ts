@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { LruSet } from "./lru-set.ts";
 
 describe("LruSet", () => {
-  it("forgets the key that was not named for the longest time", () => {
+  it("evicts the least recently added key", () => {
     const set = new LruSet(2);
     expect([set.add("a"), set.add("b"), set.add("a"), set.add("c")]).toEqual([true, true, false, true]);
     expect(set.add("a")).toBe(false);

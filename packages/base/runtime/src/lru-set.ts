@@ -1,4 +1,4 @@
-/** Remembers the last `limit` distinct keys it was told. */
+/** A set that retains only the `limit` most recently added distinct keys. */
 export class LruSet {
   readonly #limit: number;
   readonly #keys = new Set<string>();
@@ -19,7 +19,7 @@ export class LruSet {
     this.#keys.delete(key);
   }
 
-  /** Notes a key; true where it was not remembered. */
+  /** Adds or refreshes a key. Returns true if it was not already in the set. */
   add(key: string): boolean {
     const isNew = !this.#keys.delete(key);
     this.#keys.add(key);

@@ -1,4 +1,7 @@
-/** Milliseconds for which a server wants to be left alone: the `Retry-After` of an answer, in seconds or as a date. */
+/**
+ * Returns the delay that a response's `Retry-After` header requests, in milliseconds, or undefined if the header is
+ * missing or invalid. Accepts both seconds and a date.
+ */
 export function retryAfterOf(headers: Headers): number | undefined {
   const asked = headers.get("retry-after");
   if (asked === null) return undefined;

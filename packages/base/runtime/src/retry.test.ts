@@ -15,13 +15,13 @@ function first(delays: Iterable<number>, count: number): number[] {
   return found;
 }
 
-test("delays grow as they say", () => {
+test("generates the expected delay sequences", () => {
   expect(first(fibonacciDelays(10)(), 6)).toEqual([10, 10, 20, 30, 50, 80]);
   expect(first(fibonacciDelays(10, 25)(), 5)).toEqual([10, 10, 20, 25, 25]);
   expect(first(linearDelays(10, 25)(), 4)).toEqual([10, 20, 25, 25]);
 });
 
-test("jitter keeps whole seconds at one second at least, and never lengthens", () => {
+test("jitter never lengthens a delay or reduces whole seconds below one second", () => {
   expect(jitter(1000, () => 0.001)).toBe(1000);
   expect(jitter(3000, () => 0.5)).toBe(2000);
   expect(jitter(1500, () => 0.5)).toBe(1250);
@@ -59,13 +59,13 @@ function clockwork() {
 
 const failing = (attempt: number): Promise<never> => Promise.reject(new Error(`attempt ${attempt}`));
 
-test("peers are tried three times, one second apart", async () => {
+test("the peer policy makes three attempts, one second apart", async () => {
   const clock = clockwork();
   await expect(retry(failing, PEER_RETRY_POLICY, clock.options)).rejects.toThrow("attempt 3");
   expect(clock.waits).toEqual([1000, 1000]);
 });
 
-test("success ends it, and so does a failure for good", async () => {
+test("stops on success or on a non-retryable error", async () => {
   const clock = clockwork();
   const work = (attempt: number) => (attempt < 2 ? failing(attempt) : Promise.resolve("done"));
   expect(await retry(work, PEER_RETRY_POLICY, clock.options)).toBe("done");
@@ -73,7 +73,7 @@ test("success ends it, and so does a failure for good", async () => {
   await expect(final).rejects.toThrow("attempt 1");
 });
 
-test("what is too old is not started, nor tried again", async () => {
+test("does not start or retry an operation that is too old", async () => {
   const clock = clockwork();
   const slow = (attempt: number) => {
     clock.pass(31_000);
@@ -84,7 +84,7 @@ test("what is too old is not started, nor tried again", async () => {
   await expect(late).rejects.toThrow(expect.objectContaining({ name: "TimeoutError" }));
 });
 
-test("a signal ends the wait", async () => {
+test("stops waiting when the signal aborts", async () => {
   const stop = new AbortController();
   const work = retry(failing, PEER_RETRY_POLICY, { signal: stop.signal });
   setTimeout(() => stop.abort(new Error("stopped")), 5);

@@ -1,9 +1,9 @@
 import { sleep as platformSleep, type Sleep } from "./sleep.ts";
 
-/** Waits between attempts, in milliseconds; without end unless limited. */
+/** The delays between attempts, in milliseconds. The sequence may be infinite. */
 export type Delays = () => Iterable<number>;
 
-/** 1, 1, 2, 3, 5, … times a unit, never above `mostMs`. */
+/** Returns delays of 1, 1, 2, 3, 5, … times `unitMs`, capped at `mostMs`. */
 export function fibonacciDelays(unitMs: number, mostMs = Number.POSITIVE_INFINITY): Delays {
   return function* () {
     let [current, next] = [unitMs, unitMs];
@@ -14,22 +14,23 @@ export function fibonacciDelays(unitMs: number, mostMs = Number.POSITIVE_INFINIT
   };
 }
 
-/** One, two, three, … times a unit, never above `mostMs`. */
+/** Returns delays of 1, 2, 3, … times `unitMs`, capped at `mostMs`. */
 export function linearDelays(unitMs: number, mostMs = Number.POSITIVE_INFINITY): Delays {
   return function* () {
     for (let times = 1; ; times++) yield Math.min(times * unitMs, mostMs);
   };
 }
 
-/** The same wait each time. */
+/** Returns a constant delay for every attempt. */
 export function fixedDelays(delayMs: number): Delays {
   return linearDelays(delayMs, delayMs);
 }
 
 /**
- * Shortens a wait by chance, as the reference does (04 section 2.8): one factor takes the whole seconds and the rest
- * apart, each rounded up (the rest to a nanosecond), so that a wait of whole seconds stays at least one second.
- * @param random uniform in [0, 1)
+ * Randomly shortens a delay, as the reference does (04 section 2.8). The same factor scales the whole seconds and the
+ * fractional part separately. Each is rounded up (the fraction to a nanosecond), so a delay of whole seconds remains at
+ * least one second.
+ * @param random Returns a uniform value in [0, 1).
  */
 export function jitter(delayMs: number, random: () => number): number {
   const factor = random();
@@ -40,15 +41,18 @@ export function jitter(delayMs: number, random: () => number): number {
 
 export interface RetryPolicy {
   readonly delays: Delays;
-  /** Counting the first. */
+  /** The maximum number of attempts, including the first. */
   readonly maxAttempts: number;
-  /** No attempt starts when the work is older. */
+  /** The age of the operation, in milliseconds, after which no new attempt starts. */
   readonly maxAgeMs?: number;
-  /** Whether waits are shortened by chance; yes by default. */
+  /** Whether to apply jitter to the delays. Defaults to true. */
   readonly jitter?: boolean;
 }
 
-/** How peers are sent messages (04 section 2.8): 3 attempts, Fibonacci from 1 s, nothing older than 30 s. */
+/**
+ * The retry policy for peer messages (04 section 2.8): 3 attempts, Fibonacci backoff from 1 s, and a maximum age of 30
+ * s.
+ */
 export const PEER_RETRY_POLICY: RetryPolicy = {
   delays: fibonacciDelays(1_000),
   maxAttempts: 3,
@@ -59,22 +63,23 @@ const timeoutError = (message: string): Error => new DOMException(message, "Time
 
 export interface RetryOptions {
   readonly signal?: AbortSignal;
-  /** Every failure by default. */
+  /** Returns whether an error should be retried. By default, all errors are. */
   readonly isRetryable?: (error: unknown) => boolean;
-  /** When the work came up; now by default. */
+  /** The time at which the operation was requested. Defaults to now. */
   readonly since?: number;
-  /** Milliseconds; the platform's clock by default. */
+  /** Returns the current time in milliseconds. Defaults to `Date.now`. */
   readonly now?: () => number;
-  /** Uniform in [0, 1), for the waits; no secret hangs on it. */
+  /** Returns a uniform value in [0, 1) for jitter. It need not be cryptographically secure. */
   readonly random?: () => number;
   readonly sleep?: Sleep;
-  /** Makes the error for work that is too old to start; a `TimeoutError` by default. */
+  /** Creates the error for an operation that is too old to start. Defaults to a `TimeoutError`. */
   readonly tooOld?: (message: string) => Error;
 }
 
 /**
- * Runs work until it succeeds, fails for good, or the policy ends; then the last failure is thrown as it was.
- * @throws what `tooOld` makes when the work was too old to start at all; the signal's reason when aborted
+ * Calls `work` until it succeeds, throws a non-retryable error or exhausts the policy. On failure, rethrows the last
+ * error unchanged.
+ * @throws The error from `tooOld` if the operation is too old to start, or the abort reason if the signal aborts.
  */
 export async function retry<T>(
   work: (attempt: number) => Promise<T>,

@@ -1,10 +1,10 @@
-/** Waits, or rejects with the signal's reason. */
+/** Waits for `delayMs` milliseconds. Rejects with the abort reason if `signal` aborts. */
 export type Sleep = (delayMs: number, signal?: AbortSignal) => Promise<void>;
 
-/** Longest delay that a timer holds, some 24 days; it takes a longer one for none. */
+/** The longest delay that `setTimeout` supports, about 24 days. A longer delay fires immediately. */
 const MAX_DELAY_MS = 2 ** 31 - 1;
 
-/** By the platform's timer, 24 days at most. */
+/** Sleeps using the platform's timer. Delays are capped at about 24 days. */
 export const sleep: Sleep = (delayMs, signal) =>
   new Promise((resolve, reject) => {
     if (signal?.aborted) return reject(signal.reason);

@@ -1,18 +1,18 @@
 import type { Clock } from "./clock.ts";
 
 export interface TimeLimit {
-  /** How long the work may show no progress. */
+  /** The maximum time without progress, in milliseconds. */
   readonly idleMs: number;
-  /** How long it may take in all; for ever by default. */
+  /** The maximum total time, in milliseconds. Unlimited by default. */
   readonly totalMs?: number;
 }
 
 /**
- * Runs work under a time limit: its signal is aborted when the time is over, or with `signal`. The result then is up to
- * the work.
+ * Runs `work` with a signal that aborts when the time limit expires or `signal` aborts. `work` decides how to handle
+ * the abort, and its outcome is returned unchanged.
  *
- * @param limit milliseconds without progress, or more.
- * @param work calls `onProgress` for the time without progress to begin anew.
+ * @param limit The idle timeout in milliseconds, or a `TimeLimit`.
+ * @param work The operation, which calls `onProgress` to reset the idle timeout.
  */
 export async function withTimeLimit<T>(
   clock: Clock,

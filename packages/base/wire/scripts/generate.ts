@@ -1,6 +1,6 @@
 /**
- * Generates `src/gen` from `proto/`: messages, enums and service descriptors for gRPC. Works without network (buf and
- * the plugin come from node_modules) and does nothing when neither the definitions nor the tools changed.
+ * Generates gRPC messages, enums and service descriptors in `src/gen` from `proto/`. Works offline, because buf and its
+ * plugin come from node_modules. Does nothing if neither the definitions nor the tools have changed.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -23,7 +23,7 @@ const PLUGIN_OPTIONS = ["target=ts", "import_extension=ts", "erasable_syntax=tru
 const wanted = inputsHash();
 if (!existsSync(stamp) || readFileSync(stamp, "utf8") !== wanted) generate();
 
-/** Everything the output depends on: definitions, options, this script, and the tools' versions. */
+/** Hashes everything that affects the output: the definitions, the options, this script and the tool versions. */
 function inputsHash(): string {
   const hash = createHash("sha256")
     .update(PLUGIN_OPTIONS.join())
@@ -36,7 +36,7 @@ function inputsHash(): string {
 }
 
 function generate(): void {
-  // Made elsewhere and put in place at the end: an interrupted run leaves what was there.
+  // Generate into a temporary directory and move it into place, so that an interrupted run keeps the old output.
   const fresh = join(folder, "../../../.state", `wire-gen-${process.pid}`);
   mkdirSync(fresh, { recursive: true });
   const template = {
@@ -48,8 +48,8 @@ function generate(): void {
   if (result.status !== 0) {
     rmSync(fresh, { recursive: true, force: true });
     process.stderr.write(
-      `wire: buf could not generate code from ${protoFolder}; its message is above. If a tool is missing, install the ` +
-        "packages again (npm ci).\n",
+      `wire: buf failed to generate code from ${protoFolder} (see its output above). If a tool is missing, reinstall the ` +
+        "dependencies with npm ci.\n",
     );
     process.exit(1);
   }

@@ -34,7 +34,7 @@ const samples: readonly (readonly [name: string, schema: DescMessage, value: Mes
     }),
   ],
   [
-    "oneofs and text",
+    "oneofs and strings",
     QuorumSetSchema,
     create(QuorumSetSchema, {
       threshold: 1,
@@ -58,7 +58,7 @@ const samples: readonly (readonly [name: string, schema: DescMessage, value: Mes
   ["an enum", HealthCheckResponseSchema, create(HealthCheckResponseSchema, { status: 2 })],
 ];
 
-test.each(samples)("reads what the runtime writes: %s", (_name, schema, value) => {
+test.each(samples)("decodes the protobuf runtime's output: %s", (_name, schema, value) => {
   const bytes = toBinary(schema, value);
   expect(bytes.length).toBeGreaterThan(0);
   expect(decodeApiMessage(schema, bytes)).toEqual(value);
@@ -70,7 +70,9 @@ interface Prefix {
   readonly tombstoneBlock: bigint;
 }
 
-/** A mint transaction by both decoders: of its prefix two numbers, 2 and 6. */
+/**
+ * Both decoders, each reading the amount from a mint transaction's prefix. The tests use its integer fields 2 and 6.
+ */
 const prefixCodec = message<Prefix>("MintTxPrefix", { amount: f.uint64(2), tombstoneBlock: f.uint64(6) });
 const mintTxCodec = message<{ readonly prefix: Prefix | undefined }>("MintTx", {
   prefix: f.message(1, prefixCodec, { optional: true }),
@@ -86,10 +88,10 @@ const prefix = (write: (writer: BinaryWriter) => BinaryWriter) =>
 const joined = (...parts: readonly Uint8Array[]) => Uint8Array.from(parts.flatMap((part) => [...part]));
 const refused = (code: string) => expect.objectContaining({ name: "WireError", code });
 
-describe.each(DECODERS)("the API form of %s", (_name, decode) => {
+describe.each(DECODERS)("API-form decoding of %s", (_name, decode) => {
   const amount = (value: bigint) => prefix((writer) => writer.tag(2, WireType.Varint).uint64(value));
 
-  test("of a single message that comes twice the last counts", () => {
+  test("uses the last occurrence of a repeated singular message", () => {
     expect(
       decode(
         joined(
@@ -101,25 +103,25 @@ describe.each(DECODERS)("the API form of %s", (_name, decode) => {
     expect(decode(joined(amount(7n), amount(8n)))).toBe(8n);
   });
 
-  test("a known field under a wrong wire type is refused", () => {
+  test("rejects a known field with the wrong wire type", () => {
     const fixed = prefix((writer) => writer.tag(2, WireType.Bit64).fixed64(1n));
     expect(() => decode(fixed)).toThrow(refused("WireType"));
     expect(() => decode(hexToBytes("0801"))).toThrow(refused("WireType"));
   });
 
-  test("a length that leads out of its message is refused, and one that ends within a field", () => {
+  test("rejects a length that overruns its message or ends inside a field", () => {
     expect(() => decode(hexToBytes("0a0310"))).toThrow(refused("Malformed"));
-    // The unknown field of 3 bytes within has only 1 left, though the bytes go on.
+    // The inner unknown field needs 3 bytes, but its message has only 1 left, even though more input follows.
     expect(() => decode(hexToBytes("0a037a0301" + "7a020000"))).toThrow(refused("Malformed"));
     expect(() => decode(hexToBytes("0a0210ff" + "01"))).toThrow(refused("Malformed"));
   });
 
-  test("numbers, tags and lengths of byte strings are cut to their size", () => {
+  test("truncates oversized integers, tags and byte string lengths", () => {
     expect(decode(hexToBytes("0a0b" + "10ffffffffffffffffff7f"))).toBe(2n ** 64n - 1n);
     expect(decode(hexToBytes("0a07" + "908080808001" + "05"))).toBe(5n);
   });
 
-  test("unknown groups end under any number and hold no others", () => {
+  test("lets an unknown group end with any field number, but rejects nested groups", () => {
     expect(decode(joined(amount(7n), hexToBytes("7b" + "1001" + "0c")))).toBe(7n);
     expect(() => decode(joined(amount(7n), hexToBytes("7b" + "0b" + "0c" + "7c")))).toThrow(
       refused("Malformed"),

@@ -13,16 +13,16 @@ import {
 } from "./codec/reading.ts";
 import { locate, WireError } from "./error.ts";
 
-/** Lists and single messages within one another that the network's servers read. */
+/** The maximum message nesting depth that the reference servers accept. */
 const MAX_DEPTH = 100;
 
-/** Levels of an unknown field: a group, and what is in it. */
+/** The nesting depth allowed for an unknown field: a group and its contents. */
 const UNKNOWN_DEPTH = 2;
 
 /**
- * Reads a generated message as the network's servers do (rust-protobuf 2), where the runtime's `fromBinary` is more
- * lenient: a known field under a wrong wire type and a length that leads out of its message are refused, and of a single
- * message that comes twice the last counts. Byte strings are views of `bytes`; unknown fields are dropped.
+ * Decodes a generated message the way the reference servers do (rust-protobuf 2), which is stricter than the runtime's
+ * `fromBinary`. It rejects a known field with the wrong wire type and a length that overruns its message. If a singular
+ * message field appears twice, the last one wins. Byte strings are views of `bytes`, and unknown fields are dropped.
  *
  * @throws WireError `Malformed`, `WireType`, `Content`, `Limit`
  */
@@ -30,7 +30,7 @@ export function decodeApiMessage<Schema extends DescMessage>(
   schema: Schema,
   bytes: Uint8Array,
 ): MessageShape<Schema> {
-  // A plain view: of a Node.js Buffer, which is a Uint8Array too, byte strings would be Buffers.
+  // Use a plain Uint8Array view. If the input is a Node.js Buffer, its byte strings would otherwise be Buffers too.
   const reader = new LedgerReader(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength), true);
   try {
     return readFields(schema, reader, bytes.length, 0).message as MessageShape<Schema>;
@@ -40,7 +40,8 @@ export function decodeApiMessage<Schema extends DescMessage>(
 }
 
 function readFields(schema: DescMessage, reader: LedgerReader, end: number, depth: number): ReflectMessage {
-  if (depth > MAX_DEPTH) throw new WireError("Limit", `messages stand more than ${MAX_DEPTH} deep`);
+  if (depth > MAX_DEPTH)
+    throw new WireError("Limit", `message nesting exceeds the maximum depth of ${MAX_DEPTH}`);
   const message = reflect(schema, undefined, false);
   while (reader.pos < end) {
     const [tag, wireType] = readTag(reader);
@@ -55,7 +56,7 @@ function readFields(schema: DescMessage, reader: LedgerReader, end: number, dept
       throw locate(cause, field.localName);
     }
   }
-  if (reader.pos !== end) throw new WireError("Malformed", "a field leads beyond the end of its message");
+  if (reader.pos !== end) throw new WireError("Malformed", "a field extends past the end of its message");
   return message;
 }
 
@@ -92,7 +93,8 @@ function readField(
       }
       const end = readEnd(reader);
       while (reader.pos < end) list.add(readScalar(reader, wireTypeOf(scalar), scalar));
-      if (reader.pos !== end) throw new WireError("Malformed", "a packed run ends inside a number");
+      if (reader.pos !== end)
+        throw new WireError("Malformed", "a packed field ends in the middle of a value");
     }
   }
 }
@@ -127,7 +129,7 @@ function readMapEntry(
     else if (field.mapKind === "message") value = readMessage(field.message, reader, innerType, depth);
     else value = readScalar(reader, innerType, scalar);
   }
-  if (reader.pos !== end) throw new WireError("Malformed", "a field leads beyond the end of its entry");
+  if (reader.pos !== end) throw new WireError("Malformed", "a field extends past the end of its map entry");
   message.get(field).set(key, value);
 }
 

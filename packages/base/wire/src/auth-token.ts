@@ -8,15 +8,20 @@ const SECRET_LENGTH = 32;
 const MAC_LENGTH = 10;
 
 /**
- * The password a service with a shared secret takes until its lifetime is over: `user:seconds:mac`, the MAC being the
- * first 10 bytes of HMAC-SHA256 over `user:seconds`, in hex (04 section on authentication, 07 section 2.11).
- * @param secret 32 bytes, shared with the service
- * @param unixSeconds time of issue
+ * Creates a time-limited password for a service that authenticates clients with a shared secret. The format is
+ * `user:seconds:mac`, where the MAC is the first 10 bytes of HMAC-SHA256 over `user:seconds`, in hex (04 section on
+ * authentication, 07 section 2.11).
+ * @param secret The 32-byte secret shared with the service.
+ * @param unixSeconds The time of issue.
  * @throws WireError `SecretLength`, `UserName`
  */
 export function authToken(secret: Uint8Array, username: string, unixSeconds: bigint): string {
   if (secret.length !== SECRET_LENGTH) {
-    throw new WireError("SecretLength", `has ${secret.length} bytes, needs ${SECRET_LENGTH}`, "token secret");
+    throw new WireError(
+      "SecretLength",
+      `expected ${SECRET_LENGTH} bytes, got ${secret.length}`,
+      "token secret",
+    );
   }
   refuseColon(username);
   const signed = `${username}:${unixSeconds}`;
@@ -24,12 +29,15 @@ export function authToken(secret: Uint8Array, username: string, unixSeconds: big
   return `${signed}:${bytesToHex(mac)}`;
 }
 
-/** The `authorization` header of a request. @throws WireError `UserName` */
+/**
+ * Returns the value of the `authorization` header for HTTP Basic authentication.
+ * @throws WireError `UserName`
+ */
 export function basicAuthorization(username: string, password: string): string {
   refuseColon(username);
   return `Basic ${base64.encode(utf8(`${username}:${password}`))}`;
 }
 
 function refuseColon(username: string): void {
-  if (username.includes(":")) throw new WireError("UserName", "holds a colon", "user name");
+  if (username.includes(":")) throw new WireError("UserName", "must not contain a colon", "user name");
 }

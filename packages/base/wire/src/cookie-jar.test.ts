@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CookieJar } from "./cookie-jar.ts";
 
-test("cookies are sent back until they are removed, also where a platform joins them in one line", () => {
+test("sends cookies until they are removed, even if the platform joins them into one header", () => {
   const jar = new CookieJar();
   const headers = new Headers();
   headers.append("set-cookie", "route=a1; Path=/; Expires=Wed, 21 Oct 2026 07:28:00 GMT");

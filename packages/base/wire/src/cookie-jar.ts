@@ -1,11 +1,11 @@
 const MAX_COOKIES = 32;
 const MAX_COOKIE_LENGTH = 4096;
 
-/** The cookies of one connection, so that a load balancer leads every call to the same server (04 section 2.9.1). */
+/** Stores a connection's cookies, so that a load balancer routes every call to the same server (04 section 2.9.1). */
 export class CookieJar {
   readonly #cookies = new Map<string, string>();
 
-  /** Takes the `Set-Cookie` values of response headers or trailers. */
+  /** Stores the `Set-Cookie` values from response headers or trailers. */
   store(headers: Headers): void {
     for (const line of setCookieLines(headers)) {
       const [pair = "", ...attributes] = line.split(";");
@@ -19,7 +19,7 @@ export class CookieJar {
     }
   }
 
-  /** The `Cookie` header; undefined when there is nothing to send. */
+  /** The value of the `Cookie` header, or undefined if there are no cookies. */
   get header(): string | undefined {
     if (this.#cookies.size === 0) return undefined;
     return Array.from(this.#cookies, ([name, value]) => `${name}=${value}`).join("; ");
@@ -30,7 +30,7 @@ export class CookieJar {
   }
 }
 
-/** The `Set-Cookie` lines. React Native has them in one, with commas between, which dates have too. */
+/** Returns the `Set-Cookie` values. React Native joins them with commas, which also appear in dates. */
 function setCookieLines(headers: Partial<Headers>): readonly string[] {
   return headers.getSetCookie?.() ?? headers.get?.("set-cookie")?.split(/,\s*(?=[^\s;,=]+=)/) ?? [];
 }

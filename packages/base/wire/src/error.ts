@@ -1,52 +1,58 @@
 import { CodedError, reasonOf } from "@mobilecoin-ts/runtime";
-/** Why bytes or a text were refused. */
+/** The reasons that a message, URI or credential can be rejected. */
 export type WireErrorCode = MessageErrorCode | UriErrorCode | TokenErrorCode;
 
-/** Refusals of protobuf bytes. */
+/** The error codes for invalid protobuf input. */
 export type MessageErrorCode =
-  /** The bytes are not protobuf: truncated, over-long, an illegal tag, a length that leads outside. */
+  /**
+   * The input is not valid protobuf: it is truncated, or has an overlong varint, an invalid tag or an out-of-bounds
+   * length.
+   */
   | "Malformed"
-  /** A known field stands under another wire type. */
+  /** A known field has the wrong wire type. */
   | "WireType"
-  /** A byte string of a fixed length has another. */
+  /** A fixed-length byte string has the wrong length. */
   | "Length"
-  /** A field's content is not a value of its type (a non-canonical scalar, bytes that are no point, bad UTF-8). */
+  /** A field's content is invalid for its type, such as a non-canonical scalar, an invalid point or malformed UTF-8. */
   | "Content"
-  /** More bytes, depth or elements than the limits allow. */
+  /** The input exceeds a limit on size, nesting depth or number of elements. */
   | "Limit";
 
-/** Refusals of URIs and responder ids, named as in 01 section 3. */
+/** The error codes for invalid URIs and responder IDs, named as in 01 section 3. */
 export type UriErrorCode =
-  /** Not a URL at all. */
+  /** The string is not a URL. */
   | "UrlParse"
   | "MissingHost"
-  /** Neither scheme of the service asked for. */
+  /** The scheme is neither the secure nor the insecure scheme of the requested service. */
   | "UnknownScheme"
-  /** User name or password is not UTF-8 once percent-decoded. */
+  /** The user name or password is not valid UTF-8 after percent-decoding. */
   | "PercentDecoding"
-  /** A responder id without a colon. */
+  /** The responder ID does not contain a colon. */
   | "InvalidFormat"
-  /** The URI's responder id is none. */
+  /** The URI's responder ID is invalid. */
   | "ResponderId"
-  /** No `consensus-msg-key`. */
+  /** The `consensus-msg-key` parameter is missing. */
   | "NoPubkey"
   /** `consensus-msg-key` is neither hex nor URL-safe base64. */
   | "Base64Decode"
-  /** `consensus-msg-key` is no Ed25519 key. */
+  /** `consensus-msg-key` is not a valid Ed25519 public key. */
   | "KeyConversion"
-  /** Not a `mob:` URI with a code. */
+  /** The string is not a `mob:` URI that contains a code. */
   | "MobUri";
 
-/** Refusals to make a credential. */
+/** The error codes for creating a credential. */
 export type TokenErrorCode =
   /** The secret is not 32 bytes. */
   | "SecretLength"
-  /** The user name holds a colon, which is what parts a credential. */
+  /** The user name contains a colon, which is the separator in credentials. */
   | "UserName";
 
-/** A refusal of bytes from outside, naming the field: `Tx.prefix.outputs.target_key: has 31 bytes, needs 32`. */
+/**
+ * An error thrown for invalid external input. The message names the field, as in `Tx.prefix.outputs.target_key:
+ * expected 32 bytes, got 31`.
+ */
 export class WireError extends CodedError<WireErrorCode> {
-  /** Message and fields down to the offending one, joined by dots. */
+  /** The dot-separated path from the outermost message to the invalid field. */
   readonly path: string;
   readonly reason: string;
 
@@ -57,7 +63,9 @@ export class WireError extends CodedError<WireErrorCode> {
   }
 }
 
-/** Puts `name` in front of an error's path; what the reader threw becomes `Malformed`. */
+/**
+ * Returns the error with `name` prepended to its path. Any error other than a `WireError` is wrapped as `Malformed`.
+ */
 export function locate(error: unknown, name: string): WireError {
   if (error instanceof WireError) {
     const path = error.path === "" ? name : `${name}.${error.path}`;

@@ -12,15 +12,15 @@ import {
 } from "./gen/external_pb.ts";
 import { QuorumSetSchema } from "./gen/quorum_set_pb.ts";
 
-// The generated code comes from the .proto files alone, so it is an oracle for the declared codecs. Bytes may differ
-// in the order of fields, which no decoder minds; whole messages must not.
+// The generated code depends only on the .proto files, so it serves as an oracle for the declared codecs. Field order
+// may differ, which decoders ignore, but the decoded messages must be equal.
 
 const key = fixedBytes("Ed25519Public", 32);
 const keys = fc.uint8Array({ minLength: 32, maxLength: 32 });
 const u32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
 const u64 = fc.bigInt(0n, 2n ** 64n - 1n);
 
-/** Both decoders read what the other encoder wrote. */
+/** Checks that each decoder reads the other encoder's output. */
 function expectAgreement<T, Schema extends DescMessage>(
   codec: Codec<T>,
   schema: Schema,
@@ -38,8 +38,8 @@ function expectAgreement<T, Schema extends DescMessage>(
   );
 }
 
-describe("declared codecs and generated code read each other", () => {
-  test("signer sets, nested", () => {
+describe("interoperability of declared codecs and generated code", () => {
+  test("nested signer sets", () => {
     interface SignerSet {
       readonly individualSigners: readonly Uint8Array[];
       readonly multiSigners: readonly SignerSet[];
@@ -59,7 +59,7 @@ describe("declared codecs and generated code read each other", () => {
     expectAgreement(codec, Ed25519SignerSetSchema, sets(2));
   });
 
-  test("quorum sets: a union of messages, responder ids bare", () => {
+  test("quorum sets, with a union of messages and bare responder IDs", () => {
     type Member =
       | { readonly case: "node"; readonly value: { readonly responderId: string; readonly key: Uint8Array } }
       | { readonly case: "innerSet"; readonly value: QuorumSet };
@@ -98,7 +98,7 @@ describe("declared codecs and generated code read each other", () => {
     expectAgreement(codec, QuorumSetSchema, sets(2));
   });
 
-  test("a union of a message and a number, default selected", () => {
+  test("a union of a message and a number, with a default value selected", () => {
     interface InputSecret {
       readonly keyData:
         | { readonly case: "onetimePrivateKey"; readonly value: Uint8Array }
@@ -159,7 +159,7 @@ describe("declared codecs and generated code read each other", () => {
 });
 
 describe("generated code", () => {
-  test("holds oneofs as { case, value } and strings bare", () => {
+  test("represents oneofs as { case, value } and does not nest strings", () => {
     const contents = create(BlockMetadataContentsSchema, {
       responderId: "a:1",
       attestationEvidence: { case: "verificationReport", value: { httpBody: "{}" } },
@@ -168,7 +168,7 @@ describe("generated code", () => {
     expect(fromBinary(BlockMetadataContentsSchema, bytes)).toEqual(contents);
   });
 
-  test("has the reference's numbers of transaction errors", () => {
+  test("numbers transaction errors as the reference does", () => {
     expect(ProposeTxResult.ContainsSpentKeyImage).toBe(27);
     expect(ProposeTxResult.FeeMapDigestMismatch).toBe(55);
   });

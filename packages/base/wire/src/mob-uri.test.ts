@@ -14,7 +14,7 @@ test.each([
   "\u200bmob:///b58/\u2060Code\ufeff",
   "mob:///b58/\n  Co\u00a0de",
   "mob:///b58/%E2%80%8BCode%0a",
-])("takes the code out of %s", (text) => {
+])("extracts the code from %s", (text) => {
   expect(parseMobUri(text)).toBe("Code");
 });
 
@@ -34,7 +34,7 @@ test.each([
   refusal.toThrow(expect.objectContaining({ code: "MobUri" }));
 });
 
-test("is written with an empty authority", () => {
+test("formats the URI with an empty authority", () => {
   expect(formatMobUri("Code")).toBe("mob:///b58/Code");
   expect(parseMobUri(formatMobUri("Code"))).toBe("Code");
 });

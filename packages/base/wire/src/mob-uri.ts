@@ -1,15 +1,15 @@
 import { withoutBlanks } from "@mobilecoin-ts/documents";
 import { WireError } from "./error.ts";
 
-// Any authority, then the segments `b58` and the code; further segments, query and fragment are ignored.
+// Matches any authority, followed by `b58` and the code. Further segments, the query and the fragment are ignored.
 const MOB_URI = /^mob:(?:\/\/[^/?#]*)?\/b58\/([^/?#]+)(?:[/?#]|$)/i;
 
-/** White space and invisible characters as programs write them into URIs. */
+/** Matches percent-encoded whitespace and invisible characters. */
 const ENCODED_BLANKS = /%(?:0[9ad]|20|c2%a0|e2%80%8[b-f]|ef%bb%bf)/gi;
 
 /**
- * The printable code in a `mob:` URI, not yet checked itself (01 section 2.14.1). White space, line breaks and invisible
- * characters do not matter, nor does the letter case of what stands before the code.
+ * Extracts the printable code from a `mob:` URI, without validating the code (01 section 2.14.1). Whitespace, line
+ * breaks and invisible characters are ignored, and the part before the code is case-insensitive.
  *
  * @throws WireError `MobUri`
  */
@@ -19,7 +19,7 @@ export function parseMobUri(text: string): string {
   return code;
 }
 
-/** The `mob:` URI of a printable code. */
+/** Returns the `mob:` URI for a printable code. */
 export function formatMobUri(code: string): string {
   return `mob:///b58/${code}`;
 }

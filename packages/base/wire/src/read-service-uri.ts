@@ -3,20 +3,21 @@ import { SERVICES, type ServiceKind } from "./services.ts";
 
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** What the address of a service says before any of its parameters is looked at. */
+/** The components of a service URI, excluding the interpretation of its query parameters. */
 export interface ServiceUriParts {
-  /** Normalised: its path ends with a slash. */
+  /** The normalized URL, whose path ends with a slash. */
   readonly url: URL;
-  /** Whether the scheme asks for TLS. */
+  /** Whether the scheme requires TLS. */
   readonly useTls: boolean;
-  /** As written, or the service's default. */
+  /** The port in the URI, or the service's default port. */
   readonly port: number;
   readonly username: string;
   readonly password: string;
 }
 
 /**
- * Reads the address of a service (01 section 2.16). It stands apart from `ServiceUri`, which brings the cryptography of keys with it.
+ * Parses a service URI (01 section 2.16). Unlike `ServiceUri`, this function does not pull cryptography code into a
+ * bundle.
  *
  * @throws WireError `UrlParse`, `MissingHost`, `UnknownScheme`, `PercentDecoding`
  */
@@ -28,7 +29,7 @@ export function readServiceUri(kind: ServiceKind, text: string): ServiceUriParts
   if (!url.pathname.endsWith("/")) url.pathname = `${url.pathname}/`;
   if (url.hostname === "") throw new WireError("MissingHost", "has no host", path);
   if (url.protocol !== `${scheme}:` && url.protocol !== `insecure-${scheme}:`) {
-    const reason = `has another scheme than ${scheme} or insecure-${scheme}`;
+    const reason = `the scheme must be ${scheme} or insecure-${scheme}`;
     throw new WireError("UnknownScheme", reason, path);
   }
   const useTls = url.protocol === `${scheme}:`;
@@ -41,9 +42,9 @@ export function readServiceUri(kind: ServiceKind, text: string): ServiceUriParts
   };
 }
 
-/** Undoes `%xx`; a percent sign that begins none stays. */
+/** Decodes `%xx` escapes. A percent sign that does not start an escape is left unchanged. */
 function percentDecode(text: string, path: string): string {
-  // What the URL parser leaves is ASCII: everything else it has encoded itself.
+  // The input is ASCII, because the URL parser has already percent-encoded everything else.
   const bytes: number[] = [];
   for (let index = 0; index < text.length; index++) {
     const escaped = /^%([0-9a-fA-F]{2})/.exec(text.slice(index, index + 3));
@@ -53,6 +54,6 @@ function percentDecode(text: string, path: string): string {
   try {
     return UTF8.decode(Uint8Array.from(bytes));
   } catch (cause) {
-    throw new WireError("PercentDecoding", "is not UTF-8 once percent-decoded", path, cause);
+    throw new WireError("PercentDecoding", "is not valid UTF-8 after percent-decoding", path, cause);
   }
 }

@@ -3,7 +3,10 @@ import { type Codec, f, message } from "./codec/index.ts";
 import { WireError } from "./error.ts";
 import { ed25519PublicCodec } from "./key-codecs.ts";
 
-/** A node's name: `host:port`. Only the colon is checked. @throws WireError `InvalidFormat` */
+/**
+ * Validates and returns a responder ID, which names a node as `host:port`. Only the presence of a colon is checked.
+ * @throws WireError `InvalidFormat`
+ */
 export function parseResponderId(text: string): string {
   if (!text.includes(":")) {
     throw new WireError("InvalidFormat", "is not of the form host:port", "responder id");
@@ -11,17 +14,17 @@ export function parseResponderId(text: string): string {
   return text;
 }
 
-/** How a responder id is hashed wherever it stands. */
+/** The hashing schema for a responder ID. */
 export const responderIdDigestible: Digestible<string> = d.newtype("ResponderId", d.str, { neverOmit: true });
 
-/** Who a consensus node is (01 section 2.16). */
+/** The identity of a consensus node (01 section 2.16). */
 export interface NodeId {
   readonly responderId: string;
-  /** Ed25519 public key that signs its consensus messages, 32 bytes. */
+  /** The 32-byte Ed25519 public key that verifies the node's consensus messages. */
   readonly publicKey: Uint8Array;
 }
 
-/** Nodes are the same when their keys are, under whatever name they answer. */
+/** Returns whether two node IDs have the same public key. Responder IDs are ignored. */
 export function nodeIdsEqual(a: NodeId, b: NodeId): boolean {
   return equalBytes(a.publicKey, b.publicKey);
 }

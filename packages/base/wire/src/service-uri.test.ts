@@ -20,7 +20,7 @@ const codeOf = (run: () => unknown): string => {
 };
 
 describe("service URI", () => {
-  test.each(kinds)("%s takes its two schemes with their default ports", (kind) => {
+  test.each(kinds)("%s accepts both of its schemes and applies their default ports", (kind) => {
     const { scheme, securePort, insecurePort } = SERVICES[kind];
     const secure = new ServiceUri(kind, `${scheme}://a.b`);
     expect([secure.useTls, secure.port, String(secure)]).toEqual([
@@ -46,20 +46,20 @@ describe("service URI", () => {
     ["mc-insecure://a/", "UnknownScheme"],
     ["mc://%ff@a/", "PercentDecoding"],
     ["mc://u:%C3@a/", "PercentDecoding"],
-  ])("refuses %j with %s", (text, code) => {
+  ])("rejects %j with %s", (text, code) => {
     expect(codeOf(() => client(text))).toBe(code);
   });
 
-  test("decodes credentials, leaving a lone percent sign", () => {
+  test("decodes credentials and preserves a stray percent sign", () => {
     const uri = client("mc://us%3Aer%zz:p%C3%A4ss:w%2540@host/");
     expect([uri.username, uri.password]).toEqual(["us:er%zz", "päss:w%40"]);
   });
 
-  test("shows neither credentials nor path nor query", () => {
+  test("omits credentials, path and query from its string form", () => {
     expect(String(client("mc://user:secret@Host:1/path?x=y"))).toBe("mc://Host:1/");
   });
 
-  test("adds the trailing slash, and counts everything else as a difference", () => {
+  test("adds a trailing slash, and treats any other difference as unequal", () => {
     expect(client("mc://a").equals(client("mc://a/"))).toBe(true);
     expect(client("mc://a/b").equals(client("mc://a/b/"))).toBe(true);
     for (const other of ["mc://a:443/", "mc://a/?x=1", "mc://u@a/", "mc://A/", "insecure-mc://a/"]) {
@@ -67,7 +67,7 @@ describe("service URI", () => {
     }
   });
 
-  test("takes the first non-empty value of a parameter, decoded as a form", () => {
+  test("returns the first non-empty value of a parameter, form-decoded", () => {
     const uri = client("mc://a/?x=&x=1+2%2B&x=3&empty=");
     expect([uri.parameter("x"), uri.parameter("empty"), uri.parameter("none")]).toEqual([
       "1 2+",
@@ -76,7 +76,7 @@ describe("service URI", () => {
     ]);
   });
 
-  test("reads the flags of a peer", () => {
+  test("parses peer flags", () => {
     const peer = (query: string) => new ServiceUri("consensusPeer", `mcp://a/?${query}`);
     const flags = (query: string) => [peer(query).relaysIncomingTxs, peer(query).broadcastsConsensusMessages];
     expect(flags("")).toEqual([false, true]);
@@ -85,7 +85,7 @@ describe("service URI", () => {
     expect(flags("consensus-relay-incoming-txs=yes&broadcast-consensus-msgs=0")).toEqual([false, false]);
   });
 
-  test("names the node: responder id and message key, in either form of the key", () => {
+  test("derives the node ID from the responder ID and a hex or DER message key", () => {
     const key = ed25519PublicKey(new Uint8Array(32).fill(7));
     const hex = Array.from(key, (byte) => byte.toString(16).padStart(2, "0")).join("");
     const der = base64url.encode(encodeEd25519PublicDer(key));
@@ -105,17 +105,17 @@ describe("service URI", () => {
     ["consensus-msg-key=MCow", "KeyConversion"],
     ["consensus-msg-key=0011", "KeyConversion"],
     [`consensus-msg-key=${"02".padEnd(64, "0")}`, "KeyConversion"],
-  ])("refuses the message key of %j with %s", (query, code) => {
+  ])("rejects the message key in %j with %s", (query, code) => {
     expect(codeOf(() => client(`mc://a/?${query}`).consensusMessageKey)).toBe(code);
   });
 
-  test("refuses a responder id without a colon", () => {
+  test("rejects a responder ID without a colon", () => {
     expect(codeOf(() => client("mc://a/?responder-id=a").responderId)).toBe("ResponderId");
     expect(codeOf(() => parseResponderId("a"))).toBe("InvalidFormat");
     expect(parseResponderId("a:b:c")).toBe("a:b:c");
   });
 
-  test("comes from a responder id", () => {
+  test("can be created from a responder ID", () => {
     const uri = ServiceUri.fromResponderId("fogLedger", "node.test:1", false);
     expect([String(uri), uri.subdomain, uri.responderId]).toEqual([
       "insecure-fog-ledger://node.test:1/",
@@ -125,7 +125,7 @@ describe("service URI", () => {
     expect(client("mc://localhost/").subdomain).toBeUndefined();
   });
 
-  test("fails on any text with a WireError only, and reads what it normalised to the same", () => {
+  test("throws only WireError for any input, and round-trips its normalized form", () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.string({ unit: "grapheme" }).map((rest) => `mc://${rest}`),

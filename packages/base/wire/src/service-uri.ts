@@ -5,18 +5,18 @@ import { readServiceUri } from "./read-service-uri.ts";
 import { type NodeId, parseResponderId } from "./responder-id.ts";
 import { SERVICES, type ServiceKind } from "./services.ts";
 
-/** Address of one service, as configured or published (01 section 2.16). */
+/** The configured or published address of a service (01 section 2.16). */
 export class ServiceUri {
   readonly kind: ServiceKind;
-  /** Whether the scheme asks for TLS. */
+  /** Whether the scheme requires TLS. */
   readonly useTls: boolean;
-  /** As written; schemes like these keep the case of a host. */
+  /** The host as written. Its case is preserved, because URL parsing does not lowercase hosts for custom schemes. */
   readonly host: string;
-  /** As written, or the service's default. */
+  /** The port in the URI, or the service's default port. */
   readonly port: number;
   readonly username: string;
   readonly password: string;
-  /** The whole URI, normalised, credentials included. */
+  /** The full normalized URI, including credentials. */
   readonly href: string;
   readonly #parameters: URLSearchParams;
 
@@ -33,28 +33,28 @@ export class ServiceUri {
     this.#parameters = url.searchParams;
   }
 
-  /** The URI of a service at a responder id. @throws WireError as the constructor. */
+  /** Creates a service URI from a responder ID. @throws WireError with the same codes as the constructor. */
   static fromResponderId(kind: ServiceKind, responderId: string, useTls: boolean): ServiceUri {
     return new ServiceUri(kind, `${schemeOf(kind, useTls)}://${responderId}`);
   }
 
-  /** `host:port`. */
+  /** The address, as `host:port`. */
   get address(): string {
     return `${this.host}:${this.port}`;
   }
 
-  /** The host up to its first dot; undefined where it has none. */
+  /** The part of the host before the first dot, or undefined if there is no dot. */
   get subdomain(): string | undefined {
     const dot = this.host.indexOf(".");
     return dot < 0 ? undefined : this.host.slice(0, dot);
   }
 
-  /** The first non-empty value of a query parameter, decoded as a form's (`+` is a space). */
+  /** Returns the first non-empty value of a query parameter, form-decoded (`+` becomes a space). */
   parameter(name: string): string | undefined {
     return this.#parameters.getAll(name).find((value) => value !== "");
   }
 
-  /** Whether a parameter is `1` or `true`. */
+  /** Returns whether a query parameter is `1` or `true`. */
   flag(name: string): boolean {
     const value = this.parameter(name);
     return value === "1" || value === "true";
@@ -64,17 +64,20 @@ export class ServiceUri {
     return this.parameter("tls-hostname");
   }
 
-  /** Of a peer: whether it passes on transactions it receives. */
+  /** For a peer URI, whether transactions received from this peer are relayed to other peers. */
   get relaysIncomingTxs(): boolean {
     return this.flag("consensus-relay-incoming-txs");
   }
 
-  /** Of a peer: whether consensus messages are sent to it, as by default; any value but `1` says no. */
+  /**
+   * For a peer URI, whether consensus messages are sent to this peer. Defaults to true. Any value other than `1`
+   * disables it.
+   */
   get broadcastsConsensusMessages(): boolean {
     return (this.parameter("broadcast-consensus-msgs") ?? "1") === "1";
   }
 
-  /** `responder-id`, or `host:port`. @throws WireError `ResponderId` */
+  /** The `responder-id` parameter, or `host:port` if it is not set. @throws WireError `ResponderId` */
   get responderId(): string {
     try {
       return parseResponderId(this.parameter("responder-id") ?? this.address);
@@ -84,7 +87,8 @@ export class ServiceUri {
   }
 
   /**
-   * `consensus-msg-key`: the 32 bytes in hex, or the DER SubjectPublicKeyInfo in padded URL-safe base64.
+   * The public key in the `consensus-msg-key` parameter, which is either 32 bytes in hex or a DER SubjectPublicKeyInfo
+   * in padded URL-safe base64.
    * @throws WireError `NoPubkey`, `Base64Decode`, `KeyConversion`
    */
   get consensusMessageKey(): Uint8Array {
@@ -103,21 +107,21 @@ export class ServiceUri {
       checkEd25519PublicKey(key);
       return key;
     } catch (cause) {
-      throw this.#refusal("KeyConversion", "is no Ed25519 public key", name, cause);
+      throw this.#refusal("KeyConversion", "is not a valid Ed25519 public key", name, cause);
     }
   }
 
-  /** @throws WireError as `responderId` and `consensusMessageKey` */
+  /** The node's ID. @throws WireError with the same codes as `responderId` and `consensusMessageKey`. */
   get nodeId(): NodeId {
     return { responderId: this.responderId, publicKey: this.consensusMessageKey };
   }
 
-  /** Whether the whole URIs are the same: an explicit default port, path, query and credentials all count. */
+  /** Returns whether two URIs are identical, including the path, query, credentials and any explicit default port. */
   equals(other: ServiceUri): boolean {
     return this.kind === other.kind && this.href === other.href;
   }
 
-  /** `scheme://host:port/`, without credentials, path and query: fit for logs. */
+  /** Returns `scheme://host:port/` without the credentials, path or query, so that it is safe to log. */
   toString(): string {
     return `${schemeOf(this.kind, this.useTls)}://${this.address}/`;
   }

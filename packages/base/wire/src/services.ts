@@ -8,7 +8,7 @@ function service(scheme: string, securePort: number, insecurePort: number): Serv
   return { scheme, securePort, insecurePort };
 }
 
-/** The services and their schemes; the insecure one is `insecure-` and the same name (01 section 2.16). */
+/** The scheme and default ports of each service. The insecure scheme adds the prefix `insecure-` (01 section 2.16). */
 export const SERVICES = {
   consensusClient: service("mc", 443, 3223),
   consensusPeer: service("mcp", 8443, 8080),

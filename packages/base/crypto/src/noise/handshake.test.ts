@@ -35,31 +35,34 @@ function sessions(pattern: NoisePattern) {
   return ended;
 }
 
-test.each(["NX", "IX"] as const)("%s: both sides agree, any altered or cut reply is refused", (pattern) => {
-  fc.assert(
-    fc.property(
-      fc.uint8Array({ maxLength: 99 }),
-      fc.nat(),
-      fc.integer({ min: 1, max: 255 }),
-      (payload, at, flip) => {
-        const { client, server } = pair(pattern);
-        expect(server.read(client.write(payload))).toEqual(payload);
-        const reply = server.write(payload);
-        const altered = reply.slice();
-        // Bit 255 of a public key is ignored by X25519 but hashed, so even that change is noticed.
-        altered[at % reply.length]! ^= flip;
-        refusal(() => client.read(altered), "Aead");
-        refusal(() => client.read(reply), "ReadOutOfOrder");
-        refusal(() => client.finish(), "HandshakeNotComplete");
-      },
-    ),
-    { numRuns: 8 },
-  );
-  const short = pair(pattern);
-  refusal(() => short.server.read(short.client.write(NONE).subarray(0, 31)), "MessageTooShort");
-});
+test.each(["NX", "IX"] as const)(
+  "%s: both sides agree, and a modified or truncated reply is rejected",
+  (pattern) => {
+    fc.assert(
+      fc.property(
+        fc.uint8Array({ maxLength: 99 }),
+        fc.nat(),
+        fc.integer({ min: 1, max: 255 }),
+        (payload, at, flip) => {
+          const { client, server } = pair(pattern);
+          expect(server.read(client.write(payload))).toEqual(payload);
+          const reply = server.write(payload);
+          const altered = reply.slice();
+          // Bit 255 of a public key is ignored by X25519 but hashed, so even that change is noticed.
+          altered[at % reply.length]! ^= flip;
+          refusal(() => client.read(altered), "Aead");
+          refusal(() => client.read(reply), "ReadOutOfOrder");
+          refusal(() => client.finish(), "HandshakeNotComplete");
+        },
+      ),
+      { numRuns: 8 },
+    );
+    const short = pair(pattern);
+    refusal(() => short.server.read(short.client.write(NONE).subarray(0, 31)), "MessageTooShort");
+  },
+);
 
-test("a wrong prologue or pattern ends in a refused tag or a short message", () => {
+test("a mismatched prologue or pattern causes a tag or length error", () => {
   const other = pair("NX", "NX", "b:1");
   other.server.read(other.client.write(NONE));
   refusal(() => other.client.read(other.server.write(NONE)), "Aead");
@@ -70,7 +73,7 @@ test("a wrong prologue or pattern ends in a refused tag or a short message", () 
   refusal(() => crossed.client.read(crossed.server.write(NONE)), "Aead");
 });
 
-test("turns and static keys are checked", () => {
+test("validates message order and static keys", () => {
   const { client, server } = pair("NX");
   refusal(() => client.read(NONE), "ReadOutOfOrder");
   refusal(() => server.write(NONE), "WriteOutOfOrder");
@@ -84,7 +87,7 @@ test("turns and static keys are checked", () => {
   );
 });
 
-test("transport messages are read once, in order, under their aad", () => {
+test("transport messages decrypt only once, in order, with the matching AAD", () => {
   const { client, server } = sessions("NX");
   const one = client.writer.encrypt(NONE, utf8("one"));
   const two = client.writer.encrypt(NONE, utf8("two"));
@@ -103,7 +106,7 @@ test("the last counter is never used", () => {
   refusal(() => state.decrypt(NONE, new Uint8Array(16)), "ReKeyNeeded");
 });
 
-test("a reader that is told the counter reads messages in any order, and again", () => {
+test("a reader with an explicit counter decrypts messages repeatedly and in any order", () => {
   const { client, server } = sessions("NX");
   const sealed = ["one", "two"].map((text) => client.writer.encrypt(NONE, utf8(text)));
   server.reader.setCounter(1n);

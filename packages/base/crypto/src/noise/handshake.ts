@@ -20,17 +20,17 @@ export type NoisePattern = keyof typeof PATTERNS;
 export interface NoiseHandshakeOptions {
   readonly pattern: NoisePattern;
   readonly role: "initiator" | "responder";
-  /** UTF-8 bytes of the responder id (05 section 2.3). */
+  /** The responder ID, encoded as UTF-8 (05 section 2.3). */
   readonly prologue: Uint8Array;
-  /** 32 bytes; for everyone but the initiator of NX, who has none. */
+  /** The 32-byte static private key. Required for every role except the NX initiator, which must omit it. */
   readonly staticPrivateKey?: Uint8Array;
-  /** Source of the 32-byte ephemeral private key. */
+  /** The source of randomness for the 32-byte ephemeral private key. */
   readonly random?: RandomBytes;
 }
 
-/** What a finished handshake yields. */
+/** The result of a completed handshake. */
 export interface NoiseSession {
-  /** Final handshake hash, 64 bytes: the channel id of the session. */
+  /** The final 64-byte handshake hash, which serves as the session's channel ID. */
   readonly binding: Uint8Array;
   readonly writer: NoiseCipherState;
   readonly reader: NoiseCipherState;
@@ -54,10 +54,10 @@ export class NoiseHandshake {
     this.#initiator = role === "initiator";
     const needsStatic = !(pattern === "NX" && this.#initiator);
     if (needsStatic && staticPrivateKey === undefined) {
-      throw new CryptoError("MissingStaticKey", "this side of the pattern has a static key");
+      throw new CryptoError("MissingStaticKey", "this handshake role requires a static key");
     }
     if (!needsStatic && staticPrivateKey !== undefined) {
-      throw new CryptoError("ExistingStaticKey", "the initiator of NX has no static key");
+      throw new CryptoError("ExistingStaticKey", "the NX initiator must not have a static key");
     }
     if (staticPrivateKey !== undefined) requireLength(staticPrivateKey, X25519_KEY_LENGTH, "static key");
     this.#static = staticPrivateKey?.slice();
@@ -67,22 +67,22 @@ export class NoiseHandshake {
     this.#symmetric.mixHash(prologue);
   }
 
-  /** Handshake hash so far, 64 bytes. */
+  /** The current 64-byte handshake hash. */
   get hash(): Uint8Array {
     return this.#symmetric.hash;
   }
 
-  /** Ephemeral public key the other side sent, once read; 32 bytes. */
+  /** The peer's 32-byte ephemeral public key, or undefined until it has been received. */
   get remoteEphemeralKey(): Uint8Array | undefined {
     return this.#remoteEphemeral?.slice();
   }
 
-  /** Static public key the other side proved or claimed, once read; 32 bytes. */
+  /** The 32-byte static public key that the peer proved or claimed, or undefined until it has been received. */
   get remoteStaticKey(): Uint8Array | undefined {
     return this.#remoteStatic?.slice();
   }
 
-  /** The next message. Throws `WriteOutOfOrder` when it is not this side's turn. */
+  /** Returns the next handshake message. Throws `WriteOutOfOrder` if it is not this side's turn. */
   write(payload: Uint8Array): Uint8Array {
     const tokens = this.#take(true);
     const parts = tokens.map((token) => {
@@ -99,15 +99,15 @@ export class NoiseHandshake {
   }
 
   /**
-   * Payload of the other side's message. Throws `ReadOutOfOrder`, `MessageTooShort` or `Aead`; after the last two
-   * the handshake is spent, and another needs a new ephemeral key (05 section 2.6).
+   * Processes the peer's message and returns its payload. Throws `ReadOutOfOrder`, `MessageTooShort` or `Aead`. After
+   * either of the last two, the handshake is unusable and must be restarted with a new ephemeral key (05 section 2.6).
    */
   read(message: Uint8Array): Uint8Array {
     const tokens = this.#take(false);
     let offset = 0;
     const take = (length: number) => {
       if (message.length - offset < length) {
-        throw new CryptoError("MessageTooShort", "the handshake message ends within a key");
+        throw new CryptoError("MessageTooShort", "the handshake message is truncated in the middle of a key");
       }
       offset += length;
       return message.slice(offset - length, offset);
@@ -127,10 +127,16 @@ export class NoiseHandshake {
     return payload;
   }
 
-  /** Keys and binding, once: twice would repeat nonces. Throws `HandshakeNotComplete` at any other time. */
+  /**
+   * Returns the session keys and channel binding. It can be called only once, to prevent nonce reuse. Throws
+   * `HandshakeNotComplete` if the handshake is incomplete or already finished.
+   */
   finish(): NoiseSession {
     if (this.#spent || this.#next < this.#pattern.length) {
-      throw new CryptoError("HandshakeNotComplete", "the handshake has not ended, or its session is taken");
+      throw new CryptoError(
+        "HandshakeNotComplete",
+        "the handshake is incomplete, or finish() was already called",
+      );
     }
     this.#spent = true;
     const [forth, back] = this.#symmetric.split();
@@ -147,7 +153,7 @@ export class NoiseHandshake {
     const mine = (this.#next % 2 === 0) === this.#initiator;
     if (this.#spent || tokens === undefined || mine !== writing) {
       const code = writing ? "WriteOutOfOrder" : "ReadOutOfOrder";
-      throw new CryptoError(code, "not the turn of this handshake message");
+      throw new CryptoError(code, "the handshake message is out of order");
     }
     this.#next += 1;
     return tokens;
@@ -163,7 +169,8 @@ export class NoiseHandshake {
   }
 
   #required(key: Uint8Array | undefined): Uint8Array {
-    if (key === undefined) throw new CryptoError("MissingStaticKey", "the pattern lacks a key at this point");
+    if (key === undefined)
+      throw new CryptoError("MissingStaticKey", "a key required by the handshake pattern is missing");
     return key;
   }
 }

@@ -5,13 +5,13 @@ import { NoiseCipherState } from "./cipher-state.ts";
 
 const EMPTY = new Uint8Array(0);
 
-/** Handshake hash, chaining key and handshake cipher (05 section 2.4). */
+/** The handshake hash, chaining key and handshake cipher (05 section 2.4). */
 export class NoiseSymmetricState {
   #hash: Uint8Array;
   #chainingKey: Uint8Array;
   #cipher: NoiseCipherState | undefined;
 
-  /** Starts from a protocol name of at most 64 bytes, padded with zeros rather than hashed. */
+  /** Initializes the state from a protocol name of at most 64 bytes, which is zero-padded rather than hashed. */
   constructor(protocolName: string) {
     const start = new Uint8Array(64);
     start.set(utf8(protocolName));
@@ -19,7 +19,7 @@ export class NoiseSymmetricState {
     this.#chainingKey = start.slice();
   }
 
-  /** Handshake hash so far, 64 bytes; after the last message the channel binding. */
+  /** The current 64-byte handshake hash. After the last message, this is the channel binding. */
   get hash(): Uint8Array {
     return this.#hash.slice();
   }
@@ -51,7 +51,7 @@ export class NoiseSymmetricState {
     return out;
   }
 
-  /** Transport keys of 32 bytes: initiator to responder, then back. */
+  /** Returns the two 32-byte transport keys: initiator to responder, then responder to initiator. */
   split(): readonly [Uint8Array, Uint8Array] {
     const [first, second] = this.#derive(EMPTY);
     return [first.slice(0, 32), second.slice(0, 32)];

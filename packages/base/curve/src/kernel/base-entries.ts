@@ -1,17 +1,20 @@
-// Multiples of the base point for the wide windows of ring signatures. Not in the form without vectors.
+// Multiples of the base point for the wide windows used in ring signatures. Not used by the non-SIMD variant.
 
 import { BASE, IDENTITY } from "./constants";
 import { ENTRY, makeEntries } from "./entries";
 import { PAIR, PLAIN } from "./field";
 import { add, copyPoint, POINT } from "./point";
 
-/** Bits of a window: the table takes 120 KiB, and each bit more would spare a twelfth of the additions for twice as much. */
+/**
+ * The window width in bits. The table takes 120 KiB, and each extra bit would double that to save a twelfth of the
+ * additions.
+ */
 export const BASE_WINDOW: i32 = 11;
 
-/** Entries that share an inversion. */
+/** The number of entries that share one inversion. */
 const TOGETHER: i32 = 32;
 
-/** 0 to 2^(BASE_WINDOW - 1) times the base point. */
+/** The number of entries, covering 0 to 2^(BASE_WINDOW - 1) times the base point. */
 const COUNT: i32 = (1 << (BASE_WINDOW - 1)) + 1;
 
 const ENTRIES: usize = memory.data(PLAIN ? 1 : COUNT * ENTRY, 16);
@@ -20,7 +23,9 @@ const WORK: usize = memory.data(PLAIN ? 1 : TOGETHER * PAIR, 16);
 
 let areMade: bool = false;
 
-/** The entries of 0, 1, 2, ... times the base point, made at first use, which overwrites working memory. */
+/**
+ * Returns the entries for 0, 1, 2, ... times the base point. The first call builds them and overwrites working memory.
+ */
 export function baseEntries(): usize {
   if (areMade) return ENTRIES;
   const next = MULTIPLES + <usize>TOGETHER * POINT;

@@ -1,9 +1,9 @@
-// Sums of many points, each times a small digit: a point is added to the bucket of its digit, and then the buckets are
-// summed, each as often as its digit says (Pippenger).
+// Sums many points, each multiplied by a small digit, with Pippenger's method. Each point is added to the bucket for
+// its digit, and the buckets are then summed, weighted by their digits.
 //
-// Two points are added at a time, each to its own bucket, one in each lane. Points come as entries (entries.ts); buckets hold
-// Y - X, Y + X, T and Z. So an addition takes seven products for two points, and all that is added or subtracted in between is,
-// in columns, carried with a product (see `spread`).
+// Two points are added at a time, one per lane, each to its own bucket. Points are passed as entries (entries.ts), and
+// buckets hold Y - X, Y + X, T and Z. Adding two points therefore takes seven multiplications. The intermediate sums
+// and differences stay in column form and are carried as part of a multiplication (see `spread`).
 
 import { ONE, TWO_D } from "./constants";
 import { ELEMENT, ENTRY, joinEntries, joinWords } from "./entries";
@@ -25,12 +25,12 @@ import { fromLanes } from "./lanes";
 import { add, double, POINT } from "./point";
 import { POINT_PAIRS, POINTS } from "./scratch";
 
-/** Bytes of a bucket. */
+/** The size of a bucket in bytes. */
 const BUCKET: usize = 4 * ELEMENT;
 
-// Two points of buckets, in pairs.
+// The layout of two buckets, stored as pairs.
 const TWO: usize = 4 * PAIR;
-const PLUS: usize = PAIR; // Y + X, behind Y - X
+const PLUS: usize = PAIR; // Y + X, after Y - X
 const T: usize = 2 * PAIR;
 const Z: usize = 3 * PAIR; // in columns
 
@@ -46,9 +46,9 @@ const RUNNING: usize = POINTS + 2 * TWO; // cached
 const TOTAL: usize = POINTS + 3 * TWO;
 const NEXT: usize = POINTS + 4 * TWO;
 
-/** p = p + two entries in lanes. */
+/** p = p + two entries, one per lane. */
 function addEntries(p: usize, entries: usize): void {
-  // No product is of what the one before it made, so that none waits.
+  // No multiplication depends on the previous one, which avoids pipeline stalls.
   inlined.multiplyToColumns(C, p + PLUS, entries + PAIR);
   inlined.spread(E, H, C, p, entries);
   inlined.spread(F, G, p + Z, p + T, entries + 2 * PAIR);
@@ -58,7 +58,7 @@ function addEntries(p: usize, entries: usize): void {
   inlined.multiplyToColumns(p + Z, F, G);
 }
 
-/** out = p, cached: Y - X, Y + X, 2dT and 2Z, which are entries but for their common factor 2Z. */
+/** out = p in cached form: Y - X, Y + X, 2dT and 2Z. This is an entry scaled by 2Z. */
 function cache(out: usize, p: usize): void {
   multiply(out + T, p + T, TWO_D);
   copy(out, p);
@@ -74,7 +74,7 @@ function addCached(p: usize, q: usize): void {
   addEntries(p, q);
 }
 
-/** The opposite of `joinWords`. */
+/** Performs the inverse of `joinWords`. */
 // @ts-ignore: decorator
 @inline
 function splitWords(a: usize, b: usize, pairs: usize, i: i32): void {
@@ -89,7 +89,7 @@ function splitWords(a: usize, b: usize, pairs: usize, i: i32): void {
   }
 }
 
-/** Four pairs, from four elements each of two lanes. */
+/** Interleaves two buckets of four elements each into four pairs. */
 // @ts-ignore: decorator
 @inline
 function joinBuckets(out: usize, a: usize, b: usize): void {
@@ -115,7 +115,7 @@ function joinBuckets(out: usize, a: usize, b: usize): void {
   joinWords(out, a, b, 9);
 }
 
-/** The opposite. */
+/** Performs the inverse of `joinBuckets`. */
 // @ts-ignore: decorator
 @inline
 function splitBuckets(a: usize, b: usize, p: usize): void {
@@ -141,12 +141,12 @@ function splitBuckets(a: usize, b: usize, p: usize): void {
   splitWords(a, b, p, 9);
 }
 
-/** Bytes of buckets for digits up to `largest`. */
+/** Returns the size in bytes of the buckets for digits up to `largest`. */
 export function bucketBytes(largest: i32): usize {
   return <usize>(largest + 1) * BUCKET;
 }
 
-/** The identity, twice. */
+/** Sets both lanes to the identity. */
 function setIdentity(p: usize): void {
   copy(p, ONE);
   copy(p + PLUS, ONE);
@@ -160,14 +160,14 @@ export function emptyBuckets(buckets: usize, largest: i32): void {
   for (let bucket = buckets; bucket < end; bucket += BUCKET) splitBuckets(bucket, bucket, P);
 }
 
-/** Adds two entries in lanes to two buckets. */
+/** Adds two entries, one per lane, to two buckets. */
 function addToBuckets(a: usize, b: usize, entries: usize): void {
   joinBuckets(P, a, b);
   addEntries(P, entries);
   splitBuckets(a, b, P);
 }
 
-/** Two entries as pairs, each negated where its digit is negative. */
+/** Loads two entries as pairs, negating each one if its digit is negative. */
 // @ts-ignore: decorator
 @inline
 function fetchEntries(out: usize, a: usize, digitA: usize, b: usize, digitB: usize): void {
@@ -180,7 +180,7 @@ function bucketOf(buckets: usize, digit: usize): usize {
   return buckets + <usize>abs(<i32>load<i16>(digit)) * BUCKET;
 }
 
-/** Adds to the buckets of their digits, two bytes each, n entries from `a` on, and as many from `b` on. */
+/** Adds n entries starting at `a` and n starting at `b` to the buckets for their two-byte digits. */
 export function fillBuckets(buckets: usize, a: usize, digitsA: usize, b: usize, digitsB: usize, n: i32): void {
   let entries = Q;
   let next = NEXT;
@@ -189,7 +189,8 @@ export function fillBuckets(buckets: usize, a: usize, digitsA: usize, b: usize, 
     let toA = bucketOf(buckets, digitsA);
     const toB = bucketOf(buckets, digitsB);
     if (toA == toB) {
-      // One after the other; what is in the bucket of digit 0 never counts.
+      // Both target the same bucket, so add them one at a time. The bucket for digit 0 is ignored, so it takes the idle
+      // lane.
       addToBuckets(toA, buckets, entries);
       toA = buckets;
     }
@@ -197,7 +198,7 @@ export function fillBuckets(buckets: usize, a: usize, digitsA: usize, b: usize, 
     b += ENTRY;
     digitsA += 2;
     digitsB += 2;
-    // Fetched before the last ones are added: tables are far away.
+    // Fetch the next entries before adding the current ones, to hide memory latency.
     if (n > 0) fetchEntries(next, a, digitsA, b, digitsB);
     addToBuckets(toA, toB, entries);
     const free = entries;
@@ -206,7 +207,7 @@ export function fillBuckets(buckets: usize, a: usize, digitsA: usize, b: usize, 
   }
 }
 
-/** a and b = the points in lanes A and B, extended. */
+/** Writes the points in lanes A and B to a and b, in extended coordinates. */
 function toPoints(a: usize, b: usize, p: usize): void {
   // All coordinates are doubled.
   subtractElements(E, p + PLUS, p);
@@ -217,9 +218,9 @@ function toPoints(a: usize, b: usize, p: usize): void {
   fromLanes(a, b, E, F, G, H);
 }
 
-/** out = the sum of each bucket times its digit, of digits up to 2^bits. */
+/** out = the sum of each bucket times its digit, for digits up to 2^bits. */
 export function sumOfBuckets(out: usize, buckets: usize, bits: i32): void {
-  // One lane has the upper half: their digits are 2^(bits - 1) more than those in the other.
+  // One lane handles the upper half of the buckets, whose digits are 2^(bits - 1) greater than the other lane's.
   const distance = BUCKET << <usize>(bits - 1);
   setIdentity(TOTAL);
   cache(RUNNING, TOTAL);

@@ -1,2 +1,2 @@
-/** Set by `build-kernel.ts --counting`; tested by `isDefined` only. */
+/** Set by `build-kernel.ts --counting`. Only ever tested with `isDefined`. */
 declare const COUNTING: i32;

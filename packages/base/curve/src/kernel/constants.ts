@@ -1,4 +1,4 @@
-// Constants of the curve. Their bytes become pairs of field elements when the module starts.
+// The curve constants. Their bytes are converted to pairs of field elements when the module starts.
 
 import { PAIR, laneFromBytes, prepare } from "./field";
 
@@ -46,7 +46,7 @@ const ZERO_BYTES: usize = memory.data<u64>([0, 0, 0, 0]);
 const ONE_BYTES: usize = memory.data<u64>([1, 0, 0, 0]);
 const TWO_BYTES: usize = memory.data<u64>([2, 0, 0, 0]);
 
-/** Makes a pair of two constants, lane A first. */
+/** Builds a pair from two constants, with `a` in lane A. */
 function pair(at: usize, a: usize, b: usize): usize {
   laneFromBytes(at, 0, a);
   laneFromBytes(at, 1, b);
@@ -58,13 +58,13 @@ prepare();
 /** 1 in both lanes. */
 export const ONE: usize = pair(memory.data(PAIR, 16), ONE_BYTES, ONE_BYTES);
 
-/** d, of the curve equation -x^2 + y^2 = 1 + d x^2 y^2. */
+/** The constant d in the curve equation -x^2 + y^2 = 1 + d x^2 y^2. */
 export const D: usize = pair(memory.data(PAIR, 16), D_BYTES, D_BYTES);
 
 /** 2 d in both lanes. */
 export const TWO_D: usize = pair(memory.data(PAIR, 16), TWO_D_BYTES, TWO_D_BYTES);
 
-/** 2 d in lane A, 2 in lane B: what (T | Z) is multiplied by to be cached. */
+/** 2 d in lane A and 2 in lane B: the factor that converts (T | Z) to cached form. */
 export const CACHING: usize = pair(memory.data(PAIR, 16), TWO_D_BYTES, TWO_BYTES);
 
 /** The square root of -1 (RFC 9496 section 4.1). */

@@ -1,6 +1,6 @@
-// Scalars rewritten in signed digits.
+// Recodes scalars as signed digits.
 
-/** 64 digits from -8 to 8, radix 16, one byte each. The same steps for every scalar. */
+/** Recodes a scalar as 64 one-byte radix-16 digits from -8 to 8, in constant time. */
 export function radix16(out: usize, scalar: usize): void {
   let carry: i32 = 0;
   for (let i: usize = 0; i < 32; i++) {
@@ -15,12 +15,12 @@ export function radix16(out: usize, scalar: usize): void {
   // A scalar is below 2^253, so nothing is carried out of the last digit.
 }
 
-/** Digits of a non-adjacent form. */
+/** The number of digits in a non-adjacent form. */
 export const NON_ADJACENT_DIGITS: i32 = 256;
 
 /**
- * Digits of the non-adjacent form of a width: zero, or odd and below 2^(width - 1). Writes only those that are not
- * zero, the one for 2^i at out + i stride. Variable time.
+ * Computes the non-adjacent form of the given width, in which each digit is zero, or odd and below 2^(width - 1).
+ * Writes only nonzero digits, placing the digit for 2^i at out + i stride. Runs in variable time.
  */
 export function nonAdjacent(out: usize, scalar: usize, width: i32, stride: usize): void {
   const size = 1 << width;
@@ -28,7 +28,7 @@ export function nonAdjacent(out: usize, scalar: usize, width: i32, stride: usize
   let position: i32 = 0;
   while (position < 254) {
     const at = position >> 3;
-    // Four bytes hold any window of up to 25 bits; past the end of the scalar there are zeros.
+    // Any window of up to 25 bits fits in four bytes. Bits past the end of the scalar are zero.
     const word: u32 =
       at <= 28 ? load<u32>(scalar + <usize>at, 0, 1) : load<u32>(scalar, 28) >> <u32>((at - 28) << 3);
     const window = carry + (<i32>(word >> <u32>(position & 7)) & (size - 1));
@@ -47,12 +47,14 @@ export function nonAdjacent(out: usize, scalar: usize, width: i32, stride: usize
   }
 }
 
-/** Windows of `bits` bits that cover a scalar: nothing is carried out of the last, as no scalar is 2^252 + 2^125 or more. */
+/**
+ * Returns the number of `bits`-bit windows in a scalar. The last never carries, since scalars are below 2^252 + 2^125.
+ */
 export function windowCount(bits: i32): i32 {
   return (252 + bits) / bits;
 }
 
-/** Signed digits above -2^(bits - 1), up to 2^(bits - 1), radix 2^bits, two bytes each, `stride` bytes apart. */
+/** Recodes a scalar as two-byte radix-2^bits digits in (-2^(bits - 1), 2^(bits - 1)], `stride` bytes apart. */
 export function windows(out: usize, scalar: usize, bits: i32, stride: usize): void {
   const count = windowCount(bits);
   const half = 1 << (bits - 1);

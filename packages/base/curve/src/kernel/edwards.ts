@@ -1,4 +1,4 @@
-// The encoding that Ed25519 has for points of the curve (RFC 8032 sections 5.1.2 and 5.1.3): y, and the sign of x in the highest bit.
+// The Ed25519 point encoding (RFC 8032 sections 5.1.2 and 5.1.3): y, with the sign of x in the highest bit.
 
 import { D, ONE } from "./constants";
 import { add, invert, laneFromBytes, laneToBytes, multiply, negateWhere, PAIR, square, subtract } from "./field";
@@ -6,7 +6,7 @@ import { fromLanes, toLanes } from "./lanes";
 import { negativeLanes, squareRootOfRatio } from "./ristretto";
 import { CODEC_PAIRS, POWER_PAIRS } from "./scratch";
 
-// Pairs 0 to 4 belong to ristretto.ts. Both lanes hold the same.
+// Pairs 0 to 4 belong to ristretto.ts. Both lanes hold the same value.
 const X: usize = CODEC_PAIRS + 5 * PAIR;
 const Y: usize = CODEC_PAIRS + 6 * PAIR;
 const Z: usize = CODEC_PAIRS + 7 * PAIR;
@@ -14,7 +14,7 @@ const T: usize = CODEC_PAIRS + 8 * PAIR;
 const U: usize = CODEC_PAIRS + 9 * PAIR;
 const V: usize = CODEC_PAIRS + 10 * PAIR;
 
-/** The 32 bytes of a point. The same steps whatever the point. */
+/** Encodes a point as 32 bytes, in constant time. */
 export function encodeEdwards(bytes: usize, p: usize): void {
   toLanes(X, Y, Z, T, p, p);
   invert(Z, Z, POWER_PAIRS);
@@ -26,8 +26,8 @@ export function encodeEdwards(bytes: usize, p: usize): void {
 }
 
 /**
- * The point of 32 bytes; returns 0 where they stand for none. As lenient as the reference's curve library: y may be p or more,
- * and an x of 0 may have a sign.
+ * Decodes a point from 32 bytes, and returns 0 if they are invalid. Like the reference's curve library, it accepts y >=
+ * p, and a sign bit when x is 0.
  */
 export function decodeEdwards(out: usize, bytes: usize): i32 {
   laneFromBytes(Y, 0, bytes);

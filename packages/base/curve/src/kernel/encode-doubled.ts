@@ -1,8 +1,8 @@
-// Encodings of the doubles of many points for one inversion, where each encoding by itself takes a square root. To encode
-// a product, multiply by half the scalar and encode the double.
+// Encodes the doubles of many points with one shared inversion, instead of one square root per point. To encode a
+// product, multiply by half the scalar and encode the double.
 //
-// With e = 2XY, f = Z^2 + dT^2, g = Y^2 + X^2, h = Z^2 - dT^2 the double of a point is (eh : fg : ...) in a form whose
-// encoding (RFC 9496 section 4.3.2) needs 1/(egfh) only. The same steps whatever the points.
+// With e = 2XY, f = Z^2 + dT^2, g = Y^2 + X^2 and h = Z^2 - dT^2, the double of a point is (eh : fg : ...). Encoding it
+// in this form (RFC 9496 section 4.3.2) requires only 1/(egfh). Runs in constant time.
 
 import { D, INVSQRT_A_MINUS_D, ONE, SQRT_M1 } from "./constants";
 import {
@@ -22,7 +22,7 @@ import { POINT } from "./point";
 import { absolute, negativeLanes, zeroLanes } from "./ristretto";
 import { CODEC_PAIRS, POWER_PAIRS } from "./scratch";
 
-/** Bytes of work for two points. */
+/** The working memory per pair of points, in bytes. */
 export const DOUBLED_WORK: usize = 7 * PAIR;
 
 // Pairs 0 to 4 belong to ristretto.ts.
@@ -38,7 +38,7 @@ const MAGIC: usize = CODEC_PAIRS + 13 * PAIR;
 const U: usize = CODEC_PAIRS + 14 * PAIR;
 const V: usize = CODEC_PAIRS + 15 * PAIR;
 
-/** Encodes 2 p for n points, 32 bytes each; `work`: DOUBLED_WORK for every two of them or part of two. */
+/** Encodes 2 p as 32 bytes for each of n points. `work` must hold DOUBLED_WORK bytes per pair of points, rounded up. */
 export function encodeDoubled(bytes: usize, points: usize, n: i32, work: usize): void {
   const pairs = (n + 1) >> 1;
   copy(RUNNING, ONE);
@@ -81,7 +81,7 @@ export function encodeDoubled(bytes: usize, points: usize, n: i32, work: usize):
     const before = e + 6 * PAIR;
     multiply(INVERSE, RUNNING, before);
     multiply(U, eg, fh);
-    // The double is the identity: nothing to invert, and all that follows is zero with an inverse of zero.
+    // If the double is the identity, there is nothing to invert. Using zero as the inverse makes the encoding zero.
     const zero = zeroLanes(U);
     select(U, U, ONE, zero);
     multiply(RUNNING, RUNNING, U);
@@ -89,7 +89,7 @@ export function encodeDoubled(bytes: usize, points: usize, n: i32, work: usize):
     select(INVERSE, INVERSE, V, zero);
     multiply(Z_INVERSE, eg, INVERSE);
     multiply(T_INVERSE, fh, INVERSE);
-    // Rotate by a point of order four where x y would be negative.
+    // Rotate by a point of order four if x y would be negative.
     multiply(U, eg, Z_INVERSE);
     const rotate = negativeLanes(U);
     negate(V, e);

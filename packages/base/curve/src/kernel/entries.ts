@@ -1,5 +1,6 @@
-// Points of tables that many additions are made from. An entry is (y - x) / 2, (y + x) / 2 and dxy of affine coordinates, in
-// the room of one lane: it takes an inversion to make, and a product less to add than a cached point.
+// Table entries for points that are added many times. An entry holds (y - x) / 2, (y + x) / 2 and dxy in affine
+// coordinates, stored as a single lane. Building one takes an inversion, but adding it takes one multiplication fewer
+// than a cached point.
 
 import { D, IDENTITY, ONE } from "./constants";
 import {
@@ -21,17 +22,17 @@ import { toLanes } from "./lanes";
 import { POINT } from "./point";
 import { POINT_PAIRS, POINTS, POWER_PAIRS } from "./scratch";
 
-/** Bytes of an element of one lane. */
+/** The size of a single-lane element in bytes. */
 export const ELEMENT: usize = PAIR / 2;
 
-/** Bytes of an entry. */
+/** The size of an entry in bytes. */
 export const ENTRY: usize = 3 * ELEMENT;
 
 const C: usize = POINT_PAIRS;
 const E: usize = POINT_PAIRS + PAIR;
 const F: usize = POINT_PAIRS + 2 * PAIR;
 
-/** Vectors 2i and 2i + 1 of pairs that lie one after another, from words 2i and 2i + 1 (of eight bytes) of each lane. */
+/** Builds vectors 2i and 2i + 1 of consecutive pairs from the eight-byte words 2i and 2i + 1 of each lane. */
 // @ts-ignore: decorator
 @inline
 export function joinWords(out: usize, a: usize, b: usize, i: i32): void {
@@ -46,7 +47,7 @@ export function joinWords(out: usize, a: usize, b: usize, i: i32): void {
   }
 }
 
-/** The last vector of a pair, from the last word of each lane's element. */
+/** Returns the last vector of a pair, built from the last word of each lane's element. */
 // @ts-ignore: decorator
 @inline
 function lastJoined(a: usize, b: usize): v128 {
@@ -55,7 +56,7 @@ function lastJoined(a: usize, b: usize): v128 {
   return v128.shuffle<i32>(low, v128.load64_zero(b, 32), 0, 4, 1, 5);
 }
 
-/** A pair, from an element of each lane. */
+/** Builds a pair from one element per lane. */
 // @ts-ignore: decorator
 @inline
 function join(out: usize, a: usize, b: usize): void {
@@ -69,7 +70,7 @@ function join(out: usize, a: usize, b: usize): void {
   setLimbs(out, 4, lastJoined(a, b));
 }
 
-/** Vector k of a pair, negated in the lanes of a mask. */
+/** Negates vector k of a pair in the lanes selected by the mask. */
 // @ts-ignore: decorator
 @inline
 function negateLanes(pair: usize, k: i32, negative: v128): void {
@@ -78,9 +79,9 @@ function negateLanes(pair: usize, k: i32, negative: v128): void {
   else setLimbs(pair, k, v128.bitselect(minus(i32x4.splat(0), v, k), v, negative));
 }
 
-/** Two entries as pairs, each negated where its sign is 1. */
+/** Loads two entries as pairs, negating each one if its sign is 1. */
 export function joinEntries(out: usize, a: usize, signA: usize, b: usize, signB: usize): void {
-  // Minus a point: y - x and y + x change places, dxy its sign.
+  // Negating a point swaps y - x with y + x and negates dxy.
   const crossA = signA * ELEMENT;
   const crossB = signB * ELEMENT;
   join(out, a + crossA, b + crossB);
@@ -115,12 +116,12 @@ function storeLane(out: usize, pair: usize, lane: usize): void {
   }
 }
 
-/** Bytes of work `makeEntries` needs. */
+/** Returns the working memory that `makeEntries` needs, in bytes. */
 export function entriesWork(n: i32): usize {
   return <usize>((n + 1) >> 1) * PAIR;
 }
 
-/** Entries of n points, at the price of one inversion. */
+/** Converts n points to entries with a single inversion. */
 export function makeEntries(out: usize, points: usize, n: i32, work: usize): void {
   const last = points + <usize>(n - 1) * POINT;
   const x = POINTS;

@@ -1,26 +1,27 @@
-// Field arithmetic of field.ts with fused multiply-add of doubles (WebAssembly relaxed SIMD), the faster of the two.
+// The faster SIMD backend for field.ts, using fused multiply-add on doubles (WebAssembly relaxed SIMD).
 //
-// An element is five limbs of 51 bits, each a double holding an integer from -2^50 to 2^50 (and up to 2^16
-// more: "one unit"). Vector k of a pair holds (A[k], B[k]). Sums and differences of units are exact without any carry, up to
+// An element has five 51-bit limbs. Each is a double that holds an integer from -2^50 to 2^50, plus up to 2^16; this
+// bound is "one unit". Vector k of a pair holds (A[k], B[k]). Sums and differences are exact without carrying, up to
 // eight units.
 //
-// A product of two limbs has up to 102 bits. h = a b + C1 rounds it to a multiple of 2^51, because that is the unit in
-// the last place between 2^103 and 2^104; a b + (C1 + C2 - h) is then what is left, exactly, plus C2 = 1.5 2^52. The bits
-// of both, read as integers, are linear in their value: they are summed as integers and the constants taken off at the
-// end. This holds while |a b| < 2^102: products of three units (3 x 1, or 1.7 x 1.7), not of 2 x 2.
+// A product of two limbs has up to 102 bits. h = a b + C1 rounds it to a multiple of 2^51, which is the unit in the
+// last place between 2^103 and 2^104. Then a b + (C1 + C2 - h) is the exact remainder plus C2 = 1.5 2^52. The bit
+// patterns of both results, read as integers, are linear in their values, so they are summed as integers and the
+// constants are subtracted at the end. This requires |a b| < 2^102, which allows products of three units (3 x 1 or 1.7
+// x 1.7) but not 2 x 2.
 
 const C1: u64 = 0x4668000000000000; // bits of 1.5 2^103
 const C1_PLUS_C2: u64 = 0x4668000000000003;
 const C2: u64 = 0x4338000000000000; // bits of 1.5 2^52
 
-/** a b + C1: in its bits, the multiple of 2^51 next to a b. */
+/** Returns a b + C1, whose bits encode the multiple of 2^51 nearest to a b. */
 // @ts-ignore: decorator
 @inline
 function high(a: v128, b: v128, c1: v128): v128 {
   return f64x2.relaxed_madd(a, b, c1);
 }
 
-/** C2 + a b minus that multiple. */
+/** Returns C2 + a b minus the multiple that `high` returned. */
 // @ts-ignore: decorator
 @inline
 function low(a: v128, b: v128, h: v128, c12: v128): v128 {
@@ -33,12 +34,12 @@ function plus64(a: v128, b: v128): v128 {
   return i64x2.add(a, b);
 }
 
-/** v, calculated here and not where it is used first (see scripts/kernel/in-order.ts). */
+/** Returns v, forcing it to be computed here instead of at its first use (see scripts/kernel/in-order.ts). */
 // @ts-ignore: decorator
 @external("compiler", "inOrder")
 declare function inOrder(v: v128): v128;
 
-/** a + b at once: many products waiting to be summed do not fit into registers. */
+/** Computes a + b immediately, because deferring the sums would leave too many products to fit in registers. */
 // @ts-ignore: decorator
 @inline
 function sum(a: v128, b: v128): v128 {
@@ -46,23 +47,23 @@ function sum(a: v128, b: v128): v128 {
 }
 
 /**
- * What takes the constants of the terms off column k, and 19 times those of column k + 5, which is folded onto it. It also
- * adds limb k of 2^9 p, so that the column is positive whatever was summed (below 2^59), and 2^50, which `balanced` takes off
- * again to leave limbs around 0.
+ * Returns the offset that cancels the constants in the terms of column k, and 19 times those of column k + 5, which is
+ * folded into it. The offset also adds limb k of 2^9 p, which makes the column positive for any sum below 2^59, and
+ * 2^50, which `balanced` subtracts again to center the limbs on 0.
  */
 function columnOffset(k: i32, lows: u64, highs: u64, lowsAbove: u64, highsAbove: u64): u64 {
   const p: u64 = k == 0 ? 0x7ffffffffffed : 0x7ffffffffffff;
   return (p << 9) + (1 << 50) - (lows + 19 * lowsAbove) * C2 - (highs + 19 * highsAbove) * C1;
 }
 
-// Constants are kept in memory, both lanes: engines make them anew at each use otherwise.
+// Constants are stored in memory for both lanes. Otherwise engines rebuild them at every use.
 const CONSTANTS: usize = memory.data(16 * 11, 16);
 const PRODUCT_OFFSETS: usize = memory.data(16 * 5, 16);
 const SQUARE_OFFSETS: usize = memory.data(16 * 5, 16);
-/** Those of products that are added to others and taken off, which are positive enough. */
+/** The offsets for products that are added to or subtracted from other columns, which are already positive enough. */
 const BARE_OFFSETS: usize = memory.data(16 * 5, 16);
 const BARE_SQUARE_OFFSETS: usize = memory.data(16 * 5, 16);
-/** What makes columns of the limbs of an element, each plus C2. */
+/** The offsets that convert an element's limbs, each plus C2, to columns. */
 const LIMB_OFFSETS: usize = memory.data(16 * 5, 16);
 
 // @ts-ignore: decorator
@@ -82,7 +83,7 @@ function setBoth(address: usize, value: u64): void {
   store<u64>(address, value, 8);
 }
 
-/** Fills the constants; before anything else. */
+/** Initializes the constants. Must be called first. */
 export function prepare(): void {
   setBoth(CONSTANTS, C1);
   setBoth(CONSTANTS + 16, C1_PLUS_C2);
@@ -95,12 +96,12 @@ export function prepare(): void {
   setBoth(CONSTANTS + 128, reinterpret<u64>(<f64>8.43769498715119e-15)); // 19 times that
   setBoth(CONSTANTS + 144, 19);
   setBoth(CONSTANTS + 160, C2);
-  // Terms of the low halves in columns 0 to 8; the high halves of column k go to k + 1.
+  // Count the low-half terms in columns 0 to 8. The high halves of column k go to column k + 1.
   for (let k: i32 = 0; k < 5; k++) {
     const at = 16 * <usize>k;
     const ofNothing = columnOffset(k, 0, 0, 0, 0);
     const ofProduct = columnOffset(k, k + 1, k, 4 - k, 5 - k);
-    // Of a square, each product of two different limbs is one term.
+    // In a square, each product of two different limbs is a single term.
     const ofSquare = columnOffset(k, (k + 2) >> 1, (k + 1) >> 1, (5 - k) >> 1, (6 - k) >> 1);
     setBoth(PRODUCT_OFFSETS + at, ofProduct);
     setBoth(BARE_OFFSETS + at, ofProduct - ofNothing);
@@ -116,14 +117,14 @@ function times19(v: v128): v128 {
   return i64x2.add(v, i64x2.add(i64x2.shl(v, 1), i64x2.shl(v, 4)));
 }
 
-/** The double of an integer below 2^52, less 2^50: its bits are those of 2^52 and itself. */
+/** Converts an integer below 2^52 to a double, by ORing it into the bits of 2^52, and subtracts 2^50. */
 // @ts-ignore: decorator
 @inline
 function balanced(v: v128, exponent: v128, bias: v128): v128 {
   return f64x2.sub(v128.or(v, exponent), bias);
 }
 
-/** The largest limb of a pair, in units: for the kernel that counts. */
+/** Returns the largest limb of a pair, in units. Used by the counting kernel. */
 export function largestLimb(a: usize): f64 {
   let largest: f64 = 0;
   for (let i: usize = 0; i < 80; i += 8) largest = max(largest, abs(load<f64>(a + i)));
@@ -137,7 +138,7 @@ function carryColumns(out: usize, z0: v128, z1: v128, z2: v128, z3: v128, z4: v1
   const mask = constant(2);
   const exponent = constant(3);
   const bias = constant(4);
-  // The carries are below 2^11, so one round leaves limbs below 2^51 + 2^16; and fit a product of 32 bits.
+  // The carries are below 2^11, so they fit a 32-bit multiplication, and one round leaves limbs below 2^51 + 2^16.
   const carry4 = i32x4.mul(i64x2.shr_u(z4, 51), constant(9));
   v128.store(out, balanced(plus64(v128.and(z0, mask), carry4), exponent, bias), 0);
   v128.store(out, balanced(plus64(v128.and(z1, mask), i64x2.shr_u(z0, 51)), exponent, bias), 16);
@@ -146,17 +147,17 @@ function carryColumns(out: usize, z0: v128, z1: v128, z2: v128, z3: v128, z4: v1
   v128.store(out, balanced(plus64(v128.and(z4, mask), i64x2.shr_u(z3, 51)), exponent, bias), 64);
 }
 
-/** What becomes of the five columns of a product. */
+/** Selects how the five columns of a product are stored. */
 export enum Columns {
-  /** They are carried. */
+  /** Carry the columns. */
   Carried,
-  /** They are kept as they are, for a later sum. */
+  /** Store the columns uncarried, for a later sum. */
   Kept,
-  /** They are taken off other columns and added to them, and both are carried. */
+  /** Compute the difference from and the sum with other columns, and carry both. */
   Spread,
 }
 
-/** Stores five columns as `columns` says. */
+/** Stores five columns as specified by `columns`. */
 // @ts-ignore: decorator
 @inline
 function finish(
@@ -194,7 +195,7 @@ function finish(
   } else carryColumns(out, z0, z1, z2, z3, z4);
 }
 
-/** out = a b; or with `Spread`: out = others - a b, second = others + a b. */
+/** out = a b. With `Spread`, out = others - a b and second = others + a b. */
 // @ts-ignore: decorator
 @inline
 export function product(columns: Columns, out: usize, a: usize, b: usize, second: usize, others: usize): void {
@@ -207,7 +208,7 @@ export function product(columns: Columns, out: usize, a: usize, b: usize, second
   const c1 = constant(0);
   const c12 = constant(1);
   let p: v128;
-  // Row by row, so that one limb of a is in a register at a time.
+  // Work row by row, so that only one limb of a is in a register at a time.
   const a0 = v128.load(a, 0);
   p = high(a0, b0, c1);
   let z0 = inOrder(low(a0, b0, p, c12));
@@ -288,7 +289,7 @@ export function product(columns: Columns, out: usize, a: usize, b: usize, second
   p = high(a4, b4, c1);
   z8 = sum(z8, low(a4, b4, p, c12));
   let z9 = p;
-  // 2^255 is 19.
+  // Fold the upper columns, using 2^255 = 19 (mod p).
   z0 = sum(z0, plus64(offset(offsets, 0), times19(z5)));
   z1 = sum(z1, plus64(offset(offsets, 1), times19(z6)));
   z2 = sum(z2, plus64(offset(offsets, 2), times19(z7)));
@@ -302,12 +303,12 @@ export function multiply(out: usize, a: usize, b: usize): void {
   product(Columns.Carried, out, a, b, 0, 0);
 }
 
-/** out = a b, to be used by `spread` or `fromColumns` only. */
+/** out = a b in column form, which only `spread` and `fromColumns` accept. */
 export function multiplyToColumns(out: usize, a: usize, b: usize): void {
   product(Columns.Kept, out, a, b, 0, 0);
 }
 
-/** difference = c - a b, sum = c + a b, with c in columns: nothing else is to be carried. */
+/** difference = c - a b and sum = c + a b, with c in column form. The results need no further carrying. */
 export function spread(difference: usize, sum: usize, c: usize, a: usize, b: usize): void {
   product(Columns.Spread, difference, a, b, sum, c);
 }
@@ -319,7 +320,7 @@ function columnOfLimb(out: usize, a: usize, k: i32): void {
   v128.store(out + at, plus64(f64x2.add(v128.load(a + at), constant(10)), offset(LIMB_OFFSETS, k)));
 }
 
-/** out = a, of one unit, in columns. */
+/** Converts a one-unit element to column form. */
 // @ts-ignore: decorator
 @inline
 export function toColumns(out: usize, a: usize): void {
@@ -330,14 +331,14 @@ export function toColumns(out: usize, a: usize): void {
   columnOfLimb(out, a, 4);
 }
 
-/** out = a, from columns. */
+/** Converts from column form to a carried element. */
 export function fromColumns(out: usize, a: usize): void {
   carryColumns(out, v128.load(a, 0), v128.load(a, 16), v128.load(a, 32), v128.load(a, 48), v128.load(a, 64));
 }
 
 /**
- * out = a^(2^n), a of one unit, n at least 1; in registers from one square to the next. Unless `Carried`, one square, which ends
- * as a `product` does.
+ * out = a^(2^n), for a of one unit and n >= 1. Intermediate squares stay in registers. If `columns` is not `Carried`,
+ * computes a single square and stores it as `product` does.
  */
 // @ts-ignore: decorator
 @inline
@@ -411,7 +412,7 @@ export function squares(columns: Columns, out: usize, a: usize, n: i32, second: 
     p = high(a4, a4, c1);
     z8 = sum(z8, low(a4, a4, p, c12));
     let z9 = p;
-    // 2^255 is 19.
+    // Fold the upper columns, using 2^255 = 19 (mod p).
     z0 = sum(z0, plus64(offset(offsets, 0), times19(z5)));
     z1 = sum(z1, plus64(offset(offsets, 1), times19(z6)));
     z2 = sum(z2, plus64(offset(offsets, 2), times19(z7)));
@@ -424,7 +425,7 @@ export function squares(columns: Columns, out: usize, a: usize, n: i32, second: 
     const mask = constant(2);
     const exponent = constant(3);
     const bias = constant(4);
-    // The carries are below 2^11, so one round leaves limbs below 2^51 + 2^16; and fit a product of 32 bits.
+    // The carries are below 2^11, so they fit a 32-bit multiplication, and one round leaves limbs below 2^51 + 2^16.
     const carry4 = i32x4.mul(i64x2.shr_u(z4, 51), constant(9));
     a0 = balanced(plus64(v128.and(z0, mask), carry4), exponent, bias);
     a1 = balanced(plus64(v128.and(z1, mask), i64x2.shr_u(z0, 51)), exponent, bias);
@@ -439,12 +440,12 @@ export function squares(columns: Columns, out: usize, a: usize, n: i32, second: 
   v128.store(out, a4, 64);
 }
 
-/** out = a^(2^n), a of one unit, n at least 1. */
+/** out = a^(2^n), for a of one unit and n >= 1. */
 export function squareTimes(out: usize, a: usize, n: i32): void {
   squares(Columns.Carried, out, a, n, 0, 0);
 }
 
-/** What a limb passes on: the nearest multiple of 2^51. */
+/** Returns a limb's carry, which is the nearest multiple of 2^51. */
 // @ts-ignore: decorator
 @inline
 function carryOf(v: v128, c1: v128): v128 {
@@ -454,11 +455,11 @@ function carryOf(v: v128, c1: v128): v128 {
 // @ts-ignore: decorator
 @inline
 function carriedOn(v: v128, own: v128, previous: v128, factor: v128): v128 {
-  // A product with a power of two (times 19) is exact: fused or not, the same.
+  // Multiplying by a power of two (times 19) is exact, so the result is the same whether or not it is fused.
   return f64x2.relaxed_madd(previous, factor, f64x2.sub(v, own));
 }
 
-/** Brings limbs of up to eight units to one and stores the pair. */
+/** Carries limbs of up to eight units down to one unit and stores the pair. */
 // @ts-ignore: decorator
 @inline
 export function carryAndStore(out: usize, v0: v128, v1: v128, v2: v128, v3: v128, v4: v128): void {
@@ -479,12 +480,12 @@ export function carryAndStore(out: usize, v0: v128, v1: v128, v2: v128, v3: v128
 // @ts-ignore: decorator
 @inline
 function limb(pair: usize, lane: i32, i: i32): u64 {
-  // Plus 2^6 p, to make it positive: |limb| is below 2^53.
+  // Add 2^6 p to make the limb positive. Its magnitude is below 2^53.
   const p: i64 = i == 0 ? 0x7ffffffffffed : 0x7ffffffffffff;
   return <u64>(<i64>load<f64>(pair + ((<usize>i) << 4) + ((<usize>lane) << 3)) + (p << 6));
 }
 
-/** The canonical 32 bytes (little endian) of one lane. */
+/** Writes one lane as 32 canonical little-endian bytes. */
 export function laneToBytes(out: usize, pair: usize, lane: i32): void {
   const M: u64 = 0x7ffffffffffff;
   let h0 = limb(pair, lane, 0);
@@ -533,7 +534,7 @@ function setLimb(pair: usize, lane: i32, i: i32, value: u64): void {
   store<f64>(pair + ((<usize>i) << 4) + ((<usize>lane) << 3), <f64>(<i64>value));
 }
 
-/** One lane from 32 bytes, ignoring the highest bit; values p..2^255-1 are taken as they are. */
+/** Loads one lane from 32 bytes, ignoring the highest bit. Values from p to 2^255-1 are accepted unreduced. */
 export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
   const M: u64 = 0x7ffffffffffff;
   const b0 = load<u64>(bytes, 0);
@@ -545,7 +546,7 @@ export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
   let h2 = ((b1 >> 38) | (b2 << 26)) & M;
   let h3 = ((b2 >> 25) | (b3 << 39)) & M;
   let h4 = (b3 >> 12) & M;
-  // Balance around 0: what is 2^50 or more goes 2^51 down and carries one.
+  // Center the limbs on 0: if a limb is 2^50 or more, subtract 2^51 and carry one.
   let c = (h0 + (1 << 50)) >> 51;
   h0 -= c << 51;
   h1 += c;
@@ -568,16 +569,16 @@ export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
   setLimb(pair, lane, 4, h4);
 }
 
-// What point.ts does with single vectors of a pair.
+// Operations on the individual vectors of a pair, used by point.ts.
 
-/** (A, B) to (B, A). */
+/** Swaps (A, B) to (B, A). */
 // @ts-ignore: decorator
 @inline
 export function swapLanes(v: v128): v128 {
   return v128.shuffle<i64>(v, v, 1, 0);
 }
 
-/** Lane A of the first, lane B of the second. */
+/** Returns lane A of `a` and lane B of `b`. */
 // @ts-ignore: decorator
 @inline
 export function blendLanes(a: v128, b: v128): v128 {
@@ -602,21 +603,21 @@ export function minusMany(a: v128, b: v128, _k: i32): v128 {
   return f64x2.sub(a, b);
 }
 
-/** Lane A negated, lane B as it is. */
+/** Negates lane A and leaves lane B unchanged. */
 // @ts-ignore: decorator
 @inline
 export function negateA(v: v128, _k: i32): v128 {
   return v128.xor(v, constant(5));
 }
 
-/** Lane A, and 0 in lane B. */
+/** Keeps lane A and zeroes lane B. */
 // @ts-ignore: decorator
 @inline
 export function onlyA(v: v128): v128 {
   return v128.and(v, constant(6));
 }
 
-/** All ones in the lanes whose bit of `lanes` is set (1: A, 2: B). */
+/** Returns a mask of all ones in each lane whose bit is set in `lanes` (1: A, 2: B). */
 // @ts-ignore: decorator
 @inline
 export function laneMask(lanes: i32): v128 {

@@ -1,5 +1,6 @@
-// The products of field.ts, written out where they are used, in the form with fused multiply-add. There a call is an eighth of
-// a product's time; written out, each takes 1.6 KB of the module. For the few point formulas that most time is spent in.
+// Inlined versions of the multiplications in field.ts, for the fused multiply-add variant. In that variant, call
+// overhead is an eighth of a multiplication's time. Each inlined copy adds 1.6 KB to the module, so only the hottest
+// point formulas use them.
 
 import * as field from "./field";
 import { count, FUSED, limbs, plus, setLimbs } from "./field";
@@ -41,7 +42,10 @@ export function square(out: usize, a: usize): void {
   } else field.square(out, a);
 }
 
-/** difference = a^2 - b^2, of one unit, and sum = a^2 + b^2, of two at most. `scratch`: a pair. Not in the form without vectors. */
+/**
+ * difference = a^2 - b^2 (one unit) and sum = a^2 + b^2 (at most two units). `scratch` must hold one pair. Not
+ * available in the non-SIMD variant.
+ */
 // @ts-ignore: decorator
 @inline
 export function spreadSquares(difference: usize, sum: usize, a: usize, b: usize, scratch: usize): void {

@@ -1,13 +1,13 @@
-// Field arithmetic of field.ts with integers (WebAssembly SIMD), for engines without fused multiply-add.
+// The integer backend for field.ts (WebAssembly SIMD), for engines without fused multiply-add.
 //
-// An element is ten unsigned limbs of alternately 26 and 25 bits (radix 2^25.5). Vector k of a pair holds
-// (A[2k], B[2k], A[2k+1], B[2k+1]), so that the low halves of two vectors multiply even limbs and the high halves odd
-// ones, both elements in one instruction.
+// An element has ten unsigned limbs that alternate between 26 and 25 bits (radix 2^25.5). Vector k of a pair holds
+// (A[2k], B[2k], A[2k+1], B[2k+1]). The low halves of two vectors therefore multiply the even limbs and the high halves
+// multiply the odd limbs, for both elements in one instruction.
 //
-// Bounds. One "unit" is the size of a limb just carried: 2^26 (even) or 2^25 (odd), and a little more (0.4 %).
-// A product takes a left operand of at most 5.6 units and a right one of at most 3.36 units (19 times a limb must
-// fit 32 bits), a square 2 units; results are one unit. A sum adds units, `minus` adds two units to those of its left
-// side and takes one unit on its right.
+// Bounds: one "unit" is the size of a freshly carried limb, 2^26 (even) or 2^25 (odd), plus 0.4%. A multiplication
+// accepts a left operand of up to 5.6 units and a right operand of up to 3.36 units, because 19 times a limb must fit
+// in 32 bits. A square accepts 2 units. Both produce one unit. A sum adds the units of its operands. `minus` accepts
+// one unit on the right and adds two units to its left operand.
 
 // @ts-ignore: decorator
 @inline
@@ -21,7 +21,7 @@ function setLimbs(pair: usize, k: i32, v: v128): void {
   v128.store(pair + ((<usize>k) << 4), v);
 }
 
-// Constants are kept in memory: engines make them anew at each use otherwise.
+// Constants are stored in memory. Otherwise engines rebuild them at every use.
 const CONSTANTS: usize = memory.data<u32>(
   [
     0x3ffffff, 0, 0x3ffffff, 0, // 26 bits
@@ -32,7 +32,7 @@ const CONSTANTS: usize = memory.data<u32>(
     0xffffffff, 0, 0xffffffff, 0, // lane A
     0x7ffffda, 0x7ffffda, 0x3fffffe, 0x3fffffe, // 2 p, vector 0
     0x7fffffe, 0x7fffffe, 0x3fffffe, 0x3fffffe, // 2 p, vectors 1 to 4
-    0x7ffffdb, 0, 0x3ffffff, 0, // the same plus 1, in lane A
+    0x7ffffdb, 0, 0x3ffffff, 0, // the limbs of 2 p plus 1, in lane A
     0x7ffffff, 0, 0x3ffffff, 0,
   ],
   16,
@@ -74,14 +74,14 @@ function sum10(a: v128, b: v128, c: v128, d: v128, e: v128, f: v128, g: v128, h:
   return i64x2.add(i64x2.add(i64x2.add(i64x2.add(sum6(a, b, c, d, e, f), g), h), i), j);
 }
 
-/** (A, B, A', B') to (B, A, B', A'). */
+/** Swaps (A, B, A', B') to (B, A, B', A'). */
 // @ts-ignore: decorator
 @inline
 export function swapLanes(v: v128): v128 {
   return v128.shuffle<i32>(v, v, 1, 0, 3, 2);
 }
 
-/** Lane A of the first, lane B of the second. */
+/** Returns lane A of `a` and lane B of `b`. */
 // @ts-ignore: decorator
 @inline
 export function blendLanes(a: v128, b: v128): v128 {
@@ -130,7 +130,7 @@ function reduceColumns(
 ): void {
   const m26 = constant(0);
   const m25 = constant(1);
-  // Two chains at once (from limb 0 and from limb 4) to halve the latency.
+  // Run two carry chains in parallel (from limbs 0 and 4) to halve the latency.
   z1 = i64x2.add(z1, i64x2.shr_u(z0, 26));
   z0 = v128.and(z0, m26);
   z5 = i64x2.add(z5, i64x2.shr_u(z4, 26));
@@ -164,7 +164,7 @@ function reduceColumns(
   setLimbs(out, 4, pack(z8, z9));
 }
 
-/** out = a b in both lanes; a up to 5.6 units, b up to 3.36. */
+/** out = a b in both lanes, for a of up to 5.6 units and b of up to 3.36. */
 export function multiply(out: usize, a: usize, b: usize): void {
   const x0 = limbs(a, 0);
   const x1 = limbs(a, 1);
@@ -176,8 +176,8 @@ export function multiply(out: usize, a: usize, b: usize): void {
   const y2 = limbs(b, 2);
   const y3 = limbs(b, 3);
   const y4 = limbs(b, 4);
-  // A product of two odd limbs lands half a bit too low, so it counts twice: e holds (even, 2 odd), s (odd, even);
-  // E and S are 19 times those, for products that wrap.
+  // A product of two odd limbs lands half a bit too low, so it is doubled. e holds (even, 2 odd) and s holds (odd,
+  // even). E and S are 19 times those, for products that wrap around.
   const e0 = timesTwoHigh(y0);
   const e1 = timesTwoHigh(y1);
   const e2 = timesTwoHigh(y2);
@@ -210,7 +210,7 @@ export function multiply(out: usize, a: usize, b: usize): void {
   reduceColumns(out, z0, z1, z2, z3, z4, z5, z6, z7, z8, z9);
 }
 
-/** out = a^2 in both lanes; a up to 2 units. */
+/** out = a^2 in both lanes, for a of up to 2 units. */
 export function square(out: usize, a: usize): void {
   const x0 = limbs(a, 0);
   const x1 = limbs(a, 1);
@@ -259,7 +259,7 @@ function negateColumnA(z: v128, bias: i64): v128 {
   return i64x2.add(v128.xor(z, i64x2(-1, 0)), i64x2.replace_lane(i64x2.splat(0), 0, bias + 1));
 }
 
-/** out = (-a^2 in lane A, a^2 in lane B), one unit each: the sign costs less before the carries than after. */
+/** out = (-a^2 in lane A, a^2 in lane B), one unit each. Negating before the carries is cheaper than after. */
 export function squareNegateA(out: usize, a: usize): void {
   const x0 = limbs(a, 0);
   const x1 = limbs(a, 1);
@@ -318,14 +318,14 @@ export function squareNegateA(out: usize, a: usize): void {
   );
 }
 
-/** Bits of each limb kept by a carry. */
+/** Returns the mask of the bits that each limb keeps after a carry. */
 // @ts-ignore: decorator
 @inline
 function limbMask(): v128 {
   return constant(4);
 }
 
-/** What each limb of one vector passes on. */
+/** Returns the carry out of each limb in a vector. */
 // @ts-ignore: decorator
 @inline
 function carriesOf(v: v128): v128 {
@@ -338,7 +338,7 @@ function carriesInto(previous: v128, current: v128): v128 {
   return v128.shuffle<i64>(previous, current, 1, 2);
 }
 
-/** Carries five vectors of 32-bit limbs, whatever their size, to one unit each and stores the pair. */
+/** Carries five vectors of 32-bit limbs of any size to one unit each, and stores the pair. */
 // @ts-ignore: decorator
 @inline
 export function carryAndStore(out: usize, v0: v128, v1: v128, v2: v128, v3: v128, v4: v128): void {
@@ -355,7 +355,7 @@ export function carryAndStore(out: usize, v0: v128, v1: v128, v2: v128, v3: v128
   setLimbs(out, 4, i32x4.add(v128.and(v4, m), carriesInto(c3, c4)));
 }
 
-/** Limbs of 16 p in vector k: more than any limb subtracted from it. */
+/** Returns vector k of 16 p, whose limbs exceed any limb that is subtracted from them. */
 // @ts-ignore: decorator
 @inline
 function sixteenP(k: i32): v128 {
@@ -364,14 +364,14 @@ function sixteenP(k: i32): v128 {
     : i32x4(0x3ffffff0, 0x3ffffff0, 0x1ffffff0, 0x1ffffff0);
 }
 
-/** Limbs of 2 p in vector k. */
+/** Returns vector k of 2 p. */
 // @ts-ignore: decorator
 @inline
 function twoP(k: i32): v128 {
   return k == 0 ? constant(6) : constant(7);
 }
 
-// What point.ts and field.ts do with single vectors of a pair.
+// Operations on the individual vectors of a pair, used by point.ts and field.ts.
 
 // @ts-ignore: decorator
 @inline
@@ -379,35 +379,35 @@ export function plus(a: v128, b: v128): v128 {
   return i32x4.add(a, b);
 }
 
-/** a - b of vectors k, b of one unit. */
+/** Returns a - b for vector k. b must be at most one unit. */
 // @ts-ignore: decorator
 @inline
 export function minus(a: v128, b: v128, k: i32): v128 {
   return i32x4.add(a, i32x4.sub(twoP(k), b));
 }
 
-/** a - b of vectors k, b of up to sixteen units; to be carried. */
+/** Returns a - b for vector k. b may be up to sixteen units, and the result must be carried. */
 // @ts-ignore: decorator
 @inline
 export function minusMany(a: v128, b: v128, k: i32): v128 {
   return i32x4.add(a, i32x4.sub(sixteenP(k), b));
 }
 
-/** Lane A of vector k negated, lane B as it is. */
+/** Negates lane A of vector k and leaves lane B unchanged. */
 // @ts-ignore: decorator
 @inline
 export function negateA(v: v128, k: i32): v128 {
   return i32x4.add(v128.xor(v, constant(5)), k == 0 ? constant(8) : constant(9));
 }
 
-/** Lane A, and 0 in lane B. */
+/** Keeps lane A and zeroes lane B. */
 // @ts-ignore: decorator
 @inline
 export function onlyA(v: v128): v128 {
   return v128.and(v, constant(5));
 }
 
-/** All ones in the lanes whose bit of `lanes` is set (1: A, 2: B). */
+/** Returns a mask of all ones in each lane whose bit is set in `lanes` (1: A, 2: B). */
 // @ts-ignore: decorator
 @inline
 export function laneMask(lanes: i32): v128 {
@@ -426,7 +426,7 @@ function limb(pair: usize, lane: i32, i: i32): u64 {
   return load<u32>(pair + ((<usize>(i >> 1)) << 4) + ((<usize>(i & 1)) << 3) + ((<usize>lane) << 2));
 }
 
-/** The canonical 32 bytes (little endian) of one lane; limbs up to 2^30. */
+/** Writes one lane as 32 canonical little-endian bytes. Limbs may be up to 2^30. */
 export function laneToBytes(out: usize, pair: usize, lane: i32): void {
   let h0 = limb(pair, lane, 0);
   let h1 = limb(pair, lane, 1);
@@ -504,7 +504,7 @@ function setLimb(pair: usize, lane: i32, i: i32, value: u64): void {
   store<u32>(pair + ((<usize>(i >> 1)) << 4) + ((<usize>(i & 1)) << 3) + ((<usize>lane) << 2), <u32>value);
 }
 
-/** One lane from 32 bytes, ignoring the highest bit; values p..2^255-1 are taken as they are. */
+/** Loads one lane from 32 bytes, ignoring the highest bit. Values from p to 2^255-1 are accepted unreduced. */
 export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
   const b0 = load<u64>(bytes, 0);
   const b1 = load<u64>(bytes, 8);

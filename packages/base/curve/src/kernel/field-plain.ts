@@ -1,23 +1,24 @@
-// Field arithmetic of field.ts with single doubles, for engines without SIMD, and for those without WebAssembly: nothing but
-// additions and products of doubles is what becomes the fastest JavaScript.
+// The non-SIMD backend for field.ts, for engines without SIMD or without WebAssembly. It uses only addition and
+// multiplication of doubles, because those translate to the fastest JavaScript.
 //
-// An element is twelve limbs, limb i a double that is a multiple of 2^ceil(21.25 i): so a product of two limbs is already
-// where it belongs, and a carry needs no shift (Bernstein, "Curve25519: new Diffie-Hellman speed records", 2006, section 4).
-// A pair is one element after the other.
+// An element has twelve limbs. Limb i is a double that is a multiple of 2^ceil(21.25 i), so a product of two limbs
+// already has the right scale and a carry needs no shift (Bernstein, "Curve25519: new Diffie-Hellman speed records",
+// 2006, section 4). A pair is two consecutive elements.
 //
-// A limb just carried is at most half as large as the unit of the next: "one unit". Sums and differences need no carry: a
-// product is exact while the units of its factors, multiplied, stay below 16.4, where a column reaches 2^53 times its unit.
+// A freshly carried limb is at most half the scale of the next limb; this bound is "one unit". Sums and differences
+// need no carry. A multiplication is exact as long as the product of its operands' units is below 16.4, at which point
+// a column reaches 2^53 times its scale.
 
-/** Bytes of an element. */
+/** The size of an element in bytes. */
 export const ELEMENT: usize = 96;
 
-/** 19 / 2^255: what takes limbs from 2^255 up to where they fold. */
+/** 19 / 2^255, the factor that folds limbs at or above 2^255 back into range. */
 const FOLD: f64 = 3.281744050935889e-76;
 
-/** Elements of a pair that are worked on: one where the second is not asked for. */
+/** The number of elements in a pair to process: 1 if the second is not needed, and 2 otherwise. */
 let elements: i32 = 2;
 
-/** Works on lane A alone from now on, or on both again. */
+/** Restricts subsequent operations to lane A, or enables both lanes again. */
 export function useOnlyA(alone: bool): void {
   elements = alone ? 1 : 2;
 }
@@ -28,14 +29,14 @@ function power(exponent: i32): f64 {
   return reinterpret<f64>((<u64>(exponent + 1023)) << 52);
 }
 
-/** Limb i is a multiple of 2 to the power of this. */
+/** Returns the exponent e for which limb i is a multiple of 2^e. */
 // @ts-ignore: decorator
 @inline
 function start(i: i32): i32 {
   return (85 * i + 3) >> 2;
 }
 
-/** What limb k passes on: the next multiple of the following limb's unit. */
+/** Returns limb k's carry, which is the nearest multiple of the next limb's scale. */
 // @ts-ignore: decorator
 @inline
 function carryOf(v: f64, k: i32): f64 {
@@ -43,7 +44,7 @@ function carryOf(v: f64, k: i32): f64 {
   return v + c - c;
 }
 
-/** Carries twelve columns to one unit, in two chains at once, and stores them. */
+/** Carries twelve columns to one unit, using two parallel chains, and stores them. */
 // @ts-ignore: decorator
 @inline
 function carryAndStore(
@@ -118,7 +119,7 @@ function carryAndStore(
   store<f64>(out, z11, 88);
 }
 
-/** The largest limb of a pair, in units: for the kernel that counts. */
+/** Returns the largest limb of a pair, in units. Used by the counting kernel. */
 export function largestLimb(a: usize): f64 {
   let largest: f64 = 0;
   for (let i: i32 = 0; i < 12; i++) {
@@ -192,7 +193,7 @@ function multiplyElement(out: usize, a: usize, b: usize): void {
   carryAndStore(out, z0, z1, z2, z3, z4, z5, z6, z7, z8, z9, z10, z11);
 }
 
-/** a^(2^n), n at least 1; in registers from one square to the next. */
+/** out = a^(2^n), for n >= 1. Intermediate squares stay in registers. */
 function squareElementTimes(out: usize, a: usize, n: i32): void {
   let a0 = load<f64>(a, 0);
   let a1 = load<f64>(a, 8);
@@ -336,17 +337,17 @@ export function squareTimes(out: usize, a: usize, n: i32): void {
   if (elements == 2) squareElementTimes(out + ELEMENT, a + ELEMENT, n);
 }
 
-/** out = a + b, elements, not carried. */
+/** out = a + b for single elements, without carrying. */
 export function sum(out: usize, a: usize, b: usize): void {
   for (let i: usize = 0; i < ELEMENT; i += 8) store<f64>(out + i, load<f64>(a + i) + load<f64>(b + i));
 }
 
-/** out = a - b, elements, not carried. */
+/** out = a - b for single elements, without carrying. */
 export function difference(out: usize, a: usize, b: usize): void {
   for (let i: usize = 0; i < ELEMENT; i += 8) store<f64>(out + i, load<f64>(a + i) - load<f64>(b + i));
 }
 
-/** out = a, an element carried. */
+/** Carries a single element. */
 function carryElement(out: usize, a: usize): void {
   carryAndStore(
     out,
@@ -390,13 +391,16 @@ export function negate(out: usize, a: usize): void {
   for (let i: usize = 0; i < 2 * ELEMENT; i += 8) store<f64>(out + i, -load<f64>(a + i));
 }
 
-/** out = a with the lanes changed; apart from it. */
+/** out = a with its lanes swapped. `out` must not overlap `a`. */
 export function swap(out: usize, a: usize): void {
   memory.copy(out, a + ELEMENT, ELEMENT);
   memory.copy(out + ELEMENT, a, ELEMENT);
 }
 
-/** out = b if `chosen` is 1, a if it is 0, `size` bytes of limbs; no branch on the choice. Exact, as sums of limbs are. */
+/**
+ * Copies `size` bytes of limbs from b if `chosen` is 1, or from a if it is 0, without branching. Limb sums are exact,
+ * so the copy is too.
+ */
 export function choose(out: usize, a: usize, b: usize, chosen: i32, size: usize): void {
   const factor = <f64>chosen;
   for (let i: usize = 0; i < size; i += 8) {
@@ -405,7 +409,7 @@ export function choose(out: usize, a: usize, b: usize, chosen: i32, size: usize)
   }
 }
 
-/** out = b in the lanes chosen (bits 1: A, 2: B), else a. */
+/** out = b in the selected lanes (1: A, 2: B), and a in the others. */
 export function select(out: usize, a: usize, b: usize, lanes: i32): void {
   choose(out, a, b, lanes & 1, ELEMENT);
   choose(out + ELEMENT, a + ELEMENT, b + ELEMENT, (lanes >> 1) & 1, ELEMENT);
@@ -417,7 +421,7 @@ function limb(element: usize, i: i32): i32 {
   return <i32>(load<f64>(element + ((<usize>i) << 3)) * power(-start(i)));
 }
 
-/** The canonical 32 bytes (little endian) of one lane. */
+/** Writes one lane as 32 canonical little-endian bytes. */
 export function laneToBytes(out: usize, pair: usize, lane: i32): void {
   const a = pair + <usize>lane * ELEMENT;
   let h0 = limb(a, 0);
@@ -512,7 +516,7 @@ function setLimb(element: usize, i: i32, value: u32): void {
   store<f64>(element + ((<usize>i) << 3), <f64>(<i32>value) * power(start(i)));
 }
 
-/** One lane from 32 bytes, ignoring the highest bit; values p..2^255-1 are taken as they are. */
+/** Loads one lane from 32 bytes, ignoring the highest bit. Values from p to 2^255-1 are accepted unreduced. */
 export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
   const a = pair + <usize>lane * ELEMENT;
   const w0 = load<u32>(bytes, 0);

@@ -1,13 +1,13 @@
-// Arithmetic modulo p = 2^255 - 19, two independent elements ("lanes" A and B) at a time.
+// Arithmetic modulo p = 2^255 - 19 on two independent elements ("lanes" A and B) at a time.
 //
-// There are three ways to hold and multiply them, chosen when the kernel is compiled: vectors of doubles with fused
-// multiply-add (field-fused.ts), vectors of integers (field-integer.ts), and single doubles (field-plain.ts). All have
-// "units": sums and differences need not be carried before a product as long as they keep to what all allow:
+// One of three backends is selected at compile time: vectors of doubles with fused multiply-add (field-fused.ts), vectors of
+// integers (field-integer.ts) or plain doubles (field-plain.ts). Each measures limb sizes in "units". Sums and differences
+// need not be carried before a multiplication if they stay within the bounds that every backend allows:
 //
-//   product: 3 units by 1, in the integer form also 5 by 3; square: 1 unit, in the integer form also 2.
+//   multiplication: 3 units by 1 (the integer backend also allows 5 by 3); square: 1 unit (the integer backend allows 2).
 //
-// Where there are vectors, a pair of elements takes five of them, and what is done with single vectors is here too: the
-// plain form has its own of all that does so (point-plain.ts).
+// In the SIMD backends, a pair of elements occupies five vectors, and this file also exports operations on individual vectors.
+// The plain backend has separate versions of the code that uses them (point-plain.ts).
 
 import * as fused from "./field-fused";
 import * as integer from "./field-integer";
@@ -16,13 +16,13 @@ import * as plain from "./field-plain";
 /** Whether this kernel multiplies with fused multiply-add. */
 export const FUSED: bool = ASC_FEATURE_RELAXED_SIMD;
 
-/** Whether this kernel does without vectors. */
+/** Whether this kernel is built without SIMD. */
 export const PLAIN: bool = !ASC_FEATURE_SIMD;
 
-/** Bytes of a pair of field elements. */
+/** The size of a pair of field elements in bytes. */
 export const PAIR: usize = PLAIN ? 192 : 80;
 
-/** Vector k of a pair. */
+/** Returns vector k of a pair. */
 // @ts-ignore: decorator
 @inline
 export function limbs(pair: usize, k: i32): v128 {
@@ -35,10 +35,10 @@ export function setLimbs(pair: usize, k: i32, v: v128): void {
   v128.store(pair + ((<usize>k) << 4), v);
 }
 
-/** Field multiplications so far, two for each pair, in a kernel compiled to count them. */
+/** The number of field multiplications so far (two per pair). Only the counting kernel updates it. */
 export let counted: f64 = 0;
 
-/** The largest |a b| of two limbs multiplied so far, in units, in such a kernel with doubles. */
+/** The largest limb product |a b| so far, in units. Only the counting kernel's double-based backends update it. */
 export let largest: f64 = 0;
 
 // @ts-ignore: decorator
@@ -62,7 +62,8 @@ export function multiply(out: usize, a: usize, b: usize): void {
 }
 
 /**
- * out = a b in both lanes, not carried where that saves something: for `spread` and `fromColumns` only.
+ * out = a b in both lanes, in column form, which skips the carry if that is faster. Only `spread` and `fromColumns`
+ * accept the result.
  */
 // @ts-ignore: decorator
 @inline
@@ -75,8 +76,8 @@ export function multiplyToColumns(out: usize, a: usize, b: usize): void {
 }
 
 /**
- * difference = c - a b and sum = c + a b, with c from `multiplyToColumns`. Both are of one unit; in the integer form of three
- * and two, which is good for any product there.
+ * difference = c - a b and sum = c + a b, where c comes from `multiplyToColumns`. Both results are one unit. In the
+ * integer backend they are three and two units, which any multiplication there accepts.
  */
 export function spread(difference: usize, sum: usize, c: usize, a: usize, b: usize): void {
   if (FUSED) {
@@ -96,7 +97,7 @@ export function spread(difference: usize, sum: usize, c: usize, a: usize, b: usi
   }
 }
 
-/** out = a, of one unit, as `multiplyToColumns` has its results. */
+/** Converts a one-unit element to the column form that `multiplyToColumns` produces. */
 // @ts-ignore: decorator
 @inline
 export function toColumns(out: usize, a: usize): void {
@@ -104,7 +105,7 @@ export function toColumns(out: usize, a: usize): void {
   else copy(out, a);
 }
 
-/** out = a, from `multiplyToColumns`. */
+/** Converts a result of `multiplyToColumns` to a normal element. */
 // @ts-ignore: decorator
 @inline
 export function fromColumns(out: usize, a: usize): void {
@@ -122,7 +123,7 @@ export function square(out: usize, a: usize): void {
   else integer.square(out, a);
 }
 
-/** The canonical 32 bytes (little endian) of one lane (0 or 1). */
+/** Writes one lane (0 or 1) as 32 canonical little-endian bytes. */
 // @ts-ignore: decorator
 @inline
 export function laneToBytes(out: usize, pair: usize, lane: i32): void {
@@ -131,7 +132,7 @@ export function laneToBytes(out: usize, pair: usize, lane: i32): void {
   else integer.laneToBytes(out, pair, lane);
 }
 
-/** One lane from 32 bytes, ignoring the highest bit; values p..2^255-1 are taken as they are. */
+/** Loads one lane from 32 bytes, ignoring the highest bit. Values from p to 2^255-1 are accepted unreduced. */
 // @ts-ignore: decorator
 @inline
 export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
@@ -140,7 +141,7 @@ export function laneFromBytes(pair: usize, lane: i32, bytes: usize): void {
   else integer.laneFromBytes(pair, lane, bytes);
 }
 
-/** (A, B) to (B, A). */
+/** Swaps (A, B) to (B, A). */
 // @ts-ignore: decorator
 @inline
 export function swapLanes(v: v128): v128 {
@@ -148,7 +149,7 @@ export function swapLanes(v: v128): v128 {
   else return integer.swapLanes(v);
 }
 
-/** Lane A of the first, lane B of the second. */
+/** Returns lane A of `a` and lane B of `b`. */
 // @ts-ignore: decorator
 @inline
 export function blendLanes(a: v128, b: v128): v128 {
@@ -156,7 +157,7 @@ export function blendLanes(a: v128, b: v128): v128 {
   else return integer.blendLanes(a, b);
 }
 
-/** a + b of vectors, not carried. */
+/** Adds two vectors without carrying. */
 // @ts-ignore: decorator
 @inline
 export function plus(a: v128, b: v128): v128 {
@@ -164,7 +165,7 @@ export function plus(a: v128, b: v128): v128 {
   else return integer.plus(a, b);
 }
 
-/** a - b of vectors k, not carried; b of one unit. */
+/** Returns a - b for vector k, without carrying. b must be at most one unit. */
 // @ts-ignore: decorator
 @inline
 export function minus(a: v128, b: v128, k: i32): v128 {
@@ -172,7 +173,7 @@ export function minus(a: v128, b: v128, k: i32): v128 {
   else return integer.minus(a, b, k);
 }
 
-/** a - b of vectors k, b not carried: the result must be. */
+/** Returns a - b for vector k. b may be uncarried, and the result must be carried. */
 // @ts-ignore: decorator
 @inline
 export function minusMany(a: v128, b: v128, k: i32): v128 {
@@ -180,7 +181,7 @@ export function minusMany(a: v128, b: v128, k: i32): v128 {
   else return integer.minusMany(a, b, k);
 }
 
-/** Lane A of vector k negated (v of one unit), lane B as it is. */
+/** Negates lane A of vector k and leaves lane B unchanged. v must be at most one unit. */
 // @ts-ignore: decorator
 @inline
 export function negateA(v: v128, k: i32): v128 {
@@ -188,7 +189,7 @@ export function negateA(v: v128, k: i32): v128 {
   else return integer.negateA(v, k);
 }
 
-/** Lane A, and 0 in lane B. */
+/** Keeps lane A and zeroes lane B. */
 // @ts-ignore: decorator
 @inline
 export function onlyA(v: v128): v128 {
@@ -196,7 +197,7 @@ export function onlyA(v: v128): v128 {
   else return integer.onlyA(v);
 }
 
-/** All ones in the lanes whose bit of `lanes` is set (1: A, 2: B). */
+/** Returns a mask of all ones in each lane whose bit is set in `lanes` (1: A, 2: B). */
 // @ts-ignore: decorator
 @inline
 export function laneMask(lanes: i32): v128 {
@@ -212,20 +213,20 @@ export function carryAndStore(out: usize, v0: v128, v1: v128, v2: v128, v3: v128
   else integer.carryAndStore(out, v0, v1, v2, v3, v4);
 }
 
-/** Fills constants; before anything else. */
+/** Initializes the constants. Must be called first. */
 // @ts-ignore: decorator
 @inline
 export function prepare(): void {
   if (ASC_FEATURE_RELAXED_SIMD) fused.prepare();
 }
 
-/** out = a, up to eight units, carried to one. */
+/** Carries a pair of up to eight units down to one unit. */
 export function carry(out: usize, a: usize): void {
   if (PLAIN) plain.carry(out, a);
   else carryAndStore(out, limbs(a, 0), limbs(a, 1), limbs(a, 2), limbs(a, 3), limbs(a, 4));
 }
 
-/** out = (-a^2 in lane A, a^2 in lane B): the integer form has it for the price of a square. */
+/** out = (-a^2 in lane A, a^2 in lane B), at the cost of one square. Available only in the integer backend. */
 // @ts-ignore: decorator
 @inline
 export function squareNegateA(out: usize, a: usize): void {
@@ -283,13 +284,13 @@ export function copy(out: usize, a: usize): void {
   else for (let k: i32 = 0; k < 5; k++) setLimbs(out, k, limbs(a, k));
 }
 
-/** out = a with the lanes changed. */
+/** out = a with its lanes swapped. */
 export function swap(out: usize, a: usize): void {
   if (PLAIN) plain.swap(out, a);
   else for (let k: i32 = 0; k < 5; k++) setLimbs(out, k, swapLanes(limbs(a, k)));
 }
 
-/** out = b in the lanes chosen, else a; no branch on the choice. */
+/** out = b in the selected lanes and a in the others, without branching. */
 export function select(out: usize, a: usize, b: usize, lanes: i32): void {
   if (PLAIN) {
     plain.select(out, a, b, lanes);
@@ -299,7 +300,7 @@ export function select(out: usize, a: usize, b: usize, lanes: i32): void {
   for (let k: i32 = 0; k < 5; k++) setLimbs(out, k, v128.bitselect(limbs(b, k), limbs(a, k), mask));
 }
 
-/** out = -a in the lanes chosen. */
+/** out = -a in the selected lanes and a in the others. */
 export function negateWhere(out: usize, a: usize, lanes: i32, scratch: usize): void {
   negate(scratch, a);
   select(out, a, scratch, lanes);
@@ -347,14 +348,14 @@ function powerChain(scratch: usize, a: usize): void {
   multiply(t0, t2, t0); // 2^250 - 1
 }
 
-/** out = 1/a (0 for 0): a^(p - 2). Four pairs of scratch; `out` may be `a`. */
+/** out = 1/a, computed as a^(p - 2), so 0 maps to 0. `scratch` must hold four pairs. `out` may alias `a`. */
 export function invert(out: usize, a: usize, scratch: usize): void {
   powerChain(scratch, a);
   squareTimes(scratch, scratch, 5);
   multiply(out, scratch, scratch + PAIR); // 2^255 - 32 + 11
 }
 
-/** out = a^((p - 5) / 8) = a^(2^252 - 3). Four pairs of scratch; `out` must not be in it. */
+/** out = a^((p - 5) / 8) = a^(2^252 - 3). `scratch` must hold four pairs and must not overlap `out`. */
 export function powerP58(out: usize, a: usize, scratch: usize): void {
   powerChain(scratch, a);
   squareTimes(scratch, scratch, 2);

@@ -1,4 +1,4 @@
-// The kernel: what the module exports. Arguments are addresses in its memory.
+// The kernel's exports. Arguments are addresses in its memory.
 
 import { BASE } from "./constants";
 import { counted, FUSED, largest } from "./field";
@@ -41,42 +41,45 @@ export {
 } from "./shifted-table";
 export { wipe };
 
-/** Address of the block for arguments and results (4096 bytes). */
+/** Returns the address of the 4096-byte block for arguments and results. */
 export function io(): usize {
   return IO;
 }
 
-/** Bytes of the block that arguments and all working memory of secrets lie in. */
+/** Returns the size in bytes of the block that holds the arguments and all working memory for secrets. */
 export function scratchSize(): usize {
   return SCRATCH_SIZE;
 }
 
-/** Address of the base point. */
+/** Returns the address of the base point. */
 export function basePoint(): usize {
   return BASE;
 }
 
-/** Bytes of a point. */
+/** Returns the size of a point in bytes. */
 export function pointBytes(): usize {
   return POINT;
 }
 
-/** 1 if this form of the kernel uses fused multiply-add. */
+/** Returns 1 if this kernel variant uses fused multiply-add. */
 export function isFused(): i32 {
   return i32(FUSED);
 }
 
-/** Field multiplications so far, in a kernel compiled to count them; -1 in the ordinary one. */
+/** Returns the number of field multiplications so far, or -1 if this is not the counting kernel. */
 export function fieldMultiplications(): f64 {
   return isDefined(COUNTING) ? counted : -1;
 }
 
-/** The largest product of two limbs so far, in units, in a counting kernel with doubles; -1 in the ordinary. */
+/**
+ * Returns the largest limb product so far, in units (double-based backends only), or -1 if this is not the counting
+ * kernel.
+ */
 export function largestProduct(): f64 {
   return isDefined(COUNTING) ? largest : -1;
 }
 
-/** First address past the static data: the heap of the caller. */
+/** Returns the first address after the static data, where the caller's heap starts. */
 export function heapBase(): usize {
   return (__heap_base + 63) & ~(<usize>63);
 }

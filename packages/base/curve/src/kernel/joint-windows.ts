@@ -1,19 +1,20 @@
-// Signed windows of two scalars at the same places, for two points that are doubled together.
+// Recodes two scalars into signed windows at shared positions, for two points that are doubled together.
 
-/** `width` bits of a scalar from one of its bits on. */
+/** Returns `width` bits of a scalar, starting at bit `position`. */
 // @ts-ignore: decorator
 @inline
 function bitsFrom(scalar: usize, position: i32, width: i32): i32 {
   const at = position >> 3;
-  // Four bytes hold any window of up to 25 bits; past the end of the scalar there are zeros.
+  // Any window of up to 25 bits fits in four bytes. Bits past the end of the scalar are zero.
   const word: u32 =
     at <= 28 ? load<u32>(scalar + <usize>at, 0, 1) : load<u32>(scalar, 28) >> <u32>((at - 28) << 3);
   return <i32>(word >> <u32>(position & 7)) & ((1 << width) - 1);
 }
 
 /**
- * Digits from -2^(width - 1) + 1 to 2^(width - 1) of scalars below 2^253, width at most 7: those for 2^i, one byte each, at
- * out + 2i. Windows begin where either scalar has an odd digit. Variable time.
+ * Recodes two scalars below 2^253 as one-byte digits from -2^(width - 1) + 1 to 2^(width - 1), for a width of at most
+ * 7. The two digits for 2^i are written at out + 2i. A window starts wherever either scalar has an odd digit. Runs in
+ * variable time.
  */
 export function jointWindows(out: usize, a: usize, b: usize, width: i32): void {
   memory.fill(out, 0, 512);
@@ -25,7 +26,7 @@ export function jointWindows(out: usize, a: usize, b: usize, width: i32): void {
     const digitA = carryA + bitsFrom(a, position, width);
     const digitB = carryB + bitsFrom(b, position, width);
     if (((digitA | digitB) & 1) == 0) {
-      // What was carried is carried on.
+      // Any carry propagates to the next position.
       position++;
       continue;
     }

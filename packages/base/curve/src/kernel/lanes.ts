@@ -1,9 +1,9 @@
-// Two points between two arrangements: coordinates side by side (point.ts), and one point in each lane of pairs X, Y, Z, T.
+// Converts two points between the side-by-side layout of point.ts and pairs X, Y, Z, T that hold one point per lane.
 
 import { blendLanes, limbs, PAIR, PLAIN, setLimbs, swapLanes } from "./field";
 import * as plain from "./point-plain";
 
-/** Pairs x, y, z, t of points a and b. */
+/** Splits points a and b into the pairs x, y, z and t. */
 export function toLanes(x: usize, y: usize, z: usize, t: usize, a: usize, b: usize): void {
   if (PLAIN) {
     plain.toLanes(x, y, z, t, a, b);
@@ -21,7 +21,7 @@ export function toLanes(x: usize, y: usize, z: usize, t: usize, a: usize, b: usi
   }
 }
 
-/** Points a and b of pairs x, y, z, t. */
+/** Builds points a and b from the pairs x, y, z and t. */
 export function fromLanes(a: usize, b: usize, x: usize, y: usize, z: usize, t: usize): void {
   if (PLAIN) {
     plain.fromLanes(a, b, x, y, z, t);

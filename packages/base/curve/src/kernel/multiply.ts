@@ -1,4 +1,4 @@
-// Multiplication of one point.
+// Scalar multiplication of a single point.
 
 import { BASE } from "./constants";
 import { nonAdjacent, radix16 } from "./digits";
@@ -26,7 +26,7 @@ function digit(digits: usize, i: i32): i32 {
   return <i32>load<i8>(digits + <usize>i);
 }
 
-/** out = scalar p, the same steps and addresses whatever the scalar. */
+/** out = scalar p. Control flow and memory accesses do not depend on the scalar. */
 export function multiplySecret(out: usize, scalar: usize, p: usize): void {
   radix16(DIGITS, scalar);
   cachedMultiples(TABLE, p, 8, SUM);
@@ -42,7 +42,7 @@ export function multiplySecret(out: usize, scalar: usize, p: usize): void {
   copyPoint(out, SUM);
 }
 
-/** Bytes of a table for `multiplyFixedSecret`. */
+/** The size in bytes of a table for `multiplyFixedSecret`. */
 export const FIXED_TABLE: usize = 64 * 8 * POINT;
 
 /** Fills a table with the cached points j 16^i p, j from 1 to 8, i from 0 to 63. */
@@ -55,7 +55,7 @@ export function makeFixedTable(table: usize, p: usize): void {
   }
 }
 
-/** out = scalar p of the table's point p, the same steps and addresses whatever the scalar. */
+/** out = scalar p, where p is the table's point. Control flow and memory accesses do not depend on the scalar. */
 export function multiplyFixedSecret(out: usize, scalar: usize, table: usize): void {
   radix16(DIGITS, scalar);
   setIdentity(SUM);
@@ -67,7 +67,7 @@ export function multiplyFixedSecret(out: usize, scalar: usize, table: usize): vo
   copyPoint(out, SUM);
 }
 
-/** out = scalar p of the table's point p. Variable time. */
+/** out = scalar p, where p is the table's point. Runs in variable time. */
 export function multiplyFixedPublic(out: usize, scalar: usize, table: usize): void {
   radix16(DIGITS, scalar);
   setIdentity(SUM);
@@ -80,7 +80,7 @@ export function multiplyFixedPublic(out: usize, scalar: usize, table: usize): vo
   copyPoint(out, SUM);
 }
 
-/** p += digit times the point of a table of cached odd multiples. */
+/** p += d times a point, looked up in its table of cached odd multiples. */
 // @ts-ignore: decorator
 @inline
 export function addOddMultiple(p: usize, table: usize, d: i32): void {
@@ -103,13 +103,13 @@ export function multiplyPublic(out: usize, scalar: usize, p: usize): void {
   copyPoint(out, SUM);
 }
 
-/** Width of the non-adjacent form for the base point in public sums. */
+/** The width of the non-adjacent form for the base point in public sums. */
 const BASE_WIDTH: i32 = 8;
 
 /** Cached odd multiples 1 to 127 of the base point, for variable-time use. */
 const BASE_MULTIPLES: usize = memory.data(64 * POINT, 16);
 
-/** Table of the base point for `multiplyFixedSecret`. */
+/** The base point's table for `multiplyFixedSecret`. */
 const BASE_FIXED: usize = memory.data(FIXED_TABLE, 16);
 
 let baseMultiplesMade: bool = false;
@@ -123,7 +123,7 @@ function baseMultiples(): usize {
   return BASE_MULTIPLES;
 }
 
-/** Table of the base point, made at first use. */
+/** Returns the base point's table, building it on first use. */
 export function baseFixed(): usize {
   if (!baseFixedMade) {
     makeFixedTable(BASE_FIXED, BASE);
@@ -132,7 +132,10 @@ export function baseFixed(): usize {
   return BASE_FIXED;
 }
 
-/** out = a p + b q. Variable time. Of q there are the cached odd multiples that a non-adjacent form of a width needs. */
+/**
+ * out = a p + b q, in variable time. `odd` holds the cached odd multiples of q for a non-adjacent form of the given
+ * width.
+ */
 export function multiplyWithTable(out: usize, a: usize, p: usize, b: usize, odd: usize, width: i32): void {
   memory.fill(DIGITS, 0, 512);
   nonAdjacent(DIGITS, a, 5, 1);
@@ -149,7 +152,7 @@ export function multiplyWithTable(out: usize, a: usize, p: usize, b: usize, odd:
   copyPoint(out, SUM);
 }
 
-/** out = a p + b B, B the base point. Variable time. */
+/** out = a p + b B, where B is the base point. Runs in variable time. */
 export function doubleMultiplyBasePublic(out: usize, a: usize, p: usize, b: usize): void {
   multiplyWithTable(out, a, p, b, baseMultiples(), BASE_WIDTH);
 }

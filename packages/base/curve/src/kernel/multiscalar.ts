@@ -1,4 +1,5 @@
-// Sums of many products. Products come as a list of pairs of addresses (four bytes each): scalar, then point or table.
+// Multiscalar multiplication. Products are passed as a list of four-byte address pairs: a scalar, then a point or
+// table.
 
 import { bucketBytes, emptyBuckets, fillBuckets, sumOfBuckets } from "./buckets";
 import { nonAdjacent, radix16, windowCount, windows } from "./digits";
@@ -19,7 +20,7 @@ import {
 import { ZERO } from "./scalar";
 import { POINTS } from "./scratch";
 
-// What buckets.ts works with comes before.
+// The first 12 points are reserved for buckets.ts.
 const SELECTED: usize = POINTS + 12 * POINT;
 const SUM: usize = POINTS + 13 * POINT;
 const TOTAL: usize = POINTS + 14 * POINT;
@@ -38,8 +39,8 @@ function pointOf(list: usize, i: usize): usize {
 }
 
 /**
- * out = the sum of n products, the same steps and addresses whatever the scalars. `work`: 64 + 8 POINT bytes a product,
- * cleared at the end.
+ * out = the sum of n products. Control flow and memory accesses do not depend on the scalars. `work` must hold 64 + 8
+ * POINT bytes per product, and is zeroed afterwards.
  */
 export function multiSecret(out: usize, n: i32, list: usize, work: usize): void {
   const tables = work;
@@ -63,7 +64,7 @@ export function multiSecret(out: usize, n: i32, list: usize, work: usize): void 
   copyPoint(out, SUM);
 }
 
-/** out = the sum of ones[i] where bits[i] (a byte each) is 1 and zeros[i] where it is 0, the same steps for all bits. */
+/** out = the sum of ones[i] if bits[i] is 1, or zeros[i] if it is 0. Each bit takes one byte. Runs in constant time. */
 export function selectedSum(out: usize, n: i32, bits: usize, zeros: usize, ones: usize): void {
   setIdentity(SUM);
   for (let i: i32 = 0; i < n; i++) {
@@ -77,13 +78,13 @@ export function selectedSum(out: usize, n: i32, bits: usize, zeros: usize, ones:
 }
 
 /**
- * out = the sum of n products; interleaved windows (Straus). `work`: 8 POINT bytes a product, then 256 a product and
- * 2048 more. Variable time.
+ * out = the sum of n products, using Straus's interleaved windows. `work` must hold 8 POINT + 256 bytes per product,
+ * plus 2048. Runs in variable time.
  */
 export function straus(out: usize, n: i32, list: usize, work: usize): void {
   const odd = work;
   const digits = work + <usize>n * 8 * POINT;
-  // The digits for one power of two lie together: most are zero, and eight are skipped at a time.
+  // Digits for the same power of two are stored together. Most are zero, so they can be skipped eight at a time.
   const row = (<usize>n + 7) & ~(<usize>7);
   memory.fill(digits, 0, row << 8);
   for (let i: usize = 0; i < <usize>n; i++) {
@@ -107,14 +108,14 @@ export function straus(out: usize, n: i32, list: usize, work: usize): void {
   copyPoint(out, SUM);
 }
 
-/** Bytes of work `pippenger` needs. */
+/** Returns the working memory that `pippenger` needs, in bytes. */
 export function pippengerWork(n: i32, bits: i32): usize {
   return (
     <usize>n * (POINT + ENTRY + (<usize>windowCount(bits) << 1)) + entriesWork(n) + bucketBytes(1 << (bits - 1))
   );
 }
 
-/** out = the sum of n products, by windows of `bits` bits, each with its buckets (Pippenger). Variable time. */
+/** out = the sum of n products, using Pippenger's bucket method with `bits`-bit windows. Runs in variable time. */
 export function pippenger(out: usize, n: i32, list: usize, bits: i32, work: usize): void {
   const count = windowCount(bits);
   const largest = 1 << (bits - 1);
@@ -137,7 +138,7 @@ export function pippenger(out: usize, n: i32, list: usize, bits: i32, work: usiz
     emptyBuckets(buckets, largest);
     const digitsA = digits + <usize>w * line;
     fillBuckets(buckets, entries, digitsA, entries + half * ENTRY, digitsA + 2 * half, <i32>half);
-    // Of an odd number the last, with digits of 0 for the other lane.
+    // If n is odd, add the last point with a zero digit in the other lane.
     if (n & 1) fillBuckets(buckets, last, digitsA + line - 2, last, ZERO, 1);
     sumOfBuckets(TOTAL, buckets, bits - 1);
     add(SUM, SUM, TOTAL);

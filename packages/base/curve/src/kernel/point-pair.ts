@@ -1,7 +1,8 @@
-// Two points at a time, one in each lane: the coordinates X, Y, Z, T of both are four pairs. A doubling takes 4 squares
-// and 3 products for both points (T only where an addition follows), against 2 and 2 for one point in point.ts.
+// Processes two points at a time, one per lane, so their coordinates X, Y, Z and T form four pairs. Doubling both
+// points takes 4 squarings and 3 multiplications (T is computed only if an addition follows), compared with 2 and 2 for
+// a single point in point.ts.
 //
-// For one scalar and many points. The formulas are those of point.ts.
+// This is used to multiply many points by one scalar. The formulas are the same as in point.ts.
 
 import { IDENTITY, IDENTITY_CACHED, TWO_D } from "./constants";
 import { radix16 } from "./digits";
@@ -11,10 +12,10 @@ import { fromLanes, toLanes } from "./lanes";
 import { multiplySecret } from "./multiply";
 import { DIGITS, POINT_PAIRS, POINTS } from "./scratch";
 
-/** Bytes of two points, extended (X, Y, Z, T) or cached (Y - X, Y + X, 2dT, 2Z). */
+/** The size in bytes of two points, either extended (X, Y, Z, T) or cached (Y - X, Y + X, 2dT, 2Z). */
 export const TWO_POINTS: usize = 4 * PAIR;
 
-// Where coordinates are.
+// Coordinate offsets.
 const Y: usize = PAIR;
 const Z: usize = 2 * PAIR;
 const T: usize = 3 * PAIR;
@@ -69,9 +70,9 @@ function doubleF(k: i32): void {
   setLimbs(F, k, minus(plus(c, c), limbs(G, k), k));
 }
 
-// In both formulas no product is of what the one before it made, so that none waits.
+// In both formulas, no multiplication depends on the previous one, which avoids pipeline stalls.
 
-/** p = 2 p; T only if it will be needed. */
+/** p = 2 p. Computes T only if `withT` is set. */
 export function doubleTwo(p: usize, withT: bool): void {
   inlined.spreadSquares(G, H, p + Y, p, A);
   twice(S, p, 0);
@@ -80,7 +81,7 @@ export function doubleTwo(p: usize, withT: bool): void {
   twice(S, p, 3);
   twice(S, p, 4);
   inlined.square(C, p + Z);
-  // 2XY by a product: with a square of X + Y there would be two more sums to carry.
+  // Compute 2XY by multiplication. Squaring X + Y would leave two more sums to carry.
   inlined.multiply(E, S, p + Y);
   doubleF(0);
   doubleF(1);
@@ -103,7 +104,7 @@ function differenceAndSum(p: usize, k: i32): void {
   setLimbs(F, k, plus(y, x));
 }
 
-/** p = p + q, or with a `sign` of 1, p - q. q is cached, or two entries. */
+/** p = p + q, or p - q if `sign` is 1. q is either in cached form or a pair of entries. */
 function addTwo(p: usize, q: usize, areEntries: bool, sign: usize, withT: bool): void {
   differenceAndSum(p, 0);
   differenceAndSum(p, 1);
@@ -112,7 +113,7 @@ function addTwo(p: usize, q: usize, areEntries: bool, sign: usize, withT: bool):
   differenceAndSum(p, 4);
   if (areEntries) toColumns(S, p + Z);
   else inlined.multiplyToColumns(S, p + Z, q + 3 * PAIR);
-  // Of the negative of a point, Y - X and Y + X change places; and as T changes its sign, F and G do.
+  // Negating q swaps Y - X with Y + X. It also negates T, which swaps F with G.
   const cross = sign * PAIR;
   inlined.multiplyToColumns(B, F, q + PAIR - cross);
   inlined.spread(E, H, B, E, q + cross);
@@ -123,21 +124,24 @@ function addTwo(p: usize, q: usize, areEntries: bool, sign: usize, withT: bool):
   inlined.multiply(p + Z, F, G);
 }
 
-/** p = p + q, q cached, without T: to be doubled next; or with, to be added to. */
+/** p = p + q, with q cached. Set `withT` if an addition follows; a doubling does not need T. */
 // @ts-ignore: decorator
 @inline
 export function addCachedTwo(p: usize, q: usize, withT: bool): void {
   addTwo(p, q, false, 0, withT);
 }
 
-/** The same with two entries in lanes. */
+/** Works like `addCachedTwo`, but adds two entries, one per lane. */
 // @ts-ignore: decorator
 @inline
 export function addEntriesTwo(p: usize, entries: usize, withT: bool): void {
   addTwo(p, entries, true, 0, withT);
 }
 
-/** The same with an odd digit's multiple out of a table of cached odd multiples. Variable time. */
+/**
+ * Works like `addCachedTwo`, but adds an odd digit's multiple from a table of cached odd multiples. Runs in variable
+ * time.
+ */
 // @ts-ignore: decorator
 @inline
 export function addOddMultipleTwo(p: usize, table: usize, digit: i32, withT: bool): void {
@@ -152,12 +156,12 @@ export function cacheTwo(out: usize, p: usize): void {
   multiply(out + 2 * PAIR, p + T, TWO_D);
 }
 
-/** out = cached points a and b of point.ts, one in each lane. */
+/** Converts the cached points a and b from the layout of point.ts to one point per lane. */
 export function cachedToLanes(out: usize, a: usize, b: usize): void {
   toLanes(out, out + PAIR, out + 3 * PAIR, out + 2 * PAIR, a, b);
 }
 
-/** Negates a cached point in the lanes of a mask: Y - X and Y + X change places, 2dT its sign. */
+/** Negates a cached point in the lanes selected by the mask, by swapping Y - X with Y + X and negating 2dT. */
 // @ts-ignore: decorator
 @inline
 function negateCachedTwo(q: usize, negative: v128): void {
@@ -172,12 +176,12 @@ function negateCachedTwo(q: usize, negative: v128): void {
   }
 }
 
-const TABLE: usize = POINTS; // 8 times two points, cached
+const TABLE: usize = POINTS; // 8 cached multiples of two points
 const SELECTED: usize = POINTS + 8 * TWO_POINTS;
 const SUM: usize = POINTS + 9 * TWO_POINTS;
 const IDENTITY_TWO: usize = POINTS + 10 * TWO_POINTS;
 
-/** out = digit times both points of the table, -8 to 8: reads all of it, the same steps whatever the digit. */
+/** out = digit times both of the table's points, for a digit from -8 to 8. Reads the whole table, in constant time. */
 function selectTwo(out: usize, digit: i32): void {
   const sign = digit >> 31;
   const magnitude = (digit ^ sign) - sign;
@@ -206,7 +210,9 @@ function selectTwo(out: usize, digit: i32): void {
   negateCachedTwo(out, i32x4.splat(sign));
 }
 
-/** Cached multiples 1 to `size` of the two points p, one after another; p becomes its last multiple. */
+/**
+ * Fills the table with the cached multiples 1 to `size` of the two points in p. Overwrites p with the last multiple.
+ */
 export function cachedMultiplesTwo(table: usize, p: usize, size: i32): void {
   cacheTwo(table, p);
   for (let j: i32 = 1; j < size; j++) {
@@ -215,7 +221,7 @@ export function cachedMultiplesTwo(table: usize, p: usize, size: i32): void {
   }
 }
 
-/** outA = scalar a, outB = scalar b, the same steps and addresses whatever the scalar. */
+/** outA = scalar a and outB = scalar b. Control flow and memory accesses do not depend on the scalar. */
 export function multiplyTwoSecret(outA: usize, outB: usize, scalar: usize, a: usize, b: usize): void {
   if (PLAIN) {
     multiplySecret(outA, scalar, a);

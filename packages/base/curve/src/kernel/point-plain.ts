@@ -1,5 +1,5 @@
-// The operations of point.ts that work on vectors there, with single elements of field-plain.ts. Coordinates X, Y, T, Z lie
-// one after another; cached, Y - X, Y + X, 2dT, 2Z. Sums are not carried: no product gets more than 12 units.
+// Non-SIMD versions of the vector operations in point.ts, built on field-plain.ts. Coordinates are stored in the order
+// X, Y, T, Z, or Y - X, Y + X, 2dT, 2Z in cached form. Sums are not carried, because no product exceeds 12 units.
 
 import { CACHING, IDENTITY_CACHED } from "./constants";
 import { multiply, square } from "./field";
@@ -9,7 +9,7 @@ import { POINT_PAIRS } from "./scratch";
 const PAIR: usize = 2 * ELEMENT;
 const POINT: usize = 4 * ELEMENT;
 
-// Where coordinates are.
+// Coordinate offsets.
 const Y: usize = ELEMENT;
 const T: usize = 2 * ELEMENT;
 const Z: usize = 3 * ELEMENT;
@@ -46,7 +46,7 @@ export function double(out: usize, p: usize): void {
   finish(out);
 }
 
-/** (E, F, G, H) from (A, B) and (C, D) of an addition, and all of it of p + q. */
+/** Completes an addition: derives (E, F, G, H) from (A, B) and (C, D), and writes p + q to out. */
 function finishSum(out: usize): void {
   difference(E, B, A);
   sum(H, B, A);
@@ -64,7 +64,7 @@ export function addCached(out: usize, p: usize, q: usize): void {
   finishSum(out);
 }
 
-/** out = p - q, q cached: Y - X and Y + X of p change places, and so do C's sign. */
+/** out = p - q, with q cached. Compared with addition, p's Y - X and Y + X are swapped and C is negated. */
 export function subtractCached(out: usize, p: usize, q: usize): void {
   sum(F, p + Y, p);
   difference(H, p + Y, p);
@@ -100,14 +100,14 @@ export function choosePoint(out: usize, a: usize, b: usize, chosen: i32): void {
   choose(out, a, b, chosen, POINT);
 }
 
-/** 1 if a = b, else 0, of small numbers. */
+/** Returns 1 if two small integers are equal, or 0 otherwise. */
 // @ts-ignore: decorator
 @inline
 function same(a: i32, b: i32): f64 {
   return <f64>(((a ^ b) - 1) >>> 31);
 }
 
-/** As selectCached in point.ts, for tables of eight: each limb is the sum of all, times 1 or 0. */
+/** Implements `selectCached` from point.ts for eight-entry tables, by summing every entry multiplied by 1 or 0. */
 export function selectCached(out: usize, table: usize, digit: i32): void {
   const sign = digit >> 31;
   const magnitude = (digit ^ sign) - sign;
@@ -135,7 +135,7 @@ export function selectCached(out: usize, table: usize, digit: i32): void {
         m8 * load<f64>(entry, 7 * POINT),
     );
   }
-  // Minus a point: Y - X and Y + X change places, 2dT its sign.
+  // Negating a point swaps Y - X with Y + X and negates 2dT.
   const negative = sign & 1;
   choose(out, A, A + Y, negative, ELEMENT);
   choose(out + Y, A + Y, A, negative, ELEMENT);
@@ -146,7 +146,7 @@ export function selectCached(out: usize, table: usize, digit: i32): void {
   }
 }
 
-/** Pairs x, y, z, t of points a and b: see lanes.ts. */
+/** Splits points a and b into the pairs x, y, z and t. See lanes.ts. */
 export function toLanes(x: usize, y: usize, z: usize, t: usize, a: usize, b: usize): void {
   toLane(x, y, z, t, a);
   toLane(x + ELEMENT, y + ELEMENT, z + ELEMENT, t + ELEMENT, b);
@@ -159,7 +159,7 @@ function toLane(x: usize, y: usize, z: usize, t: usize, p: usize): void {
   memory.copy(z, p + Z, ELEMENT);
 }
 
-/** Points a and b of pairs x, y, z, t. */
+/** Builds points a and b from the pairs x, y, z and t. */
 export function fromLanes(a: usize, b: usize, x: usize, y: usize, z: usize, t: usize): void {
   fromLane(a, x, y, z, t);
   fromLane(b, x + ELEMENT, y + ELEMENT, z + ELEMENT, t + ELEMENT);

@@ -1,7 +1,7 @@
 // Points of the Edwards curve -x^2 + y^2 = 1 + d x^2 y^2 in extended coordinates, x = X/Z, y = Y/Z, T = XY/Z.
 //
-// One point at a time, its coordinates side by side in the two lanes, so that each operation is pairs of independent
-// field operations: first pair (X | Y), second pair (T | Z).
+// This file processes one point at a time, with its coordinates side by side in the two lanes: (X | Y) in the first
+// pair and (T | Z) in the second. Each point operation then consists of pairs of independent field operations.
 //
 // A point that will be added is "cached": (Y - X | Y + X), (2dT | 2Z).
 //
@@ -33,7 +33,7 @@ import {
 import * as plain from "./point-plain";
 import { CODEC_BYTES, POINT_PAIRS } from "./scratch";
 
-/** Bytes of a point, extended or cached. */
+/** The size of an extended or cached point in bytes. */
 export const POINT: usize = 2 * PAIR;
 
 const M0: usize = POINT_PAIRS;
@@ -46,7 +46,9 @@ export function setIdentity(out: usize): void {
   copyPoint(out, IDENTITY);
 }
 
-/** A point from 32 bytes each of X, Y, T, Z, unchecked: how tests get at other points of a coset. */
+/**
+ * Sets a point from X, Y, T and Z (32 bytes each) without validation. Tests use it to build other points in a coset.
+ */
 export function setCoordinates(out: usize, bytes: usize): void {
   laneFromBytes(out, 0, bytes);
   laneFromBytes(out, 1, bytes + 32);
@@ -54,7 +56,7 @@ export function setCoordinates(out: usize, bytes: usize): void {
   laneFromBytes(out + PAIR, 1, bytes + 96);
 }
 
-/** Canonical bytes of X, Y, T, Z, 32 each: for tests. */
+/** Writes X, Y, T and Z as 32 canonical bytes each. Used by tests. */
 export function getCoordinates(bytes: usize, p: usize): void {
   laneToBytes(bytes, p, 0);
   laneToBytes(bytes + 32, p, 1);
@@ -76,7 +78,7 @@ function finish(out: usize): void {
   multiply(out + PAIR, LEFT_SWAPPED, RIGHT); // (H | F) (E | G) = (T | Z)
 }
 
-/** (X + Y | Z) of vectors k. */
+/** Returns vector k of (X + Y | Z). */
 // @ts-ignore: decorator
 @inline
 function sumAndZ(p: usize, k: i32): v128 {
@@ -109,7 +111,7 @@ function doubleLeft(k: i32): v128 {
   );
 }
 
-/** The same with G of one unit, out of RIGHT: three units at most, where G anew would make it four. */
+/** Works like `doubleLeft`, but reuses the carried G from RIGHT. The result is at most three units instead of four. */
 // @ts-ignore: decorator
 @inline
 function doubleLeftOf(k: i32): v128 {
@@ -126,7 +128,7 @@ export function double(out: usize, p: usize): void {
   }
   square(M0, p);
   if (FUSED) {
-    // Sums of more than one unit are to be carried before a product.
+    // Sums larger than one unit must be carried before a multiplication.
     carryAndStore(M1, sumAndZ(p, 0), sumAndZ(p, 1), sumAndZ(p, 2), sumAndZ(p, 3), sumAndZ(p, 4));
     square(M1, M1);
     carryAndStore(RIGHT, doubleRight(0), doubleRight(1), doubleRight(2), doubleRight(3), doubleRight(4));
@@ -148,7 +150,7 @@ export function double(out: usize, p: usize): void {
   finish(out);
 }
 
-/** (Y - X | Y + X) of vector k of (X | Y). */
+/** Returns vector k of (Y - X | Y + X). */
 // @ts-ignore: decorator
 @inline
 function differenceAndSum(p: usize, k: i32): v128 {
@@ -174,7 +176,7 @@ function addLeft(k: i32): v128 {
   return plus(blendLanes(swapLanes(cd), ab), negateA(blendLanes(cd, swapLanes(ab)), k));
 }
 
-/** Stores the right factor, carried if it has to be. */
+/** Stores the right operand, carrying it if the backend requires that. */
 // @ts-ignore: decorator
 @inline
 function storeRight(v0: v128, v1: v128, v2: v128, v3: v128, v4: v128): void {
@@ -217,7 +219,7 @@ export function addCached(out: usize, p: usize, q: usize): void {
   finish(out);
 }
 
-// A subtraction is an addition with the lanes of p crossed instead of those of q, and C negated: M0 holds (B | A).
+// Subtraction is addition with C negated and the lanes of p swapped instead of those of q, so M0 holds (B | A).
 
 /** (E | G) = (B - A | D - C). */
 // @ts-ignore: decorator
@@ -243,7 +245,7 @@ export function subtractCached(out: usize, p: usize, q: usize): void {
     plain.subtractCached(out, p, q);
     return;
   }
-  // (Y + X | Y - X): the lanes of p crossed instead of those of q.
+  // Compute (Y + X | Y - X), swapping the lanes of p instead of those of q.
   setLimbs(LEFT, 0, swapLanes(differenceAndSum(p, 0)));
   setLimbs(LEFT, 1, swapLanes(differenceAndSum(p, 1)));
   setLimbs(LEFT, 2, swapLanes(differenceAndSum(p, 2)));
@@ -295,7 +297,7 @@ export function negate(out: usize, p: usize): void {
     plain.negate(out, p);
     return;
   }
-  // -(X, Y, Z, T) = (-X, Y, Z, -T); added to zero so that the limbs come out carried.
+  // -(X, Y, Z, T) = (-X, Y, Z, -T). Multiplying by one carries the limbs.
   for (let k: i32 = 0; k < 5; k++) {
     setLimbs(M0, k, negateA(limbs(p, k), k));
     setLimbs(M1, k, negateA(limbs(p + PAIR, k), k));
@@ -304,7 +306,7 @@ export function negate(out: usize, p: usize): void {
   multiply(out + PAIR, M1, ONE);
 }
 
-/** 1 if p and q are the same element of ristretto255 (RFC 9496 section 4.3.3): X1 Y2 = Y1 X2 or Y1 Y2 = X1 X2. */
+/** Returns 1 if p and q are the same ristretto255 element (RFC 9496 section 4.3.3): X1 Y2 = Y1 X2 or Y1 Y2 = X1 X2. */
 export function equals(p: usize, q: usize): i32 {
   swap(LEFT, q);
   multiply(M0, p, LEFT); // (X1 Y2 | Y1 X2)
@@ -321,8 +323,8 @@ function lanesEqual(pair: usize): i32 {
 }
 
 /**
- * out = digit times the point of a table of cached multiples 1 to 8, for a digit from -8 to 8. Reads the whole table and
- * takes the same steps whatever the digit.
+ * out = digit times a point, looked up in its table of cached multiples 1 to 8, for a digit from -8 to 8. Reads the
+ * whole table and runs in constant time.
  */
 export function selectCached(out: usize, table: usize, digit: i32): void {
   if (PLAIN) {
@@ -369,7 +371,7 @@ export function selectCached(out: usize, table: usize, digit: i32): void {
   setLimbs(out, 9, v128.bitselect(negateA(b4, 4), b4, negative));
 }
 
-/** out = b if `chosen` is 1, a if it is 0; no branch on the choice. */
+/** out = b if `chosen` is 1, or a if it is 0, without branching. */
 export function choosePoint(out: usize, a: usize, b: usize, chosen: i32): void {
   if (PLAIN) {
     plain.choosePoint(out, a, b, chosen);
@@ -381,7 +383,9 @@ export function choosePoint(out: usize, a: usize, b: usize, chosen: i32): void {
   }
 }
 
-/** Cached multiples 1, 2, ..., size of p, one after another; size even. `last` receives size times p, extended. */
+/**
+ * Fills the table with the cached multiples 1 to `size` of p, for an even size. `last` receives size times p, extended.
+ */
 export function cachedMultiples(table: usize, p: usize, size: i32, last: usize): void {
   toCached(table, p);
   copyPoint(last, p);
@@ -391,7 +395,9 @@ export function cachedMultiples(table: usize, p: usize, size: i32, last: usize):
   }
 }
 
-/** Cached odd multiples 1, 3, ..., 2 size - 1 of p. `twice`: two points of scratch. */
+/**
+ * Fills the table with the cached odd multiples 1, 3, ..., 2 size - 1 of p. `twice` is scratch space for two points.
+ */
 export function cachedOddMultiples(table: usize, p: usize, size: i32, twice: usize): void {
   const running = twice + POINT;
   toCached(table, p);

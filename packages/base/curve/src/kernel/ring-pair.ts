@@ -1,5 +1,5 @@
-// What the members of two rings have of their key images, one ring in each lane: the scalars differ, so that each lane has its own
-// digits, at the same places. Variable time.
+// Computes the key image term for members of two rings, one ring per lane. The scalars differ, so each lane has its own
+// digits, but at shared positions. Runs in variable time.
 
 import { IDENTITY, IDENTITY_CACHED } from "./constants";
 import { blendLanes, laneMask, limbs, minus, PAIR, setLimbs } from "./field";
@@ -8,7 +8,7 @@ import { fromLanes, toLanes } from "./lanes";
 import { POINT } from "./point";
 import { addCachedTwo, cachedMultiplesTwo, cachedToLanes, doubleTwo, TWO_POINTS } from "./point-pair";
 
-/** Bits of the windows for hashed keys, new with each member, and for key images, which all members of a ring share. */
+/** The window widths for hashed keys, which differ per member, and for key images, which a ring's members share. */
 const KEY_WIDTH: i32 = 5;
 const IMAGE_WIDTH: i32 = 6;
 
@@ -19,7 +19,7 @@ const IMAGE_DIGITS: usize = memory.data(512, 16);
 const KEY_TABLE: usize = memory.data((1 + (1 << (KEY_WIDTH - 1))) * TWO_POINTS, 16);
 const IMAGE_TABLE: usize = memory.data((1 + (1 << (IMAGE_WIDTH - 1))) * TWO_POINTS, 16);
 
-/** The key images that IMAGE_TABLE is of. */
+/** The key images that IMAGE_TABLE was built for. */
 const IMAGES: usize = memory.data(2 * POINT, 16);
 
 const ADDEND: usize = memory.data(TWO_POINTS, 16);
@@ -34,13 +34,13 @@ function makeTable(table: usize, a: usize, b: usize, width: i32): void {
   cachedMultiplesTwo(table + TWO_POINTS, X, 1 << (width - 1));
 }
 
-/** X += for each lane its digit's multiple out of a table. */
+/** Adds to each lane of X the table entry for that lane's digit. */
 function addMultiples(table: usize, digits: usize, withT: bool): void {
   const digitA = <i32>load<i8>(digits);
   const digitB = <i32>load<i8>(digits, 1);
   const a = table + <usize>abs(digitA) * TWO_POINTS;
   const b = table + <usize>abs(digitB) * TWO_POINTS;
-  // Of the negative of a point, Y - X and Y + X change places, and 2dT its sign.
+  // Negating a point swaps Y - X with Y + X and negates 2dT.
   const swappedA: usize = digitA < 0 ? PAIR : 0;
   const swappedB: usize = digitB < 0 ? PAIR : 0;
   const negative = laneMask(i32(digitA < 0) | (i32(digitB < 0) << 1));
@@ -56,8 +56,8 @@ function addMultiples(table: usize, digits: usize, withT: bool): void {
 }
 
 /**
- * out = r0 h + c q for a member each of two rings: `scalars` c and r0, `points` (p, h, q, d) of each as `ringSteps` has them.
- * Not in the form without vectors.
+ * out = r0 h + c q for one member from each of two rings. The scalars (c, r0) and points (p, h, q, d) are laid out as
+ * in `ringSteps`. Not available in the non-SIMD variant.
  */
 export function multiplyImageTwo(
   outA: usize,
@@ -83,7 +83,7 @@ export function multiplyImageTwo(
     at -= 2;
     const withKey = load<u16>(KEY_DIGITS + at) != 0;
     const withImage = load<u16>(IMAGE_DIGITS + at) != 0;
-    // T is needed by an addition only, and in the end.
+    // T is needed only before an addition and in the final result.
     const last = at == 0;
     started = started || withKey || withImage;
     if (!started && !last) continue;

@@ -1,5 +1,5 @@
-// The three commitments of a member of a ring signature, or of one member each of two rings. Variable time: everything in it is
-// published.
+// Computes the three commitments for a ring signature member, or for one member from each of two rings. Runs in
+// variable time, because all inputs are public.
 
 import { BASE_WINDOW, baseEntries } from "./base-entries";
 import { IDENTITY } from "./constants";
@@ -24,7 +24,7 @@ const HALF: usize = memory.data<u64>(
 const TABLE_Q: usize = POINTS + 12 * POINT;
 const SPARE: usize = POINTS + 20 * POINT; // two points
 
-// For two members.
+// Sized for two members.
 const RESULTS: usize = memory.data(6 * POINT, 16);
 const HALVES: usize = memory.data(6 * 32, 16);
 const WORK: usize = memory.data(3 * DOUBLED_WORK, 16);
@@ -35,14 +35,14 @@ export function doubleMultiplyPublic(out: usize, a: usize, p: usize, b: usize, q
   multiplyWithTable(out, a, p, b, TABLE_Q, 5);
 }
 
-/** Width of the non-adjacent form for the key image, which all members of a ring share. */
+/** The width of the non-adjacent form for the key image, which all members of a ring share. */
 const IMAGE_WIDTH: i32 = 7;
 
-/** A key image and its cached odd multiples; without vectors, of two rings. */
+/** The size of a key image and its cached odd multiples. The non-SIMD variant stores them for two rings. */
 const IMAGE_KEPT: usize = 33 * POINT;
 const IMAGES: usize = memory.data(PLAIN ? 2 * IMAGE_KEPT : IMAGE_KEPT, 16);
 
-/** Cached odd multiples of a key image, kept from one member of a ring to the next. */
+/** Returns the cached odd multiples of a key image, reusing them across the members of a ring. */
 function imageMultiples(kept: usize, image: usize): usize {
   if (memory.compare(kept, image, POINT) != 0) {
     copyPoint(kept, image);
@@ -51,7 +51,7 @@ function imageMultiples(kept: usize, image: usize): usize {
   return kept + POINT;
 }
 
-const TABLE_TWO: usize = POINTS; // 8 times two points, cached
+const TABLE_TWO: usize = POINTS; // 8 cached multiples of two points
 const ADDEND: usize = POINTS + 8 * TWO_POINTS;
 const X: usize = POINTS + 9 * TWO_POINTS;
 const Y: usize = X + PAIR;
@@ -75,7 +75,7 @@ function multiplyTwo(outP: usize, outD: usize, c: usize, p: usize, d: usize, r: 
     return;
   }
   const base = baseEntries();
-  // The digits of c are the same for both lanes; those of r and s lie side by side, two bytes each.
+  // Both lanes share the digits of c. The two-byte digits of r and s are interleaved.
   const baseDigits = DIGITS + 256;
   memory.fill(DIGITS, 0, 256);
   nonAdjacent(DIGITS, c, 5, 1);
@@ -99,7 +99,7 @@ function multiplyTwo(outP: usize, outD: usize, c: usize, p: usize, d: usize, r: 
     const digit = <i32>load<i8>(DIGITS + <usize>i);
     const withBase = i == window * BASE_WINDOW;
     if (withBase) joinBaseMultiples(base, baseDigits + 4 * <usize>(window--));
-    // T is needed by an addition only, and in the end, which is one.
+    // T is needed only before an addition and in the final result, which always comes from an addition.
     doubleTwo(X, digit != 0 || withBase);
     if (digit != 0) addOddMultipleTwo(X, TABLE_TWO, digit, withBase);
     if (withBase) addEntriesTwo(X, ADDEND, i == 0);
@@ -108,8 +108,8 @@ function multiplyTwo(outP: usize, outD: usize, c: usize, p: usize, d: usize, r: 
 }
 
 /**
- * bytes = the encodings of r0 B + c p, r0 h + c q and r1 B + c d for one member, or for one each of two rings: of each the
- * scalars c, r0, r1 and the points p, h, q, d one after another.
+ * Writes the encodings of r0 B + c p, r0 h + c q and r1 B + c d for one member, or for one member from each of two
+ * rings. Each member's scalars (c, r0, r1) and points (p, h, q, d) are stored consecutively.
  */
 export function ringSteps(bytes: usize, scalars: usize, points: usize, members: i32): void {
   const together = !PLAIN && members == 2;

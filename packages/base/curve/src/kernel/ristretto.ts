@@ -1,4 +1,4 @@
-// ristretto255 (RFC 9496): elements from bytes, to bytes, and from uniform bytes, two at a time.
+// ristretto255 (RFC 9496) decoding, encoding and mapping from uniform bytes, two elements at a time.
 
 import {
   D,
@@ -45,7 +45,7 @@ const P12: usize = CODEC_PAIRS + 12 * PAIR;
 const P13: usize = CODEC_PAIRS + 13 * PAIR;
 const P14: usize = CODEC_PAIRS + 14 * PAIR;
 
-/** Lanes (bits 1: A, 2: B) holding a negative element: canonical bytes that are odd. */
+/** Returns the lanes (1: A, 2: B) that hold a negative element, meaning one whose canonical value is odd. */
 export function negativeLanes(pair: usize): i32 {
   laneToBytes(CODEC_BYTES, pair, 0);
   laneToBytes(CODEC_BYTES + 32, pair, 1);
@@ -58,14 +58,14 @@ function isZero32(bytes: usize): i32 {
   return i32((load<u64>(bytes) | load<u64>(bytes, 8) | load<u64>(bytes, 16) | load<u64>(bytes, 24)) == 0);
 }
 
-/** Lanes holding zero. */
+/** Returns the lanes that hold zero. */
 export function zeroLanes(pair: usize): i32 {
   laneToBytes(CODEC_BYTES, pair, 0);
   laneToBytes(CODEC_BYTES + 32, pair, 1);
   return isZero32(CODEC_BYTES) | (isZero32(CODEC_BYTES + 32) << 1);
 }
 
-/** Lanes where a = b. */
+/** Returns the lanes in which a = b. */
 function equalLanes(a: usize, b: usize): i32 {
   subtract(SCRATCH_PAIR, a, b);
   return zeroLanes(SCRATCH_PAIR);
@@ -77,7 +77,7 @@ export function absolute(out: usize, a: usize): void {
   negateWhere(out, a, lanes, SCRATCH_PAIR);
 }
 
-/** SQRT_RATIO_M1 of RFC 9496 section 4.2 in both lanes; returns the lanes where u/v is a square. */
+/** Computes SQRT_RATIO_M1 (RFC 9496 section 4.2) in both lanes, and returns the lanes in which u/v is a square. */
 export function squareRootOfRatio(out: usize, u: usize, v: usize): i32 {
   square(V3, v);
   multiply(V3, V3, v);
@@ -100,7 +100,7 @@ export function squareRootOfRatio(out: usize, u: usize, v: usize): i32 {
   return correct | flipped;
 }
 
-/** Whether 32 bytes are a canonical, non-negative field element. */
+/** Returns whether 32 bytes encode a canonical, non-negative field element. */
 function isCanonicalSign(pair: usize, lane: i32, bytes: usize): i32 {
   laneToBytes(CODEC_BYTES, pair, lane);
   let different: u64 = 0;
@@ -109,8 +109,8 @@ function isCanonicalSign(pair: usize, lane: i32, bytes: usize): i32 {
 }
 
 /**
- * DECODE (RFC 9496 section 4.3.1) of two encodings into two extended points; returns the lanes that were valid.
- * An invalid one leaves a meaningless point, and so does the second of one encoding given twice.
+ * Decodes two encodings into extended points (RFC 9496 section 4.3.1), and returns the lanes that are valid. The output
+ * for an invalid encoding is undefined. If both inputs have the same address, the second output is undefined too.
  */
 export function decodePair(outA: usize, outB: usize, bytesA: usize, bytesB: usize): i32 {
   if (!PLAIN || bytesA != bytesB) return decodeLanes(outA, outB, bytesA, bytesB);
@@ -156,7 +156,10 @@ function decodeLanes(outA: usize, outB: usize, bytesA: usize, bytesB: usize): i3
   return valid;
 }
 
-/** ENCODE (RFC 9496 section 4.3.2) of two extended points; of one given twice, the second encoding is meaningless. */
+/**
+ * Encodes two extended points (RFC 9496 section 4.3.2). If both have the same address, the second encoding is
+ * undefined.
+ */
 export function encodePair(bytesA: usize, bytesB: usize, a: usize, b: usize): void {
   if (PLAIN) useOnlyA(a == b);
   encodeLanes(bytesA, bytesB, a, b);
@@ -203,7 +206,7 @@ function encodeLanes(bytesA: usize, bytesB: usize, a: usize, b: usize): void {
   laneToBytes(bytesB, P11, 1);
 }
 
-/** out = the sum of MAP of two field elements of 32 bytes (RFC 9496 section 4.3.4), a lane each. */
+/** Applies MAP to two 32-byte field elements, one per lane, and writes the sum to out (RFC 9496 section 4.3.4). */
 export function fromUniform(out: usize, bytes: usize): void {
   const t = P5;
   laneFromBytes(t, 0, bytes);
@@ -258,7 +261,7 @@ export function fromUniform(out: usize, bytes: usize): void {
   addPoints(out, a, b);
 }
 
-/** Whether a point is the identity of ristretto255: X = 0 or Y = 0. */
+/** Returns whether a point is the ristretto255 identity, meaning X = 0 or Y = 0. */
 export function isIdentity(p: usize): i32 {
   return i32(zeroLanes(p) != 0);
 }

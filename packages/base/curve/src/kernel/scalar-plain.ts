@@ -1,5 +1,5 @@
-// Arithmetic modulo the order of the group of scalar.ts with doubles, for engines without SIMD or WebAssembly: see
-// field-plain.ts. A scalar is cut into twelve limbs of 21 bits, limb i a double that is a multiple of 2^(21 i).
+// The double-based version of scalar.ts, for engines without SIMD or WebAssembly (see field-plain.ts). A scalar is
+// split into twelve 21-bit limbs, and limb i is a double that is a multiple of 2^(21 i).
 
 // @ts-ignore: decorator
 @inline
@@ -7,7 +7,7 @@ function power(exponent: i32): f64 {
   return reinterpret<f64>((<u64>(exponent + 1023)) << 52);
 }
 
-// The order is 2^252 + c: what lies from 2^252 up folds back by -c / 2^252, of these limbs.
+// The order is 2^252 + c, so bits from 2^252 upward are folded back by multiplying by -c / 2^252. These are its limbs.
 const K0: f64 = 666643 * power(-252);
 const K1: f64 = 470296 * power(-231);
 const K2: f64 = 654183 * power(-210);
@@ -21,7 +21,7 @@ function limb(bits: u32, i: i32): f64 {
   return <f64>(<i32>bits) * power(21 * i);
 }
 
-/** What limb k passes on: the next multiple of the following limb's unit. */
+/** Returns limb k's carry, which is the nearest multiple of the next limb's scale. */
 // @ts-ignore: decorator
 @inline
 function carryOf(v: f64, k: i32): f64 {
@@ -29,7 +29,10 @@ function carryOf(v: f64, k: i32): f64 {
   return v + c - c;
 }
 
-/** Stores the canonical remainder of columns below 2^51 times their unit, the last below 2^30 times. */
+/**
+ * Reduces the columns and stores the canonical result. Each must be below 2^51 times its scale, and the last below 2^30
+ * times.
+ */
 function reduceColumns(
   out: usize,
   z0: f64,
@@ -76,7 +79,7 @@ function reduceColumns(
   c = carryOf(z22, 22);
   z22 -= c;
   z23 += c;
-  // Limbs 18 to 23 onto 6 to 16.
+  // Fold limbs 18 to 23 into limbs 6 to 16.
   z11 += z23 * K0; z12 += z23 * K1; z13 += z23 * K2;
   z14 += z23 * K3; z15 += z23 * K4; z16 += z23 * K5;
   z10 += z22 * K0; z11 += z22 * K1; z12 += z22 * K2;
@@ -122,7 +125,7 @@ function reduceColumns(
   c = carryOf(z16, 16);
   z16 -= c;
   z17 += c;
-  // Limbs 12 to 17 onto 0 to 10.
+  // Fold limbs 12 to 17 into limbs 0 to 10.
   z5 += z17 * K0; z6 += z17 * K1; z7 += z17 * K2;
   z8 += z17 * K3; z9 += z17 * K4; z10 += z17 * K5;
   z4 += z16 * K0; z5 += z16 * K1; z6 += z16 * K2;
@@ -207,7 +210,7 @@ function reduceColumns(
   c = carryOf(z10, 10);
   z10 -= c;
   z11 += c;
-  // Between -2^251 and 2^251 now, and a little more: the order is added where that is negative.
+  // The value is now between roughly -2^251 and 2^251. Add the order if it is negative.
   let h0 = <i32>(z0 * power(0));
   let h1 = <i32>(z1 * power(-21));
   let h2 = <i32>(z2 * power(-42));
@@ -373,7 +376,7 @@ export function multiplyAdd(out: usize, a: usize, b: usize, addend: usize): void
   );
 }
 
-/** out = the number in 64 little-endian bytes. */
+/** out = a 64-byte little-endian number, reduced modulo the group order. */
 export function fromWide(out: usize, wide: usize): void {
   const u0 = load<u32>(wide, 0);
   const u1 = load<u32>(wide, 4);

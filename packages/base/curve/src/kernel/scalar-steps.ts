@@ -1,4 +1,4 @@
-// Many steps of arithmetic on scalars in one call.
+// Runs a sequence of scalar operations in one call.
 
 import { multiplyAdd, SCALAR } from "./scalar";
 
@@ -9,8 +9,8 @@ function at(scalars: usize, step: usize, operand: usize): usize {
 }
 
 /**
- * Appends n scalars to the `count` there are, each a b + c of earlier ones, whose places are in `steps`, two bytes each. The
- * same steps whatever the scalars.
+ * Appends n scalars to the existing `count`. Each is a b + c for three earlier scalars, whose two-byte indices are in
+ * `steps`. Runs in constant time.
  */
 export function scalarsSteps(scalars: usize, count: i32, steps: usize, n: i32): void {
   let out = scalars + <usize>count * SCALAR;

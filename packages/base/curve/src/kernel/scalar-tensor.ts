@@ -1,8 +1,8 @@
-// Vectors whose elements are products over the bits of their index.
+// Vectors in which each element is the product of the factors selected by the bits of its index.
 
 import { multiply, multiplyAdd, ONE, SCALAR } from "./scalar";
 
-/** out[i] = first times those of the factors whose bit is set in i, for i below 2^count. */
+/** out[i] = first times every factor whose bit is set in i, for i below 2^count. */
 function tensor(out: usize, first: usize, factors: usize, count: i32): void {
   memory.copy(out, first, SCALAR);
   let length: usize = SCALAR;
@@ -13,18 +13,18 @@ function tensor(out: usize, first: usize, factors: usize, count: i32): void {
   }
 }
 
-/** Bytes of work `scalarsAddTensor` needs. */
+/** Returns the working memory that `scalarsAddTensor` needs, in bytes. */
 export function tensorWork(count: i32): usize {
   const high = count - (count >> 1);
   return (((<usize>1) << (count >> 1)) + ((<usize>1) << high)) * SCALAR;
 }
 
 /**
- * out[i] += first times those of the factors whose bit is set in i, for i below 2^count. `first` and the factors lie one
- * after another. The same steps whatever the values.
+ * out[i] += first times every factor whose bit is set in i, for i below 2^count. The factors are stored directly after
+ * `first`. Runs in constant time.
  */
 export function scalarsAddTensor(out: usize, first: usize, count: i32, work: usize): void {
-  // Each element is a product of two, one over the lower and one over the upper bits.
+  // Each element is the product of two partial products, one for the low bits and one for the high bits.
   const factors = first + SCALAR;
   const lowCount = count >> 1;
   const highCount = count - lowCount;

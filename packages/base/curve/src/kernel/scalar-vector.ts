@@ -1,8 +1,8 @@
-// Vectors of scalars, 32 bytes each, one after another. The same steps whatever the values.
+// Constant-time operations on vectors of consecutive 32-byte scalars.
 
 import { MINUS_ONE, ONE, SCALAR, ZERO, multiply, multiplyAdd } from "./scalar";
 
-/** out[i] = a[i] b[i]; `step` 0 instead of 32 keeps b at its first element. */
+/** out[i] = a[i] b[i]. Pass a `step` of 0 instead of 32 to use b[0] for every element. */
 export function scalarsMultiply(out: usize, a: usize, b: usize, n: i32, step: usize): void {
   for (let i: i32 = 0; i < n; i++) {
     multiplyAdd(out, a, b, ZERO);
@@ -12,7 +12,7 @@ export function scalarsMultiply(out: usize, a: usize, b: usize, n: i32, step: us
   }
 }
 
-/** out[i] = a[i] b[i] + c[i]; steps of 0 keep b or c at their first element. */
+/** out[i] = a[i] b[i] + c[i]. Pass a step of 0 to use b[0] or c[0] for every element. */
 export function scalarsMultiplyAdd(
   out: usize,
   a: usize,
@@ -46,7 +46,7 @@ export function scalarsSubtract(out: usize, a: usize, b: usize, n: i32, step: us
   }
 }
 
-/** out = sum of a[i] b[i]; `out` apart from both. */
+/** out = the sum of a[i] b[i]. `out` must not overlap either input. */
 export function scalarsInnerProduct(out: usize, a: usize, b: usize, n: i32): void {
   memory.copy(out, ZERO, SCALAR);
   for (let i: i32 = 0; i < n; i++) {
@@ -56,7 +56,7 @@ export function scalarsInnerProduct(out: usize, a: usize, b: usize, n: i32): voi
   }
 }
 
-/** out[i] = first x^i; `x` apart from `out`. */
+/** out[i] = first x^i. `x` must not overlap `out`. */
 export function scalarsPowers(out: usize, x: usize, first: usize, n: i32): void {
   if (n <= 0) return;
   memory.copy(out, first, SCALAR);

@@ -1,14 +1,14 @@
 // Arithmetic modulo the order of the group, l = 2^252 + c.
 //
-// A scalar in memory is its 32 canonical bytes (little endian). For a product it is cut into nine limbs of 28 bits:
-// 252 is nine times 28, so that what lies above folds back by multiples of the five limbs of c. Columns are signed
-// 64-bit sums. No branch and no address depends on a value.
+// A scalar is stored as 32 canonical little-endian bytes. For multiplication, it is split into nine 28-bit limbs. Since
+// 252 is nine times 28, the higher limbs fold back as multiples of the five limbs of c. Columns are signed 64-bit sums.
+// No branch or memory address depends on a value.
 
 import { PLAIN } from "./field";
 import * as plain from "./scalar-plain";
 import { SCALAR_POWERS } from "./scratch";
 
-/** Bytes of a scalar. */
+/** The size of a scalar in bytes. */
 export const SCALAR: usize = 32;
 
 /** Limbs of c = l - 2^252. */
@@ -18,10 +18,10 @@ const C2: i64 = 0x79cd658;
 const C3: i64 = 0xf9dea2f;
 const C4: i64 = 0x14de;
 
-/** 28 bits. */
+/** The mask for a 28-bit limb. */
 const M: i64 = 0xfffffff;
 
-/** Stores the canonical remainder of nineteen columns. */
+/** Reduces nineteen columns and stores the canonical result. */
 // @ts-ignore: decorator
 @inline
 function reduceColumns(
@@ -46,7 +46,7 @@ function reduceColumns(
   t17: i64,
   t18: i64,
 ): void {
-  // Limbs from 252 bits up, carried.
+  // Carry the limbs from bit 252 upward.
   t9 += t8 >> 28;
   t8 &= M;
   t10 += t9 >> 28;
@@ -82,7 +82,7 @@ function reduceColumns(
   let u11 = -(t18 * C2 + t17 * C3 + t16 * C4);
   let u12 = -(t18 * C3 + t17 * C4);
   let u13 = -(t18 * C4);
-  // Again, limbs 9..14 onto 0..9.
+  // Fold again, limbs 9..14 into 0..9.
   let u14: i64 = 0;
   u9 += u8 >> 28;
   u8 &= M;
@@ -106,7 +106,7 @@ function reduceColumns(
   let v7 = u7 - (u14 * C2 + u13 * C3 + u12 * C4);
   let v8 = u8 - (u14 * C3 + u13 * C4);
   let v9 = -(u14 * C4);
-  // Once more: what is above 252 bits is now below 2^34 and may be negative.
+  // Fold once more. The part above 252 bits is now below 2^34 and may be negative.
   v1 += v0 >> 28;
   v0 &= M;
   v2 += v1 >> 28;
@@ -149,7 +149,8 @@ function reduceColumns(
   v7 &= M;
   v9 += v8 >> 28;
   v8 &= M;
-  // In (-2^160, 2^252 + 2^160) now. Add the order if negative, then subtract it if that leaves no less than 0.
+  // The value is now in (-2^160, 2^252 + 2^160). Add the order if it is negative, then subtract the order unless that
+  // underflows.
   const negative = v9; // 0, -1, or 1 when 2^252 or more
   const addMask = negative >> 63;
   v0 += C0 & addMask;
@@ -204,7 +205,7 @@ function reduceColumns(
   w7 &= M;
   w9 += w8 >> 28;
   w8 &= M;
-  const keep = w9 >> 63; // all ones: below the order before the subtraction
+  const keep = w9 >> 63; // all ones if the value was already below the order
   w0 ^= (w0 ^ v0) & keep;
   w1 ^= (w1 ^ v1) & keep;
   w2 ^= (w2 ^ v2) & keep;
@@ -221,7 +222,7 @@ function reduceColumns(
   store<u64>(out, <u64>((w6 >> 24) | (w7 << 4) | (w8 << 32) | (w9 << 60)), 24);
 }
 
-/** out = a + b c modulo l; pass ZERO for a plain product. */
+/** out = a b + addend modulo l. Pass ZERO as the addend for a plain product. */
 export function multiplyAdd(out: usize, a: usize, b: usize, addend: usize): void {
   if (PLAIN) {
     plain.multiplyAdd(out, a, b, addend);
@@ -317,7 +318,7 @@ export function square(out: usize, a: usize): void {
   );
 }
 
-/** out = the number in 64 little-endian bytes modulo l. */
+/** out = a 64-byte little-endian number, reduced modulo l. */
 export function fromWide(out: usize, wide: usize): void {
   if (PLAIN) {
     plain.fromWide(out, wide);
@@ -367,14 +368,14 @@ export function multiply(out: usize, a: usize, b: usize): void {
   multiplyAdd(out, a, b, ZERO);
 }
 
-/** out = 1/a (0 for 0), as a^(l - 2). */
+/** out = 1/a, computed as a^(l - 2), so 0 maps to 0. */
 export function invert(out: usize, a: usize): void {
   const powers = SCALAR_POWERS;
   memory.copy(powers, ONE, SCALAR);
   for (let i: usize = 1; i < 16; i++) multiply(powers + i * SCALAR, powers + (i - 1) * SCALAR, a);
   const result = powers + 16 * SCALAR;
   memory.copy(result, ONE, SCALAR);
-  // The exponent is public: its digits may steer.
+  // The exponent is public, so it is safe to branch on its digits.
   for (let i: i32 = 63; i >= 0; i--) {
     for (let j: i32 = 0; j < 4; j++) square(result, result);
     const digit = (load<u8>(INVERSION_EXPONENT + <usize>(i >> 1)) >> <u8>((i & 1) << 2)) & 15;
@@ -383,7 +384,7 @@ export function invert(out: usize, a: usize): void {
   memory.copy(out, result, SCALAR);
 }
 
-/** Replaces n scalars by their inverses (0 stays 0). `work`: n + 2 scalars. */
+/** Replaces n scalars with their inverses (0 stays 0). `work` must hold n + 2 scalars. */
 export function batchInvert(scalars: usize, n: i32, work: usize): void {
   const running = work + <usize>n * SCALAR;
   const value = running + SCALAR;
@@ -404,7 +405,7 @@ export function batchInvert(scalars: usize, n: i32, work: usize): void {
   memory.fill(work, 0, <usize>(n + 2) * SCALAR);
 }
 
-/** out = a, or 1 for 0; returns all ones for 0. No branch. */
+/** Copies a to out, replacing 0 with 1, without branching. Returns all ones if a is 0. */
 function oneForZero(out: usize, a: usize): u64 {
   const bits = load<u64>(a) | load<u64>(a, 8) | load<u64>(a, 16) | load<u64>(a, 24);
   const zero: u64 = ((bits | (0 - bits)) >> 63) - 1;

@@ -1,38 +1,38 @@
-// Static working memory. Everything a secret can reach lies in one block, so that one fill clears it.
+// Static working memory. Everything that can hold a secret is in one block, so that a single fill clears it.
 
 import { PAIR, PLAIN } from "./field";
 
-/** Bytes of the block. */
+/** The size of the scratch block in bytes. */
 export const SCRATCH_SIZE: usize = PLAIN ? 24576 : 16384;
 
-/** The block. */
+/** The scratch block. */
 export const SCRATCH: usize = memory.data(SCRATCH_SIZE, 16);
 
-/** Arguments and results of calls from outside: 4096 bytes. */
+/** 4096 bytes for the arguments and results of calls from JavaScript. */
 export const IO: usize = SCRATCH;
 
-/** Pairs used inside point operations: 8. */
+/** 8 pairs for point operations. */
 export const POINT_PAIRS: usize = SCRATCH + 4096;
 
-/** Pairs used by field exponentiations: 4. */
+/** 4 pairs for field exponentiation. */
 export const POWER_PAIRS: usize = POINT_PAIRS + 8 * PAIR;
 
-/** Pairs used by decoding, encoding and mapping: 16. */
+/** 16 pairs for decoding, encoding and mapping. */
 export const CODEC_PAIRS: usize = POWER_PAIRS + 4 * PAIR;
 
-/** Bytes compared or tested for sign: 128. */
+/** 128 bytes for comparisons and sign tests. */
 export const CODEC_BYTES: usize = CODEC_PAIRS + 16 * PAIR;
 
-/** Signed digits of scalars: 512. */
+/** 512 bytes for the signed digits of scalars. */
 export const DIGITS: usize = CODEC_BYTES + 128;
 
-/** Points and cached points of multiplications: 32. */
+/** 32 extended or cached points for scalar multiplication. */
 export const POINTS: usize = DIGITS + 512;
 
-/** Powers of a scalar being inverted: 17 scalars. */
+/** 17 scalars for the powers of a scalar that is being inverted. */
 export const SCALAR_POWERS: usize = POINTS + 64 * PAIR;
 
-/** Forgets all that passed through, but for the results still to be read in IO. */
+/** Zeroes all working memory except IO, which holds results that the caller has yet to read. */
 export function wipe(): void {
   memory.fill(SCRATCH + 4096, 0, SCRATCH_SIZE - 4096);
 }

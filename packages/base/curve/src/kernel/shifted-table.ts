@@ -1,6 +1,6 @@
-// Sums of products with points that never change. A table holds 2^(SHIFT i) p for all i: all windows of all scalars then go
-// into one set of buckets, no doubling is done, and each table entry is read once, in order (tables of many points are too
-// large for the nearer caches).
+// Multiscalar multiplication with fixed points. A table holds 2^(SHIFT i) p for every i, so all windows of all scalars
+// share one set of buckets and no doublings are needed. Each table entry is read once, sequentially, which matters
+// because tables for many points do not fit in the fastest CPU caches.
 
 import { bucketBytes, emptyBuckets, fillBuckets, sumOfBuckets } from "./buckets";
 import { windowCount, windows } from "./digits";
@@ -9,22 +9,22 @@ import { copyPoint, double, POINT } from "./point";
 import { ZERO } from "./scalar";
 import { DIGITS } from "./scratch";
 
-/** Bits of a window. */
+/** The window width in bits. */
 const SHIFT: i32 = 11;
 
-/** Points in a table. */
+/** Returns the number of entries in a table. */
 // @ts-ignore: decorator
 @inline
 function entryCount(): i32 {
   return windowCount(SHIFT);
 }
 
-/** Bytes of the table of one point. */
+/** Returns the size of one point's table in bytes. */
 export function shiftedTableBytes(): usize {
   return <usize>entryCount() * ENTRY;
 }
 
-/** Bytes of work `makeShiftedTables` needs. */
+/** Returns the working memory that `makeShiftedTables` needs, in bytes. */
 export function shiftedTableWork(): usize {
   return <usize>entryCount() * POINT + entriesWork(entryCount());
 }
@@ -44,30 +44,30 @@ export function makeShiftedTables(tables: usize, points: usize, n: i32, work: us
   }
 }
 
-/** Bytes of work `shiftedSum` needs. */
+/** Returns the working memory that `shiftedSum` needs, in bytes. */
 export function shiftedSumWork(): usize {
   return bucketBytes(1 << (SHIFT - 1));
 }
 
 const CACHE_LINE: usize = 64;
 
-/** Where something of what is fetched is put, or the compiler would leave the fetching out. */
+/** A sink for the prefetched data, which stops the compiler from removing the loads. */
 const FETCHED: usize = memory.data(4, 4);
 
-/** Has two tables brought into the nearest cache: the processor waits once for all that is read in a row. */
+/** Prefetches two tables into the L1 cache. Back-to-back loads overlap, so the CPU stalls only once. */
 function fetchTables(a: usize, b: usize): void {
   let any: u32 = 0;
   for (let at: usize = 0; at < shiftedTableBytes(); at += CACHE_LINE) any ^= load<u32>(a + at) ^ load<u32>(b + at);
   store<u32>(FETCHED, any);
 }
 
-/** out = the sum of n products with tables; `list`: addresses of scalar and table for each. Variable time. */
+/** out = the sum of n products. `list` holds the scalar and table addresses for each. Runs in variable time. */
 export function shiftedSum(out: usize, n: i32, list: usize, work: usize): void {
   const count = entryCount();
   const others = DIGITS + 2 * <usize>count;
   emptyBuckets(work, 1 << (SHIFT - 1));
   for (let i: i32 = 0; i < n; i += 2) {
-    // Two at a time; of an odd number the last with 0 times itself.
+    // Process two at a time. If n is odd, pair the last point with itself times 0.
     const isPair = i + 1 < n;
     windows(DIGITS, <usize>load<u32>(list), SHIFT, 2);
     windows(others, isPair ? <usize>load<u32>(list, 8) : ZERO, SHIFT, 2);

@@ -2,7 +2,7 @@ import { vi } from "vitest";
 import { forms } from "../forms.react-native.ts";
 import type * as Curve from "../index.ts";
 
-/** Every form of the kernel by what tells it from the others, as `describe.each` takes them. */
+/** Every kernel variant with its description, as a table for `describe.each`. */
 export const kernelForms = [
   ["with fused multiply-add", forms[0]!],
   ["with integers", forms[1]!],
@@ -12,7 +12,7 @@ export const kernelForms = [
 
 export type KernelForm = (typeof forms)[number];
 
-/** This package anew, with one form of the kernel; so are its modules that are imported from now on. */
+/** Reloads this package with the given kernel variant. Modules imported afterwards use that variant too. */
 export async function curveWith(form: KernelForm): Promise<typeof Curve> {
   vi.resetModules();
   let taken = false;
@@ -23,11 +23,11 @@ export async function curveWith(form: KernelForm): Promise<typeof Curve> {
   vi.doMock("../forms.ts", () => ({ forms: [only] }));
   const curve = await import("../index.ts");
   if (!taken)
-    throw new Error("the kernel was there already: only tests that load modules anew can choose its form");
+    throw new Error("the kernel is already loaded: only tests that reload modules can select a variant");
   return curve;
 }
 
-/** Ends what `curveWith` began. */
+/** Undoes `curveWith`. */
 export function restoreForms(): void {
   vi.doUnmock("../forms.ts");
   vi.resetModules();

@@ -17,19 +17,19 @@ function saved(name: string, content: string | Uint8Array): string {
 }
 
 describe("readTextFile", () => {
-  it("gives the text of a file, whatever its length and encoding", () => {
+  it("reads a file of any length and encoding", () => {
     const text = "légal winner\r\n".repeat(20_000);
     expect(readTextFile(saved("utf8.txt", text))).toBe(text);
     expect(readTextFile(saved("utf16.txt", Buffer.from(`\uFEFF${text}`, "utf16le")))).toBe(text);
     expect(readTextFile(saved("empty.txt", ""))).toBe("");
   });
 
-  it("says what is wrong with which file", () => {
+  it("reports the file name and the problem", () => {
     const missing = join(folder, "missing.txt");
     expect(() => readTextFile(missing)).toThrow(
       expect.objectContaining({
         code: "NotFound",
-        message: expect.stringMatching(/missing\.txt: .*cannot be read: there is none/),
+        message: expect.stringMatching(/missing\.txt: .*cannot be read: it does not exist/),
       }),
     );
     expect(() => readTextFile(folder)).toThrow(
@@ -40,13 +40,13 @@ describe("readTextFile", () => {
     expect(() => readTextFile(latin1, { name: "the phrase" })).toThrow(/^the phrase, line 1/);
   });
 
-  it("reads no more than its limit", () => {
+  it("stops reading at the size limit", () => {
     const path = saved("long.txt", "12345");
     expect(readTextFile(path, { maxBytes: 5 })).toBe("12345");
     expect(() => readTextFile(path, { maxBytes: 4 })).toThrow(
       expect.objectContaining({ code: "LimitExceeded" }),
     );
-    // Endless, and of no size that could be asked for.
+    // This device never ends and does not report a size.
     expect(() => readTextFile("/dev/zero", { maxBytes: 100_000 })).toThrow(
       expect.objectContaining({ code: "LimitExceeded" }),
     );

@@ -5,8 +5,8 @@ import { DocumentError } from "../error.ts";
 const CHUNK_BYTES = 64 * 1024;
 
 /**
- * The text of a file, as `decodeText` has it; pipes and devices are read to their end. Errors name the file by its path
- * unless `name` is given.
+ * Reads a file and decodes it with `decodeText`. Pipes and devices are read until end of file. Errors identify the file
+ * by `options.name`, which defaults to the path.
  *
  * @throws DocumentError `NotFound`, `Unreadable`, `Malformed`, `LimitExceeded`
  */
@@ -21,7 +21,9 @@ function readBytes(path: string, name: string, maxBytes: number): Uint8Array {
     file = openSync(path, "r");
     const stats = fstatSync(file);
     if (stats.isDirectory())
-      throw new DocumentError("Unreadable", "this cannot be read: it is a folder, not a file", { name });
+      throw new DocumentError("Unreadable", "this path cannot be read: it is a directory, not a file", {
+        name,
+      });
     if (stats.size > maxBytes) throw tooLong(maxBytes, name);
     return readToEnd(file, maxBytes);
   } catch (cause) {
@@ -31,7 +33,7 @@ function readBytes(path: string, name: string, maxBytes: number): Uint8Array {
   }
 }
 
-/** One byte past the limit at most: `decodeText` refuses what has it. */
+/** Reads at most one byte more than the limit, so that `decodeText` can reject oversized input. */
 function readToEnd(file: number, maxBytes: number): Uint8Array {
   const chunks: Uint8Array[] = [];
   let total = 0;
@@ -50,20 +52,10 @@ function unreadable(cause: unknown, name: string): DocumentError {
   switch (code) {
     case "ENOENT":
     case "ENOTDIR":
-      return new DocumentError(
-        "NotFound",
-        "this file cannot be read: there is none of this name",
-        { name },
-        cause,
-      );
+      return new DocumentError("NotFound", "this file cannot be read: it does not exist", { name }, cause);
     case "EACCES":
     case "EPERM":
-      return new DocumentError(
-        "Unreadable",
-        "this file cannot be read: you have no permission to",
-        { name },
-        cause,
-      );
+      return new DocumentError("Unreadable", "this file cannot be read: permission denied", { name }, cause);
     default:
       return new DocumentError("Unreadable", "this file cannot be read", { name }, cause);
   }

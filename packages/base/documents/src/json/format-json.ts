@@ -1,9 +1,12 @@
 import { type Document, refuseValue, UNREADABLE } from "../document.ts";
 
-/** Numbers in one line at most; longer lists are broken. */
+/** The longest array of numbers to print on one line. Longer arrays get one element per line. */
 const MAX_INLINE_ITEMS = 128;
 
-/** Writes indented JSON with every digit of its integers; bytes become arrays of numbers. Ends in a line feed. */
+/**
+ * Serializes a document as indented JSON with a trailing newline. Integers keep full precision, and byte strings become
+ * arrays of numbers.
+ */
 export function formatJson(document: Document): string {
   return `${write(document, "")}\n`;
 }
@@ -20,7 +23,7 @@ function write(document: Document, indent: string): string {
     );
     return `{\n${lines.join(",\n")}\n${indent}}`;
   }
-  if (document === UNREADABLE) throw refuseValue("holds a number that is no integer; remove it");
+  if (document === UNREADABLE) throw refuseValue("contains a number that is not an integer; remove it");
   return JSON.stringify(document);
 }
 

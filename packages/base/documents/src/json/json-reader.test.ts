@@ -4,7 +4,7 @@ import { type Document, UNREADABLE } from "../document.ts";
 import { DocumentError } from "../error.ts";
 import { parseJson, placeInJson } from "./parse-json.ts";
 
-/** What the engine's own parser makes of a text; undefined where it is no JSON. */
+/** Parses the text with the built-in parser. Returns undefined if it is not valid JSON. */
 function engineParses(text: string): { readonly value: unknown } | undefined {
   try {
     return { value: JSON.parse(text) };
@@ -41,10 +41,10 @@ const piece = fc.constantFrom(
 );
 
 describe("parseJson", () => {
-  it("takes what the engine's parser takes, and nothing else", () => {
+  it("accepts exactly what JSON.parse accepts", () => {
     const text = fc.oneof(
       fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join("")),
-      // Valid, with one character more or less somewhere.
+      // Valid JSON with one character inserted or deleted.
       fc.tuple(fc.json({ maxDepth: 3 }), fc.nat(), fc.nat(1), piece).map(([json, at, removed, added]) => {
         const place = at % (json.length + 1);
         return json.slice(0, place) + added + json.slice(place + removed);
@@ -63,26 +63,26 @@ describe("parseJson", () => {
 
   it.each<[string, string, number, number, RegExp]>([
     ["a trailing comma", '{\n  "a": 1,\n}', 2, 9, /comma .* remove it/],
-    ["a trailing comma of a list", "[1, 2, ]", 1, 6, /comma .* remove it/],
-    ["a comma twice", "[1,, 2]", 1, 4, /missing/],
-    ["a missing comma", '{"a": 1\r\n"b": 2}', 2, 1, /a comma is missing/],
-    ["a missing bracket", '{"a": [1, 2}', 1, 12, /a closing \] is missing/],
-    ["a text without its end", '{"a": "b,\n"c": 1}', 1, 7, /no closing quotation mark/],
-    ["a name without its end", '{"a: 1, "b": 2}', 1, 10, /quotation mark/],
-    ["a name without quotation marks", "{a: 1}", 1, 2, /quotation marks/],
-    ["a text without quotation marks", '{"a": secret}', 1, 7, /quotation marks/],
+    ["a trailing comma in an array", "[1, 2, ]", 1, 6, /comma .* remove it/],
+    ["a doubled comma", "[1,, 2]", 1, 4, /missing/],
+    ["a missing comma", '{"a": 1\r\n"b": 2}', 2, 1, /missing comma/],
+    ["a missing bracket", '{"a": [1, 2}', 1, 12, /^missing closing \]/],
+    ["an unterminated string", '{"a": "b,\n"c": 1}', 1, 7, /no closing quotation mark/],
+    ["an unterminated key", '{"a: 1, "b": 2}', 1, 10, /quotation mark/],
+    ["an unquoted key", "{a: 1}", 1, 2, /quotation marks/],
+    ["an unquoted string", '{"a": secret}', 1, 7, /quotation marks/],
     ["single quotation marks", "{'a': 1}", 1, 2, /not single/],
     ["typographic quotation marks", "{“a”: 1}", 1, 2, /typographic/],
-    ["a comment", '{ "a": 1 // secret\n}', 1, 10, /no comments/],
-    ["a comment as in scripts", "# secret\n{}", 1, 1, /no comments/],
-    ["a path of Windows", '{"a": "C:\\secret"}', 1, 10, /backslash/],
-    ["Python's constants", '{"a": True}', 1, 7, /small letters/],
-    ["a number with a sign", '{"a": +1}', 1, 7, /a number is written like/],
-    ["a space that is none", '{\u00a0"a": 1}', 1, 2, /invisible character \(U\+00A0\)/],
-    ["a text that was cut off", '{"a": 1, "b": [1, 2', 1, 15, /has no closing ]/],
-    ["a second document", "{}\n{}", 2, 1, /ends before this/],
-    ["an empty file", " \n", 2, 1, /nothing/],
-  ])("names the place of %s", (_, text, line, column, reason) => {
+    ["a comment", '{ "a": 1 // secret\n}', 1, 10, /does not allow comments/],
+    ["a shell-style comment", "# secret\n{}", 1, 1, /does not allow comments/],
+    ["a Windows path", '{"a": "C:\\secret"}', 1, 10, /backslash/],
+    ["a Python constant", '{"a": True}', 1, 7, /lowercase/],
+    ["a number with a plus sign", '{"a": +1}', 1, 7, /invalid number/],
+    ["a non-breaking space", '{\u00a0"a": 1}', 1, 2, /invisible character \(U\+00A0\)/],
+    ["truncated input", '{"a": 1, "b": [1, 2', 1, 15, /has no closing ]/],
+    ["a second document", "{}\n{}", 2, 1, /after the end of the document/],
+    ["an empty file", " \n", 2, 1, /is empty/],
+  ])("reports the position of %s", (_, text, line, column, reason) => {
     expect(() => parseJson(text, { name: "file.json" })).toThrow(
       expect.objectContaining({
         code: "Malformed",
@@ -93,7 +93,7 @@ describe("parseJson", () => {
     );
   });
 
-  it("reads long texts and lists", () => {
+  it("reads long strings and arrays", () => {
     const long = "x".repeat(3_000_000);
     const bytes = Array.from({ length: 200_000 }, (_, i) => i % 256);
     expect(parseJson(JSON.stringify([long, bytes, 0.5]))).toEqual([long, bytes, UNREADABLE]);
@@ -103,7 +103,7 @@ describe("parseJson", () => {
 describe("placeInJson", () => {
   const text = '{\n "a": {"b": 1},\n "tokens": [\n  {"id": 0},\n  {"id": 1, "fee": 2}\n ]\n}';
 
-  it("finds a value, or what is left of the way to it", () => {
+  it("locates a value, or its nearest existing ancestor", () => {
     expect(placeInJson(text, ["tokens", 1, "fee"])).toEqual({ line: 5, column: 13 });
     expect(placeInJson(text, ["tokens", 1, "missing"])).toEqual({ line: 5, column: 3 });
     expect(placeInJson(text, ["tokens", 7])).toEqual({ line: 3, column: 2 });
@@ -111,6 +111,6 @@ describe("placeInJson", () => {
   });
 });
 
-it("reads many repeated names in linear time", () => {
+it("reads many duplicate keys in linear time", () => {
   expect(parseJson(`{${'"a":1,'.repeat(200_000)}"a":2}`)).toEqual(new Map([["a", 2]]));
 });

@@ -3,15 +3,15 @@ import { DocumentError, describeAt } from "../error.ts";
 import { placeAt } from "../place.ts";
 import { describeStrayCharacter } from "../stray-character.ts";
 
-/** Arrays and objects within one another that are read at most: shapes are read recursively. */
+/** The maximum nesting depth of arrays and objects. It is limited because schemas read documents recursively. */
 const MAX_DEPTH = 128;
 
 const INTEGER = /^-?(?:0|[1-9][0-9]*)$/;
 const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
-/** All but the characters that stand for themselves in a text: quotation mark, backslash, controls. */
+/** Matches the characters that need special handling in a string: quotation mark, backslash and control characters. */
 const IN_STRING = /[^ !#-[\]-\uffff]/g;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
-/** What stands at a place where nothing known does. */
+/** Matches a bare word, which is either a literal or an unrecognized token. */
 const WORD = /[\p{L}\p{N}_.+-]+/uy;
 
 const LITERALS: ReadonlyMap<string, Document> = new Map([
@@ -22,20 +22,20 @@ const LITERALS: ReadonlyMap<string, Document> = new Map([
 
 const isSpace = (code: number) => code === 0x20 || code === 0x0a || code === 0x0d || code === 0x09;
 
-/** Told of every value, with the offset where it begins, or where its name does. */
+/** A callback invoked for every value, with the offset of the value or, in an object, of its key. */
 export type JsonVisitor = (path: DocumentPath, offset: number) => void;
 
 export interface JsonReaderOptions {
   readonly name?: string | undefined;
   readonly visit?: JsonVisitor | undefined;
   readonly onWarning?: ((warning: string) => void) | undefined;
-  /** Whether a name that comes twice is refused. */
+  /** Whether to reject duplicate keys. */
   readonly strict?: boolean | undefined;
 }
 
 /**
- * Reads JSON as `JSON.parse` does, with what that lacks: every digit of integers, a limit on depth, and refusals that
- * tell the place and the fault, and quote nothing of the text, which may hold a secret.
+ * A JSON parser that accepts the same syntax as `JSON.parse`. It also preserves integer precision and limits nesting
+ * depth. Its errors report the position and the problem but never quote values, which may be secret.
  */
 export class JsonReader {
   readonly #text: string;
@@ -43,7 +43,7 @@ export class JsonReader {
   readonly #visit: JsonVisitor | undefined;
   readonly #onWarning: ((warning: string) => void) | undefined;
   readonly #isStrict: boolean;
-  /** Steps to the value at hand. */
+  /** The path to the current value. */
   readonly #path: (string | number)[] = [];
   #at = 0;
 
@@ -58,14 +58,11 @@ export class JsonReader {
   /** @throws DocumentError `Malformed`, `LimitExceeded` */
   read(): Document {
     this.#skipSpace();
-    if (this.#at === this.#text.length) throw this.#refusal(this.#at, "there is nothing in this text");
+    if (this.#at === this.#text.length) throw this.#refusal(this.#at, "the document is empty");
     const document = this.#value();
     this.#skipSpace();
     if (this.#at < this.#text.length) {
-      throw this.#refusal(
-        this.#at,
-        this.#stray() ?? "the document ends before this, and more stands behind it",
-      );
+      throw this.#refusal(this.#at, this.#stray() ?? "unexpected content after the end of the document");
     }
     return document;
   }
@@ -109,12 +106,13 @@ export class JsonReader {
     this.#entries("}", () => {
       const start = this.#at;
       if (this.#text[start] !== '"') {
-        throw this.#refusal(start, this.#stray() ?? "a name is expected here, in double quotation marks");
+        throw this.#refusal(start, this.#stray() ?? "expected a key in double quotation marks");
       }
       const name = this.#string();
       this.#skipSpace();
       if (this.#text[this.#at] !== ":") {
-        const reason = "a colon is missing here, between a name and its value, or a quotation mark before";
+        const reason =
+          "expected a colon after the key: check for a missing colon or an earlier missing quotation mark";
         throw this.#refusal(this.#at, this.#stray() ?? reason);
       }
       this.#at += 1;
@@ -128,11 +126,11 @@ export class JsonReader {
     return members;
   }
 
-  /** Reads what stands between brackets, one entry after the other. */
+  /** Reads the entries between a pair of brackets or braces. */
   #entries(end: "]" | "}", readEntry: () => void): void {
     const start = this.#at;
     if (this.#path.length >= MAX_DEPTH) {
-      throw this.#refusal(start, `this is nested more than ${MAX_DEPTH} deep`, "LimitExceeded");
+      throw this.#refusal(start, `nesting exceeds the maximum depth of ${MAX_DEPTH}`, "LimitExceeded");
     }
     this.#at += 1;
     for (let comma: number | undefined; ; ) {
@@ -140,12 +138,12 @@ export class JsonReader {
       if (this.#at >= this.#text.length) {
         throw this.#refusal(
           start,
-          `this ${this.#text[start]} has no closing ${end}: the text ends before it`,
+          `unexpected end of input: this ${this.#text[start]} has no closing ${end}`,
         );
       }
       if (this.#text[this.#at] === end) {
         if (comma !== undefined)
-          throw this.#refusal(comma, `a comma stands before the closing ${end}: remove it`);
+          throw this.#refusal(comma, `trailing comma before the closing ${end}: remove it`);
         this.#at += 1;
         return;
       }
@@ -161,11 +159,11 @@ export class JsonReader {
     }
   }
 
-  /** What is missing between an entry and what stands at hand. */
+  /** Describes what is missing between the previous entry and the current character. */
   #missingBetween(end: "]" | "}"): string {
     return /[\]}]/.test(this.#text[this.#at] ?? "")
-      ? `a closing ${end} is missing before this`
-      : `a comma is missing before this, or a closing ${end}`;
+      ? `missing closing ${end}`
+      : `missing comma or closing ${end}`;
   }
 
   #string(): string {
@@ -186,45 +184,45 @@ export class JsonReader {
   #badString(start: number): DocumentError {
     switch (this.#text[this.#at]) {
       case "\\":
-        return this.#refusal(this.#at, "a backslash in a text is written as two, as in C:\\\\folder");
+        return this.#refusal(this.#at, "a backslash in a string must be doubled, as in C:\\\\data");
       case "\t":
-        return this.#refusal(this.#at, "a tab in a text is written as \\t");
+        return this.#refusal(this.#at, "a tab in a string must be written as \\t");
       case undefined:
       case "\n":
       case "\r":
-        return this.#refusal(start, "the text that begins here has no closing quotation mark on its line");
+        return this.#refusal(start, "unterminated string: no closing quotation mark on this line");
       default:
-        return this.#refusal(this.#at, "a control character stands in this text: remove it");
+        return this.#refusal(this.#at, "unexpected control character in string: remove it");
     }
   }
 
-  /** @param word what stands there, to tell the kind of fault by; it is not quoted. */
+  /** Creates the error for an invalid value. `word` is used only to classify the problem and is never quoted. */
   #noValue(start: number, word: string): DocumentError {
     this.#at = start;
     const first = this.#text[start];
-    if (first === undefined) return this.#refusal(start, "the text ends where a value is expected");
-    if (",:]}".includes(first)) return this.#refusal(start, "a value is missing before this");
+    if (first === undefined) return this.#refusal(start, "unexpected end of input: expected a value");
+    if (",:]}".includes(first)) return this.#refusal(start, "missing value");
     if (/^(?:true|false|null|none)$/i.test(word)) {
-      return this.#refusal(start, "JSON writes true, false and null in small letters");
+      return this.#refusal(start, "true, false and null must be lowercase in JSON");
     }
     if (/^[+-]?\.?[0-9]/.test(word)) {
       return this.#refusal(
         start,
-        "a number is written like 1000 or 0.5, a text in quotation marks; this is neither",
+        "invalid number: write numbers like 1000 or 0.5, and put strings in quotation marks",
       );
     }
-    return this.#refusal(start, this.#stray() ?? "a text is written in double quotation marks");
+    return this.#refusal(start, this.#stray() ?? "strings must be in double quotation marks");
   }
 
-  /** What is wrong with the character at hand, where that alone tells. */
+  /** Describes the problem with the current character if it is a common mistake. */
   #stray(): string | undefined {
     const rest = this.#text.slice(this.#at, this.#at + 2);
     if (rest.startsWith("#") || rest === "//" || rest === "/*")
-      return "JSON has no comments: remove this one";
-    if (rest.startsWith("'")) return "JSON takes double quotation marks only, not single ones";
-    if (rest.startsWith("=")) return "a name is followed by a colon, not by =";
-    if (rest.startsWith(",")) return "there is a comma too many here: remove it";
-    if (rest.startsWith(";")) return "values are followed by a comma, not by a semicolon";
+      return "JSON does not allow comments: remove this one";
+    if (rest.startsWith("'")) return "JSON requires double quotation marks, not single ones";
+    if (rest.startsWith("=")) return "expected a colon after the key, not =";
+    if (rest.startsWith(",")) return "extra comma: remove it";
+    if (rest.startsWith(";")) return "separate values with a comma, not a semicolon";
     return describeStrayCharacter(rest);
   }
 
@@ -239,14 +237,14 @@ export class JsonReader {
     return taken;
   }
 
-  /** A name comes for the second time. */
+  /** Reports a duplicate key, as an error in strict mode and as a warning otherwise. */
   #tellAgain(offset: number): void {
     // Finding the line and column takes a pass over the text.
     if (!this.#isStrict && this.#onWarning === undefined) return;
-    const reason = `${describePath(this.#path)} stands here again`;
+    const reason = `${describePath(this.#path)} is defined more than once`;
     if (this.#isStrict) throw this.#refusal(offset, `${reason}: remove one of them`);
     const place = { name: this.#name, ...placeAt(this.#text, offset) };
-    this.#onWarning?.(describeAt(place, `${reason}, and the last one counts`));
+    this.#onWarning?.(describeAt(place, `${reason}; the last value is used`));
   }
 
   #refusal(offset: number, reason: string, code: "Malformed" | "LimitExceeded" = "Malformed"): DocumentError {

@@ -19,16 +19,16 @@ const document: fc.Arbitrary<Document> = fc.letrec<{ any: Document }>((tie) => (
 })).any;
 
 describe("JSON", () => {
-  it("gives back what was written", () => {
+  it("round-trips a document", () => {
     fc.assert(
       fc.property(document, (any) => {
-        // Names that look like indices change places in objects; that is no difference.
+        // JavaScript objects reorder integer-like keys, so key order is ignored.
         expect(parseJson(formatJson(any))).toEqual(any);
       }),
     );
   });
 
-  it("writes bytes as numbers and keeps every digit", () => {
+  it("writes bytes as numbers and preserves integer precision", () => {
     expect(
       formatJson(
         new Map<string, Document>([
@@ -41,12 +41,12 @@ describe("JSON", () => {
     expect(formatJson([])).toBe("[]\n");
   });
 
-  it("reads numbers that are no integers as unreadable, and does not write them", () => {
+  it("reads non-integer numbers as unreadable and refuses to write them", () => {
     expect(parseJson("[1.0, 1e3, -0.5]")).toEqual([UNREADABLE, UNREADABLE, UNREADABLE]);
     expect(() => formatJson(UNREADABLE)).toThrow(expect.objectContaining({ code: "InvalidField" }));
   });
 
-  it("takes names that objects have anyway for names", () => {
+  it("treats Object.prototype property names as ordinary keys", () => {
     expect(parseJson('{"__proto__": 1, "constructor": 2}')).toEqual(
       new Map([
         ["__proto__", 1],
@@ -55,7 +55,7 @@ describe("JSON", () => {
     );
   });
 
-  it("refuses what is not JSON, too deep or too long", () => {
+  it("rejects input that is invalid, too deep or too long", () => {
     expect(() => parseJson("{")).toThrow(expect.objectContaining({ code: "Malformed" }));
     expect(() => parseJson("[".repeat(129) + "]".repeat(129))).toThrow(
       expect.objectContaining({ code: "LimitExceeded" }),
@@ -66,7 +66,7 @@ describe("JSON", () => {
     );
   });
 
-  it("throws nothing but its own error, whatever the text", () => {
+  it("throws only DocumentError for any input", () => {
     fc.assert(
       fc.property(
         fc.oneof(
@@ -105,7 +105,7 @@ describe("TOML", () => {
     );
   });
 
-  it("refuses what is not TOML, or too deep", () => {
+  it("rejects input that is invalid or too deep", () => {
     expect(() => parseToml("a = ")).toThrow(expect.objectContaining({ code: "Malformed" }));
     expect(() => parseToml(`[${"a.".repeat(200)}a]`)).toThrow(
       expect.objectContaining({ code: "LimitExceeded" }),

@@ -3,34 +3,39 @@ import { DocumentError } from "../error.ts";
 import { type LineAndColumn, placeAt } from "../place.ts";
 import { JsonReader } from "./json-reader.ts";
 
-/** Characters of a text that are read at most. */
+/** The maximum input length, in characters. */
 const MAX_JSON_LENGTH = 64 * 1024 * 1024;
 
 export interface ParseOptions {
-  /** What errors call the text, mostly its file. */
+  /** The name to use in error messages, usually the file name. */
   readonly name?: string | undefined;
-  /** Told of what is read, and probably not as it was meant: names that come twice, or that nothing here knows. */
+  /** Called for input that is accepted but is probably a mistake: duplicate keys and unknown keys. */
   readonly onWarning?: ((warning: string) => void) | undefined;
-  /** Refuses such names, for files in which a misspelt one would leave something unchecked. */
+  /**
+   * Whether to reject duplicate and unknown keys. Use this for files in which a misspelled key would disable a check.
+   */
   readonly strict?: boolean | undefined;
 }
 
 /**
- * Reads JSON without losing digits of integers: amounts and token ids have 64 bits. Of a name that comes twice the last
- * value counts, unless `strict`.
+ * Parses JSON without losing integer precision, which matters because amounts and token IDs are 64-bit. If a key
+ * appears twice, the last value wins, unless `strict` is set.
  *
- * @throws DocumentError `Malformed`, `LimitExceeded`, with line and column
+ * @throws DocumentError `Malformed` or `LimitExceeded`, with the line and column.
  */
 export function parseJson(text: string, options: ParseOptions = {}): Document {
   const { name, onWarning, strict } = options;
   if (text.length > MAX_JSON_LENGTH) {
-    const reason = `this JSON has ${text.length} characters, and read are at most ${MAX_JSON_LENGTH}`;
+    const reason = `the JSON input is too long: ${text.length} characters (the maximum is ${MAX_JSON_LENGTH})`;
     throw new DocumentError("LimitExceeded", reason, { name });
   }
   return new JsonReader(text, { name, onWarning, strict }).read();
 }
 
-/** Where a value of JSON stands, or what is left of the way to it: the name of a member, the value of an array. */
+/**
+ * Returns the position of the value at `path`, or of its nearest existing ancestor. For an object member, this is the
+ * position of its key.
+ */
 export function placeInJson(text: string, path: DocumentPath): LineAndColumn {
   let found = 0;
   let matched = 0;

@@ -1,31 +1,31 @@
 import { existsSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 
-/** SQLite's result for a lock that somebody else has. */
+/** SQLITE_BUSY, the result code for a lock that another connection holds. */
 const BUSY = 5;
 
 /**
- * A lock that one process, thread or object has at a time: the operating system's, on an empty file. It ends with the
- * process, however that ends, and counts for all containers that share the folder. Node.js takes such locks through
- * SQLite only. All calls throw SQLite's error where the file cannot be used.
+ * An exclusive operating system lock on an empty file, held by one process, thread or object at a time. It is released
+ * when the process exits for any reason, and it works across containers that share the directory. It uses SQLite
+ * because Node.js has no other file locking API. Methods throw SQLite's error if the file is unusable.
  */
 export class FileLock {
   readonly #database: DatabaseSync;
 
   /**
-   * Makes the file where there is none.
+   * Opens the lock file, creating it if necessary.
    *
-   * @param patienceMs for how long `take` may stop the thread to wait for others
+   * @param patienceMs How long `take` may block the thread while waiting for the lock.
    */
   constructor(path: string, patienceMs = 0) {
     this.#database = new DatabaseSync(path, { timeout: patienceMs });
   }
 
-  /** @returns whether it was free */
+  /** Tries to acquire the lock, and returns whether it succeeded. */
   take(): boolean {
     try {
-      // Nothing of this is ever committed. Without the change, SQLite would be content with a file it can only read, and
-      // with a lock that several can have.
+      // This transaction is never committed. Without the write, SQLite would accept a read-only file and take only a
+      // shared lock.
       this.#database.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE; PRAGMA user_version = 1");
       return true;
     } catch (error) {
@@ -35,17 +35,17 @@ export class FileLock {
     }
   }
 
-  /** Gives back a lock that was taken. */
+  /** Releases the lock, which must be held. */
   release(): void {
     this.#database.exec("ROLLBACK");
   }
 
-  /** Releases the lock too. A second time does nothing. */
+  /** Closes the file and releases the lock. Calling it again has no effect. */
   close(): void {
     if (this.#database.isOpen) this.#database.close();
   }
 
-  /** Whether somebody has the lock, as far as this process may see it: all it needs is to read the file. */
+  /** Returns whether the lock is held, as far as this process can determine. Requires only read access to the file. */
   static isTaken(path: string): boolean {
     if (!existsSync(path)) return false;
     let database: DatabaseSync | undefined;

@@ -67,7 +67,7 @@ const refusal = (run: () => unknown): WireError => {
     if (error instanceof WireError) return error;
     throw error;
   }
-  throw new Error("was not refused");
+  throw new Error("expected decoding to fail");
 };
 
 const sampleArbitrary = (depth: number): fc.Arbitrary<Sample> =>
@@ -88,21 +88,21 @@ const sampleArbitrary = (depth: number): fc.Arbitrary<Sample> =>
   });
 
 describe("declared codec", () => {
-  test("writes required fields even when default, and nothing else", () => {
+  test("omits default values except in required fields", () => {
     expect(hex(empty)).toBe("190000000000000000" + "2206" + "0a04" + "00000000");
   });
 
-  test("puts a oneof at its lowest tag, or last in wire order", () => {
+  test("writes a oneof at its lowest tag in store order, and last in wire order", () => {
     const square = { ...empty, count: 1, shape: { kind: "square", size: 0 } as const };
     expect(hex(square)).toBe("6200" + "1001" + "190000000000000000" + "22060a0400000000");
     expect(hex(square, "wire")).toBe("1001" + "22060a0400000000" + "6200");
   });
 
-  test("writes no default scalar in wire order, also where required", () => {
+  test("omits default scalars in wire order, even if they are required", () => {
     expect(hex(empty, "wire")).toBe("2206" + "0a04" + "00000000");
   });
 
-  test("reads back what it writes, in either order", () => {
+  test("round-trips in either order", () => {
     fc.assert(
       fc.property(sampleArbitrary(2), fc.constantFrom("store" as const, "wire" as const), (value, order) => {
         expect(sample.decode(sample.encode(value, order))).toEqual(value);
@@ -110,7 +110,7 @@ describe("declared codec", () => {
     );
   });
 
-  test("fails on any input with a WireError only", () => {
+  test("throws only WireError for any input", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         try {
@@ -124,58 +124,58 @@ describe("declared codec", () => {
     );
   });
 
-  test("skips unknown fields, also groups", () => {
+  test("skips unknown fields, including groups", () => {
     expect(decode("a80601 b3067801b406 1002")).toEqual({ ...empty, count: 2 });
   });
 
-  test("takes the last of repeated scalars, merges repeated messages, and lets the last oneof member win", () => {
+  test("keeps the last duplicate scalar or oneof member, and merges duplicate messages", () => {
     expect(decode("1001 1002").count).toBe(2);
     const merged = decode("5202 1001 5209 190900000000000000").child;
     expect(merged).toEqual({ ...empty, count: 1, total: 9n });
     expect(decode("0a02 0805 6202 0807").shape).toEqual({ kind: "square", size: 7 });
   });
 
-  test("reads packed and single numbers alike", () => {
+  test("reads both packed and unpacked numbers", () => {
     expect(decode("3908000000000000003a080900000000000000").numbers).toEqual([8n, 9n]);
   });
 
-  test("gives an absent required message and an absent wrapper content their defaults", () => {
+  test("uses defaults for a missing required message and missing wrapper content", () => {
     expect(decode("").owner).toEqual(new Uint8Array(4));
     expect(decode("2200").owner).toEqual(new Uint8Array(4));
   });
 
   test.each([
     ["a wrong length", "22050a03010203", "Length", "Sample.owner"],
-    ["a wrong length deep inside", "5207 4205 0a03010203", "Length", "Sample.child.keys"],
+    ["a wrong length in a nested field", "5207 4205 0a03010203", "Length", "Sample.child.keys"],
     ["a wrong wire type", "15 00000000", "WireType", "Sample.count"],
     ["bad UTF-8", "2a02 c328", "Content", "Sample.label"],
     ["a truncated field", "1900", "Malformed", "Sample.total"],
-    ["a truncated mark", "6d000000", "Malformed", "Sample.mark"],
-    ["a length that leads outside", "5220 1001", "Malformed", "Sample.child"],
-    ["a field that leads beyond its message", "5202 19000000000000000000", "Malformed", "Sample.child"],
+    ["a truncated fixed32", "6d000000", "Malformed", "Sample.mark"],
+    ["a length that overruns the input", "5220 1001", "Malformed", "Sample.child"],
+    ["a field that overruns its message", "5202 19000000000000000000", "Malformed", "Sample.child"],
     ["an illegal tag", "0000", "Malformed", "Sample"],
-    ["an endless varint", "10ffffffffffffffffffffff01", "Malformed", "Sample.count"],
+    ["an overlong varint", "10ffffffffffffffffffffff01", "Malformed", "Sample.count"],
     ["a varint of 65 bits", "10ffffffffffffffffff02", "Malformed", "Sample.count"],
     ["an unknown varint of 65 bits", "a006ffffffffffffffffff02", "Malformed", "Sample"],
     ["a length of 2^32", "2a8080808010", "Malformed", "Sample.label"],
-    ["a tag of 2^32 and more", "9080808010 01", "Malformed", "Sample"],
-    ["a wire type that is none", "16", "Malformed", "Sample"],
-    ["a group that ends unopened", "a406", "Malformed", "Sample"],
-    ["a group that ends as another", "a306ac06", "Malformed", "Sample"],
-    ["an unknown field beyond the end", "a2062000", "Malformed", "Sample"],
-  ])("refuses %s, naming the field", (_, text, code, path) => {
+    ["a tag of 2^32 or more", "9080808010 01", "Malformed", "Sample"],
+    ["an invalid wire type", "16", "Malformed", "Sample"],
+    ["a group end without a start", "a406", "Malformed", "Sample"],
+    ["a mismatched group end", "a306ac06", "Malformed", "Sample"],
+    ["a truncated unknown field", "a2062000", "Malformed", "Sample"],
+  ])("rejects %s and names the field", (_, text, code, path) => {
     const error = refusal(() => decode(text));
     expect([error.code, error.path]).toEqual([code, path]);
   });
 
-  test("cuts a long varint to a uint32 field's 32 bits, and takes padded lengths and tags", () => {
+  test("truncates a long varint in a uint32 field, and accepts padded lengths and tags", () => {
     expect(decode("10ffffffffffffffffff01").count).toBe(0xffffffff);
     expect(decode("108180808010").count).toBe(1);
     expect(decode("2a818080800061").label).toBe("a");
     expect(decode("908080800001").count).toBe(1);
   });
 
-  test("takes 100 levels of messages and no more, as the ledger's decoder does", () => {
+  test("accepts at most 100 levels of nesting, like the ledger's decoder", () => {
     const nested = (levels: number) => {
       let bytes = new Uint8Array(0);
       for (let level = 0; level < levels; level++)
@@ -189,7 +189,7 @@ describe("declared codec", () => {
     expect(refusal(() => sample.decode(groups(101))).code).toBe("Limit");
   });
 
-  test("keeps the limits", () => {
+  test("enforces the limits", () => {
     let nested = empty;
     for (let depth = 0; depth < 8; depth++) nested = { ...empty, child: nested };
     const bytes = sample.encode(nested);
@@ -198,7 +198,7 @@ describe("declared codec", () => {
     const many = sample.encode({ ...empty, numbers: [1n, 2n, 3n], keys: [] });
     expect(refusal(() => sample.decode(many, { maxElements: 2 })).path).toBe("Sample.numbers");
     expect(sample.decode(many, { maxElements: 3 }).numbers).toHaveLength(3);
-    // Eight children, and nine owners of which each is a message too.
+    // Eight children and nine owners, each of which is also a message.
     expect(sample.decode(bytes, { maxMessages: 17 })).toEqual(nested);
     expect(refusal(() => sample.decode(bytes, { maxMessages: 16 })).code).toBe("Limit");
   });
@@ -206,7 +206,7 @@ describe("declared codec", () => {
   test.each([
     ["an array", (bytes: Uint8Array) => bytes],
     ["a Node.js buffer", (bytes: Uint8Array) => Buffer.from(bytes)],
-  ])("does not share memory with its input, %s", (_, inputOf) => {
+  ])("does not share memory with its input (%s)", (_, inputOf) => {
     const bytes = inputOf(sample.encode({ ...empty, note: Uint8Array.of(1, 2) }));
     const value = sample.decode(bytes);
     bytes.fill(0xff);
@@ -217,7 +217,7 @@ describe("declared codec", () => {
 describe("union", () => {
   const read = (text: string, form: "store" | "wire" = "store") => pick.decode(hexToBytes(text), { form });
 
-  test("writes a selected default, at the lowest tag or last", () => {
+  test("writes a selected default value, at the lowest tag or last", () => {
     const value: Pick = { name: "a", choice: { case: "index", value: 0n } };
     expect(bytesToHex(pick.encode(value))).toBe("390000000000000000" + "2a030a0161");
     expect(bytesToHex(pick.encode(value, "wire"))).toBe("2a0161" + "390000000000000000");
@@ -225,7 +225,7 @@ describe("union", () => {
     expect(pick.decode(pick.encode(value, "wire"), { form: "wire" })).toEqual(value);
   });
 
-  test("lets the last case win and merges the same message", () => {
+  test("keeps the last case and merges duplicates of the same message", () => {
     expect(read("39010000000000000032002a00").choice).toEqual({
       case: "inner",
       value: { name: "", choice: undefined },
@@ -236,7 +236,7 @@ describe("union", () => {
     });
   });
 
-  test("nests a string in store form only, and keeps the forms apart", () => {
+  test("nests a string only in store form, and distinguishes the two forms", () => {
     const value: Pick = { name: "", choice: undefined };
     expect(bytesToHex(pick.encode(value))).toBe("2a00");
     expect(bytesToHex(pick.encode(value, "wire"))).toBe("");
@@ -256,7 +256,7 @@ describe("mapped codec", () => {
     name: f.message(2, reversed, { optional: true }),
   });
 
-  test("has the inner message's bytes in both forms", () => {
+  test("produces the inner codec's bytes in both forms", () => {
     for (const order of ["store", "wire"] as const) {
       const bytes = pick.encode({ name: "abc", choice: undefined }, order);
       expect(reversed.encode("cba", order)).toEqual(bytes);
@@ -264,7 +264,7 @@ describe("mapped codec", () => {
     }
   });
 
-  test("stands in fields like any other, merging and naming its fields in errors", () => {
+  test("works as a field, including merging and field names in errors", () => {
     const value = { names: ["a", "bc"], name: "d" };
     expect(list.decode(list.encode(value))).toEqual(value);
     expect(list.decode(hexToBytes("12052a030a0161" + "1200")).name).toBe("a");
@@ -272,7 +272,7 @@ describe("mapped codec", () => {
     expect(refusal(() => reversed.decode(hexToBytes("2a01"))).path).toBe("Pick.name");
   });
 
-  test("takes time in proportion in a repeated field", () => {
+  test("decodes a repeated field in linear time", () => {
     const bytes = new Uint8Array(200_000).map((_, index) => (index % 2 === 0 ? 0x0a : 0));
     const start = process.threadCpuUsage();
     expect(list.decode(bytes).names).toHaveLength(100_000);
@@ -280,7 +280,7 @@ describe("mapped codec", () => {
   });
 });
 
-test("a wrapper refuses content that is no value, with the reason, and takes an absent one as its default", () => {
+test("a wrapper rejects invalid content with the reason, and uses the default for missing content", () => {
   const even = wrapper<number>("Even", {
     length: 1,
     initial: () => 0,

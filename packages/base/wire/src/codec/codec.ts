@@ -2,14 +2,17 @@ import { locate, WireError } from "../error.ts";
 import { LedgerReader } from "./reading.ts";
 import type { LedgerWriter } from "./writer.ts";
 
-/** What a decoder accepts at most; beyond it fails with `Limit`. */
+/** The limits on a decoder's input. Exceeding one throws `Limit`. */
 export interface DecodeLimits {
   readonly maxBytes: number;
-  /** Levels of messages inside one another. The reference's decoder allows 100. */
+  /** The maximum message nesting depth. The reference's decoder allows 100. */
   readonly maxDepth: number;
-  /** Elements of one repeated field. */
+  /** The maximum number of elements in one repeated field. */
   readonly maxElements: number;
-  /** Messages inside one another and beside one another, all told. An empty one takes two bytes, and memory once read. */
+  /**
+   * The maximum total number of nested messages. An empty message takes only two bytes of input but still allocates
+   * memory.
+   */
   readonly maxMessages: number;
 }
 
@@ -21,63 +24,67 @@ export const DEFAULT_DECODE_LIMITS: DecodeLimits = {
 };
 
 /**
- * The two forms of a message (03 section 2.2.2). `store` is the ledger's: ascending tags, a oneof at its lowest,
- * required scalars written even when default, lists of numbers packed, responder ids nested. `wire` is that of the
- * generated API code, used by gRPC and archive files: declaration order, then the oneofs, no defaults, a tag for each
- * number of a list, responder ids as bare strings.
+ * The two encodings of a message (03 section 2.2.2).
  *
- * Decoders take any order of fields and both forms of lists. What the form decides when reading is how strings are
- * nested, and what a message counts for that comes twice where there is one: `store` merges it, of `wire` the last counts.
+ * - `store` is the ledger's encoding. Tags are ascending, a oneof is written at its lowest tag, required scalars are
+ *   written even if they have the default value, lists of numbers are packed, and responder IDs are nested.
+ * - `wire` is the encoding of the generated API code, used for gRPC and archive files. Fields are in declaration order
+ *   with oneofs last, defaults are omitted, lists of numbers are unpacked, and responder IDs are bare strings.
+ *
+ * Decoders accept any field order and both packed and unpacked lists. When decoding, the form determines whether
+ * strings are nested and how a duplicate singular message is handled: `store` merges the occurrences, and `wire` keeps
+ * the last.
  */
 export type FieldOrder = "store" | "wire";
 
-/** Limits that differ from the default, and the form of the bytes (`store` unless told). */
+/** Overrides for the default limits, and the form of the input, which defaults to `store`. */
 export type DecodeOptions = Partial<DecodeLimits> & { readonly form?: FieldOrder };
 
-/** Where a decoding stands: what its fields need to know of the whole. */
+/** The state shared by all fields during one decode call. */
 export interface DecodeState {
   readonly limits: DecodeLimits;
   readonly form: FieldOrder;
-  /** Levels of messages around the one being read; none around the outermost. */
+  /** The nesting depth of the current message. The outermost message has depth 0. */
   depth: number;
-  /** Messages that were begun so far. */
+  /** The number of nested messages encountered so far. */
   messages: number;
 }
 
-/** Encodes and decodes one message type of the ledger form. */
+/** Encodes and decodes one ledger message type. */
 export interface Codec<T> {
   /** The message's name in the protocol. */
   readonly name: string;
   encode(value: T, order?: FieldOrder): Uint8Array;
-  /** @throws WireError naming the field and the reason; nothing else. */
+  /** Decodes a message. @throws WireError with the field and the reason. No other error type is thrown. */
   decode(bytes: Uint8Array, options?: DecodeOptions): T;
-  /** What an absent required message of this type decodes to. */
+  /** Returns the value that a missing required message of this type decodes to. */
   defaultValue(): T;
-  /** Writes the fields without tag and length of the message itself. */
+  /** Writes the message's fields, without its own tag and length. */
   write(writer: LedgerWriter, value: T, order: FieldOrder): void;
   /**
-   * Reads fields up to `end` over `current`: scalars replaced, lists extended, messages merged (replaced in wire form).
-   * What this decoding has made, as `current` must be, is changed in place.
+   * Reads fields up to `end` and merges them into `current`. Scalars are replaced, lists are extended, and messages are
+   * merged (or replaced, in wire form). `current` is modified in place, so it must have been created by this decode
+   * call.
    */
   merge(reader: LedgerReader, end: number, current: T, state: DecodeState): T;
 }
 
-/** A codec, or a function that gives it, for types that contain themselves. */
+/** A codec, or a function that returns one. Use a function for recursive types. */
 export type CodecReference<T> = Codec<T> | (() => Codec<T>);
 
 export function resolve<T>(reference: CodecReference<T>): Codec<T> {
   return typeof reference === "function" ? reference() : reference;
 }
 
-/** Reads bytes that hold one message and nothing else. */
+/** Decodes a buffer that contains exactly one message. */
 export function decodeWhole<T>(codec: Codec<T>, bytes: Uint8Array, options: DecodeOptions | undefined): T {
   const { form = "store", ...limits } = options ?? {};
   const state = { limits: { ...DEFAULT_DECODE_LIMITS, ...limits }, form, depth: 0, messages: 0 };
   try {
     if (bytes.length > state.limits.maxBytes) {
-      throw new WireError("Limit", `has ${bytes.length} bytes, at most ${state.limits.maxBytes} are taken`);
+      throw new WireError("Limit", `expected at most ${state.limits.maxBytes} bytes, got ${bytes.length}`);
     }
-    // A plain view: of a Node.js Buffer, which is a Uint8Array too, slices would share its memory.
+    // Use a plain Uint8Array view, because slices of a Node.js Buffer share its memory.
     const view = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     const reader = new LedgerReader(view, form === "wire");
     return codec.merge(reader, bytes.length, codec.defaultValue(), state);

@@ -3,9 +3,9 @@ import type { DecodeState, FieldOrder } from "./codec.ts";
 import type { LedgerReader } from "./reading.ts";
 import type { LedgerWriter } from "./writer.ts";
 
-/** How one property of a record stands in its message. */
+/** Defines how one property of a record is encoded in its message. */
 export interface Field<T> {
-  /** Tags it is read from; several for a oneof, none for a constant. */
+  /** The tags that the field is read from. A oneof has several, and a constant has none. */
   readonly tags: readonly number[];
   readonly isOneof: boolean;
   readonly initial: () => T;

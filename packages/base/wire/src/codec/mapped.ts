@@ -1,8 +1,8 @@
 import { type Codec, decodeWhole } from "./codec.ts";
 
 /**
- * A codec of the same message under another record: what stands on the wire is `inner`'s, what the program holds is
- * `read`'s. Both conversions are total.
+ * Returns a codec with the same encoding as `inner` but a different in-memory type. `read` and `write` convert between
+ * the two types and must accept every value.
  */
 export function mapped<Inner, T>(
   inner: Codec<Inner>,

@@ -4,10 +4,10 @@ import type { Field } from "./field.ts";
 import { readTag, skipField } from "./reading.ts";
 import { LedgerWriter } from "./writer.ts";
 
-/** The fields of a message, by property of the record it becomes, in declaration order. */
+/** The fields of a message in declaration order, keyed by property name. */
 export type FieldsOf<T> = { readonly [Key in keyof T]-?: Field<T[Key]> };
 
-/** Declares a message: its fields' tags, kinds and rules, once. */
+/** Creates a codec for a message from the tags, types and presence rules of its fields. */
 export function message<T extends object>(name: string, fields: FieldsOf<T>): Codec<T> {
   const declared = Object.entries(fields) as [keyof T & string, Field<T[keyof T & string]>][];
   const byTag = new Map(
@@ -33,7 +33,7 @@ export function message<T extends object>(name: string, fields: FieldsOf<T>): Co
       return decodeWhole(codec, bytes, options);
     },
     defaultValue() {
-      // Decoding makes one of these for every message, so it goes without lists of entries.
+      // Decoding calls this for every message, so avoid allocating entry arrays.
       const value: Partial<T> = {};
       for (const [key, field] of declared) value[key] = field.initial();
       return value as T;
@@ -55,7 +55,7 @@ export function message<T extends object>(name: string, fields: FieldsOf<T>): Co
           throw locate(cause, known.key);
         }
       }
-      if (reader.pos !== end) throw new WireError("Malformed", "a field leads beyond the end of its message");
+      if (reader.pos !== end) throw new WireError("Malformed", "a field extends past the end of its message");
       return current;
     },
   };

@@ -2,17 +2,17 @@ import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { WireError } from "../error.ts";
 
 /*
- * Reading as the network's two decoders do where they differ from the runtime's reader, and from each other. That of the
- * ledger refuses varints of more than 64 bits, and lengths and tags of more than 32; unknown groups may hold others, each a
- * level of depth. That of the API messages (rust-protobuf 2) cuts all of these to their size, and its unknown groups hold
- * no others.
+ * Low-level reads that match the reference's two decoders, which differ from the protobuf runtime and from each other.
+ * The ledger decoder rejects varints over 64 bits, and lengths and tags over 32 bits. It allows nested unknown groups, each
+ * of which counts as one level of depth. The API decoder (rust-protobuf 2) truncates oversized values instead, and rejects
+ * nested unknown groups.
  */
 
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** The runtime's reader with its bytes in reach, and the rules to read them by. */
+/** Extends the runtime's reader with direct access to the buffer and a choice of decoding rules. */
 export class LedgerReader extends BinaryReader {
-  /** Whether the bytes are of an API message. */
+  /** Whether to apply the API decoder's rules. */
   readonly isApi: boolean;
 
   constructor(bytes: Uint8Array, isApi = false) {
@@ -24,7 +24,7 @@ export class LedgerReader extends BinaryReader {
     return this.buf[position] ?? 0;
   }
 
-  /** A varint of up to four bytes; undefined, and nothing read, where it is longer. */
+  /** Reads a varint of up to four bytes. Returns undefined without advancing if it is longer. */
   shortVarint(): number | undefined {
     let value = 0;
     for (let i = 0; i < 4; i++) {
@@ -39,14 +39,14 @@ export class LedgerReader extends BinaryReader {
     return undefined;
   }
 
-  /** The bytes up to `end`, as a view. */
+  /** Consumes the bytes up to `end` and returns a view of them. */
   take(end: number): Uint8Array {
     const bytes = this.buf.subarray(this.pos, end);
     this.pos = end;
     return bytes;
   }
 
-  /** The bytes up to `end`, as a copy. */
+  /** Consumes the bytes up to `end` and returns a copy of them. */
   copy(end: number): Uint8Array {
     const bytes = this.buf.slice(this.pos, end);
     this.pos = end;
@@ -58,14 +58,14 @@ function malformed(reason: string): WireError {
   return new WireError("Malformed", reason);
 }
 
-/** A tenth byte holds only the 64th bit. */
+/** Rejects a varint that overflows 64 bits. The tenth byte may contain only the 64th bit. */
 function refuseOverflow(reader: LedgerReader, start: number): void {
   if (reader.pos - start === 10 && reader.byteAt(reader.pos - 1) > 1 && !reader.isApi) {
     throw malformed("a varint has more than 64 bits");
   }
 }
 
-/** A varint cut to its low 32 bits, as a uint32 field is. */
+/** Reads a varint and truncates it to the low 32 bits, as required for a uint32 field. */
 export function readUint32(reader: LedgerReader): number {
   const start = reader.pos;
   const value = reader.uint32();
@@ -73,7 +73,7 @@ export function readUint32(reader: LedgerReader): number {
   return value;
 }
 
-/** A varint of up to 64 bits. */
+/** Reads a varint of up to 64 bits. */
 export function readUint64(reader: LedgerReader): bigint {
   const short = reader.shortVarint();
   if (short !== undefined) return BigInt(short);
@@ -83,12 +83,12 @@ export function readUint64(reader: LedgerReader): bigint {
   return value;
 }
 
-/** Any varint but zero is true; in API messages, any whose low 32 bits are not zero. */
+/** Reads a boolean. Any nonzero varint is true, but API messages consider only the low 32 bits. */
 export function readBool(reader: LedgerReader): boolean {
   return reader.isApi ? readUint32(reader) !== 0 : readUint64(reader) !== 0n;
 }
 
-/** A varint that must fit 32 bits. Padding with zero groups is taken. */
+/** Reads a varint that must fit in 32 bits. Zero padding is accepted. */
 function readWhole32(reader: LedgerReader, what: string): number {
   const short = reader.shortVarint();
   if (short !== undefined) return short;
@@ -102,36 +102,39 @@ function readWhole32(reader: LedgerReader, what: string): number {
 }
 
 export function expectWireType(found: WireType, wanted: WireType): void {
-  if (found !== wanted) throw new WireError("WireType", `stands under wire type ${found}, needs ${wanted}`);
+  if (found !== wanted) throw new WireError("WireType", `expected wire type ${wanted}, got ${found}`);
 }
 
-/** A field's number and wire type. */
+/** Reads a field's number and wire type. */
 export function readTag(reader: LedgerReader): readonly [number, WireType] {
   const key = reader.isApi ? reader.uint32() : readWhole32(reader, "tag");
   const tag = key >>> 3;
   const wireType = key & 7;
-  if (tag === 0) throw malformed("a field has number 0");
-  if (wireType > WireType.Bit32) throw malformed(`a field has wire type ${wireType}`);
+  if (tag === 0) throw malformed("invalid field number 0");
+  if (wireType > WireType.Bit32) throw malformed(`invalid wire type ${wireType}`);
   return [tag, wireType];
 }
 
-/** The length prefix of a message or of a packed run; where what it measures ends. */
+/** Reads the length prefix of a message or packed field, and returns the offset at which its content ends. */
 export function readEnd(reader: LedgerReader): number {
   return endAfter(reader, readWhole32(reader, "length"));
 }
 
-/** The same of a byte string or a text, whose length API messages cut. */
+/** Reads the length prefix of a bytes or string field, and returns its end offset. API messages truncate the length. */
 function readBytesEnd(reader: LedgerReader): number {
   return endAfter(reader, reader.isApi ? reader.uint32() : readWhole32(reader, "length"));
 }
 
 function endAfter(reader: LedgerReader, length: number): number {
   const end = reader.pos + length;
-  if (end > reader.len) throw malformed("a length leads beyond the end of the bytes");
+  if (end > reader.len) throw malformed("a length prefix extends past the end of the input");
   return end;
 }
 
-/** A copy: the record must not keep the whole input alive, nor change when its owner reuses the buffer. */
+/**
+ * Reads a byte string as a copy, so that the record neither retains the whole input nor changes if the buffer is
+ * reused.
+ */
 export function readBytes(reader: LedgerReader): Uint8Array {
   return reader.copy(readBytesEnd(reader));
 }
@@ -161,12 +164,12 @@ export function readFixed32(reader: LedgerReader): number {
 
 function requireFixed(reader: LedgerReader, length: number): void {
   if (reader.pos + length > reader.len)
-    throw malformed("a fixed-size number leads beyond the end of the bytes");
+    throw malformed("a fixed-size number extends past the end of the input");
 }
 
-/** Passes over the value of an unknown field; groups count as levels of depth. */
+/** Skips the value of an unknown field. Each group counts as one level of depth. */
 export function skipField(reader: LedgerReader, tag: number, wireType: WireType, levelsLeft: number): void {
-  if (levelsLeft <= 0) throw new WireError("Limit", "an unknown field stands too deep");
+  if (levelsLeft <= 0) throw new WireError("Limit", "an unknown field is nested too deeply");
   switch (wireType) {
     case WireType.Varint:
       readUint64(reader);
@@ -185,19 +188,20 @@ export function skipField(reader: LedgerReader, tag: number, wireType: WireType,
         const [innerTag, innerType] = readTag(reader);
         if (innerType === WireType.EndGroup) {
           if (innerTag !== tag && !reader.isApi) {
-            throw malformed("a group ends under another number than it began");
+            throw malformed("a group's end tag does not match its start tag");
           }
           return;
         }
-        if (innerType === WireType.StartGroup && reader.isApi) throw malformed("a group stands in a group");
+        if (innerType === WireType.StartGroup && reader.isApi)
+          throw malformed("nested groups are not allowed");
         skipField(reader, innerTag, innerType, levelsLeft - 1);
       }
     default:
-      throw malformed("a group ends that did not begin");
+      throw malformed("found a group end tag without a start tag");
   }
 }
 
 function advance(reader: LedgerReader, length: number): void {
-  if (reader.pos + length > reader.len) throw malformed("a field leads beyond the end of the bytes");
+  if (reader.pos + length > reader.len) throw malformed("a field extends past the end of the input");
   reader.pos += length;
 }

@@ -4,20 +4,20 @@ import { type Codec, decodeWhole } from "./codec.ts";
 import { expectWireType, readBytes, readTag, skipField } from "./reading.ts";
 import { LedgerWriter } from "./writer.ts";
 
-/** How the content of a byte-wrapper message becomes a value. */
+/** Defines how the content of a byte wrapper message is converted to and from a value. */
 export interface WrapperRule<T> {
-  /** Every content has this many bytes; undefined where the length is free. */
+  /** The required length in bytes, or undefined if any length is allowed. */
   readonly length: number | undefined;
   readonly initial: () => T;
-  /** What it gives may be read as late as the end of `encode`, and must not be written to before. */
+  /** Returns the value's bytes, which must not be modified until `encode` returns. */
   readonly toBytes: (value: T) => Uint8Array;
-  /** May throw any error; its message becomes the reason. */
+  /** Parses the bytes. If it throws, the error's message becomes the reason of the `WireError`. */
   readonly fromBytes: (bytes: Uint8Array) => T;
 }
 
 /**
- * A message of one byte string at field 1, always written at its length. An absent field decodes to the default, any
- * other length or a refused content fails (01 section 2.11.1).
+ * Creates a codec for a message that has a single byte string at field 1, always written at its full length. A missing
+ * field decodes to the default value. Decoding fails if the length is wrong or `fromBytes` throws (01 section 2.11.1).
  */
 export function wrapper<T>(name: string, rule: WrapperRule<T>): Codec<T> {
   const codec: Codec<T> = {
@@ -44,15 +44,15 @@ export function wrapper<T>(name: string, rule: WrapperRule<T>): Codec<T> {
         expectWireType(wireType, WireType.LengthDelimited);
         const bytes = readBytes(reader);
         if (rule.length !== undefined && bytes.length !== rule.length) {
-          throw new WireError("Length", `has ${bytes.length} bytes, needs ${rule.length}`);
+          throw new WireError("Length", `expected ${rule.length} bytes, got ${bytes.length}`);
         }
         try {
           value = rule.fromBytes(bytes);
         } catch (cause) {
-          throw new WireError("Content", cause instanceof Error ? cause.message : "is refused", "", cause);
+          throw new WireError("Content", cause instanceof Error ? cause.message : "is invalid", "", cause);
         }
       }
-      if (reader.pos !== end) throw new WireError("Malformed", "a field leads beyond the end of its message");
+      if (reader.pos !== end) throw new WireError("Malformed", "a field extends past the end of its message");
       return value;
     },
   };
@@ -60,8 +60,9 @@ export function wrapper<T>(name: string, rule: WrapperRule<T>): Codec<T> {
 }
 
 /**
- * A wrapper of opaque bytes of one length; absent, they are zero. The zeros are one array for all that are absent, not
- * to be written to: decoding begins every field with them, and nearly always replaces them.
+ * Creates a wrapper codec for opaque fixed-length bytes, which default to zeros. The default is a single shared array
+ * and must not be modified. It is shared because decoding initializes every field with it and almost always replaces
+ * it.
  */
 export function fixedBytes(name: string, length: number): Codec<Uint8Array> {
   const zeros = new Uint8Array(length);

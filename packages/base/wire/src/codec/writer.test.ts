@@ -59,7 +59,7 @@ const step = fc.letrec<{ step: Step; nested: Step }>((tie) => ({
   ),
 })).step;
 
-test("writes the bytes that the library's writer does", () => {
+test("produces the same bytes as the library's writer", () => {
   fc.assert(
     fc.property(fc.array(step), (steps) => {
       const [ours, theirs] = [new LedgerWriter(), new BinaryWriter()];
@@ -72,7 +72,7 @@ test("writes the bytes that the library's writer does", () => {
   );
 });
 
-test("writers at work at once keep their bytes apart, and so do their results", () => {
+test("concurrent writers and their results do not share memory", () => {
   const first = new LedgerWriter().uint32(1).finish();
   const outer = new LedgerWriter().uint32(2);
   const inner = new LedgerWriter().uint32(3).finish();
@@ -81,7 +81,7 @@ test("writers at work at once keep their bytes apart, and so do their results", 
   expect([first, inner, whole]).toEqual([Uint8Array.of(1), Uint8Array.of(3), Uint8Array.of(2, 1, 3)]);
 });
 
-test("refuses numbers that do not fit", () => {
+test("rejects out-of-range numbers", () => {
   for (const value of [-1, 0.5, 2 ** 32, Number.NaN]) {
     expect(() => new LedgerWriter().uint32(value)).toThrow(RangeError);
     expect(() => new LedgerWriter().fixed32(value)).toThrow(RangeError);

@@ -3,32 +3,32 @@ import type { WireType } from "@bufbuild/protobuf/wire";
 const UTF8 = new TextEncoder();
 const MAX_UINT32 = 0xffff_ffff;
 
-/** Byte strings from this length on are copied only once, into the result. */
+/** The length from which a byte string bypasses the buffer and is copied directly into the result. */
 const LONG = 4096;
 
-/** The longest buffer that is kept for the next writer. */
+/** The size of the largest buffer to retain for the next writer. */
 const MAX_SPARE = 256 * 1024;
 
-/** A long byte string, and before which byte of the buffer it belongs. */
+/** A long byte string and the buffer offset at which to insert it. */
 interface Insertion {
   at: number;
   readonly bytes: Uint8Array;
 }
 
-/** The buffer of the last writer that has finished, all zero. */
+/** The zeroed buffer of the most recently finished writer. */
 let spare: Uint8Array | undefined;
 
 /**
- * Writes fields one behind the other into one buffer. The runtime's writer makes an array for every field and every message,
- * which costs a transaction of two thousand of them most of its encoding. The buffer passes from one writer to the next and long
- * byte strings stay out of it, because engines go through their whole heap the more often, the more bytes of buffers are made.
+ * Writes fields sequentially into a single buffer. The runtime's writer allocates an array for every field and message,
+ * which dominates the encoding time of a transaction with two thousand of them. The buffer is reused between writers,
+ * and long byte strings bypass it, because allocating more buffer memory triggers full garbage collections more often.
  */
 export class LedgerWriter {
   #bytes: Uint8Array;
   #end = 0;
-  /** Where the messages under way begin. */
+  /** The start offsets of the messages that are still open. */
   readonly #starts: number[] = [];
-  /** In the order of their places. */
+  /** The pending insertions, sorted by offset. */
   readonly #insertions: Insertion[] = [];
 
   constructor() {
@@ -36,10 +36,10 @@ export class LedgerWriter {
     spare = undefined;
   }
 
-  /** All that was written. It ends the writer's use. */
+  /** Returns the encoded bytes. The writer must not be used afterwards. */
   finish(): Uint8Array {
     const whole = this.#insertions.length === 0 ? this.#bytes.slice(0, this.#end) : this.#withInsertions();
-    // What was written may be secret.
+    // Zero the buffer, because its contents may be secret.
     this.#bytes.fill(0, 0, this.#end);
     if (this.#bytes.length <= MAX_SPARE) spare = this.#bytes;
     return whole;
@@ -59,7 +59,7 @@ export class LedgerWriter {
     return whole;
   }
 
-  /** Begins what has its length before it, a message or a run of numbers; `join` ends it. */
+  /** Starts a length-prefixed message or packed field. Call `join` to end it. */
   fork(): this {
     // Most lengths take one byte; `join` makes room for longer ones.
     this.#starts.push(this.#take(1) + 1);
@@ -123,7 +123,7 @@ export class LedgerWriter {
     return this.uint32(value ? 1 : 0);
   }
 
-  /** `value` must stay as it is until `finish`. */
+  /** Writes a byte string. `value` must not be modified until `finish` is called. */
   bytes(value: Uint8Array): this {
     this.uint32(value.length);
     if (value.length >= LONG) {
@@ -139,7 +139,7 @@ export class LedgerWriter {
     return this.bytes(UTF8.encode(value));
   }
 
-  /** Where the next `length` bytes go. */
+  /** Reserves `length` bytes and returns their offset. */
   #take(length: number): number {
     const start = this.#end;
     this.#end += length;
@@ -151,7 +151,7 @@ export class LedgerWriter {
     return start;
   }
 
-  /** Returns where it ends. */
+  /** Writes a varint at `start` and returns its end offset. */
   #setVarint(start: number, value: number): number {
     let position = start;
     let rest = value;
@@ -163,12 +163,12 @@ export class LedgerWriter {
 
 function requireUint32(value: number): void {
   if (!Number.isInteger(value) || value < 0 || value > MAX_UINT32) {
-    throw new RangeError(`${value} is not an unsigned number of 32 bits`);
+    throw new RangeError(`expected an unsigned 32-bit integer, got ${value}`);
   }
 }
 
 function requireUint64(value: bigint): void {
   if (BigInt.asUintN(64, value) !== value) {
-    throw new RangeError(`${value} is not an unsigned number of 64 bits`);
+    throw new RangeError(`expected an unsigned 64-bit integer, got ${value}`);
   }
 }

@@ -8,12 +8,15 @@ import {
 } from "@bufbuild/protobuf";
 import { type ReflectMessage, reflect } from "@bufbuild/protobuf/reflect";
 
-/** Where the choices of a sample come from. */
+/** The source of random choices for a sample message. */
 export interface SampleChoices {
-  /** An integer of 0..limit-1. */
+  /** Returns an integer from 0 to `limit` - 1. */
   below(limit: number): number;
   bytes(length: number): Uint8Array;
-  /** Content of a `bytes` field that has rules (a point, a key, a fixed length); undefined leaves it to chance. */
+  /**
+   * Returns valid content for a constrained `bytes` field (a point, key or fixed length), or undefined to use random
+   * bytes.
+   */
   content(message: string, field: string): Uint8Array | undefined;
 }
 
@@ -22,8 +25,8 @@ const INTERESTING = [0n, 1n, 127n, 128n, 0xffff_ffffn, 2n ** 53n, 2n ** 63n, 2n 
 const TEXTS = ["", "a", "node1.test:443", "fog://fog.test", "ä€😀", "\u0000", "0\n"];
 
 /**
- * API form of a random message of a generated type: every field, every member of every oneof and nesting of recursive
- * types come up. For tests and the fuzzer.
+ * Returns a random message of a generated type, encoded in API form. Samples cover every field, every oneof member and
+ * nested recursive types. Used by tests and the fuzzer.
  */
 export function sampleMessage<Schema extends DescMessage>(
   schema: Schema,
@@ -37,7 +40,7 @@ export function sampleMessage<Schema extends DescMessage>(
 function fill(message: ReflectMessage, choices: SampleChoices, depth: number): void {
   for (const field of message.desc.fields) {
     if (field.oneof !== undefined && message.oneofCase(field.oneof) !== undefined) continue;
-    // Wrappers of bytes are nothing without their content.
+    // Always fill the only field of a wrapper message.
     const alone = message.desc.fields.length === 1;
     if (!alone && choices.below(5) === 0) continue;
     if (field.oneof !== undefined && choices.below(field.oneof.fields.length) !== 0) continue;

@@ -1,6 +1,6 @@
 import type { Field } from "../field.ts";
 
-/** A property that is not on the wire: every value of this codec has it. */
+/** Declares a property that is not encoded and has the same value in every decoded record. */
 export function constantField<T>(value: T): Field<T> {
   return {
     tags: [],

@@ -15,7 +15,7 @@ import {
 } from "./scalar.ts";
 import { unionField } from "./union.ts";
 
-/** The kinds of field. */
+/** The field constructors. */
 export const f = {
   uint32: scalarField(uint32Kind),
   uint64: scalarField(uint64Kind),

@@ -5,7 +5,7 @@ import type { Field } from "../field.ts";
 import { expectWireType, type LedgerReader, readEnd } from "../reading.ts";
 import type { LedgerWriter } from "../writer.ts";
 
-/** A message inside a message: always written, or written when present. */
+/** Declares a nested message field. It is always written, unless it is optional and absent. */
 export function messageField<T>(tag: number, reference: CodecReference<T>): Field<T>;
 export function messageField<T>(
   tag: number,
@@ -39,7 +39,10 @@ export function messageField<T>(
   return optional;
 }
 
-/** @param current what stands there already; undefined where nothing does, or where it no longer counts. */
+/**
+ * Reads a nested message.
+ * @param current The value to merge into, or undefined to start from the default.
+ */
 export function readMessage<T>(
   reader: LedgerReader,
   wireType: WireType,
@@ -50,11 +53,11 @@ export function readMessage<T>(
   expectWireType(wireType, WireType.LengthDelimited);
   state.depth += 1;
   if (state.depth > state.limits.maxDepth) {
-    throw new WireError("Limit", `messages stand more than ${state.limits.maxDepth} deep`);
+    throw new WireError("Limit", `message nesting exceeds the maximum depth of ${state.limits.maxDepth}`);
   }
   state.messages += 1;
   if (state.messages > state.limits.maxMessages) {
-    throw new WireError("Limit", `holds more than ${state.limits.maxMessages} messages`);
+    throw new WireError("Limit", `contains more than ${state.limits.maxMessages} messages`);
   }
   const start = current === undefined || state.form === "wire" ? codec.defaultValue() : current;
   const read = codec.merge(reader, readEnd(reader), start, state);

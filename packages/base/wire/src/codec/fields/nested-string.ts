@@ -7,8 +7,8 @@ const bareString = scalarField(stringKind);
 const nestedString = message<{ readonly value: string }>("string", { value: bareString(1) });
 
 /**
- * A string that the store form nests in a message of its own (string at field 1) and the wire form holds bare: responder
- * ids and the watcher's URLs (03 section 2.2.2). Reading needs to be told the form.
+ * Declares a string that is wrapped in its own message (at field 1) in store form, and is bare in wire form. Responder
+ * IDs and the watcher's URLs use this encoding (03 section 2.2.2). The caller must specify the form when decoding.
  */
 export function nestedStringField(tag: number): Field<string> {
   const bare = bareString(tag);

@@ -6,7 +6,7 @@ import { expectWireType, readEnd } from "../reading.ts";
 import { readMessage, writeMessage } from "./message.ts";
 import type { ScalarKind } from "./scalar.ts";
 
-/** Messages, one tag each. */
+/** Declares a repeated message field. Each element has its own tag. */
 export function repeatedMessages<T>(tag: number, reference: CodecReference<T>): Field<readonly T[]> {
   return {
     tags: [tag],
@@ -20,7 +20,7 @@ export function repeatedMessages<T>(tag: number, reference: CodecReference<T>): 
   };
 }
 
-/** Byte strings or texts, one tag each. */
+/** Declares a repeated bytes or string field. Each element has its own tag. */
 export function repeatedDelimited<T>(kind: ScalarKind<T>): (tag: number) => Field<readonly T[]> {
   return (tag) => ({
     tags: [tag],
@@ -36,7 +36,7 @@ export function repeatedDelimited<T>(kind: ScalarKind<T>): (tag: number) => Fiel
   });
 }
 
-/** Numbers in one length-delimited run, in wire form with a tag each; both are read. */
+/** Declares a repeated numeric field. It is packed in store form and unpacked in wire form. Decoding accepts both. */
 export function packed<T>(kind: ScalarKind<T>): (tag: number) => Field<readonly T[]> {
   return (tag) => ({
     tags: [tag],
@@ -60,7 +60,8 @@ export function packed<T>(kind: ScalarKind<T>): (tag: number) => Field<readonly 
       const end = readEnd(reader);
       let list = current;
       while (reader.pos < end) list = extended(list, kind.read(reader), state);
-      if (reader.pos !== end) throw new WireError("Malformed", "a packed run ends inside a number");
+      if (reader.pos !== end)
+        throw new WireError("Malformed", "a packed field ends in the middle of a value");
       return list;
     },
   });
@@ -70,7 +71,7 @@ function extended<T>(list: readonly T[], element: T, state: DecodeState): readon
   if (list.length >= state.limits.maxElements) {
     throw new WireError("Limit", `has more than ${state.limits.maxElements} elements`);
   }
-  // `initial` made this array for this decoding alone, so extending it in place is seen by nobody else.
+  // `initial` created this array for this decode call, so it is safe to extend in place.
   (list as T[]).push(element);
   return list;
 }

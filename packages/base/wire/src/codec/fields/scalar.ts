@@ -78,7 +78,10 @@ export const bytesKind: ScalarKind<Uint8Array> = {
 
 type Presence = { readonly required: true } | { readonly optional: true };
 
-/** Written unless default, as proto3 does; in store form always where `required`; when present where `optional`. */
+/**
+ * Returns a constructor for scalar fields. As in proto3, default values are omitted. A `required` field is always
+ * written in store form, and an `optional` field is written whenever it is present.
+ */
 export function scalarField<T>(kind: ScalarKind<T>) {
   const write = (writer: LedgerWriter, tag: number, value: T): void => {
     kind.write(writer.tag(tag, kind.wireType), value);

@@ -1,13 +1,14 @@
 import type { Field } from "../field.ts";
 
-/** Cases of a union, by name, with what each holds. */
+/** A discriminated union with one `{ case, value }` member for each property of `Values`. */
 export type UnionOf<Values> = {
   [Case in keyof Values]: { readonly case: Case; readonly value: Values[Case] };
 }[keyof Values];
 
 /**
- * At most one of several fields, as `{ case, value }`; undefined where none is set. The members are `optional` fields,
- * so that a selected default is written too. The last one read wins; the same message twice is merged in store form.
+ * Declares a oneof of arbitrary fields, represented as `{ case, value }`, or undefined if no member is set. Members
+ * must be `optional` fields, so that a selected default value is still written. When decoding, the last member wins,
+ * and duplicates of the same message are merged in store form.
  */
 export function unionField<Values extends object>(
   members: {
