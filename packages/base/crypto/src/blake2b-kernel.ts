@@ -8,7 +8,7 @@ const HALF_LENGTH = 32;
 // Memory layout: chaining value, message block, initialization vector, initial chaining value for a 32-byte digest.
 const BLOCK_ADDRESS = 64;
 const VECTOR_ADDRESS = 192;
-const BEGINNING_ADDRESS = 256;
+const INITIAL_STATE_ADDRESS = 256;
 
 // Parameters: the address of the input chaining value, the number of bytes hashed so far, a flag (-1 for the last
 // block), and the addresses for the two halves of the output. The working words follow as locals.
@@ -123,7 +123,7 @@ export function blake2bRoot(
     memory.set(siblings[i]!, areLeft[i] ? left : right);
     // Write the output directly to where the next level reads it.
     const next = i + 1 === siblings.length ? 0 : areLeft[i + 1] ? right : left;
-    run(BEGINNING_ADDRESS, length, -1, next, HALF_LENGTH);
+    run(INITIAL_STATE_ADDRESS, length, -1, next, HALF_LENGTH);
   }
   const root = chaining.slice(0, HALF_LENGTH);
   chaining.fill(0);
@@ -165,19 +165,19 @@ function round(permutation: readonly number[]): number[] {
 
 /** Emits the mixing function G from the RFC. */
 function mix(a: number, b: number, c: number, d: number, message: readonly [number, number]): number[] {
-  const half = (index: number, turnD: number, turnB: number) => [
+  const half = (index: number, rotationD: number, rotationB: number) => [
     ...[wasm.GET, word(a), wasm.GET, word(b), wasm.I64_ADD],
     ...[...ZERO, wasm.I64_LOAD, wasm.ALIGN_8, ...leb128(BLOCK_ADDRESS + 8 * index)],
     ...[wasm.I64_ADD, wasm.SET, word(a)],
-    ...turn(d, a, turnD),
+    ...rotate(d, a, rotationD),
     ...[wasm.GET, word(c), wasm.GET, word(d), wasm.I64_ADD, wasm.SET, word(c)],
-    ...turn(b, c, turnB),
+    ...rotate(b, c, rotationB),
   ];
   return [...half(message[0], 32, 24), ...half(message[1], 16, 63)];
 }
 
 /** Emits target = (target ⊕ other) rotated right by `count` bits. */
-function turn(target: number, other: number, count: number): number[] {
+function rotate(target: number, other: number, count: number): number[] {
   return [
     ...[wasm.GET, word(target), wasm.GET, word(other), wasm.I64_XOR],
     ...[wasm.I64_CONST, ...leb128(count), wasm.I64_ROTR, wasm.SET, word(target)],

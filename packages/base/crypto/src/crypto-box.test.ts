@@ -66,13 +66,13 @@ describe("crypto box", () => {
       copy[copy.length - offsetFromEnd] = value;
       return copy;
     };
-    const refusal = (bytes: Uint8Array, code: string) =>
+    const expectError = (bytes: Uint8Array, code: string) =>
       expect(() => cryptoBoxDecrypt(privateKey, bytes)).toThrow(expect.objectContaining({ code }));
-    refusal(new Uint8Array(49), "TooShort");
-    refusal(patched(2, 2), "WrongMagicBytes");
-    refusal(patched(1, 1), "UnknownAlgorithm");
+    expectError(new Uint8Array(49), "TooShort");
+    expectError(patched(2, 2), "WrongMagicBytes");
+    expectError(patched(1, 1), "UnknownAlgorithm");
     // An odd first byte encodes a negative field element, which is not a valid Ristretto encoding.
-    refusal(concat(new Uint8Array(3), Uint8Array.of(1), box.slice(4)), "Key");
+    expectError(concat(new Uint8Array(3), Uint8Array.of(1), box.slice(4)), "Key");
   });
 
   test("returns a result or throws a typed error for any input", () => {

@@ -78,7 +78,7 @@ export function digest32<T>(context: string | Uint8Array, schema: Digestible<T>,
   return strobe.lastPrf(32);
 }
 
-const asItIs = (value: Uint8Array): Uint8Array => value;
+const identity = (value: Uint8Array): Uint8Array => value;
 
 /** The schema constructors for the types in 01 section 2.4. */
 export const d = {
@@ -99,9 +99,9 @@ export const d = {
   }),
   bool: bool(),
   /** A byte string. Omitted from a struct if empty. */
-  bytes: omissible("bytes", asItIs),
+  bytes: omissible("bytes", identity),
   /** A byte string that hashes like `bytes` but is faster when its length is `usualLength`. */
-  bytesOf: (usualLength: number): Digestible<Uint8Array> => omissible("bytes", asItIs, usualLength),
+  bytesOf: (usualLength: number): Digestible<Uint8Array> => omissible("bytes", identity, usualLength),
   /** A string, hashed as UTF-8. Omitted from a struct if empty. */
   str: omissible("str", utf8),
   /** A 32-byte compressed Ristretto point. */

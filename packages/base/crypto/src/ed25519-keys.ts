@@ -42,7 +42,7 @@ export function isEd25519Point(publicKey: Uint8Array): boolean {
 export function verifyingKey(publicKey: Uint8Array): EdwardsKey | undefined {
   const found = knownKey(publicKey);
   if (found !== undefined && ++found.uses === TABLE_AFTER) {
-    if (withTables.size >= MAX_TABLES) giveTablesBack();
+    if (withTables.size >= MAX_TABLES) freeTables();
     found.key.makeTable();
     withTables.add(found);
   }
@@ -50,7 +50,7 @@ export function verifyingKey(publicKey: Uint8Array): EdwardsKey | undefined {
 }
 
 /** Frees all tables. Keys that are still in use will soon rebuild theirs. */
-function giveTablesBack(): void {
+function freeTables(): void {
   for (const found of withTables) {
     found.key.dispose();
     found.uses = 0;

@@ -22,9 +22,9 @@ const signingKeys = new WeakMap<Uint8Array, SigningKey>();
 
 function signingKey(seed: Uint8Array): SigningKey {
   requireLength(seed, ED25519_KEY_LENGTH, "Ed25519 private key");
-  const kept = signingKeys.get(seed);
+  const cached = signingKeys.get(seed);
   // The caller may have overwritten the array with a different seed.
-  if (kept !== undefined && equalBytes(kept.seed, seed)) return kept;
+  if (cached !== undefined && equalBytes(cached.seed, seed)) return cached;
   const digest = sha512(seed);
   digest[0]! &= 0xf8;
   digest[31] = (digest[31]! & 0x7f) | 0x40;

@@ -12,7 +12,7 @@ import { leb128 } from "./wasm-assembler.ts";
 
 const LANES = 25;
 const ROUNDS = 24;
-const ROUNDS_A_LOOP = 2;
+const ROUNDS_PER_LOOP = 2;
 const CONSTANTS_ADDRESS = 8 * Math.ceil(BLOCKS_END / 8);
 const CONSTANTS_END = CONSTANTS_ADDRESS + 8 * ROUNDS;
 
@@ -34,7 +34,7 @@ const lane = (parity: number, i: number) => FIRST_LANE + parity * LANES + i;
 /** Temporaries: the column parities, the values that theta adds, and the rotated lanes of the current row. */
 const parityOf = (x: number) => FIRST_LANE + 2 * LANES + (x % 5);
 const added = (x: number) => FIRST_LANE + 2 * LANES + 5 + (x % 5);
-const turned = (x: number) => FIRST_LANE + 2 * LANES + 10 + (x % 5);
+const rotated = (x: number) => FIRST_LANE + 2 * LANES + 10 + (x % 5);
 
 const FIVE = [0, 1, 2, 3, 4];
 const ALL_LANES = Array.from({ length: LANES }, (_, i) => i);
@@ -94,7 +94,7 @@ function absorption(): number[] {
     ...[wasm.I64_XOR, ...add(WHOLE_LANES)],
     ...[wasm.I32_CONST, ...leb128(CONSTANTS_ADDRESS), wasm.SET, CONSTANT],
     ...[wasm.LOOP, wasm.VOID, ...round(0), ...round(1)],
-    ...[wasm.GET, CONSTANT, wasm.I32_CONST, 8 * ROUNDS_A_LOOP, wasm.I32_ADD, wasm.TEE, CONSTANT],
+    ...[wasm.GET, CONSTANT, wasm.I32_CONST, 8 * ROUNDS_PER_LOOP, wasm.I32_ADD, wasm.TEE, CONSTANT],
     ...[wasm.I32_CONST, ...leb128(CONSTANTS_END), wasm.I32_NE, wasm.BRANCH_IF, 0, wasm.END],
     ...[wasm.I32_CONST, 0, wasm.SET, BEGIN],
     ...[wasm.GET, BLOCK, wasm.I32_CONST, ...leb128(BLOCK_LENGTH), wasm.I32_ADD, wasm.SET, BLOCK],
@@ -149,7 +149,7 @@ function round(parity: number): number[] {
       const source = place(x + 3 * y, x);
       return [
         ...[wasm.GET, lane(parity, source), wasm.GET, added(x + 3 * y), wasm.I64_XOR],
-        ...[wasm.I64_CONST, ...leb128(offsets[source]!), wasm.I64_ROTL, wasm.SET, turned(x)],
+        ...[wasm.I64_CONST, ...leb128(offsets[source]!), wasm.I64_ROTL, wasm.SET, rotated(x)],
       ];
     }),
     ...FIVE.flatMap((x) => [
@@ -170,8 +170,8 @@ function chi(x: number, y: number): number[] {
   const isWanted = INVERTED.has(place(x, y));
   // If only the second operand is complemented, use AND. If only the third is, OR produces the complement.
   const isInverse = b === c ? a !== isWanted : c!;
-  const operand = (column: number, isTurned: boolean) => [
-    ...[wasm.GET, turned(column), ...(isTurned ? INVERT : [])],
+  const operand = (column: number, isComplemented: boolean) => [
+    ...[wasm.GET, rotated(column), ...(isComplemented ? INVERT : [])],
   ];
   return [
     ...operand(x, (a !== isInverse) !== isWanted),

@@ -64,16 +64,16 @@ describe.each(forms)("DER of $name", ({ content, length, encode, decode, invalid
 
   test("is checked for length, then algorithm, then structure", () => {
     const good = encode(content);
-    const refusal = (bytes: Uint8Array, code: string) =>
+    const expectError = (bytes: Uint8Array, code: string) =>
       expect(() => decode(bytes)).toThrow(expect.objectContaining({ code }));
-    refusal(good.slice(1), "LengthMismatch");
+    expectError(good.slice(1), "LengthMismatch");
     const otherAlgorithm = good.slice();
     otherAlgorithm[oid + 2]! ^= 0x7f;
     otherAlgorithm[0] = 0;
-    refusal(otherAlgorithm, "AlgorithmMismatch");
+    expectError(otherAlgorithm, "AlgorithmMismatch");
     const otherStructure = good.slice();
     otherStructure[0] = 0x31;
-    refusal(otherStructure, invalid);
+    expectError(otherStructure, invalid);
     expect(() => encode(content.slice(1))).toThrow(expect.objectContaining({ code: "LengthMismatch" }));
   });
 

@@ -44,16 +44,16 @@ describe("MessageCipher", () => {
   test("reports why decryption failed", () => {
     const cipher = new MessageCipher();
     const message = cipher.encrypt(utf8("m"));
-    const refusal = (bytes: Uint8Array, code: string) =>
+    const expectError = (bytes: Uint8Array, code: string) =>
       expect(() => cipher.decrypt(bytes)).toThrow(expect.objectContaining({ code }));
-    refusal(new Uint8Array(19), "TooShort");
+    expectError(new Uint8Array(19), "TooShort");
     const otherKey = message.slice();
     otherKey[otherKey.length - 20] = 9;
-    refusal(otherKey, "UnknownKey");
+    expectError(otherKey, "UnknownKey");
     const altered = message.slice();
     altered[0]! ^= 1;
-    refusal(altered, "MacFailure");
-    refusal(message.slice(-20), "MacFailure");
+    expectError(altered, "MacFailure");
+    expectError(message.slice(-20), "MacFailure");
     expect(() => new MessageCipher().decrypt(message)).toThrow(CryptoError);
   });
 });

@@ -20,7 +20,7 @@ export function encodePem(label: PemLabel, der: Uint8Array): string {
 export function decodePem(label: PemLabel | undefined, text: string): Uint8Array {
   const [block, another] = decodePemBlocks(label, text);
   if (another !== undefined)
-    throw refusal(`found several PEM blocks${labelled(label)}: remove all but the one you want to use`);
+    throw invalidPem(`found several PEM blocks${labelled(label)}: remove all but the one you want to use`);
   return block!;
 }
 
@@ -34,7 +34,7 @@ export function decodePemBlocks(label: PemLabel | undefined, text: string): Uint
       .replace(/\p{Zs}/gu, " ")
       .matchAll(/-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END ([A-Z0-9 ]+)-----/g),
   ].filter(([, begin, , end]) => begin === end && (label === undefined || begin === label));
-  if (blocks.length === 0) throw refusal(`expected a PEM block${labelled(label)}, ${describeOther(text)}`);
+  if (blocks.length === 0) throw invalidPem(`expected a PEM block${labelled(label)}, ${describeOther(text)}`);
   return blocks.map(([, , body]) => decodeBody(label, body!));
 }
 
@@ -44,7 +44,7 @@ function decodeBody(label: PemLabel | undefined, body: string): Uint8Array {
   try {
     return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
   } catch {
-    throw refusal(
+    throw invalidPem(
       `the body of the PEM block${labelled(label)} is not base64: it may be truncated or modified`,
     );
   }
@@ -62,6 +62,6 @@ function describeOther(text: string): string {
   return "which starts with five hyphens, BEGIN and the label";
 }
 
-function refusal(message: string): CryptoError {
+function invalidPem(message: string): CryptoError {
   return new CryptoError("InvalidPem", message);
 }

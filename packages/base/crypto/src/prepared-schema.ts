@@ -25,7 +25,7 @@ const WHICH = utf8("which");
  * The maximum number of cached contexts. Contexts are normally a few literals; the limit bounds memory if a caller
  * passes data.
  */
-const MAX_KEPT_CONTEXTS = 64;
+const MAX_CACHED_CONTEXTS = 64;
 
 export function schema<T>(prepare: Prepare<T>): Digestible<T> {
   const entry = (mode: Mode): Digestible<T>["full"] => {
@@ -34,7 +34,7 @@ export function schema<T>(prepare: Prepare<T>): Digestible<T> {
       let write = writers.get(context);
       if (write === undefined) {
         write = joined(prepare(encodeLabel(context), mode));
-        if (typeof context === "string" && writers.size < MAX_KEPT_CONTEXTS) writers.set(context, write);
+        if (typeof context === "string" && writers.size < MAX_CACHED_CONTEXTS) writers.set(context, write);
       }
       write(strobeOf(transcript), value);
     };

@@ -7,14 +7,14 @@ import { MAX_PIECE, prepareMessage, type Strobe128 } from "./strobe.ts";
  */
 
 /** Part of a hashed value: constant messages, a slot for a primitive, or a function that writes dynamic content. */
-export type Part<T> = Uint8Array | Room | Write<T>;
+export type Part<T> = Uint8Array | Slot | Write<T>;
 
 export type Write<T> = (strobe: Strobe128, value: T) => void;
 
 export type Content = Uint8Array | bigint;
 
 /** A slot for the content of a primitive's last message. */
-interface Room {
+interface Slot {
   /** The primitive's messages, with the last one's content left empty. */
   readonly head: Uint8Array;
   /** The messages with zeroed content of the usual length, or undefined if there is no usual length. */
@@ -27,7 +27,7 @@ interface Room {
   readonly encode: (primitive: never) => Content;
 }
 
-function read({ path, encode }: Room, value: unknown): Content {
+function read({ path, encode }: Slot, value: unknown): Content {
   let found = value;
   for (let i = 0; i < path.length; i++) found = (found as Readonly<Record<string, unknown>>)[path[i]!];
   // The schema types guarantee that the property has the type that `encode` expects.
@@ -42,10 +42,10 @@ export function none(context: Uint8Array): Uint8Array {
 /** Returns a writer for the parts that merges as many as possible into each copy. */
 export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   const writers: Write<T>[] = [];
-  let piece: (Uint8Array | Room)[] = [];
+  let piece: (Uint8Array | Slot)[] = [];
   let length = 0;
   const endPiece = () => {
-    if (piece.length > 0) writers.push(inOnePiece(piece));
+    if (piece.length > 0) writers.push(templateWriter(piece));
     piece = [];
     length = 0;
   };
@@ -60,7 +60,7 @@ export function joined<T>(parts: readonly Part<T>[]): Write<T> {
       length += added;
     } else {
       endPiece();
-      writers.push((strobe, value) => writeAlone(strobe, part, read(part, value)));
+      writers.push((strobe, value) => writeSlot(strobe, part, read(part, value)));
     }
   }
   endPiece();
@@ -70,9 +70,9 @@ export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   };
 }
 
-function inOnePiece<T>(piece: readonly (Uint8Array | Room)[]): Write<T> {
+function templateWriter<T>(piece: readonly (Uint8Array | Slot)[]): Write<T> {
   const messages = concat(...piece.map((part) => (part instanceof Uint8Array ? part : part.filled!)));
-  const rooms: Room[] = [];
+  const slots: Slot[] = [];
   const places: number[] = [];
   const lengths: number[] = [];
   let length = 0;
@@ -81,17 +81,17 @@ function inOnePiece<T>(piece: readonly (Uint8Array | Room)[]): Write<T> {
       length += part.length;
       continue;
     }
-    rooms.push(part);
+    slots.push(part);
     places.push(length + part.head.length);
     lengths.push(part.filled!.length - part.head.length);
     length += part.filled!.length;
   }
   return (strobe, value) => {
     // Read all values before writing any, because reading one may compute another hash.
-    const contents = new Array<Content>(rooms.length);
+    const contents = new Array<Content>(slots.length);
     let fits = true;
-    for (let i = 0; i < rooms.length; i++) {
-      const content = read(rooms[i]!, value);
+    for (let i = 0; i < slots.length; i++) {
+      const content = read(slots[i]!, value);
       if (typeof content !== "bigint" && content.length !== lengths[i]) fits = false;
       contents[i] = content;
     }
@@ -102,14 +102,14 @@ function inOnePiece<T>(piece: readonly (Uint8Array | Room)[]): Write<T> {
     let next = 0;
     for (const part of piece) {
       if (part instanceof Uint8Array) strobe.appendPrepared(part, [], []);
-      else writeAlone(strobe, part, contents[next++]!);
+      else writeSlot(strobe, part, contents[next++]!);
     }
   };
 }
 
-function writeAlone(
+function writeSlot(
   strobe: Strobe128,
-  { head, isOmissible }: Pick<Room, "head" | "isOmissible">,
+  { head, isOmissible }: Pick<Slot, "head" | "isOmissible">,
   content: Content,
 ): void {
   const bytes = typeof content === "bigint" ? u64le(BigInt.asUintN(64, content)) : content;

@@ -4,7 +4,7 @@ import { leb128 } from "./wasm-assembler.ts";
 
 const BLOCK_LENGTH = 128;
 /** The offset of the 16-byte message length in the last block. */
-const LENGTH_PLACE = 112;
+const LENGTH_OFFSET = 112;
 const DIGEST_LENGTH = 64;
 const ROUNDS = 80;
 const WORDS = 16;
@@ -78,7 +78,7 @@ function hash(state: Uint8Array, hashed: number, message: Uint8Array): Uint8Arra
     }
   }
   block[filled++ ^ 7] = 0x80;
-  if (filled > LENGTH_PLACE) {
+  if (filled > LENGTH_OFFSET) {
     while (filled < BLOCK_LENGTH) block[filled++ ^ 7] = 0;
     run();
     filled = 0;
@@ -123,12 +123,12 @@ function round(i: number): number[] {
     ...[number, number, number, number],
   ];
   return [
-    ...[wasm.GET, h, ...turned(e, [14, 18, 41]), wasm.I64_ADD],
+    ...[wasm.GET, h, ...rotated(e, [14, 18, 41]), wasm.I64_ADD],
     ...[wasm.GET, e, wasm.GET, f, wasm.GET, g, wasm.I64_XOR, wasm.I64_AND, wasm.GET, g, wasm.I64_XOR],
     ...[wasm.I64_ADD, wasm.GET, PLACE, wasm.I64_LOAD, wasm.ALIGN_8, ...leb128(CONSTANTS_ADDRESS + 8 * i)],
     ...[wasm.I64_ADD, wasm.GET, word(i), wasm.I64_ADD, wasm.SET, h],
     ...[wasm.GET, d, wasm.GET, h, wasm.I64_ADD, wasm.SET, d],
-    ...[wasm.GET, h, ...turned(a, [28, 34, 39]), wasm.I64_ADD],
+    ...[wasm.GET, h, ...rotated(a, [28, 34, 39]), wasm.I64_ADD],
     ...[wasm.GET, a, wasm.GET, b, wasm.I64_XOR, wasm.GET, c, wasm.I64_AND],
     ...[wasm.GET, a, wasm.GET, b, wasm.I64_AND, wasm.I64_XOR, wasm.I64_ADD, wasm.SET, h],
   ];
@@ -137,14 +137,14 @@ function round(i: number): number[] {
 /** Emits the code that replaces the word just used with the one needed 16 rounds later. */
 function nextWord(i: number): number[] {
   return [
-    ...[wasm.GET, word(i), ...turned(word(i + 1), [1, 8], 7), wasm.I64_ADD],
+    ...[wasm.GET, word(i), ...rotated(word(i + 1), [1, 8], 7), wasm.I64_ADD],
     ...[wasm.GET, word(i + 9), wasm.I64_ADD],
-    ...[...turned(word(i + 14), [19, 61], 6), wasm.I64_ADD, wasm.SET, word(i)],
+    ...[...rotated(word(i + 14), [19, 61], 6), wasm.I64_ADD, wasm.SET, word(i)],
   ];
 }
 
 /** Emits the XOR of a local rotated right by each of `counts` and, optionally, shifted right by `shift`. */
-function turned(local: number, counts: readonly number[], shift?: number): number[] {
+function rotated(local: number, counts: readonly number[], shift?: number): number[] {
   const parts = counts.map((count) => [wasm.GET, local, wasm.I64_CONST, ...leb128(count), wasm.I64_ROTR]);
   if (shift !== undefined) parts.push([wasm.GET, local, wasm.I64_CONST, shift, wasm.I64_SHR_U]);
   return parts.flatMap((part, i) => (i === 0 ? part : [...part, wasm.I64_XOR]));

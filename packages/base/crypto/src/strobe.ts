@@ -21,7 +21,7 @@ const INITIAL = Uint8Array.of(1, 168, 1, 0, 1, 96, 83, 84, 82, 79, 66, 69, 118, 
 const view = new DataView(memory.buffer, memory.byteOffset, memory.byteLength);
 
 /** The state and the current block. */
-const kept = memory.subarray(0, BLOCKS_ADDRESS + BLOCK_LENGTH);
+const liveState = memory.subarray(0, BLOCKS_ADDRESS + BLOCK_LENGTH);
 
 /*
  * The active transcript keeps its state in kernel memory, followed by input that has been appended but not yet absorbed.
@@ -29,7 +29,7 @@ const kept = memory.subarray(0, BLOCKS_ADDRESS + BLOCK_LENGTH);
  * All memory after `end` is zero.
  */
 
-let inUse: Strobe128 | undefined;
+let active: Strobe128 | undefined;
 /** The address at which the next byte is written. */
 let end = BLOCKS_ADDRESS;
 /** The address of the first operation whose two framing bytes have not been filled in. */
@@ -154,7 +154,7 @@ export class Strobe128 {
   /** Creates a state bound to a protocol label. */
   static create(protocolLabel: Uint8Array): Strobe128 {
     const strobe = new Strobe128(new Uint8Array(BLOCKS_ADDRESS + BLOCK_LENGTH));
-    strobe.#use();
+    strobe.#activate();
     memory.set(INITIAL);
     // The first permutation comes before any block.
     memory[BLOCK_LENGTH + 1] = CLOSING;
@@ -170,7 +170,7 @@ export class Strobe128 {
 
   /** Returns an independent copy. */
   clone(): Strobe128 {
-    if (inUse === this) this.#leave();
+    if (active === this) this.#deactivate();
     this.#isShared = true;
     const copy = new Strobe128(this.#memory);
     copy.#end = this.#end;
@@ -252,7 +252,7 @@ export class Strobe128 {
       out.set(part, place);
       part.fill(0);
     });
-    this.#leave();
+    this.#deactivate();
     return out;
   }
 
@@ -262,7 +262,7 @@ export class Strobe128 {
     const out = memory.slice(0, length);
     memory.fill(0, 0, BLOCKS_ADDRESS);
     this.#memory = undefined;
-    inUse = undefined;
+    active = undefined;
     return out;
   }
 
@@ -272,11 +272,11 @@ export class Strobe128 {
     replaceState(data.length, (part, place) => {
       part.set(data.subarray(place, place + part.length));
     });
-    this.#leave();
+    this.#deactivate();
   }
 
   #operate(flags: number, more: boolean): void {
-    this.#use();
+    this.#activate();
     absorbAll();
     if (!more) beginOperation(flags);
     else if (flags !== operation) throw new TypeError("STROBE: `more` must continue the same operation");
@@ -284,7 +284,7 @@ export class Strobe128 {
 
   /** Reserves `length` bytes (at most `MAX_PIECE`) for complete messages and returns their address. */
   #take(length: number): number {
-    if (inUse !== this) this.#use();
+    if (active !== this) this.#activate();
     if (end + length > BLOCKS_END) absorbAll();
     const start = end;
     end += length;
@@ -292,26 +292,26 @@ export class Strobe128 {
     return start;
   }
 
-  #use(): void {
-    if (inUse === this) return;
+  #activate(): void {
+    if (active === this) return;
     if (this.#memory === undefined)
       throw new TypeError("STROBE: a transcript cannot be used after its last output");
-    if (inUse !== undefined) inUse.#leave();
+    if (active !== undefined) active.#deactivate();
     memory.set(this.#memory);
     moveTo(this.#end);
     operation = this.#operation;
-    inUse = this;
+    active = this;
   }
 
   /** Saves this transcript's state and clears kernel memory for the next one, since the hashed data may be secret. */
-  #leave(): void {
+  #deactivate(): void {
     absorbAll();
-    if (this.#isShared) this.#memory = kept.slice();
-    else this.#memory?.set(kept);
+    if (this.#isShared) this.#memory = liveState.slice();
+    else this.#memory?.set(liveState);
     this.#isShared = false;
     this.#end = end;
     this.#operation = operation;
     memory.fill(0, 0, end);
-    inUse = undefined;
+    active = undefined;
   }
 }

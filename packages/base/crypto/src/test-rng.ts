@@ -58,11 +58,11 @@ export class ChaChaRng {
     this.#counter += 1;
     const x = initial.slice();
     const quarter = (a: number, b: number, c: number, d: number) => {
-      const half = (turnD: number, turnB: number) => {
+      const half = (rotationD: number, rotationB: number) => {
         x[a]! += x[b]!;
-        x[d] = rotateLeft(x[d]! ^ x[a]!, turnD);
+        x[d] = rotateLeft(x[d]! ^ x[a]!, rotationD);
         x[c]! += x[d]!;
-        x[b] = rotateLeft(x[b]! ^ x[c]!, turnB);
+        x[b] = rotateLeft(x[b]! ^ x[c]!, rotationB);
       };
       half(16, 12);
       half(8, 7);

@@ -13,7 +13,7 @@ import {
 import { type Point, pointCoordinates, pointOfCoordinates } from "./point.ts";
 import { type Scalar, scalarBytes } from "./scalar.ts";
 
-const abandoned = new FinalizationRegistry<number>(release);
+const finalizer = new FinalizationRegistry<number>(release);
 
 /**
  * A point with a precomputed table of multiples, which makes multiplication about three times faster. The table uses 80
@@ -28,7 +28,7 @@ export class FixedBase {
     this.#table = allocate(FIXED_TABLE_BYTES);
     memory().set(pointCoordinates(point), pointSlot(0));
     kernel.makeFixedTable(this.#table, pointSlot(0));
-    abandoned.register(this, this.#table);
+    finalizer.register(this, this.#table);
   }
 
   /** Returns scalar · point, in constant time. */

@@ -6,7 +6,7 @@ const TWICE_BASE =
   "jI2\x10\xf7I\x9c\xd1\x7f\xec\xb5\x10\xae\x0c\xea#\xa1\x10\xe8\xd5\xb9\x01\xf8\xac\xad\xd3\t\x5cs\xa3\xb9\x19";
 
 /** Checks that a variant computes correctly. The fused variant does not if the CPU lacks fused multiply-add. */
-function isRight(candidate: KernelExports): boolean {
+function passesSelfTest(candidate: KernelExports): boolean {
   const at = candidate.io();
   candidate.double(at, candidate.basePoint());
   candidate.encodePair(at + 160, at + 192, at, at);
@@ -20,7 +20,7 @@ function load(): KernelExports {
   for (const form of forms) {
     try {
       const candidate = form();
-      if (isRight(candidate)) return candidate;
+      if (passesSelfTest(candidate)) return candidate;
     } catch (reason) {
       reasons.push(reason);
     }
@@ -97,7 +97,7 @@ export function allocate(bytes: number): number {
       const pages = Math.ceil(Math.max(size, 1 << 20) / 65536);
       kernel.memory.grow(pages);
       memory();
-      giveBack(end, pages * 65536);
+      addFreeBlock(end, pages * 65536);
       i = -1;
       continue;
     }
@@ -111,7 +111,7 @@ export function allocate(bytes: number): number {
   }
 }
 
-function giveBack(address: number, size: number): void {
+function addFreeBlock(address: number, size: number): void {
   let i = 0;
   while (i < free.length && free[i]!.address < address) i++;
   free.splice(i, 0, { address, size });
@@ -139,5 +139,5 @@ export function releasePublic(address: number): void {
   const size = sizes.get(address);
   if (size === undefined) return;
   sizes.delete(address);
-  giveBack(address, size);
+  addFreeBlock(address, size);
 }

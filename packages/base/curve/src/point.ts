@@ -21,12 +21,12 @@ import { Scalar, scalarBytes } from "./scalar.ts";
 
 const HALF = Scalar.fromBigInt(2n).invert();
 
-let coordinatesWithin: (point: Point) => Uint8Array;
+let readCoordinates: (point: Point) => Uint8Array;
 let wrap: (coordinates: Uint8Array) => Point;
 
 /** Exposes the class's private members to this module. React Native's compiler does not support static blocks. */
-function letIn(coordinates: typeof coordinatesWithin, create: typeof wrap): typeof wrap {
-  coordinatesWithin = coordinates;
+function exposePrivate(coordinates: typeof readCoordinates, create: typeof wrap): typeof wrap {
+  readCoordinates = coordinates;
   wrap = create;
   return create;
 }
@@ -41,7 +41,7 @@ export class Point {
   }
 
   /** The base point B. */
-  static readonly BASE: Point = letIn(
+  static readonly BASE: Point = exposePrivate(
     (point) => point.#coordinates,
     (coordinates) => new Point(coordinates),
   )(read(kernel.basePoint(), POINT_BYTES));
@@ -337,7 +337,7 @@ export class Point {
  * Returns the point's internal coordinates without copying them. Internal to this package; do not modify the result.
  */
 export function pointCoordinates(point: Point): Uint8Array {
-  return coordinatesWithin(point);
+  return readCoordinates(point);
 }
 
 /** Creates a point that takes ownership of coordinates read from the kernel. */

@@ -14,7 +14,7 @@ const MAX_SCALARS = 65536;
  */
 export class ScalarSteps {
   readonly #inputs: number;
-  readonly #places: number[] = [];
+  readonly #operands: number[] = [];
   #storage: Storage | undefined;
 
   constructor(inputs: number) {
@@ -23,7 +23,7 @@ export class ScalarSteps {
 
   /** The number of scalars so far, which is also the index of the next result. */
   get length(): number {
-    return this.#inputs + this.#places.length / 3;
+    return this.#inputs + this.#operands.length / 3;
   }
 
   /**
@@ -35,7 +35,7 @@ export class ScalarSteps {
     for (const place of [a, b, c])
       if (!Number.isInteger(place) || place < 0 || place >= result || result >= MAX_SCALARS)
         throw new CurveError("INDEX_RANGE", `step ${result} cannot use scalar ${place}: index out of range`);
-    this.#places.push(a, b, c);
+    this.#operands.push(a, b, c);
     this.#storage?.dispose();
     this.#storage = undefined;
     return result;
@@ -53,15 +53,15 @@ export class ScalarSteps {
     const bytes = memory();
     const start = scalars.address;
     for (let i = 0; i < inputs.length; i++) bytes.set(scalarBytes(inputs[i]!), start + i * SCALAR_BYTES);
-    kernel.scalarsSteps(start, inputs.length, steps, this.#places.length / 3);
+    kernel.scalarsSteps(start, inputs.length, steps, this.#operands.length / 3);
     return scalars;
   }
 
   /** Returns the kernel address of the operand indices, copying them there on first use. */
   #stored(): number {
     if (this.#storage === undefined) {
-      this.#storage = new Storage(2 * this.#places.length);
-      new Uint16Array(memory().buffer, this.#storage.address, this.#places.length).set(this.#places);
+      this.#storage = new Storage(2 * this.#operands.length);
+      new Uint16Array(memory().buffer, this.#storage.address, this.#operands.length).set(this.#operands);
     }
     return this.#storage.address;
   }

@@ -37,12 +37,12 @@ function isCanonical(bytes: Uint8Array): boolean {
   return borrow === 1;
 }
 
-let bytesWithin: (scalar: Scalar) => Uint8Array;
+let readBytes: (scalar: Scalar) => Uint8Array;
 let wrap: (bytes: Uint8Array) => Scalar;
 
 /** Exposes the class's private members to this module. React Native's compiler does not support static blocks. */
-function letIn(bytes: typeof bytesWithin, create: typeof wrap): typeof wrap {
-  bytesWithin = bytes;
+function exposePrivate(bytes: typeof readBytes, create: typeof wrap): typeof wrap {
+  readBytes = bytes;
   wrap = create;
   return create;
 }
@@ -55,7 +55,7 @@ export class Scalar {
     this.#bytes = bytes;
   }
 
-  static readonly ZERO: Scalar = letIn(
+  static readonly ZERO: Scalar = exposePrivate(
     (scalar) => scalar.#bytes,
     (bytes) => new Scalar(bytes),
   )(bytesOf(0n));
@@ -195,7 +195,7 @@ function reduceWide(bytes: Uint8Array): Scalar {
 
 /** Returns the scalar's internal bytes without copying them. Internal to this package; do not modify the result. */
 export function scalarBytes(scalar: Scalar): Uint8Array {
-  return bytesWithin(scalar);
+  return readBytes(scalar);
 }
 
 /** Creates a scalar that takes ownership of 32 bytes that are known to be canonical. */

@@ -1,7 +1,7 @@
 import { CurveError } from "./error.ts";
 import { allocate, release } from "./kernel.ts";
 
-const abandoned = new FinalizationRegistry<number>(release);
+const finalizer = new FinalizationRegistry<number>(release);
 
 /** An owned block of kernel memory. It is zeroed and freed when it is disposed or garbage collected. */
 export class Storage {
@@ -10,7 +10,7 @@ export class Storage {
 
   constructor(bytes: number) {
     this.#address = allocate(bytes);
-    abandoned.register(this, this.#address, this);
+    finalizer.register(this, this.#address, this);
   }
 
   /** @throws CurveError DISPOSED */
@@ -22,7 +22,7 @@ export class Storage {
   dispose(): void {
     if (!this.#live) return;
     this.#live = false;
-    abandoned.unregister(this);
+    finalizer.unregister(this);
     release(this.#address);
   }
 }

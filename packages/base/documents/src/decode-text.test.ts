@@ -11,7 +11,7 @@ function utf16(text: string, littleEndian: boolean): Uint8Array {
   return new Uint8Array(view.buffer);
 }
 
-function refusalOf(bytes: Uint8Array, options?: Parameters<typeof decodeText>[1]): DocumentError {
+function errorOf(bytes: Uint8Array, options?: Parameters<typeof decodeText>[1]): DocumentError {
   try {
     decodeText(bytes, options);
   } catch (error) {
@@ -48,24 +48,24 @@ describe("decodeText", () => {
 
   it("reports the file and position of a character in a legacy code page", () => {
     const latin1 = Uint8Array.from([...utf8('{\r\n "née": 1,\n "Z'), 0xfc, ...utf8('rich": 2 }')]);
-    const error = refusalOf(latin1, { name: "tokens.json" });
+    const error = errorOf(latin1, { name: "tokens.json" });
     expect(error.code).toBe("Malformed");
     expect(error.message).toMatch(/^tokens\.json, line 3, column 4: .*UTF-8/);
     expect(error.place).toEqual({ name: "tokens.json", line: 3, column: 4 });
   });
 
   it("rejects data that is not text", () => {
-    expect(refusalOf(Uint8Array.of(0x61, 0, 0, 0x62)).message).toMatch(/column 2: unexpected NUL byte/);
-    expect(refusalOf(utf8(`{ "a": "\0" }${" ".repeat(50)}`)).place).toEqual({ line: 1, column: 9 });
+    expect(errorOf(Uint8Array.of(0x61, 0, 0, 0x62)).message).toMatch(/column 2: unexpected NUL byte/);
+    expect(errorOf(utf8(`{ "a": "\0" }${" ".repeat(50)}`)).place).toEqual({ line: 1, column: 9 });
     // Truncated in the middle of a character, then an unpaired surrogate.
-    expect(refusalOf(utf16("\uFEFFab", true).subarray(0, 5)).message).toMatch(/corrupt or truncated/);
-    expect(refusalOf(utf16("\uFEFFab\ud800c", false)).code).toBe("Malformed");
-    expect(refusalOf(utf8("aé").subarray(0, 2)).place).toEqual({ line: 1, column: 2 });
+    expect(errorOf(utf16("\uFEFFab", true).subarray(0, 5)).message).toMatch(/corrupt or truncated/);
+    expect(errorOf(utf16("\uFEFFab\ud800c", false)).code).toBe("Malformed");
+    expect(errorOf(utf8("aé").subarray(0, 2)).place).toEqual({ line: 1, column: 2 });
   });
 
   it("rejects input that exceeds the size limit", () => {
     expect(decodeText(utf8("abcd"), { maxBytes: 4 })).toBe("abcd");
-    expect(refusalOf(utf8("abcde"), { maxBytes: 4, name: "phrase.txt" })).toMatchObject({
+    expect(errorOf(utf8("abcde"), { maxBytes: 4, name: "phrase.txt" })).toMatchObject({
       code: "LimitExceeded",
       message: expect.stringMatching(/^phrase\.txt: .*4 bytes/),
     });

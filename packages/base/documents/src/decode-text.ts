@@ -1,5 +1,5 @@
 import { DocumentError } from "./error.ts";
-import { placeAt } from "./place.ts";
+import { positionAt } from "./place.ts";
 
 export interface TextOptions {
   /** The name to use in error messages, usually the file name. */
@@ -27,7 +27,7 @@ export function decodeText(bytes: Uint8Array, options: TextOptions = {}): string
   const zero = text.indexOf("\0");
   if (zero !== -1) {
     const reason = "unexpected NUL byte: the file is either binary or corrupt";
-    throw new DocumentError("Malformed", reason, { name, ...placeAt(text, zero) });
+    throw new DocumentError("Malformed", reason, { name, ...positionAt(text, zero) });
   }
   // Concatenating files can leave several BOMs in a row.
   return text.replace(/^\uFEFF+/, "");
@@ -44,14 +44,14 @@ function encodingOf(bytes: Uint8Array): Encoding {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
-  return unmarkedUtf16(bytes) ?? "utf-8";
+  return detectUtf16WithoutBom(bytes) ?? "utf-8";
 }
 
 /**
  * Detects UTF-16 without a BOM. Every ASCII character has a zero byte, always on the same side, whereas UTF-8 text has
  * none. A few characters in other scripts have a zero on the other side, and binary files have zeros anywhere.
  */
-function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
+function detectUtf16WithoutBom(bytes: Uint8Array): Encoding | undefined {
   let first = 0;
   let second = 0;
   for (let at = bytes.indexOf(0); at !== -1; at = bytes.indexOf(0, at + 1)) {
@@ -74,8 +74,8 @@ function decode(bytes: Uint8Array, encoding: Encoding): string | undefined {
 }
 
 function notText(bytes: Uint8Array, encoding: Encoding, name: string | undefined): DocumentError {
-  const before = textBeforeFault(bytes, encoding);
-  const place = { name, ...placeAt(before, before.length) };
+  const before = textBeforeError(bytes, encoding);
+  const place = { name, ...positionAt(before, before.length) };
   if (encoding !== "utf-8") {
     return new DocumentError("Malformed", "invalid UTF-16: the file is corrupt or truncated", place);
   }
@@ -84,7 +84,7 @@ function notText(bytes: Uint8Array, encoding: Encoding, name: string | undefined
 }
 
 /** Returns the text that precedes the first decoding error. */
-function textBeforeFault(bytes: Uint8Array, encoding: Encoding): string {
+function textBeforeError(bytes: Uint8Array, encoding: Encoding): string {
   let text = "";
   let good = 0;
   let bad = bytes.length + 1;

@@ -12,9 +12,9 @@ export function nearestNames(typed: string, names: Iterable<string>, most = 3): 
   const found: { readonly name: string; readonly distance: number }[] = [];
   for (const name of names) {
     const candidate = name.toLowerCase();
-    const isBeginning = wanted.length >= 3 && candidate.startsWith(wanted);
-    if (!isBeginning && Math.abs(name.length - wanted.length) > tolerated) continue;
-    const distance = isBeginning ? 1 : editDistance(wanted, candidate);
+    const isPrefix = wanted.length >= 3 && candidate.startsWith(wanted);
+    if (!isPrefix && Math.abs(name.length - wanted.length) > tolerated) continue;
+    const distance = isPrefix ? 1 : editDistance(wanted, candidate);
     if (distance <= tolerated) found.push({ name, distance });
   }
   found.sort((a, b) => a.distance - b.distance || (a.name < b.name ? -1 : 1));

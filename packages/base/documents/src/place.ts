@@ -7,7 +7,7 @@ const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 
 /** Returns the line and column of the character at `index`. Both start at 1. */
-export function placeAt(text: string, index: number): LineAndColumn {
+export function positionAt(text: string, index: number): LineAndColumn {
   let line = 1;
   let column = 1;
   // Counts in place, because the text may be a request body of many megabytes.

@@ -95,16 +95,16 @@ describe.each(FORMATS)("a $format file", ({ read, content, port, fee }) => {
 });
 
 it("rejects duplicate and unknown keys in strict mode", () => {
-  const refusal = (content: string) => () => readJson(content, settings, { strict: true });
+  const readStrict = (content: string) => () => readJson(content, settings, { strict: true });
   const limit = '"limit": { "minimum_fee": 1 }';
-  expect(refusal(JSON_TEXT)).not.toThrow();
-  expect(refusal(`{ "peers": [], ${limit}, ${limit} }`)).toThrow(
+  expect(readStrict(JSON_TEXT)).not.toThrow();
+  expect(readStrict(`{ "peers": [], ${limit}, ${limit} }`)).toThrow(
     /limit is defined more than once: remove one of them$/,
   );
-  expect(refusal(`{ "peers": [], ${limit}, "not": "x" }`)).toThrow(
+  expect(readStrict(`{ "peers": [], ${limit}, "not": "x" }`)).toThrow(
     /column 47: not is not a known key; did you mean note\?$/,
   );
-  expect(refusal(`{ "peers": [], ${limit}, "_x": 1 }`)).toThrow(/_x is not a known key$/);
+  expect(readStrict(`{ "peers": [], ${limit}, "_x": 1 }`)).toThrow(/_x is not a known key$/);
 });
 
 it("warns about a duplicate key and uses its last value", () => {

@@ -1,18 +1,18 @@
 import { type Document, type DocumentPath, describePath, ShapeError } from "./document.ts";
 import { DocumentError, describeAt } from "./error.ts";
-import { type ParseOptions, parseJson, placeInJson } from "./json/parse-json.ts";
+import { type ParseOptions, parseJson, positionInJson } from "./json/parse-json.ts";
 import type { LineAndColumn } from "./place.ts";
 import type { Shape } from "./shape.ts";
-import { parseToml, placeInToml } from "./toml.ts";
-import { unknownNames } from "./unknown-names.ts";
+import { parseToml, positionInToml } from "./toml.ts";
+import { findUnknownKeys } from "./unknown-names.ts";
 
 interface Format {
   readonly parse: (text: string, options: ParseOptions) => Document;
-  readonly placeOf: (text: string, path: DocumentPath) => Partial<LineAndColumn>;
+  readonly positionOf: (text: string, path: DocumentPath) => Partial<LineAndColumn>;
 }
 
-const JSON_FORMAT: Format = { parse: parseJson, placeOf: placeInJson };
-const TOML_FORMAT: Format = { parse: parseToml, placeOf: placeInToml };
+const JSON_FORMAT: Format = { parse: parseJson, positionOf: positionInJson };
+const TOML_FORMAT: Format = { parse: parseToml, positionOf: positionInToml };
 
 /**
  * Parses JSON and validates it against a schema.
@@ -33,22 +33,22 @@ export function readToml<T>(text: string, shape: Shape<T>, options: ParseOptions
 function read<T>(format: Format, text: string, shape: Shape<T>, options: ParseOptions): T {
   const { name, onWarning, strict = false } = options;
   const document = format.parse(text, options);
-  const placeOf = (path: DocumentPath) => ({ name, ...format.placeOf(text, path) });
+  const positionOf = (path: DocumentPath) => ({ name, ...format.positionOf(text, path) });
   let value: T;
   try {
     value = shape.read(document);
   } catch (error) {
     if (!(error instanceof ShapeError)) throw error;
-    const place = { ...placeOf(error.path), field: describePath(error.path) };
+    const place = { ...positionOf(error.path), field: describePath(error.path) };
     throw new DocumentError(error.code, error.reason, place, error.cause);
   }
   if (onWarning === undefined && !strict) return value;
-  for (const { path, fault, advice } of unknownNames(document, shape.write(value), !strict)) {
+  for (const { path, fault, advice } of findUnknownKeys(document, shape.write(value), !strict)) {
     if (strict) {
-      const place = { ...placeOf(path), field: describePath(path) };
+      const place = { ...positionOf(path), field: describePath(path) };
       throw new DocumentError("InvalidField", `${fault}${advice}`, place);
     }
-    onWarning?.(describeAt(placeOf(path), `${fault} and is ignored${advice}`));
+    onWarning?.(describeAt(positionOf(path), `${fault} and is ignored${advice}`));
   }
   return value;
 }

@@ -16,11 +16,11 @@ const U32_MAX = 0xffff_ffffn;
 const U64_MAX = 0xffff_ffff_ffff_ffffn;
 
 /** Creates the error for a value that is missing or has the wrong type. */
-function refuseKind(wanted: string, value: Document | undefined): DocumentError {
-  return refuseValue(value === undefined ? "is missing" : `must be ${wanted}${butKind(value)}`);
+function wrongType(wanted: string, value: Document | undefined): DocumentError {
+  return refuseValue(value === undefined ? "is missing" : `must be ${wanted}${describeActualType(value)}`);
 }
 
-function butKind(value: Document): string {
+function describeActualType(value: Document): string {
   if (value === null) return ", not null";
   if (value instanceof Uint8Array) return ", not a byte string";
   if (Array.isArray(value)) return ", not an array";
@@ -42,7 +42,7 @@ function unsigned(value: Document | undefined, max: bigint): bigint {
   if (typeof value === "string" && /^[0-9]+$/.test(value)) {
     throw refuseValue("must be an integer, not a string: remove the quotation marks");
   }
-  if (typeof value !== "number" && typeof value !== "bigint") throw refuseKind("an integer", value);
+  if (typeof value !== "number" && typeof value !== "bigint") throw wrongType("an integer", value);
   const integer = BigInt(value);
   if (integer < 0n || integer > max) throw refuseValue(`must be between 0 and ${max}`);
   return integer;
@@ -62,7 +62,7 @@ export const u32: Shape<number> = {
 
 export const text: Shape<string> = {
   read(value) {
-    if (typeof value !== "string") throw refuseKind("a string", value);
+    if (typeof value !== "string") throw wrongType("a string", value);
     return value;
   },
   write: (value) => value,
@@ -70,7 +70,7 @@ export const text: Shape<string> = {
 
 export const bool: Shape<boolean> = {
   read(value) {
-    if (typeof value !== "boolean") throw refuseKind("true or false", value);
+    if (typeof value !== "boolean") throw wrongType("true or false", value);
     return value;
   },
   write: (value) => value,
@@ -82,7 +82,7 @@ export const bool: Shape<boolean> = {
 export function byteArray(length?: number): Shape<Uint8Array> {
   return {
     read(value) {
-      if (!Array.isArray(value)) throw refuseKind("an array of bytes", value);
+      if (!Array.isArray(value)) throw wrongType("an array of bytes", value);
       return bytesOf(value, length);
     },
     write: (value) => [...value],
@@ -129,13 +129,13 @@ function bytesOf(items: readonly Document[], length: number | undefined): Uint8A
   const bytes = new Uint8Array(items.length);
   for (let i = 0; i < items.length; i++) {
     const item = items[i];
-    if (typeof item !== "number" || item < 0 || item > 255) refuseByte(i);
+    if (typeof item !== "number" || item < 0 || item > 255) throwInvalidByte(i);
     else bytes[i] = item;
   }
   return bytes;
 }
 
-function refuseByte(index: number): never {
+function throwInvalidByte(index: number): never {
   return at(index, () => {
     throw refuseValue("must be a byte (0 to 255)");
   });
@@ -144,7 +144,7 @@ function refuseByte(index: number): never {
 export function list<T>(element: Shape<T>): Shape<readonly T[]> {
   return {
     read(value) {
-      if (!Array.isArray(value)) throw refuseKind("an array", value);
+      if (!Array.isArray(value)) throw wrongType("an array", value);
       return value.map((item, i) => at(i, () => element.read(item)));
     },
     write: (values) => values.map(element.write),
@@ -260,6 +260,6 @@ export function externallyTagged<T>(variants: readonly Variant<T>[]): Shape<T> {
 }
 
 export function mapOf(value: Document | undefined): ReadonlyMap<string, Document> {
-  if (!(value instanceof Map)) throw refuseKind("a map", value);
+  if (!(value instanceof Map)) throw wrongType("a map", value);
   return value;
 }

@@ -37,7 +37,7 @@ function reasonOf({ message, line, column }: TomlError, text: string): string {
  * Returns the first line of the statement that defines the value at `path`, or its nearest existing ancestor. The
  * library does not report positions, so this searches for the shortest prefix of the text that contains the value.
  */
-export function placeInToml(text: string, path: DocumentPath): { readonly line?: number } {
+export function positionInToml(text: string, path: DocumentPath): { readonly line?: number } {
   const lines = text.split(/\r\n|\r|\n/);
   const depth = stepsFound(lines, lines.length, path) ?? 0;
   if (depth === 0) return {};

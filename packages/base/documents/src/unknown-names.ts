@@ -2,7 +2,7 @@ import { type Document, type DocumentPath, describePath } from "./document.ts";
 import { nearestNames } from "./nearest.ts";
 
 /** A key in a document that the schema does not recognize. */
-export interface UnknownName {
+export interface UnknownKey {
   readonly path: DocumentPath;
   /** A human-readable description of the problem. */
   readonly fault: string;
@@ -16,19 +16,19 @@ export interface UnknownName {
  * is reported only once.
  *
  * @param known The same document as written by its schema, which includes every valid key.
- * @param areNotesKnown Whether annotation keys are allowed.
+ * @param allowAnnotations Whether annotation keys are allowed.
  */
-export function unknownNames(
+export function findUnknownKeys(
   document: Document,
   known: Document,
-  areNotesKnown = true,
-): readonly UnknownName[] {
-  const places = placesOfNames(known);
-  const found = new Map<string, UnknownName>();
+  allowAnnotations = true,
+): readonly UnknownKey[] {
+  const places = parentPathsByKey(known);
+  const found = new Map<string, UnknownKey>();
   walk(document, known, [], (path, siblings) => {
     const kind = kindOf(path);
-    const isNote = areNotesKnown && !/^[\p{L}\p{N}]/u.test(String(path.at(-1)));
-    if (!isNote && !found.has(kind)) found.set(kind, { path, ...describe(path, siblings, places) });
+    const isAnnotation = allowAnnotations && !/^[\p{L}\p{N}]/u.test(String(path.at(-1)));
+    if (!isAnnotation && !found.has(kind)) found.set(kind, { path, ...describe(path, siblings, places) });
   });
   return [...found.values()];
 }
@@ -53,7 +53,7 @@ function describe(
   path: DocumentPath,
   siblings: Iterable<string>,
   places: ReadonlyMap<string, DocumentPath>,
-): Omit<UnknownName, "path"> {
+): Omit<UnknownKey, "path"> {
   const name = String(path.at(-1));
   const fault = `${describePath(path)} is not a known key`;
   const [nearest] = nearestNames(name, siblings);
@@ -69,7 +69,7 @@ function describe(
 }
 
 /** Maps each known key to the path of its parent. If a key occurs at several levels, the outermost wins. */
-function placesOfNames(known: Document): ReadonlyMap<string, DocumentPath> {
+function parentPathsByKey(known: Document): ReadonlyMap<string, DocumentPath> {
   const places = new Map<string, DocumentPath>();
   const level: { readonly document: Document; readonly path: DocumentPath }[] = [
     { document: known, path: [] },

@@ -8,9 +8,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const folder = fileURLToPath(new URL("..", import.meta.url));
-const protoFolder = join(folder, "proto");
-const output = join(folder, "src/gen");
+const packageRoot = fileURLToPath(new URL("..", import.meta.url));
+const protoDirectory = join(packageRoot, "proto");
+const output = join(packageRoot, "src/gen");
 const stamp = join(output, ".inputs");
 
 const bufManifest = fileURLToPath(import.meta.resolve("@bufbuild/buf/package.json"));
@@ -29,26 +29,26 @@ function inputsHash(): string {
     .update(PLUGIN_OPTIONS.join())
     .update(readFileSync(import.meta.filename));
   for (const manifest of [bufManifest, pluginManifest]) hash.update(readFileSync(manifest));
-  for (const name of readdirSync(protoFolder).sort()) {
-    hash.update(name).update(readFileSync(join(protoFolder, name)));
+  for (const name of readdirSync(protoDirectory).sort()) {
+    hash.update(name).update(readFileSync(join(protoDirectory, name)));
   }
   return hash.digest("hex");
 }
 
 function generate(): void {
   // Generate into a temporary directory and move it into place, so that an interrupted run keeps the old output.
-  const fresh = join(folder, "../../../.state", `wire-gen-${process.pid}`);
+  const fresh = join(packageRoot, "../../../.state", `wire-gen-${process.pid}`);
   mkdirSync(fresh, { recursive: true });
   const template = {
     version: "v2",
     plugins: [{ local: [process.execPath, plugin], out: fresh, opt: PLUGIN_OPTIONS }],
   };
-  const args = ["generate", "--template", JSON.stringify(template), protoFolder];
-  const result = spawnSync(process.execPath, [buf, ...args], { cwd: folder, stdio: ["ignore", 2, 2] });
+  const args = ["generate", "--template", JSON.stringify(template), protoDirectory];
+  const result = spawnSync(process.execPath, [buf, ...args], { cwd: packageRoot, stdio: ["ignore", 2, 2] });
   if (result.status !== 0) {
     rmSync(fresh, { recursive: true, force: true });
     process.stderr.write(
-      `wire: buf failed to generate code from ${protoFolder} (see its output above). If a tool is missing, reinstall the ` +
+      `wire: buf failed to generate code from ${protoDirectory} (see its output above). If a tool is missing, reinstall the ` +
         "dependencies with npm ci.\n",
     );
     process.exit(1);

@@ -23,7 +23,7 @@ export function authToken(secret: Uint8Array, username: string, unixSeconds: big
       "token secret",
     );
   }
-  refuseColon(username);
+  rejectColon(username);
   const signed = `${username}:${unixSeconds}`;
   const mac = hmac(sha256, secret, utf8(signed)).subarray(0, MAC_LENGTH);
   return `${signed}:${bytesToHex(mac)}`;
@@ -34,10 +34,10 @@ export function authToken(secret: Uint8Array, username: string, unixSeconds: big
  * @throws WireError `UserName`
  */
 export function basicAuthorization(username: string, password: string): string {
-  refuseColon(username);
+  rejectColon(username);
   return `Basic ${base64.encode(utf8(`${username}:${password}`))}`;
 }
 
-function refuseColon(username: string): void {
+function rejectColon(username: string): void {
   if (username.includes(":")) throw new WireError("UserName", "must not contain a colon", "user name");
 }

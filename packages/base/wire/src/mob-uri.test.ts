@@ -29,9 +29,9 @@ test.each([
   "mob:///x/b58/Code",
   "xmob:///b58/Code",
 ])("refuses %j", (text) => {
-  const refusal = expect(() => parseMobUri(text));
-  refusal.toThrow(WireError);
-  refusal.toThrow(expect.objectContaining({ code: "MobUri" }));
+  const assertion = expect(() => parseMobUri(text));
+  assertion.toThrow(WireError);
+  assertion.toThrow(expect.objectContaining({ code: "MobUri" }));
 });
 
 test("formats the URI with an empty authority", () => {

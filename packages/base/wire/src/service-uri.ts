@@ -82,7 +82,7 @@ export class ServiceUri {
     try {
       return parseResponderId(this.parameter("responder-id") ?? this.address);
     } catch (cause) {
-      throw this.#refusal("ResponderId", "is not of the form host:port", "responder-id", cause);
+      throw this.#error("ResponderId", "is not of the form host:port", "responder-id", cause);
     }
   }
 
@@ -94,20 +94,20 @@ export class ServiceUri {
   get consensusMessageKey(): Uint8Array {
     const name = "consensus-msg-key";
     const text = this.parameter(name);
-    if (text === undefined) throw this.#refusal("NoPubkey", "is missing", name);
+    if (text === undefined) throw this.#error("NoPubkey", "is missing", name);
     const isHex = /^(?:[0-9a-fA-F]{2})+$/.test(text);
     let bytes: Uint8Array;
     try {
       bytes = isHex ? hexToBytes(text) : base64url.decode(text);
     } catch (cause) {
-      throw this.#refusal("Base64Decode", "is neither hex nor URL-safe base64", name, cause);
+      throw this.#error("Base64Decode", "is neither hex nor URL-safe base64", name, cause);
     }
     try {
       const key = isHex ? bytes : decodeEd25519PublicDer(bytes);
       checkEd25519PublicKey(key);
       return key;
     } catch (cause) {
-      throw this.#refusal("KeyConversion", "is not a valid Ed25519 public key", name, cause);
+      throw this.#error("KeyConversion", "is not a valid Ed25519 public key", name, cause);
     }
   }
 
@@ -126,7 +126,7 @@ export class ServiceUri {
     return `${schemeOf(this.kind, this.useTls)}://${this.address}/`;
   }
 
-  #refusal(
+  #error(
     code: "ResponderId" | "NoPubkey" | "Base64Decode" | "KeyConversion",
     reason: string,
     parameter: string,

@@ -39,7 +39,7 @@ export class NoiseCipherState {
    * Returns the ciphertext with its 16-byte tag. Throws `ReKeyNeeded` at the last counter value or after 2^56+4 bytes.
    */
   encrypt(aad: Uint8Array, plaintext: Uint8Array): Uint8Array {
-    this.#requireRoom(plaintext.length);
+    this.#checkLimits(plaintext.length);
     const sealed = aesGcm.encrypt(this.#key, this.#nonce(), aad, plaintext);
     this.#advance(plaintext.length);
     return sealed;
@@ -47,7 +47,7 @@ export class NoiseCipherState {
 
   /** Returns the plaintext. Throws `ReKeyNeeded`, `MessageTooShort` or `Aead`, leaving the state unchanged. */
   decrypt(aad: Uint8Array, ciphertext: Uint8Array): Uint8Array {
-    this.#requireRoom(0);
+    this.#checkLimits(0);
     if (ciphertext.length < TAG_LENGTH) {
       throw new CryptoError("MessageTooShort", "ciphertext is shorter than its 16-byte tag");
     }
@@ -61,12 +61,12 @@ export class NoiseCipherState {
         { cause },
       );
     }
-    this.#requireRoom(plaintext.length);
+    this.#checkLimits(plaintext.length);
     this.#advance(plaintext.length);
     return plaintext;
   }
 
-  #requireRoom(length: number): void {
+  #checkLimits(length: number): void {
     if (this.#counter === MAX_COUNTER || this.#bytes + BigInt(length) > MAX_BYTES) {
       throw new CryptoError("ReKeyNeeded", "the key has reached its message or byte limit");
     }

@@ -5,7 +5,7 @@ import { NoiseCipherState } from "./cipher-state.ts";
 import { NoiseHandshake, type NoisePattern } from "./handshake.ts";
 
 const NONE = new Uint8Array(0);
-const refusal = (act: () => unknown, code: string) =>
+const expectError = (act: () => unknown, code: string) =>
   expect(act).toThrow(expect.objectContaining({ name: "CryptoError", code }));
 
 function pair(pattern: NoisePattern, theirs: NoisePattern = pattern, prologue = "a:1") {
@@ -31,7 +31,7 @@ function sessions(pattern: NoisePattern) {
   server.read(client.write(NONE));
   client.read(server.write(NONE));
   const ended = { client: client.finish(), server: server.finish() };
-  refusal(() => client.finish(), "HandshakeNotComplete");
+  expectError(() => client.finish(), "HandshakeNotComplete");
   return ended;
 }
 
@@ -50,38 +50,38 @@ test.each(["NX", "IX"] as const)(
           const altered = reply.slice();
           // Bit 255 of a public key is ignored by X25519 but hashed, so even that change is noticed.
           altered[at % reply.length]! ^= flip;
-          refusal(() => client.read(altered), "Aead");
-          refusal(() => client.read(reply), "ReadOutOfOrder");
-          refusal(() => client.finish(), "HandshakeNotComplete");
+          expectError(() => client.read(altered), "Aead");
+          expectError(() => client.read(reply), "ReadOutOfOrder");
+          expectError(() => client.finish(), "HandshakeNotComplete");
         },
       ),
       { numRuns: 8 },
     );
     const short = pair(pattern);
-    refusal(() => short.server.read(short.client.write(NONE).subarray(0, 31)), "MessageTooShort");
+    expectError(() => short.server.read(short.client.write(NONE).subarray(0, 31)), "MessageTooShort");
   },
 );
 
 test("a mismatched prologue or pattern causes a tag or length error", () => {
   const other = pair("NX", "NX", "b:1");
   other.server.read(other.client.write(NONE));
-  refusal(() => other.client.read(other.server.write(NONE)), "Aead");
+  expectError(() => other.client.read(other.server.write(NONE)), "Aead");
   const mixed = pair("NX", "IX");
-  refusal(() => mixed.server.read(mixed.client.write(NONE)), "MessageTooShort");
+  expectError(() => mixed.server.read(mixed.client.write(NONE)), "MessageTooShort");
   const crossed = pair("IX", "NX");
   crossed.server.read(crossed.client.write(NONE));
-  refusal(() => crossed.client.read(crossed.server.write(NONE)), "Aead");
+  expectError(() => crossed.client.read(crossed.server.write(NONE)), "Aead");
 });
 
 test("validates message order and static keys", () => {
   const { client, server } = pair("NX");
-  refusal(() => client.read(NONE), "ReadOutOfOrder");
-  refusal(() => server.write(NONE), "WriteOutOfOrder");
-  refusal(() => client.finish(), "HandshakeNotComplete");
+  expectError(() => client.read(NONE), "ReadOutOfOrder");
+  expectError(() => server.write(NONE), "WriteOutOfOrder");
+  expectError(() => client.finish(), "HandshakeNotComplete");
   const prologue = NONE;
-  refusal(() => new NoiseHandshake({ pattern: "IX", role: "initiator", prologue }), "MissingStaticKey");
+  expectError(() => new NoiseHandshake({ pattern: "IX", role: "initiator", prologue }), "MissingStaticKey");
   const staticPrivateKey = new Uint8Array(32);
-  refusal(
+  expectError(
     () => new NoiseHandshake({ pattern: "NX", role: "initiator", prologue, staticPrivateKey }),
     "ExistingStaticKey",
   );
@@ -91,19 +91,19 @@ test("transport messages decrypt only once, in order, with the matching AAD", ()
   const { client, server } = sessions("NX");
   const one = client.writer.encrypt(NONE, utf8("one"));
   const two = client.writer.encrypt(NONE, utf8("two"));
-  refusal(() => server.reader.decrypt(NONE, two), "Aead");
-  refusal(() => server.reader.decrypt(utf8("aad"), one), "Aead");
-  refusal(() => server.reader.decrypt(NONE, one.subarray(0, 15)), "MessageTooShort");
+  expectError(() => server.reader.decrypt(NONE, two), "Aead");
+  expectError(() => server.reader.decrypt(utf8("aad"), one), "Aead");
+  expectError(() => server.reader.decrypt(NONE, one.subarray(0, 15)), "MessageTooShort");
   expect(server.reader.decrypt(NONE, one)).toEqual(utf8("one"));
-  refusal(() => server.reader.decrypt(NONE, one), "Aead");
+  expectError(() => server.reader.decrypt(NONE, one), "Aead");
   expect(server.reader.decrypt(NONE, two)).toEqual(utf8("two"));
 });
 
 test("the last counter is never used", () => {
   const state = new NoiseCipherState(new Uint8Array(32), 0xffff_ffff_ffff_fffen);
   state.encrypt(NONE, NONE);
-  refusal(() => state.encrypt(NONE, NONE), "ReKeyNeeded");
-  refusal(() => state.decrypt(NONE, new Uint8Array(16)), "ReKeyNeeded");
+  expectError(() => state.encrypt(NONE, NONE), "ReKeyNeeded");
+  expectError(() => state.decrypt(NONE, new Uint8Array(16)), "ReKeyNeeded");
 });
 
 test("a reader with an explicit counter decrypts messages repeatedly and in any order", () => {
@@ -114,5 +114,5 @@ test("a reader with an explicit counter decrypts messages repeatedly and in any 
   expect(server.reader.counter).toBe(2n);
   server.reader.setCounter(0n);
   expect(server.reader.decrypt(NONE, sealed[0]!)).toEqual(utf8("one"));
-  refusal(() => server.reader.setCounter(-1n), "IntegerOutOfRange");
+  expectError(() => server.reader.setCounter(-1n), "IntegerOutOfRange");
 });

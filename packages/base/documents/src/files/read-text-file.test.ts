@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readTextFile } from "./read-text-file.ts";
 
-let folder: string;
+let directory: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "read-text-file-"));
+  directory = mkdtempSync(join(tmpdir(), "read-text-file-"));
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 function saved(name: string, content: string | Uint8Array): string {
-  const path = join(folder, name);
+  const path = join(directory, name);
   writeFileSync(path, content);
   return path;
 }
@@ -25,15 +25,15 @@ describe("readTextFile", () => {
   });
 
   it("reports the file name and the problem", () => {
-    const missing = join(folder, "missing.txt");
+    const missing = join(directory, "missing.txt");
     expect(() => readTextFile(missing)).toThrow(
       expect.objectContaining({
         code: "NotFound",
         message: expect.stringMatching(/missing\.txt: .*cannot be read: it does not exist/),
       }),
     );
-    expect(() => readTextFile(folder)).toThrow(
-      expect.objectContaining({ code: "Unreadable", message: expect.stringContaining("folder") }),
+    expect(() => readTextFile(directory)).toThrow(
+      expect.objectContaining({ code: "Unreadable", message: expect.stringContaining("directory") }),
     );
     const latin1 = saved("latin1.txt", Uint8Array.of(0x61, 0xe9));
     expect(() => readTextFile(latin1)).toThrow(`${latin1}, line 1, column 2: `);

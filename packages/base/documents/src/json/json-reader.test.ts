@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Document, UNREADABLE } from "../document.ts";
 import { DocumentError } from "../error.ts";
-import { parseJson, placeInJson } from "./parse-json.ts";
+import { parseJson, positionInJson } from "./parse-json.ts";
 
 /** Parses the text with the built-in parser. Returns undefined if it is not valid JSON. */
 function engineParses(text: string): { readonly value: unknown } | undefined {
@@ -100,14 +100,14 @@ describe("parseJson", () => {
   });
 });
 
-describe("placeInJson", () => {
+describe("positionInJson", () => {
   const text = '{\n "a": {"b": 1},\n "tokens": [\n  {"id": 0},\n  {"id": 1, "fee": 2}\n ]\n}';
 
   it("locates a value, or its nearest existing ancestor", () => {
-    expect(placeInJson(text, ["tokens", 1, "fee"])).toEqual({ line: 5, column: 13 });
-    expect(placeInJson(text, ["tokens", 1, "missing"])).toEqual({ line: 5, column: 3 });
-    expect(placeInJson(text, ["tokens", 7])).toEqual({ line: 3, column: 2 });
-    expect(placeInJson(text, ["id"])).toEqual({ line: 1, column: 1 });
+    expect(positionInJson(text, ["tokens", 1, "fee"])).toEqual({ line: 5, column: 13 });
+    expect(positionInJson(text, ["tokens", 1, "missing"])).toEqual({ line: 5, column: 3 });
+    expect(positionInJson(text, ["tokens", 7])).toEqual({ line: 3, column: 2 });
+    expect(positionInJson(text, ["id"])).toEqual({ line: 1, column: 1 });
   });
 });
 

@@ -1,6 +1,6 @@
 import { type Document, type DocumentPath, describePath, UNREADABLE } from "../document.ts";
 import { DocumentError, describeAt } from "../error.ts";
-import { placeAt } from "../place.ts";
+import { positionAt } from "../place.ts";
 import { describeStrayCharacter } from "../stray-character.ts";
 
 /** The maximum nesting depth of arrays and objects. It is limited because schemas read documents recursively. */
@@ -58,11 +58,11 @@ export class JsonReader {
   /** @throws DocumentError `Malformed`, `LimitExceeded` */
   read(): Document {
     this.#skipSpace();
-    if (this.#at === this.#text.length) throw this.#refusal(this.#at, "the document is empty");
+    if (this.#at === this.#text.length) throw this.#error(this.#at, "the document is empty");
     const document = this.#value();
     this.#skipSpace();
     if (this.#at < this.#text.length) {
-      throw this.#refusal(this.#at, this.#stray() ?? "unexpected content after the end of the document");
+      throw this.#error(this.#at, this.#stray() ?? "unexpected content after the end of the document");
     }
     return document;
   }
@@ -81,7 +81,7 @@ export class JsonReader {
     }
     const word = number + this.#take(WORD);
     const literal = LITERALS.get(word);
-    if (literal === undefined) throw this.#noValue(start, word);
+    if (literal === undefined) throw this.#invalidValue(start, word);
     return literal;
   }
 
@@ -106,20 +106,20 @@ export class JsonReader {
     this.#entries("}", () => {
       const start = this.#at;
       if (this.#text[start] !== '"') {
-        throw this.#refusal(start, this.#stray() ?? "expected a key in double quotation marks");
+        throw this.#error(start, this.#stray() ?? "expected a key in double quotation marks");
       }
       const name = this.#string();
       this.#skipSpace();
       if (this.#text[this.#at] !== ":") {
         const reason =
           "expected a colon after the key: check for a missing colon or an earlier missing quotation mark";
-        throw this.#refusal(this.#at, this.#stray() ?? reason);
+        throw this.#error(this.#at, this.#stray() ?? reason);
       }
       this.#at += 1;
       this.#skipSpace();
       this.#path.push(name);
       this.#visit?.(this.#path, start);
-      if (members.has(name)) this.#tellAgain(start);
+      if (members.has(name)) this.#reportDuplicateKey(start);
       members.set(name, this.#value());
       this.#path.pop();
     });
@@ -130,20 +130,17 @@ export class JsonReader {
   #entries(end: "]" | "}", readEntry: () => void): void {
     const start = this.#at;
     if (this.#path.length >= MAX_DEPTH) {
-      throw this.#refusal(start, `nesting exceeds the maximum depth of ${MAX_DEPTH}`, "LimitExceeded");
+      throw this.#error(start, `nesting exceeds the maximum depth of ${MAX_DEPTH}`, "LimitExceeded");
     }
     this.#at += 1;
     for (let comma: number | undefined; ; ) {
       this.#skipSpace();
       if (this.#at >= this.#text.length) {
-        throw this.#refusal(
-          start,
-          `unexpected end of input: this ${this.#text[start]} has no closing ${end}`,
-        );
+        throw this.#error(start, `unexpected end of input: this ${this.#text[start]} has no closing ${end}`);
       }
       if (this.#text[this.#at] === end) {
         if (comma !== undefined)
-          throw this.#refusal(comma, `trailing comma before the closing ${end}: remove it`);
+          throw this.#error(comma, `trailing comma before the closing ${end}: remove it`);
         this.#at += 1;
         return;
       }
@@ -154,7 +151,7 @@ export class JsonReader {
         comma = this.#at;
         this.#at += 1;
       } else if (this.#at < this.#text.length && this.#text[this.#at] !== end) {
-        throw this.#refusal(this.#at, this.#stray() ?? this.#missingBetween(end));
+        throw this.#error(this.#at, this.#stray() ?? this.#missingBetween(end));
       }
     }
   }
@@ -184,34 +181,34 @@ export class JsonReader {
   #badString(start: number): DocumentError {
     switch (this.#text[this.#at]) {
       case "\\":
-        return this.#refusal(this.#at, "a backslash in a string must be doubled, as in C:\\\\data");
+        return this.#error(this.#at, "a backslash in a string must be doubled, as in C:\\\\data");
       case "\t":
-        return this.#refusal(this.#at, "a tab in a string must be written as \\t");
+        return this.#error(this.#at, "a tab in a string must be written as \\t");
       case undefined:
       case "\n":
       case "\r":
-        return this.#refusal(start, "unterminated string: no closing quotation mark on this line");
+        return this.#error(start, "unterminated string: no closing quotation mark on this line");
       default:
-        return this.#refusal(this.#at, "unexpected control character in string: remove it");
+        return this.#error(this.#at, "unexpected control character in string: remove it");
     }
   }
 
   /** Creates the error for an invalid value. `word` is used only to classify the problem and is never quoted. */
-  #noValue(start: number, word: string): DocumentError {
+  #invalidValue(start: number, word: string): DocumentError {
     this.#at = start;
     const first = this.#text[start];
-    if (first === undefined) return this.#refusal(start, "unexpected end of input: expected a value");
-    if (",:]}".includes(first)) return this.#refusal(start, "missing value");
+    if (first === undefined) return this.#error(start, "unexpected end of input: expected a value");
+    if (",:]}".includes(first)) return this.#error(start, "missing value");
     if (/^(?:true|false|null|none)$/i.test(word)) {
-      return this.#refusal(start, "true, false and null must be lowercase in JSON");
+      return this.#error(start, "true, false and null must be lowercase in JSON");
     }
     if (/^[+-]?\.?[0-9]/.test(word)) {
-      return this.#refusal(
+      return this.#error(
         start,
         "invalid number: write numbers like 1000 or 0.5, and put strings in quotation marks",
       );
     }
-    return this.#refusal(start, this.#stray() ?? "strings must be in double quotation marks");
+    return this.#error(start, this.#stray() ?? "strings must be in double quotation marks");
   }
 
   /** Describes the problem with the current character if it is a common mistake. */
@@ -238,16 +235,16 @@ export class JsonReader {
   }
 
   /** Reports a duplicate key, as an error in strict mode and as a warning otherwise. */
-  #tellAgain(offset: number): void {
+  #reportDuplicateKey(offset: number): void {
     // Finding the line and column takes a pass over the text.
     if (!this.#isStrict && this.#onWarning === undefined) return;
     const reason = `${describePath(this.#path)} is defined more than once`;
-    if (this.#isStrict) throw this.#refusal(offset, `${reason}: remove one of them`);
-    const place = { name: this.#name, ...placeAt(this.#text, offset) };
+    if (this.#isStrict) throw this.#error(offset, `${reason}: remove one of them`);
+    const place = { name: this.#name, ...positionAt(this.#text, offset) };
     this.#onWarning?.(describeAt(place, `${reason}; the last value is used`));
   }
 
-  #refusal(offset: number, reason: string, code: "Malformed" | "LimitExceeded" = "Malformed"): DocumentError {
-    return new DocumentError(code, reason, { name: this.#name, ...placeAt(this.#text, offset) });
+  #error(offset: number, reason: string, code: "Malformed" | "LimitExceeded" = "Malformed"): DocumentError {
+    return new DocumentError(code, reason, { name: this.#name, ...positionAt(this.#text, offset) });
   }
 }

@@ -1,6 +1,6 @@
 import type { Document, DocumentPath } from "../document.ts";
 import { DocumentError } from "../error.ts";
-import { type LineAndColumn, placeAt } from "../place.ts";
+import { type LineAndColumn, positionAt } from "../place.ts";
 import { JsonReader } from "./json-reader.ts";
 
 /** The maximum input length, in characters. */
@@ -36,13 +36,13 @@ export function parseJson(text: string, options: ParseOptions = {}): Document {
  * Returns the position of the value at `path`, or of its nearest existing ancestor. For an object member, this is the
  * position of its key.
  */
-export function placeInJson(text: string, path: DocumentPath): LineAndColumn {
+export function positionInJson(text: string, path: DocumentPath): LineAndColumn {
   let found = 0;
   let matched = 0;
   const visit = (visited: DocumentPath, offset: number): void => {
-    const isOnTheWay = visited.length >= matched && visited.every((step, i) => step === path[i]);
-    if (isOnTheWay) [found, matched] = [offset, visited.length];
+    const isAncestor = visited.length >= matched && visited.every((step, i) => step === path[i]);
+    if (isAncestor) [found, matched] = [offset, visited.length];
   };
   new JsonReader(text, { visit }).read();
-  return placeAt(text, found);
+  return positionAt(text, found);
 }

@@ -60,7 +60,7 @@ const varint = (value: number) => new BinaryWriter().uint32(value).finish();
 const empty: Sample = sample.defaultValue();
 const hex = (value: Sample, order?: "store" | "wire") => bytesToHex(sample.encode(value, order));
 const decode = (text: string) => sample.decode(hexToBytes(text.replaceAll(" ", "")));
-const refusal = (run: () => unknown): WireError => {
+const thrownBy = (run: () => unknown): WireError => {
   try {
     run();
   } catch (error) {
@@ -164,7 +164,7 @@ describe("declared codec", () => {
     ["a mismatched group end", "a306ac06", "Malformed", "Sample"],
     ["a truncated unknown field", "a2062000", "Malformed", "Sample"],
   ])("rejects %s and names the field", (_, text, code, path) => {
-    const error = refusal(() => decode(text));
+    const error = thrownBy(() => decode(text));
     expect([error.code, error.path]).toEqual([code, path]);
   });
 
@@ -183,24 +183,24 @@ describe("declared codec", () => {
       return bytes;
     };
     expect(() => sample.decode(nested(100))).not.toThrow();
-    expect(refusal(() => sample.decode(nested(101))).code).toBe("Limit");
+    expect(thrownBy(() => sample.decode(nested(101))).code).toBe("Limit");
     const groups = (levels: number) => hexToBytes("a306".repeat(levels) + "a406".repeat(levels));
     expect(() => sample.decode(groups(100))).not.toThrow();
-    expect(refusal(() => sample.decode(groups(101))).code).toBe("Limit");
+    expect(thrownBy(() => sample.decode(groups(101))).code).toBe("Limit");
   });
 
   test("enforces the limits", () => {
     let nested = empty;
     for (let depth = 0; depth < 8; depth++) nested = { ...empty, child: nested };
     const bytes = sample.encode(nested);
-    expect(refusal(() => sample.decode(bytes, { maxDepth: 5 })).code).toBe("Limit");
-    expect(refusal(() => sample.decode(bytes, { maxBytes: bytes.length - 1 })).code).toBe("Limit");
+    expect(thrownBy(() => sample.decode(bytes, { maxDepth: 5 })).code).toBe("Limit");
+    expect(thrownBy(() => sample.decode(bytes, { maxBytes: bytes.length - 1 })).code).toBe("Limit");
     const many = sample.encode({ ...empty, numbers: [1n, 2n, 3n], keys: [] });
-    expect(refusal(() => sample.decode(many, { maxElements: 2 })).path).toBe("Sample.numbers");
+    expect(thrownBy(() => sample.decode(many, { maxElements: 2 })).path).toBe("Sample.numbers");
     expect(sample.decode(many, { maxElements: 3 }).numbers).toHaveLength(3);
     // Eight children and nine owners, each of which is also a message.
     expect(sample.decode(bytes, { maxMessages: 17 })).toEqual(nested);
-    expect(refusal(() => sample.decode(bytes, { maxMessages: 16 })).code).toBe("Limit");
+    expect(thrownBy(() => sample.decode(bytes, { maxMessages: 16 })).code).toBe("Limit");
   });
 
   test.each([
@@ -240,7 +240,7 @@ describe("union", () => {
     const value: Pick = { name: "", choice: undefined };
     expect(bytesToHex(pick.encode(value))).toBe("2a00");
     expect(bytesToHex(pick.encode(value, "wire"))).toBe("");
-    expect(refusal(() => read("2a0161")).path).toBe("Pick.name");
+    expect(thrownBy(() => read("2a0161")).path).toBe("Pick.name");
     expect(read("2a030a0161", "wire").name).toBe("\n\u0001a");
   });
 });
@@ -268,8 +268,8 @@ describe("mapped codec", () => {
     const value = { names: ["a", "bc"], name: "d" };
     expect(list.decode(list.encode(value))).toEqual(value);
     expect(list.decode(hexToBytes("12052a030a0161" + "1200")).name).toBe("a");
-    expect(refusal(() => list.decode(hexToBytes("0a022a01"))).path).toBe("List.names.name");
-    expect(refusal(() => reversed.decode(hexToBytes("2a01"))).path).toBe("Pick.name");
+    expect(thrownBy(() => list.decode(hexToBytes("0a022a01"))).path).toBe("List.names.name");
+    expect(thrownBy(() => reversed.decode(hexToBytes("2a01"))).path).toBe("Pick.name");
   });
 
   test("decodes a repeated field in linear time", () => {
@@ -292,11 +292,11 @@ test("a wrapper rejects invalid content with the reason, and uses the default fo
   });
   expect(even.decode(even.encode(6))).toBe(6);
   expect(even.decode(new Uint8Array(0))).toBe(0);
-  const error = refusal(() => even.decode(hexToBytes("0a0107")));
+  const error = thrownBy(() => even.decode(hexToBytes("0a0107")));
   expect([error.code, error.message, error.cause]).toEqual([
     "Content",
     "Even: is odd",
     expect.any(RangeError),
   ]);
-  expect(refusal(() => even.decode(hexToBytes("0807"))).code).toBe("WireType");
+  expect(thrownBy(() => even.decode(hexToBytes("0807"))).code).toBe("WireType");
 });

@@ -59,7 +59,7 @@ function malformed(reason: string): WireError {
 }
 
 /** Rejects a varint that overflows 64 bits. The tenth byte may contain only the 64th bit. */
-function refuseOverflow(reader: LedgerReader, start: number): void {
+function rejectOverflow(reader: LedgerReader, start: number): void {
   if (reader.pos - start === 10 && reader.byteAt(reader.pos - 1) > 1 && !reader.isApi) {
     throw malformed("a varint has more than 64 bits");
   }
@@ -69,7 +69,7 @@ function refuseOverflow(reader: LedgerReader, start: number): void {
 export function readUint32(reader: LedgerReader): number {
   const start = reader.pos;
   const value = reader.uint32();
-  refuseOverflow(reader, start);
+  rejectOverflow(reader, start);
   return value;
 }
 
@@ -79,7 +79,7 @@ export function readUint64(reader: LedgerReader): bigint {
   if (short !== undefined) return BigInt(short);
   const start = reader.pos;
   const value = BigInt(reader.uint64());
-  refuseOverflow(reader, start);
+  rejectOverflow(reader, start);
   return value;
 }
 
