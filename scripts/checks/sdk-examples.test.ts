@@ -17,6 +17,8 @@ const mnemonic: string, giftCode: string;
 const offerBytes: Uint8Array, receiptBytes: Uint8Array;
 const parseTokenAmount: typeof import("@mobilecoin-ts/sdk").parseTokenAmount;
 const formatTokenAmount: typeof import("@mobilecoin-ts/sdk").formatTokenAmount;
+const readFile: typeof import("node:fs/promises").readFile;
+const writeFile: typeof import("node:fs/promises").writeFile;
 `;
 
 interface Example {
@@ -40,6 +42,11 @@ const examples = globSync("**/*.ts", { cwd: sources }).flatMap(examplesIn);
 test("every SDK example is a fenced TypeScript block", () => {
   expect(examples.length).toBeGreaterThan(0);
   expect(examples.filter(({ code }) => code === undefined)).toEqual([]);
+});
+
+// The packager would treat such an import as a real one, and make the SDK's declarations depend on Node.js types.
+test("no SDK example imports a Node.js module", () => {
+  expect(examples.filter(({ code }) => code?.includes('"node:'))).toEqual([]);
 });
 
 test("every SDK example type-checks", () => {

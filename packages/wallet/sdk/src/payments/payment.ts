@@ -83,8 +83,6 @@ export class Payment implements PaymentTerms {
    *
    * @example
    * ```ts
-   * import { writeFile } from "node:fs/promises";
-   *
    * // The recipient checks these bytes with `wallet.verifyReceipt`.
    * const [receipt] = await payment.receipts();
    * if (receipt) await writeFile("receipt.bin", receipt.bytes);
@@ -106,8 +104,6 @@ export class Payment implements PaymentTerms {
    * @throws SdkError `InvalidPayment` if the payment does not need a signature.
    * @example
    * ```ts
-   * import { writeFile } from "node:fs/promises";
-   *
    * if (payment.status.state === "unsigned") await writeFile("unsigned.json", await payment.signingRequest());
    * ```
    */

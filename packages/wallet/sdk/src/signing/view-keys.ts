@@ -111,7 +111,6 @@ const viewKeysFile: Shape<KeyParts> = {
  * @throws AccountError `Json`, with the location of the problem.
  * @example
  * ```ts
- * import { readFile } from "node:fs/promises";
  * import { openWallet, parseViewKeys, testnet } from "mobilecoin-ts/sdk";
  *
  * const account = parseViewKeys(await readFile("account.json", "utf8"));

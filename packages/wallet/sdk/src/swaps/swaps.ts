@@ -82,8 +82,6 @@ export class Swaps {
    * the offered amount.
    * @example
    * ```ts
-   * import { writeFile } from "node:fs/promises";
-   *
    * // Offer 100 MOB for 25 eUSD.
    * const offer = await wallet.swaps.offer(parseTokenAmount("100"), { value: 25_000_000n, tokenId: 1n });
    * await writeFile("offer.bin", offer.bytes);

@@ -418,8 +418,6 @@ export class OpenWallet implements AsyncDisposable {
    * errors of `pay`.
    * @example
    * ```ts
-   * import { writeFile } from "node:fs/promises";
-   *
    * const payment = await wallet.prepareUnsigned({ to: recipient, amount: parseTokenAmount("900") });
    * await writeFile("unsigned.json", await payment.signingRequest());
    * ```
@@ -436,8 +434,6 @@ export class OpenWallet implements AsyncDisposable {
    * @throws SdkError `ForeignAnswer`.
    * @example
    * ```ts
-   * import { readFile } from "node:fs/promises";
-   *
    * const payment = await wallet.acceptSigned(await readFile("signed.json", "utf8"));
    * await wallet.submit(payment);
    * ```
