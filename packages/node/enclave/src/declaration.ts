@@ -3,17 +3,17 @@ import type { Codec } from "@mobilecoin-ts/wire";
 const MIB = 1024 * 1024;
 const DEFAULT_LIMIT = MIB;
 
-/** A call of an enclave: what goes in and what comes out, as bytes of limited length. */
+/** The definition of an enclave call: its input and output codecs and their size limits. */
 export interface EnclaveCall<Input, Output> {
   readonly input: Codec<Input>;
   readonly output: Codec<Output>;
-  /** Most bytes of an encoded input. */
+  /** The maximum size of an encoded input, in bytes. */
   readonly maxInput: number;
-  /** Most bytes of an encoded output. */
+  /** The maximum size of an encoded output, in bytes. */
   readonly maxOutput: number;
 }
 
-/** Declares a call. Both limits are 1 MiB unless told. */
+/** Declares a call. Both size limits default to 1 MiB. */
 export function call<Input, Output>(
   input: Codec<Input>,
   output: Codec<Output>,
@@ -27,10 +27,10 @@ export function call<Input, Output>(
   };
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: a record of calls of all types can be named in no other way.
+// biome-ignore lint/suspicious/noExplicitAny: only `any` can describe a record of calls with arbitrary types.
 export type AnyCalls = Readonly<Record<string, EnclaveCall<any, any>>>;
 
-/** An enclave as its host and its own program both know it. */
+/** The interface of an enclave, shared by the host and the trusted program. */
 export interface EnclaveDeclaration<Calls extends AnyCalls = AnyCalls> {
   readonly name: string;
   /** ISVPRODID (05 section 2.8). */
@@ -40,14 +40,14 @@ export interface EnclaveDeclaration<Calls extends AnyCalls = AnyCalls> {
   readonly calls: Calls;
 }
 
-/** Declares an enclave: everything that can be asked of it, and nothing else can. */
+/** Declares an enclave. The host can invoke only the calls listed in the declaration. */
 export function defineEnclave<const Calls extends AnyCalls>(
   declaration: EnclaveDeclaration<Calls>,
 ): EnclaveDeclaration<Calls> {
   return declaration;
 }
 
-/** The calls of an enclave as its host makes them. */
+/** The methods that the host uses to call an enclave. */
 export type EnclaveCalls<Declaration> =
   Declaration extends EnclaveDeclaration<infer Calls>
     ? {
@@ -57,7 +57,7 @@ export type EnclaveCalls<Declaration> =
       }
     : never;
 
-/** The calls of an enclave as its program answers them. A handler without anything to say may return nothing. */
+/** The handlers that implement an enclave's calls. A handler for a call without output may return nothing. */
 export type EnclaveHandlers<Declaration> =
   Declaration extends EnclaveDeclaration<infer Calls>
     ? {

@@ -1,39 +1,39 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 export type EnclaveErrorCode =
-  /** The program refused or failed; `remote` says why. */
+  /** The enclave rejected the call or failed. `remote` holds the reason. */
   | "CallFailed"
-  /** An input or output is longer than the call's limit. */
+  /** An input or output exceeds the call's size limit. */
   | "TooLarge"
-  /** Bytes that crossed the boundary are not what was declared. */
+  /** Data that crossed the enclave boundary does not match the declaration. */
   | "Protocol"
-  /** There is no such call. */
+  /** The call is not declared. */
   | "UnknownCall"
-  /** More calls are under way than the boundary takes. */
+  /** Too many calls are pending. */
   | "Busy"
-  /** The enclave has ended. */
+  /** The enclave has exited. */
   | "Ended"
-  /** The enclave did not start. */
+  /** The enclave failed to start. */
   | "StartFailed"
-  /** The bundle could not be made. */
+  /** The bundle could not be built. */
   | "Bundle"
-  /** Sealed bytes are of another enclave or machine, or were changed. */
+  /** The data was sealed by another enclave or on another machine, or has been modified. */
   | "Unseal"
-  /** The host gave no evidence, or none that holds. */
+  /** The host provided no valid attestation evidence. */
   | "Evidence"
-  /** What a quote is checked against could not be had. */
+  /** The collateral needed to verify a quote could not be fetched. */
   | "Collateral";
 
-/** A failure as an enclave told it. */
+/** A failure reported by an enclave. */
 export interface RemoteFailure {
   readonly code: string;
   readonly message: string;
   readonly data: Readonly<Record<string, string>>;
 }
 
-/** A failure at the boundary of an enclave. */
+/** An error at the boundary between an enclave and its host. */
 export class EnclaveError extends CodedError<EnclaveErrorCode> {
   readonly remote: RemoteFailure | undefined;
-  /** For what may pass by itself: milliseconds to wait at least before trying again. */
+  /** The minimum delay before a retry, in milliseconds. Set only for transient errors. */
   readonly retryAfterMs: number | undefined;
 
   constructor(

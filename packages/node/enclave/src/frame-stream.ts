@@ -1,11 +1,11 @@
 import type { Duplex } from "node:stream";
 import { EnclaveError } from "./error.ts";
 
-/** Longest frame on a stream: the largest call of any enclave, and then some. */
+/** The maximum frame size on a stream: the largest call of any enclave, plus headroom. */
 const MAX_FRAME = 640 * 1024 * 1024;
 const LENGTH_BYTES = 4;
 
-/** Frames on a byte stream, each after its length (4 bytes, little-endian). */
+/** Sends and receives frames over a byte stream. Each frame is prefixed with its length (4 bytes, little-endian). */
 export class FrameStream {
   readonly #stream: Duplex;
   #chunks: Uint8Array[] = [];
@@ -44,15 +44,16 @@ export class FrameStream {
     if (this.#buffered < LENGTH_BYTES) return undefined;
     const header = this.#peek(LENGTH_BYTES);
     const length = new DataView(header.buffer, header.byteOffset).getUint32(0, true);
-    if (length > MAX_FRAME) throw new EnclaveError("Protocol", `a frame of ${length} bytes is not taken`);
+    if (length > MAX_FRAME) throw new EnclaveError("Protocol", `frame is too large: ${length} bytes`);
     if (this.#buffered < LENGTH_BYTES + length) return undefined;
-    // A copy of its own: what is kept of a frame must not hold the rest of the stream. (Slices of Node's chunks share.)
+    // Copy the frame. Slices of a Node.js buffer share its memory, so a retained frame would keep the whole chunk
+    // alive.
     const frame = new Uint8Array(this.#peek(LENGTH_BYTES + length).subarray(LENGTH_BYTES));
     this.#drop(LENGTH_BYTES + length);
     return frame;
   }
 
-  /** At least `length` bytes in one piece. */
+  /** Returns the first `length` buffered bytes as one contiguous array. */
   #peek(length: number): Uint8Array {
     const [first] = this.#chunks;
     if (first !== undefined && first.length >= length) return first.subarray(0, length);

@@ -10,7 +10,7 @@ const kinds = Object.keys(FRAME_KINDS) as FrameKind[];
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
 
 describe("a frame", () => {
-  test("is read as it was written", () => {
+  test("round-trips through encoding and decoding", () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...kinds),
@@ -24,7 +24,7 @@ describe("a frame", () => {
     );
   });
 
-  test("of anything else is refused, or means what it says", () => {
+  test("is either rejected or decoded faithfully from arbitrary bytes", () => {
     fc.assert(
       fc.property(bytes(40), (garbage) => {
         try {
@@ -38,16 +38,16 @@ describe("a frame", () => {
     );
   });
 
-  test("has a name of at most 255 bytes, which is text", () => {
+  test("has a UTF-8 name of at most 255 bytes", () => {
     const name = "x".repeat(256);
     const payload = new Uint8Array(0);
     expect(() => encodeFrame({ kind: "call", id: 1, name, payload })).toThrow(EnclaveError);
-    expect(() => decodeFrame(Uint8Array.of(2, 0, 0, 0, 0, 1, 0xff))).toThrow("no text");
+    expect(() => decodeFrame(Uint8Array.of(2, 0, 0, 0, 0, 1, 0xff))).toThrow("not valid UTF-8");
   });
 });
 
 describe("a stream of frames", () => {
-  /** What arrives when `pieces` do. */
+  /** Returns the frames that are received when `pieces` arrive on the stream. */
   async function arrived(pieces: readonly Uint8Array[]) {
     const stream = new PassThrough();
     const frames: Uint8Array[] = [];
@@ -68,7 +68,7 @@ describe("a stream of frames", () => {
     return concat(length, frame);
   };
 
-  test("arrives whole and in order however it is cut", async () => {
+  test("delivers complete frames in order, however the bytes are split", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(bytes(50), { maxLength: 10 }),
@@ -87,14 +87,14 @@ describe("a stream of frames", () => {
     );
   });
 
-  test("ends at a length that nothing here has", async () => {
+  test("closes if a length prefix exceeds the limit", async () => {
     const { frames, ends, stream } = await arrived([Uint8Array.of(0xff, 0xff, 0xff, 0xff, 1)]);
     expect(frames).toEqual([]);
-    expect(ends[0]).toContain("is not taken");
+    expect(ends[0]).toContain("frame is too large");
     expect(stream.destroyed).toBe(true);
   });
 
-  test("is written as it is read", async () => {
+  test("writes frames in the format that it reads", async () => {
     const stream = new PassThrough();
     const frames: Uint8Array[] = [];
     const channel = new FrameStream(

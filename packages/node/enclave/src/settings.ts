@@ -1,20 +1,20 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { RemoteFailure } from "./error.ts";
 
-/** What the loader of a simulated enclave tells it about the processor there is not. */
+/** The settings that the loader passes to a simulated enclave in place of values from the CPU. */
 export interface SimulatedSettings {
   readonly mrEnclave: Uint8Array;
   readonly mrSigner: Uint8Array;
   readonly productId: number;
   readonly securityVersion: number;
   readonly debug: boolean;
-  /** 32 bytes; what sealing keys come from in place of the processor's. */
+  /** The 32-byte root from which sealing keys are derived, in place of the CPU's key. */
   readonly sealRoot: Uint8Array;
-  /** Development root that evidence of peers has to end in, DER. */
+  /** The DER-encoded development root that the evidence of peers must chain to. */
   readonly root: Uint8Array;
 }
 
-/** What an enclave starts with. Without `simulated` it asks the processor. */
+/** An enclave's startup settings. If `simulated` is undefined, the enclave uses SGX hardware. */
 export interface StartSettings {
   readonly workers: number;
   readonly simulated: SimulatedSettings | undefined;

@@ -1,11 +1,15 @@
 /**
- * Room for new objects in each thread of an enclave, in MB. V8 would take 200 MB under load, and be no faster for it: what an
- * enclave makes for a call is garbage soon after, so that this much is enough for it to die there.
+ * The size of V8's young generation in each enclave thread, in MB. By default, V8 grows it to 200 MB under load without
+ * getting faster. The objects that a call allocates are short-lived, so this size is enough to collect them before they
+ * are promoted.
  */
 const YOUNG_GENERATION_MB = 24;
 
-/** For a thread. */
+/** The resource limits for a worker thread. */
 export const THREAD_LIMITS = { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB } as const;
 
-/** For a process: it names one of the three parts that V8 divides this room into. */
+/**
+ * The equivalent flags for a process. The flag sets the size of one semi-space, which is a third of the young
+ * generation.
+ */
 export const PROCESS_LIMITS = [`--max-semi-space-size=${YOUNG_GENERATION_MB / 3}`] as const;

@@ -30,7 +30,7 @@ describe("account keys", () => {
     }
   });
 
-  test("absent keys are zero in a ledger record, refused in an API message", () => {
+  test("decode missing keys as zero in a ledger record and reject them in an API message", () => {
     const decoded = decodeAccountKey(new Uint8Array(0));
     expect(decoded.viewPrivateKey.isZero() && decoded.spendPrivateKey.isZero()).toBe(true);
     expect(() => decodeApiAccountKey(new Uint8Array(0))).toThrow(
@@ -38,7 +38,7 @@ describe("account keys", () => {
     );
   });
 
-  test("a zero key is written all the same", () => {
+  test("encode a zero key explicitly", () => {
     const zero = new AccountKey({ viewPrivateKey: Scalar.ZERO, spendPrivateKey: Scalar.ZERO });
     expect(bytesToHex(encodeAccountKey(zero))).toBe(`0a220a20${"00".repeat(32)}12220a20${"00".repeat(32)}`);
   });
@@ -50,13 +50,13 @@ describe("account keys", () => {
     expect(() => decodeAccountKey(hexToBytes("0a030a0101"))).toThrow(WireError);
   });
 
-  test("without a report URL the API form drops the other Fog fields, the ledger form keeps them", () => {
+  test("without a report URL, the API form drops the other Fog fields and the ledger form keeps them", () => {
     const bytes = encodeAccountKey(account.withFog({ ...fog, reportUrl: "" }));
     expect(decodeApiAccountKey(bytes).fog).toBeUndefined();
     expect(decodeAccountKey(bytes).fog).toEqual({ ...fog, reportUrl: "" });
   });
 
-  test("any bytes are decoded or refused with a typed error", () => {
+  test("arbitrary bytes are decoded or rejected with a typed error", () => {
     const decoders = [
       decodeAccountKey,
       decodeApiAccountKey,
@@ -85,7 +85,7 @@ describe("view account keys", () => {
     expect(decoded.subaddress(7n)).toEqual(view.subaddress(7n));
   });
 
-  test("an absent spend key is the identity", () => {
+  test("a missing spend key decodes as the identity point", () => {
     expect(decodeViewAccountKey(new Uint8Array(0)).spendPublicKey.isIdentity()).toBe(true);
   });
 });
@@ -98,7 +98,7 @@ describe("root identities", () => {
     fogAuthoritySpki: Uint8Array.of(7),
   };
 
-  test("put the authority key at 4 in the ledger and 5 in the API, and read both", () => {
+  test("write the authority key at tag 4 in the ledger and tag 5 in the API, and read both", () => {
     const ledger = rootIdentityCodec.encode(identity);
     const api = apiRootIdentityCodec.encode(identity);
     expect(bytesToHex(ledger).endsWith("220107")).toBe(true);
@@ -111,7 +111,7 @@ describe("root identities", () => {
 });
 
 describe("addresses", () => {
-  test("of the ledger form hold points", () => {
+  test("must contain valid points in the ledger form", () => {
     const bytes = publicAddressCodec.encode(account.defaultSubaddress);
     expect(publicAddressCodec.decode(bytes)).toEqual(account.defaultSubaddress);
     const bad = bytes.slice();

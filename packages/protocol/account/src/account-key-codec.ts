@@ -26,7 +26,7 @@ interface ViewAccountKeyRecord {
   readonly spendPublicKey: Uint8Array;
 }
 
-/** The secret before mnemonics, with the Fog it belongs to. */
+/** The legacy account secret that predates mnemonics, with the account's Fog settings. */
 export interface RootIdentity extends FogFields {
   /** 32 bytes. */
   readonly rootEntropy: Uint8Array;
@@ -55,7 +55,7 @@ const viewAccountKeyRecord = message<ViewAccountKeyRecord>("ViewAccountKey", {
   spendPublicKey: f.message(2, ristrettoPublicCodec),
 });
 
-/** Protobuf of an account key; ledger and API forms agree. */
+/** Encodes an account key as protobuf. The ledger and API forms are identical. */
 export function encodeAccountKey(account: AccountKey): Uint8Array {
   return accountKeyRecord.encode({
     viewPrivateKey: account.viewPrivateKey,
@@ -64,15 +64,15 @@ export function encodeAccountKey(account: AccountKey): Uint8Array {
   });
 }
 
-/** Reads the ledger form: absent keys are zero, as the reference reads them. Throws `WireError`. */
+/** Decodes the ledger form of an account key. Missing keys decode as zero, as in the reference. Throws `WireError`. */
 export function decodeAccountKey(bytes: Uint8Array): AccountKey {
   const record = accountKeyRecord.decode(bytes);
   return new AccountKey(record, fogFromFields(record));
 }
 
 /**
- * Reads the API form: absent keys are refused, and without a report URL the other Fog fields are dropped. Throws
- * `WireError`, `AccountError` `Key`.
+ * Decodes the API form of an account key. Missing keys are rejected. If there is no report URL, the other Fog fields
+ * are dropped. Throws `WireError`, or `AccountError` with the code `Key`.
  */
 export function decodeApiAccountKey(bytes: Uint8Array): AccountKey {
   const record = apiAccountKey.decode(bytes, { form: "wire" });
@@ -83,7 +83,7 @@ export function decodeApiAccountKey(bytes: Uint8Array): AccountKey {
   return new AccountKey(keys, record.fogReportUrl === "" ? undefined : fogFromFields(record));
 }
 
-/** Ledger form of a view account key. */
+/** Encodes a view account key in the ledger form. */
 export function encodeViewAccountKey(account: ViewAccountKey): Uint8Array {
   return viewAccountKeyRecord.encode({
     viewPrivateKey: account.viewPrivateKey,
@@ -91,15 +91,15 @@ export function encodeViewAccountKey(account: ViewAccountKey): Uint8Array {
   });
 }
 
-/** Throws `WireError`. */
+/** Decodes the ledger form of a view account key. Throws `WireError`. */
 export function decodeViewAccountKey(bytes: Uint8Array): ViewAccountKey {
   const { viewPrivateKey, spendPublicKey } = viewAccountKeyRecord.decode(bytes);
   return new ViewAccountKey(viewPrivateKey, Point.decode(spendPublicKey));
 }
 
 /**
- * A root identity. The reference's two encoders put the authority key at different tags: 4 in ledger records, 5 in
- * the API. Both codecs read both.
+ * The codec for a root identity. The reference's two encoders use different tags for the authority key: 4 in ledger
+ * records and 5 in the API. Both codecs accept either tag.
  */
 export const rootIdentityCodec: Codec<RootIdentity> = rootIdentity(4);
 export const apiRootIdentityCodec: Codec<RootIdentity> = rootIdentity(5);

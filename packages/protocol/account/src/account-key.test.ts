@@ -18,8 +18,8 @@ function hex(scalar: Scalar): string {
   return bytesToHex(scalar.toBytes());
 }
 
-describe("quotable values of 01 section 5.3", () => {
-  test("root entropy of zeros", () => {
+describe("example values from 01 section 5.3", () => {
+  test("all-zero root entropy", () => {
     expect(hex(zero.viewPrivateKey)).toBe("b0146de8cd8f5b7962f9e74a5ef0f3e58a9550c9527ac144f38729f0fd3fed0e");
     expect(hex(zero.spendPrivateKey)).toBe(
       "b4bf01a77ed4e065e9082d4bda67add30c88e021dcf81fc84e6a9ca2cb68e107",
@@ -53,7 +53,7 @@ describe("quotable values of 01 section 5.3", () => {
     }
   });
 
-  test("the platform derives the same keys from a phrase, and one without its own cryptography does", async () => {
+  test("derives the same keys from a phrase with and without native cryptography", async () => {
     const phrase = mnemonicFromEntropy(new Uint8Array(32));
     const expected = AccountKey.fromMnemonic(phrase, 3);
     expect((await AccountKey.derive(phrase, 3)).equals(expected)).toBe(true);
@@ -86,7 +86,7 @@ describe("quotable values of 01 section 5.3", () => {
 });
 
 describe("subaddresses", () => {
-  test("come out the same by both routes", () => {
+  test("match when derived by either method", () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (index) => {
         expect(zero.viewAccountKey().subaddress(index)).toEqual(zero.subaddress(index));
@@ -98,7 +98,7 @@ describe("subaddresses", () => {
     );
   });
 
-  test("the invalid index derives like any other; what is no u64 does not", () => {
+  test("the invalid index derives normally, but an index outside the u64 range is rejected", () => {
     expect(zero.subaddress(INVALID_SUBADDRESS).viewPublicKey.length).toBe(32);
     expect(FIRST_RESERVED_SUBADDRESS).toBe(0x8000_0000_0000_0000n);
     for (const bad of [-1n, 2n ** 64n]) {
@@ -124,20 +124,20 @@ describe("accounts", () => {
     }
   });
 
-  test("root entropy is 32 bytes", () => {
+  test("root entropy must be 32 bytes", () => {
     expect(() => AccountKey.fromRootEntropy(new Uint8Array(31))).toThrow(
       expect.objectContaining({ code: "LengthMismatch", data: { found: 31, required: 32 } }),
     );
   });
 
-  test("a random account draws its spend key first", () => {
+  test("a random account generates its spend key first", () => {
     const draws = [1, 2].map((value) => concat(Uint8Array.of(value), new Uint8Array(63)));
     const account = AccountKey.random(() => draws.shift()!);
     expect(account.spendPrivateKey.toBigInt()).toBe(1n);
     expect(account.viewPrivateKey.toBigInt()).toBe(2n);
   });
 
-  test("without a report URL there is no signature, though the id is copied", () => {
+  test("without a report URL, the address has no signature but keeps the report id", () => {
     const fog = { reportUrl: "", reportId: "id", authoritySpki: hexToBytes("30") };
     const address = zero.withFog(fog).subaddress(0n);
     expect(address.fogReportId).toBe("id");

@@ -14,21 +14,24 @@ import { type SubaddressPrivateKeys, subaddressPrivateKeys } from "./subaddress.
 import { DEFAULT_SUBADDRESS } from "./subaddress-index.ts";
 import { ViewAccountKey } from "./view-account-key.ts";
 
-/** The Fog that an account's addresses point to. */
+/** The Fog service that an account's addresses point to. */
 export interface FogInfo {
-  /** Empty means no Fog; the other fields are then kept but unused. */
+  /**
+   * The URL of the Fog report server. If empty, the account does not use Fog, and the other fields are kept but
+   * ignored.
+   */
   readonly reportUrl: string;
-  /** Which of the server's reports to use; often empty. */
+  /** The id that selects one of the server's reports. It is often empty. */
   readonly reportId: string;
-  /** Complete DER SubjectPublicKeyInfo of the Fog root authority. */
+  /** The complete DER-encoded SubjectPublicKeyInfo of the Fog root authority. */
   readonly authoritySpki: Uint8Array;
 }
 
-/** Everything an account can do, spending included. */
+/** The private keys of an account, which grant full access, including spending. */
 export class AccountKey {
-  /** a */
+  /** The view private key (`a` in the protocol). */
   readonly viewPrivateKey: Scalar;
-  /** b */
+  /** The spend private key (`b` in the protocol). */
   readonly spendPrivateKey: Scalar;
   readonly fog: FogInfo | undefined;
 
@@ -38,35 +41,46 @@ export class AccountKey {
     this.fog = fog;
   }
 
-  /** Account `accountIndex` (u32) of a BIP-39 phrase. Throws `InvalidMnemonic`, `IndexOutOfRange`. */
+  /**
+   * Derives the account at `accountIndex` (u32) from a BIP-39 phrase. Throws `InvalidMnemonic` or `IndexOutOfRange`.
+   */
   static fromMnemonic(mnemonic: string, accountIndex = 0, fog?: FogInfo): AccountKey {
     return new AccountKey(privateKeysFromSlip10(slip10KeyFromMnemonic(mnemonic, accountIndex)), fog);
   }
 
-  /** The same by the platform's own cryptography, where it has any: a phrase takes long without. Rejects as that throws. */
+  /**
+   * Derives the same account as `fromMnemonic`, using the platform's much faster native cryptography if it is
+   * available. Rejects with `InvalidMnemonic` or `IndexOutOfRange`.
+   */
   static async derive(mnemonic: string, accountIndex = 0, fog?: FogInfo): Promise<AccountKey> {
     const slip10Key = slip10KeyFromSeed(await deriveMnemonicSeed(mnemonic), accountIndex);
     return new AccountKey(privateKeysFromSlip10(slip10Key), fog);
   }
 
-  /** The account of 32 bytes of root entropy (the scheme before mnemonics). Throws `LengthMismatch`. */
+  /**
+   * Derives an account from 32 bytes of root entropy, the legacy scheme that predates mnemonics. Throws
+   * `LengthMismatch`.
+   */
   static fromRootEntropy(rootEntropy: Uint8Array, fog?: FogInfo): AccountKey {
     return new AccountKey(privateKeysFromRootEntropy(rootEntropy), fog);
   }
 
-  /** A random account that nothing but its keys can recover; for tests. */
+  /** Generates a random account for tests. It has no recovery phrase, so it can be restored only from its keys. */
   static random(random: RandomBytes = systemRandom, fog?: FogInfo): AccountKey {
-    // The reference draws the spend key first; seeded material depends on it.
+    // The reference generates the spend key first, and seeded keys depend on that order.
     const spendPrivateKey = Scalar.random(random);
     return new AccountKey({ viewPrivateKey: Scalar.random(random), spendPrivateKey }, fog);
   }
 
-  /** The same keys with another Fog, or with none. */
+  /** Returns an account with the same keys and different Fog settings. Pass undefined to remove Fog. */
   withFog(fog: FogInfo | undefined): AccountKey {
     return new AccountKey(this, fog);
   }
 
-  /** The address of subaddress `index` (u64), Fog authority signature included. Throws `IndexOutOfRange`. */
+  /**
+   * Returns the public address of subaddress `index` (u64), including its Fog authority signature. Throws
+   * `IndexOutOfRange`.
+   */
   subaddress(index: bigint): PublicAddress {
     const keys = this.subaddressPrivateKeys(index);
     return withToString({
@@ -86,27 +100,29 @@ export class AccountKey {
     return this.subaddress(DEFAULT_SUBADDRESS);
   }
 
-  /** Private keys c and d of a subaddress. */
+  /** Returns the private keys of a subaddress (`c` and `d` in the protocol). */
   subaddressPrivateKeys(index: bigint): SubaddressPrivateKeys {
     return subaddressPrivateKeys(this.viewPrivateKey, this.spendPrivateKey, index);
   }
 
-  /** d, with which outputs sent to the subaddress are spent. */
+  /** Returns the subaddress's spend private key (`d`), which is needed to spend the outputs sent to the subaddress. */
   subaddressSpendPrivateKey(index: bigint): Scalar {
     return this.subaddressPrivateKeys(index).spendPrivateKey;
   }
 
-  /** c, with which senders of memos are authenticated and the Fog authority is signed. */
+  /**
+   * Returns the subaddress's view private key (`c`), which authenticates memo senders and signs the Fog authority key.
+   */
   subaddressViewPrivateKey(index: bigint): Scalar {
     return this.subaddressPrivateKeys(index).viewPrivateKey;
   }
 
-  /** The part that finds outputs but cannot spend them. */
+  /** Returns the view-only key, which can find the account's outputs but cannot spend them. */
   viewAccountKey(): ViewAccountKey {
     return new ViewAccountKey(this.viewPrivateKey, Point.multiplyBase(this.spendPrivateKey));
   }
 
-  /** Accounts are the same when their default addresses are. */
+  /** Returns whether both accounts have the same default address. */
   equals(other: AccountKey): boolean {
     return addressesEqual(this.defaultSubaddress, other.defaultSubaddress);
   }

@@ -16,7 +16,7 @@ describe("address files", () => {
     expect(parseB58PubFile(`${formatB58PubFile(address)}\r\n`)).toEqual(address);
   });
 
-  test("are refused when they hold something else", () => {
+  test("are rejected if they do not contain an address", () => {
     const refusal = (run: () => unknown, code: string) =>
       expect(run).toThrow(expect.objectContaining({ code }));
     refusal(() => parsePubFile(concat(formatPubFile(address), Uint8Array.of(0x0a))), "Encode");
@@ -30,7 +30,7 @@ describe("mnemonic accounts as protobuf", () => {
   const mnemonic = mnemonicFromEntropy(new Uint8Array(32));
   const fog = { reportUrl: "fog://example.com", reportId: "", authoritySpki: Uint8Array.of(1) };
 
-  test("round trip, account index 0 included", () => {
+  test("round trip, including account index 0", () => {
     for (const file of [
       { kind: "mnemonic", mnemonic, accountIndex: 0 } as const,
       { kind: "mnemonic", mnemonic, accountIndex: 5, fog } as const,
@@ -39,7 +39,7 @@ describe("mnemonic accounts as protobuf", () => {
     }
   });
 
-  test("name what is missing", () => {
+  test("report which field is missing", () => {
     const refusal = (bytes: Uint8Array, code: string) =>
       expect(() => decodeMnemonicAccount(bytes)).toThrow(expect.objectContaining({ code }));
     refusal(new Uint8Array(0), "NoMnemonic");

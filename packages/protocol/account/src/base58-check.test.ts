@@ -16,7 +16,7 @@ describe("base58 with CRC-32", () => {
     );
   });
 
-  test("one changed character is noticed", () => {
+  test("detects a single changed character", () => {
     const code = encodeBase58Check(new Uint8Array(60).fill(5));
     for (let i = 0; i < code.length; i++) {
       const other = code[i] === "2" ? "3" : "2";
@@ -24,14 +24,14 @@ describe("base58 with CRC-32", () => {
     }
   });
 
-  test("names what is wrong", () => {
+  test("reports the specific problem", () => {
     const code = encodeBase58Check(Uint8Array.of(1, 2, 3));
     for (const bad of [`${code}\n`, ` ${code}`, `${code}0`, `${code}l`, "é"]) refusal(bad, "B58");
     for (const bad of ["", "1", "1111"]) refusal(bad, "InsufficientBytes");
     refusal("1".repeat(MAX_CODE_LENGTH + 1), "B58");
   });
 
-  test("any text is decoded or refused with a typed error", () => {
+  test("decodes any string or rejects it with a typed error", () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         expect(() => decodeBase58Check(text)).toThrow(AccountError);

@@ -5,17 +5,17 @@ import { AccountError } from "./error.ts";
 const CHECKSUM_LENGTH = 4;
 
 /**
- * Longest code that is read: base58 takes quadratic time, and no code with a purpose comes near. (The reference
- * bounds nothing here, but its published codes stay below 255 characters.)
+ * The maximum length of a code that is decoded. Base58 decoding takes quadratic time, and real codes are far shorter.
+ * (The reference has no limit, but its published codes are under 255 characters.)
  */
 export const MAX_CODE_LENGTH = 16_384;
 
-/** base58 of CRC-32 (little-endian, in front) and payload (01 section 2.14). */
+/** Returns the base58 encoding of the payload, prefixed with its little-endian CRC-32 (01 section 2.14). */
 export function encodeBase58Check(payload: Uint8Array): string {
   return base58.encode(concat(u32le(crc32(payload)), payload));
 }
 
-/** Payload of a code. Throws `B58`, `InsufficientBytes`, `ChecksumMismatch`. White space is not trimmed. */
+/** Returns the payload of a code. Does not trim whitespace. Throws `B58`, `InsufficientBytes` or `ChecksumMismatch`. */
 export function decodeBase58Check(code: string): Uint8Array {
   if (code.length > MAX_CODE_LENGTH) {
     throw new AccountError("B58", `the code is longer than ${MAX_CODE_LENGTH} characters`);
@@ -27,9 +27,13 @@ export function decodeBase58Check(code: string): Uint8Array {
     throw new AccountError("B58", describeForeignCharacter(code));
   }
   if (bytes.length <= CHECKSUM_LENGTH) {
-    throw new AccountError("InsufficientBytes", `a code has at least 5 bytes, got ${bytes.length}`, {
-      data: { found: bytes.length },
-    });
+    throw new AccountError(
+      "InsufficientBytes",
+      `the code is too short: expected at least 5 bytes, got ${bytes.length}`,
+      {
+        data: { found: bytes.length },
+      },
+    );
   }
   const payload = bytes.slice(CHECKSUM_LENGTH);
   const checksum = new DataView(bytes.buffer, bytes.byteOffset, CHECKSUM_LENGTH).getUint32(0, true);
@@ -42,10 +46,10 @@ export function decodeBase58Check(code: string): Uint8Array {
   return payload;
 }
 
-/** Codes may be secrets: nothing of them is repeated but the character that is wrong. */
+/** Describes the first invalid character in a code. Codes can be secret, so the message quotes only that character. */
 function describeForeignCharacter(code: string): string {
-  if (/\u2026|\.\.\./.test(code)) return "the code is shortened: dots stand for a part of it; copy it whole";
+  if (/\u2026|\.\.\./.test(code)) return "the code is truncated with an ellipsis; copy the full code";
   const at = code.search(/[^1-9A-HJ-NP-Za-km-z]/);
   const [character = ""] = code.slice(at);
-  return `character ${at + 1} of the code is ${JSON.stringify(character)}, which base58 does not have (nor 0, O, I and l)`;
+  return `character ${at + 1} of the code is ${JSON.stringify(character)}, which is not valid in base58 (letters and digits except 0, O, I and l)`;
 }

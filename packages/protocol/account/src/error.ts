@@ -1,108 +1,108 @@
 import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
 
 /**
- * Every reason this package refuses an input, named as the protocol names it (01 section 3), with what `data` holds. `@remedy` says what to
- * do; trying again never helps. The reference of errors is made from these.
+ * The error codes of this package, named as in the protocol (01 section 3), with the type of `data` for each. `@remedy`
+ * describes the fix. None of these errors is retryable. The error reference is generated from these comments.
  */
 export interface AccountErrorData {
   /**
-   * An entropy, key or hash has the wrong length.
-   * @remedy Look where the bytes come from.
+   * An entropy value, key or hash has the wrong length.
+   * @remedy Check the source of the bytes.
    */
   readonly LengthMismatch: { readonly found: number; readonly required: number };
   /**
-   * An account or subaddress index lies outside its integer type.
-   * @remedy Take a whole number that is not negative.
+   * An account or subaddress index is out of range for its integer type.
+   * @remedy Use a non-negative integer.
    */
   readonly IndexOutOfRange: ErrorData;
   /**
-   * A key of an address or account is absent or invalid; the cause says why.
-   * @remedy Ask for the address or file again.
+   * A key in an address or account is missing or invalid. `cause` has the details.
+   * @remedy Request the address or file again.
    */
   readonly Key: ErrorData;
   /**
-   * A text is no phrase: a word is missing, misspelt or out of place.
-   * @remedy Show the message, which names the word.
+   * The recovery phrase is invalid: a word is missing, misspelled or out of order.
+   * @remedy Show the message, which identifies the word.
    */
   readonly InvalidMnemonic: ErrorData;
   /**
-   * The entropy is of no length that BIP-39 knows.
-   * @remedy Take 16, 20, 24, 28 or 32 bytes.
+   * The entropy length is not supported by BIP-39.
+   * @remedy Use 16, 20, 24, 28 or 32 bytes.
    */
   readonly MnemonicSize: ErrorData;
   /**
-   * A printable code has characters that no code has.
-   * @remedy Ask for the code again.
+   * A printable code contains invalid characters.
+   * @remedy Request the code again.
    */
   readonly B58: ErrorData;
   /**
    * A printable code is too short.
-   * @remedy Ask for the code again: a part is missing.
+   * @remedy Request the complete code.
    */
   readonly InsufficientBytes: ErrorData;
   /**
-   * A printable code has a typing error.
-   * @remedy Ask for the code again, best copied or scanned.
+   * A printable code contains a typo.
+   * @remedy Request the code again, and copy or scan it instead of typing it.
    */
   readonly ChecksumMismatch: ErrorData;
   /**
-   * What a printable code holds cannot be read.
-   * @remedy Ask for the code again.
+   * The contents of a printable code cannot be decoded.
+   * @remedy Request the code again.
    */
   readonly Deserialization: ErrorData;
   /**
-   * The content does not fit a printable code.
-   * @remedy Shorten its note.
+   * The content does not fit in a printable code.
+   * @remedy Shorten the memo.
    */
   readonly Serialization: ErrorData;
   /**
-   * A transfer payload has not exactly one entropy of a valid length.
-   * @remedy Ask for the code again.
+   * A transfer payload does not contain exactly one entropy value of a valid length.
+   * @remedy Request the code again.
    */
   readonly TransferPayloadEntropy: ErrorData;
   /**
-   * A key file is no JSON, or does not say what it must.
-   * @remedy The message names the place.
+   * A key file is not valid JSON or lacks a required field.
+   * @remedy Correct the file at the location given in the message.
    */
   readonly Json: ErrorData;
   /**
-   * A file is not what it should be: an address or an account.
-   * @remedy Take the file that has it.
+   * A file does not contain the expected address or account.
+   * @remedy Use the file that contains the address or account.
    */
   readonly Encode: ErrorData;
   /**
-   * A key file has no phrase.
-   * @remedy Take the file that has it.
+   * A key file has no recovery phrase.
+   * @remedy Use the key file that contains the phrase.
    */
   readonly NoMnemonic: ErrorData;
   /**
-   * A key file has a phrase without its account index.
+   * A key file has a recovery phrase but no account index.
    * @remedy Add `account_index`.
    */
   readonly NoAccountIndex: ErrorData;
   /**
-   * A key file tells a part only of what an address with Fog needs.
-   * @remedy Add the others, or leave Fog out.
+   * A key file has only some of the settings that a Fog address needs.
+   * @remedy Add the missing Fog settings, or remove them all.
    */
   readonly MissingFogDetails: ErrorData;
   /**
-   * Asked for is another account of a phrase than the one the key file holds.
-   * @remedy Ask for that one, or take the phrase.
+   * The requested account index differs from the one in the key file.
+   * @remedy Request the key file's account, or use the recovery phrase directly.
    */
   readonly AccountIndex: ErrorData;
   /**
-   * An address with Fog has no authority signature.
-   * @remedy Ask for the address again.
+   * A Fog address has no authority signature.
+   * @remedy Request the address again.
    */
   readonly NoSignature: ErrorData;
   /**
-   * The authority signature of an address cannot be read.
-   * @remedy Ask for the address again.
+   * The authority signature of an address is malformed.
+   * @remedy Request the address again.
    */
   readonly SignatureParse: ErrorData;
   /**
-   * The authority signature of an address is not of its Fog.
-   * @remedy Do not pay it: ask for the address again.
+   * The authority signature of an address does not match its Fog service.
+   * @remedy Do not send funds to this address. Request the address again.
    */
   readonly Authority: ErrorData;
 }
@@ -111,11 +111,11 @@ export type AccountErrorCode = keyof AccountErrorData;
 
 export interface AccountErrorOptions {
   readonly cause?: unknown;
-  /** Lengths and field names; never a key, a phrase or an address. */
+  /** Lengths and field names. It never contains a key, a phrase or an address. */
   readonly data?: Readonly<Record<string, number | string>>;
 }
 
-/** A refusal by this package; `code` tells which rule was broken. */
+/** An error thrown by this package. `code` identifies the rule that was violated. */
 export class AccountError extends CodedError<AccountErrorCode, AccountErrorData> {
   constructor(code: AccountErrorCode, message: string, options?: AccountErrorOptions) {
     super("AccountError", code, message, options);

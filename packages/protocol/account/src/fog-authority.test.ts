@@ -13,11 +13,11 @@ function refusal(fogAuthoritySig: Uint8Array, authority: Uint8Array, code: strin
   );
 }
 
-test("an address vouches for its own authority", () => {
+test("an address verifies against its own authority", () => {
   expect(() => verifyFogAuthority({ viewPublicKey, fogAuthoritySig: signature }, spki)).not.toThrow();
 });
 
-test("each way of failing has its name", () => {
+test("each kind of failure has its own error code", () => {
   refusal(new Uint8Array(0), spki, "NoSignature");
   refusal(signature.slice(1), spki, "SignatureParse");
   const unmarked = signature.slice();

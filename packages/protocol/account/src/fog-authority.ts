@@ -6,16 +6,16 @@ import type { PublicAddress } from "./public-address.ts";
 const CONTEXT = "Fog authority signature";
 
 /**
- * Signs the Fog authority's key (complete DER SubjectPublicKeyInfo) with the view private key of a subaddress; 64
- * bytes (01 section 2.13.5). The signature covers neither URL nor report id.
+ * Signs the Fog authority's key (a complete DER SubjectPublicKeyInfo) with a subaddress's view private key, and returns
+ * the 64-byte signature (01 section 2.13.5). The signature does not cover the report URL or the report id.
  */
 export function signFogAuthority(subaddressViewPrivateKey: Scalar, authoritySpki: Uint8Array): Uint8Array {
   return schnorrkelSign(subaddressViewPrivateKey, CONTEXT, authoritySpki);
 }
 
 /**
- * Checks that an address names `authoritySpki`, the verified root of a report server's certificate chain, as its Fog
- * authority. Throws `NoSignature`, `SignatureParse` or `Authority`.
+ * Verifies that an address has signed `authoritySpki` as its Fog authority. `authoritySpki` is the verified root of a
+ * report server's certificate chain. Throws `NoSignature`, `SignatureParse` or `Authority`.
  */
 export function verifyFogAuthority(
   address: Pick<PublicAddress, "viewPublicKey" | "fogAuthoritySig">,
@@ -23,7 +23,7 @@ export function verifyFogAuthority(
 ): void {
   const { viewPublicKey, fogAuthoritySig } = address;
   if (fogAuthoritySig.length === 0) {
-    throw new AccountError("NoSignature", "the address carries no Fog authority signature");
+    throw new AccountError("NoSignature", "the address has no Fog authority signature");
   }
   try {
     parseSchnorrkelSignature(fogAuthoritySig);
@@ -31,6 +31,6 @@ export function verifyFogAuthority(
     throw new AccountError("SignatureParse", "the Fog authority signature is malformed", { cause });
   }
   if (!schnorrkelVerify(viewPublicKey, CONTEXT, authoritySpki, fogAuthoritySig)) {
-    throw new AccountError("Authority", "the address does not vouch for this Fog authority");
+    throw new AccountError("Authority", "the address's signature does not match this Fog authority");
   }
 }

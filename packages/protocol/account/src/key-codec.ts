@@ -3,7 +3,10 @@ import { type Codec, wrapper } from "@mobilecoin-ts/wire";
 
 const KEY_LENGTH = 32;
 
-/** A private key as ledger records hold it: a canonical scalar, zero when absent. */
+/**
+ * The codec for a private key in a ledger record. The key must be a canonical scalar, and decodes as zero if it is
+ * missing.
+ */
 export const ristrettoPrivateCodec: Codec<Scalar> = wrapper("RistrettoPrivate", {
   length: KEY_LENGTH,
   initial: () => Scalar.ZERO,
@@ -11,7 +14,10 @@ export const ristrettoPrivateCodec: Codec<Scalar> = wrapper("RistrettoPrivate", 
   fromBytes: (bytes) => Scalar.fromBytes(bytes),
 });
 
-/** A public key as ledger records hold it, kept compressed but checked to be a point; the identity when absent. */
+/**
+ * The codec for a public key in a ledger record. The key is validated as a point but stays compressed, and decodes as
+ * the identity if it is missing.
+ */
 export const ristrettoPublicCodec: Codec<Uint8Array> = wrapper<Uint8Array>("RistrettoPublic", {
   length: KEY_LENGTH,
   initial: () => new Uint8Array(KEY_LENGTH),

@@ -24,7 +24,7 @@ describe("key files", () => {
     for (const file of files) expect(parseKeyFile(formatKeyFile(file))).toEqual(file);
   });
 
-  test("hold the account they name", () => {
+  test("yield the account that they describe", () => {
     const account = accountKeyOfKeyFile({ kind: "mnemonic", mnemonic, accountIndex: 3, fog });
     expect(account.equals(AccountKey.fromMnemonic(mnemonic, 3, fog))).toBe(true);
     expect(
@@ -34,7 +34,7 @@ describe("key files", () => {
     ).toBe(true);
   });
 
-  test("are written as upstream writes them", () => {
+  test("are written in the reference's format", () => {
     expect(JSON.parse(formatKeyFile({ kind: "mnemonic", mnemonic, accountIndex: 0 }))).toEqual({
       mnemonic,
       account_index: 0,
@@ -50,7 +50,7 @@ describe("key files", () => {
     });
   });
 
-  test("absent Fog fields of the mnemonic form mean none", () => {
+  test("have no Fog if the mnemonic form omits the Fog fields", () => {
     expect(parseKeyFile(JSON.stringify({ mnemonic, account_index: 1 }))).toEqual({
       kind: "mnemonic",
       mnemonic,
@@ -58,7 +58,7 @@ describe("key files", () => {
     });
   });
 
-  test("URL and authority key are written together or not at all", () => {
+  test("require both the Fog URL and the authority key, or neither", () => {
     for (const half of [
       { ...fog, reportUrl: "" },
       { ...fog, authoritySpki: new Uint8Array(0) },
@@ -69,13 +69,13 @@ describe("key files", () => {
     }
   });
 
-  test("a phrase that could not be read back is not written", () => {
+  test("are not written with an invalid phrase", () => {
     expect(() => formatKeyFile({ kind: "mnemonic", mnemonic: "abandon", accountIndex: 0 })).toThrow(
       expect.objectContaining({ code: "InvalidMnemonic" }),
     );
   });
 
-  test("any JSON is read or refused with a typed error", () => {
+  test("arbitrary JSON is parsed or rejected with a typed error", () => {
     const fields = fc.record(
       {
         mnemonic: fc.oneof(fc.constant(mnemonic), fc.jsonValue()),

@@ -4,16 +4,16 @@ import { AccountError } from "./error.ts";
 import { mnemonicEntropy, normalizeMnemonic } from "./mnemonic.ts";
 import type { AccountPrivateKeys } from "./slip10.ts";
 
-/** The secret of one account as a phrase. */
+/** A key file that holds an account's recovery phrase. */
 export interface MnemonicKeyFile {
   readonly kind: "mnemonic";
   readonly mnemonic: string;
-  /** u32 */
+  /** The account index (u32). */
   readonly accountIndex: number;
   readonly fog?: FogInfo;
 }
 
-/** The form before mnemonics. */
+/** A key file in the legacy format that predates mnemonics. */
 export interface RootEntropyKeyFile {
   readonly kind: "rootEntropy";
   /** 32 bytes. */
@@ -21,17 +21,17 @@ export interface RootEntropyKeyFile {
   readonly fog?: FogInfo;
 }
 
-/** An account of which its wallet tells the keys alone, and not what they were made from. */
+/** A key file that holds only an account's private keys, without the secret from which they were derived. */
 export interface PrivateKeysKeyFile {
   readonly kind: "privateKeys";
   readonly keys: AccountPrivateKeys;
   readonly fog?: FogInfo;
 }
 
-/** Content of `<name>.json` (01 section 2.12.4). */
+/** The contents of a `<name>.json` key file (01 section 2.12.4). */
 export type KeyFile = MnemonicKeyFile | RootEntropyKeyFile | PrivateKeysKeyFile;
 
-/** The account that a key file holds. */
+/** Returns the account key for a key file. */
 export function accountKeyOfKeyFile(file: KeyFile): AccountKey {
   switch (file.kind) {
     case "mnemonic":
@@ -44,8 +44,8 @@ export function accountKeyOfKeyFile(file: KeyFile): AccountKey {
 }
 
 /**
- * The JSON text of a key file, byte arrays as arrays of numbers. Throws `MissingFogDetails` when only one of Fog URL
- * and authority key is there, `InvalidMnemonic` for a phrase that could not be read back.
+ * Serializes a key file as JSON, with byte arrays as arrays of numbers. Throws `MissingFogDetails` if only one of the
+ * Fog URL and the authority key is set, and `InvalidMnemonic` if the phrase is invalid.
  */
 export function formatKeyFile(file: KeyFile): string {
   const fog = checkedFog(file.fog);
@@ -76,7 +76,7 @@ export function formatKeyFile(file: KeyFile): string {
   });
 }
 
-/** The mnemonic record before it is checked; every part may be absent. */
+/** An unvalidated mnemonic record. Any field may be missing. */
 export interface MnemonicRecord {
   readonly mnemonic: string | undefined;
   readonly accountIndex: number | undefined;
@@ -85,12 +85,15 @@ export interface MnemonicRecord {
   readonly fogAuthoritySpki?: Uint8Array | undefined;
 }
 
-/** Checks a mnemonic record. Throws `NoMnemonic`, `InvalidMnemonic`, `NoAccountIndex`, in this order. */
+/**
+ * Validates a mnemonic record and returns it as a key file. Throws `NoMnemonic`, `InvalidMnemonic` or `NoAccountIndex`,
+ * checked in that order.
+ */
 export function mnemonicKeyFile(record: MnemonicRecord): MnemonicKeyFile {
-  if (record.mnemonic === undefined) throw new AccountError("NoMnemonic", "the key file holds no mnemonic");
+  if (record.mnemonic === undefined) throw new AccountError("NoMnemonic", "the key file has no mnemonic");
   mnemonicEntropy(record.mnemonic);
   if (record.accountIndex === undefined) {
-    throw new AccountError("NoAccountIndex", "the key file holds no account index");
+    throw new AccountError("NoAccountIndex", "the key file has no account index");
   }
   const file: MnemonicKeyFile = {
     kind: "mnemonic",
@@ -105,13 +108,16 @@ export function mnemonicKeyFile(record: MnemonicRecord): MnemonicKeyFile {
   return fog === undefined ? file : { ...file, fog };
 }
 
-/** Nothing at all means no Fog; anything else is kept as written. */
+/** Returns the Fog settings unchanged, or undefined if all of them are empty. */
 export function fogOf(reportUrl: string, reportId: string, authoritySpki: Uint8Array): FogInfo | undefined {
   if (reportUrl === "" && reportId === "" && authoritySpki.length === 0) return undefined;
   return { reportUrl, reportId, authoritySpki };
 }
 
-/** Fog as it may be written: URL and authority key together, or none. */
+/**
+ * Returns the Fog settings to write, or undefined if there are none. Throws `MissingFogDetails` if only one of the URL
+ * and the authority key is set.
+ */
 export function checkedFog(fog: FogInfo | undefined): FogInfo | undefined {
   if (fog === undefined) return undefined;
   const hasUrl = fog.reportUrl !== "";
@@ -119,7 +125,7 @@ export function checkedFog(fog: FogInfo | undefined): FogInfo | undefined {
   if (hasUrl !== hasAuthority) {
     throw new AccountError(
       "MissingFogDetails",
-      "Fog report URL and authority key go together: give both or none",
+      "incomplete Fog settings: specify both the report URL and the authority key, or neither",
     );
   }
   return hasUrl ? fog : undefined;

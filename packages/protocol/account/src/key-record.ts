@@ -15,33 +15,33 @@ import {
 import { base64 } from "@scure/base";
 
 /**
- * What key files and the exports of wallets hold, as far as it makes an account: the reference's key files, answers of
- * full-service to `export_account_secrets` (both versions of its API), exports of its command line and of its signer,
- * answers of mobilecoind's HTTP gateway. Every field may be missing.
+ * The account fields found in key files and wallet exports. Supported sources are the reference's key files,
+ * full-service's `export_account_secrets` responses (both API versions), exports from its command line and signer, and
+ * responses from mobilecoind's HTTP gateway. Any field may be missing.
  */
 export interface KeyRecord {
   readonly mnemonic: string | undefined;
   readonly accountIndex: number | undefined;
-  /** 32 bytes, of the scheme before mnemonics. */
+  /** The 32 bytes of root entropy, from the legacy scheme that predates mnemonics. */
   readonly rootEntropy: Uint8Array | undefined;
-  /** 32 bytes: what the phrase was made of, or root entropy. The version tells. */
+  /** The 32 bytes of mnemonic entropy or root entropy, depending on `keyDerivationVersion`. */
   readonly entropy: Uint8Array | undefined;
   readonly keyDerivationVersion: number | undefined;
   readonly viewPrivateKey: Uint8Array | undefined;
   readonly spendPrivateKey: Uint8Array | undefined;
   readonly fogReportUrl: string | undefined;
-  /** `fogReportUrl` as files of root entropy name it. */
+  /** The name that root entropy files use for `fogReportUrl`. */
   readonly fogUrl: string | undefined;
   readonly fogReportId: string | undefined;
   readonly fogAuthoritySpki: Uint8Array | undefined;
-  // What some of these stand in.
+  // Wrapper objects in which the fields above may be nested.
   readonly accountKey: KeyRecord | undefined;
   readonly accountInfo: KeyRecord | undefined;
   readonly accountSecrets: KeyRecord | undefined;
   readonly result: KeyRecord | undefined;
 }
 
-/** A field of a record, or of the records in it. */
+/** Returns a field from a record or from the records nested in it. */
 export function fieldOf<Name extends keyof KeyRecord>(record: KeyRecord, name: Name): KeyRecord[Name] {
   const inner = [record.accountSecrets, record.accountKey, record.accountInfo, record.result];
   return inner.reduce((found, next) => found ?? (next && fieldOf(next, name)), record[name]);
@@ -51,31 +51,31 @@ const bytes: Shape<Uint8Array> = {
   read(value) {
     if (typeof value !== "string") return byteArray().read(value);
     const hex = value.trim();
-    if (!/^(?:[0-9a-fA-F]{2})*$/.test(hex)) throw refuseValue("is neither an array of bytes nor hex");
+    if (!/^(?:[0-9a-fA-F]{2})*$/.test(hex)) throw refuseValue("must be a byte array or a hex string");
     return hexToBytes(hex);
   },
   write: bytesToHex,
 };
 
-/** A DER object, which begins with 0x30, in hex, base64 or numbers: its first characters tell them apart. */
+/** A DER object as hex, base64 or a byte array. DER starts with 0x30, so the first characters identify the encoding. */
 const der: Shape<Uint8Array> = {
   read(value) {
     if (typeof value !== "string" || value === "" || value.startsWith("30")) return bytes.read(value);
     try {
       return base64.decode(value.trim());
     } catch {
-      throw refuseValue("is neither an array of bytes nor base64 nor hex");
+      throw refuseValue("must be a byte array, a base64 string or a hex string");
     }
   },
   write: bytesToHex,
 };
 
-/** A private key, 32 bytes, by itself or as a protobuf message of that one field. */
+/** A 32-byte private key, either raw or wrapped in a single-field protobuf message. */
 const privateKey: Shape<Uint8Array> = mapped(
   bytes,
   (key) => {
     const inner = key.length === 34 && key[0] === 0x0a && key[1] === 32 ? key.subarray(2) : key;
-    if (inner.length !== 32) throw refuseValue("is no private key of 32 bytes");
+    if (inner.length !== 32) throw refuseValue("is not a 32-byte private key");
     return inner;
   },
   (key) => key,
@@ -90,13 +90,13 @@ const entropy: Shape<Uint8Array> = mapped(
   (value) => value,
 );
 
-/** An integer of 0..2^32-1, also as a text, as full-service writes numbers. */
+/** An integer from 0 to 2^32-1. Strings are accepted too, because full-service writes numbers as strings. */
 const integer: Shape<number> = {
   read: (value) => u32.read(typeof value === "string" && /^[0-9]{1,10}$/.test(value) ? Number(value) : value),
   write: (value) => value,
 };
 
-/** A phrase as one text, or as a list of its words. */
+/** A recovery phrase, as a string or as an array of words. */
 const phrase: Shape<string> = {
   read: (value) => (Array.isArray(value) ? list(text).read(value).join(" ") : text.read(value)),
   write: (value) => value,
@@ -129,12 +129,15 @@ const fields = struct<KeyRecord>(FIELDS);
 
 const ACCOUNT_INDEX = FIELDS.accountIndex[0];
 
-/** Names of fields, by their letters and digits alone. */
+/** The field names, keyed by their lowercase letters and digits. */
 const NAMES: ReadonlyMap<string, string> = new Map(
   Object.values(FIELDS).map(([name]) => [lettersOf(name), name]),
 );
 
-/** Takes names in any letter case, with any signs between their words: `accountIndex` is `account_index`. */
+/**
+ * The schema of a key record. Field names match regardless of case and separators, so `accountIndex` is read as
+ * `account_index`.
+ */
 export const keyRecordShape: Shape<KeyRecord> = {
   read(value) {
     if (!(value instanceof Map)) return fields.read(value);
@@ -149,11 +152,15 @@ function lettersOf(name: string): string {
   return name.toLowerCase().replace(/[^a-z0-9]/g, "");
 }
 
-/** Without its index, another account of the phrase would be read, and nobody would notice. */
+/**
+ * Throws if a field looks like a misspelled `account_index`. Ignoring it would silently load a different account from
+ * the phrase.
+ */
 function refuseMisspeltIndex(names: Iterable<string>): void {
-  // Exports tell the id and the name of their account, too.
+  // Exports also contain the account's id and name, which must not count as misspellings.
   const misspelt = [...names].find(
     (name) => /x$/i.test(name) && nearestNames(name, [ACCOUNT_INDEX]).length > 0,
   );
-  if (misspelt !== undefined) throw refuseValue(`has ${misspelt}; is ${ACCOUNT_INDEX} meant?`);
+  if (misspelt !== undefined)
+    throw refuseValue(`has the unknown field ${misspelt}; did you mean ${ACCOUNT_INDEX}?`);
 }

@@ -10,7 +10,7 @@ const mnemonicRecord = message<MnemonicRecord>("UncheckedMnemonicAccount", {
   fogAuthoritySpki: f.bytes(5, { optional: true }),
 });
 
-/** Protobuf form of a mnemonic key file. Throws `MissingFogDetails`. */
+/** Encodes a mnemonic key file as protobuf. Throws `MissingFogDetails`. */
 export function encodeMnemonicAccount(file: MnemonicKeyFile): Uint8Array {
   const fog = checkedFog(file.fog);
   return mnemonicRecord.encode({
@@ -22,14 +22,17 @@ export function encodeMnemonicAccount(file: MnemonicKeyFile): Uint8Array {
   });
 }
 
-/** Throws `Encode` for what is no such message, `NoMnemonic`, `InvalidMnemonic`, `NoAccountIndex`. */
+/**
+ * Decodes a mnemonic key file from protobuf. Throws `Encode` if the message is malformed, and `NoMnemonic`,
+ * `InvalidMnemonic` or `NoAccountIndex` if its fields are invalid.
+ */
 export function decodeMnemonicAccount(bytes: Uint8Array): MnemonicKeyFile {
   let record: MnemonicRecord;
   try {
     record = mnemonicRecord.decode(bytes);
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    throw new AccountError("Encode", "the bytes are no mnemonic account", { cause });
+    throw new AccountError("Encode", "the data is not a valid mnemonic account", { cause });
   }
   return mnemonicKeyFile(record);
 }

@@ -24,14 +24,14 @@ describe("mnemonics", () => {
     }
   });
 
-  test("white space is normalised before the checksum and before key derivation", () => {
+  test("whitespace is normalized before the checksum and before key derivation", () => {
     const mnemonic = generateMnemonic((length) => new Uint8Array(length).fill(9));
     const spaced = `\n  ${mnemonic.replaceAll(" ", " \t ")} \r\n`;
     expect(mnemonicEntropy(spaced)).toEqual(mnemonicEntropy(mnemonic));
     expect(mnemonicSeed(spaced)).toEqual(mnemonicSeed(mnemonic));
   });
 
-  test("any text is decoded or refused with a typed error", () => {
+  test("any string is decoded or rejected with a typed error", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         expect(() => mnemonicEntropy(text)).toThrow(AccountError);
@@ -39,13 +39,13 @@ describe("mnemonics", () => {
     );
   });
 
-  test("words are found by how they begin, as people type it", () => {
+  test("words can be looked up by prefix for autocompletion", () => {
     expect(mnemonicWords()).toHaveLength(2048);
     expect(mnemonicWords(" Zeb")).toEqual(["zebra"]);
     expect(mnemonicWords("zebras")).toEqual([]);
   });
 
-  test("entropy of another length is refused", () => {
+  test("entropy of an unsupported length is rejected", () => {
     for (const length of [0, 15, 17, 33, 64]) {
       expect(() => mnemonicFromEntropy(new Uint8Array(length))).toThrow(
         expect.objectContaining({ code: "MnemonicSize" }),

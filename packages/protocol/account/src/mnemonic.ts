@@ -4,15 +4,17 @@ import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { AccountError } from "./error.ts";
 import { readPhrase } from "./phrase.ts";
 
-/** Entropy lengths (bytes) that BIP-39 knows; 32 makes the usual 24 words. */
+/** The entropy lengths that BIP-39 supports, in bytes. 32 bytes produce the usual 24 words. */
 export const MNEMONIC_ENTROPY_LENGTHS: readonly number[] = [16, 20, 24, 28, 32];
 
-/** A new phrase of 24 English words. */
+/** Generates a random recovery phrase of 24 English words. */
 export function generateMnemonic(random: RandomBytes = systemRandom): string {
   return mnemonicFromEntropy(random(32));
 }
 
-/** The phrase of 16, 20, 24, 28 or 32 bytes of entropy. Throws `MnemonicSize`. */
+/**
+ * Returns the recovery phrase for 16, 20, 24, 28 or 32 bytes of entropy. Throws `MnemonicSize` for any other length.
+ */
 export function mnemonicFromEntropy(entropy: Uint8Array): string {
   if (!MNEMONIC_ENTROPY_LENGTHS.includes(entropy.length)) {
     throw new AccountError(
@@ -26,30 +28,39 @@ export function mnemonicFromEntropy(entropy: Uint8Array): string {
   return entropyToMnemonic(entropy, wordlist);
 }
 
-/** The words that phrases are made of, of which there are 2,048: those that begin so, for completing what somebody types. */
+/** Returns the words in the 2,048-word BIP-39 list that start with `prefix`. Use it for autocompletion. */
 export function mnemonicWords(prefix = ""): readonly string[] {
   const beginning = prefix.trim().toLowerCase();
   return wordlist.filter((word) => word.startsWith(beginning));
 }
 
-/** The entropy of a phrase in any of the forms in which people keep it (`readPhrase`). Throws `InvalidMnemonic`. */
+/** Returns the entropy of a recovery phrase, in any format that `readPhrase` accepts. Throws `InvalidMnemonic`. */
 export function mnemonicEntropy(mnemonic: string): Uint8Array {
   return readPhrase(mnemonic).entropy;
 }
 
-/** BIP-39 seed (64 bytes) of a phrase; the passphrase is always empty. Throws `InvalidMnemonic`. */
+/**
+ * Returns the 64-byte BIP-39 seed of a recovery phrase. The BIP-39 passphrase is always empty. Throws
+ * `InvalidMnemonic`.
+ */
 export function mnemonicSeed(mnemonic: string): Uint8Array {
   return mnemonicToSeedSync(normalizeMnemonic(mnemonic));
 }
 
-/** The same by the platform's own cryptography, where it has any: browsers need a twentieth of the time. Rejects as that throws. */
+/**
+ * Derives the same seed as `mnemonicSeed`, using Web Crypto if it is available, which is about 20 times faster in
+ * browsers. Rejects with `InvalidMnemonic`.
+ */
 export async function deriveMnemonicSeed(mnemonic: string): Promise<Uint8Array> {
   const phrase = normalizeMnemonic(mnemonic);
   const isOffered = globalThis.crypto?.subtle !== undefined;
   return isOffered ? mnemonicToSeedWebcrypto(phrase) : mnemonicToSeedSync(phrase);
 }
 
-/** A phrase in the one form that other software takes: small letters, single spaces. Throws `InvalidMnemonic`. */
+/**
+ * Returns a recovery phrase in the canonical form that other software accepts: lowercase words separated by single
+ * spaces. Throws `InvalidMnemonic`.
+ */
 export function normalizeMnemonic(mnemonic: string): string {
   return readPhrase(mnemonic).text;
 }

@@ -13,7 +13,7 @@ const ofEntropy = AccountKey.fromRootEntropy(entropy);
 const spki = Uint8Array.of(0x30, 0x03, 0xff, 0xfe, 0xfd);
 const fog = { reportUrl: "fog://fog.example", reportId: "", authoritySpki: spki };
 
-/** Keys as full-service writes them: protobuf messages in hex. */
+/** Keys in full-service's format: hex-encoded protobuf messages. */
 function accountKey({ viewPrivateKey, spendPrivateKey }: AccountKey, spkiText = ""): object {
   return {
     view_private_key: `0a20${bytesToHex(viewPrivateKey.toBytes())}`,
@@ -42,13 +42,13 @@ function refusalOf(file: unknown, options?: KeyFileOptions): AccountError {
     if (error instanceof AccountError) return error;
     throw error;
   }
-  throw new Error("the file was taken");
+  throw new Error("expected the file to be rejected");
 }
 
 describe("parseKeyFile", () => {
   test.each<[string, unknown, AccountKey]>([
     [
-      "the export of full-service's command line",
+      "an export from full-service's command line",
       {
         account_id: "00".repeat(32),
         account_name: "Alice",
@@ -61,18 +61,18 @@ describe("parseKeyFile", () => {
       ofPhrase,
     ],
     [
-      "such an export of an older account",
+      "a command-line export of a legacy account",
       { root_entropy: bytesToHex(entropy), name: "Alice", account_key: accountKey(ofEntropy) },
       ofEntropy,
     ],
     [
-      "the answer of full-service to export_account_secrets",
+      "full-service's response to export_account_secrets",
       { method: "export_account_secrets", result: { account_secrets: secrets }, jsonrpc: "2.0", id: 1 },
       ofPhrase,
     ],
-    ["the secrets in that answer", secrets, ofPhrase],
+    ["the secrets from that response", secrets, ofPhrase],
     [
-      "the secrets of an older account",
+      "the secrets of a legacy account",
       {
         ...secrets,
         entropy: bytesToHex(entropy),
@@ -83,12 +83,12 @@ describe("parseKeyFile", () => {
       ofEntropy,
     ],
     [
-      "an account with Fog, its authority in base64",
+      "a Fog account with a base64 authority key",
       { ...secrets, account_key: accountKey(ofPhrase, btoa(String.fromCharCode(...spki))) },
       ofPhrase.withFog(fog),
     ],
     [
-      "an account with Fog, its authority in hex",
+      "a Fog account with a hex authority key",
       { ...secrets, account_key: accountKey(ofPhrase, bytesToHex(spki)) },
       ofPhrase.withFog(fog),
     ],
@@ -98,14 +98,14 @@ describe("parseKeyFile", () => {
       AccountKey.fromMnemonic(mnemonic, 3),
     ],
     [
-      "names in another writing",
+      "field names in a different case style",
       { Mnemonic: mnemonic, accountIndex: 3, "fog-report-url": "" },
       AccountKey.fromMnemonic(mnemonic, 3),
     ],
-    ["a phrase of mobilecoind", { mnemonic }, ofPhrase],
-    ["an entropy of mobilecoind", { entropy: bytesToHex(entropy) }, ofEntropy],
+    ["a phrase from mobilecoind", { mnemonic }, ofPhrase],
+    ["entropy from mobilecoind", { entropy: bytesToHex(entropy) }, ofEntropy],
     [
-      "the keys that mobilecoind makes of it",
+      "the keys that mobilecoind derives from entropy",
       {
         view_private_key: bytesToHex(ofEntropy.viewPrivateKey.toBytes()),
         spend_private_key: bytesToHex(ofEntropy.spendPrivateKey.toBytes()),
@@ -114,12 +114,12 @@ describe("parseKeyFile", () => {
     ],
     ["a phrase as text", `  1. ${mnemonic.toUpperCase().replaceAll(" ", "\n2. ")}\n`, ofPhrase],
     [
-      "a phrase with its account, as in TOML",
+      "a phrase with its account index, as in TOML",
       `mnemonic = "${mnemonic}"\naccount_index = 3\n`,
       AccountKey.fromMnemonic(mnemonic, 3),
     ],
     [
-      "an entropy as text, as the desktop wallet shows it",
+      "entropy as text, as the desktop wallet shows it",
       ` ${bytesToHex(entropy).toUpperCase()}\r\n`,
       ofEntropy,
     ],
@@ -128,7 +128,7 @@ describe("parseKeyFile", () => {
     expect(account.equals(expected)).toBe(true);
   });
 
-  test("takes the account that is asked for, unless the file is of another", () => {
+  test("uses the requested account index unless the file specifies a different one", () => {
     expect(parseKeyFile(mnemonic, { accountIndex: 3 })).toMatchObject({ accountIndex: 3 });
     expect(parseKeyFile(JSON.stringify({ mnemonic }), { accountIndex: 3 })).toMatchObject({
       accountIndex: 3,
@@ -137,73 +137,78 @@ describe("parseKeyFile", () => {
     expect(parseKeyFile(JSON.stringify(ofAccount1), { accountIndex: 1 })).toMatchObject({ accountIndex: 1 });
     expect(refusalOf(ofAccount1, { accountIndex: 3 })).toMatchObject({
       code: "AccountIndex",
-      message: "the file is of account 1 of its phrase, and asked for is 3",
+      message: "the file is for account 1 of its phrase, but account 3 was requested",
     });
     expect(refusalOf({ entropy: bytesToHex(entropy) }, { accountIndex: 0 }).code).toBe("AccountIndex");
-    // The keys beside the phrase are those of its first account.
+    // The keys stored with the phrase belong to its first account.
     expect(refusalOf(secrets, { accountIndex: 3 }).code).toBe("Key");
   });
 
   test.each<[string, unknown, string, RegExp]>([
-    ["an empty file", "\r\n", "Json", /nothing in this file/],
-    ["another text", "-----BEGIN PRIVATE KEY-----", "Json", /neither a key file.*nor a recovery phrase/],
-    ["an empty record", {}, "NoMnemonic", /no secret/],
-    ["a record with nothing in it", { mnemonic: null }, "NoMnemonic", /no secret/],
+    ["an empty file", "\r\n", "Json", /the file is empty/],
+    [
+      "unrelated text",
+      "-----BEGIN PRIVATE KEY-----",
+      "Json",
+      /neither a JSON key file nor a recovery phrase/,
+    ],
+    ["an empty record", {}, "NoMnemonic", /no account secret/],
+    ["a record with only null fields", { mnemonic: null }, "NoMnemonic", /no account secret/],
     ["an array", [{}], "Json", /the document is not a map but a list/],
     [
-      "an account that can only look",
+      "a view-only account",
       { view_account_key: {}, view_private_key: "07".repeat(32) },
       "NoMnemonic",
       /view-only/,
     ],
     ["a phrase of another type", { mnemonic: 5 }, "Json", /column 2: mnemonic is not a text but a number/],
     [
-      "a phrase that is none",
+      "an invalid phrase",
       { mnemonic: "abandon", account_index: 0 },
       "InvalidMnemonic",
-      /no recovery phrase/,
+      /not a recovery phrase/,
     ],
-    ["a misspelt index", { mnemonic, acount_index: 3 }, "Json", /has acount_index; is account_index meant\?/],
-    ["an index below 0", { mnemonic, account_index: -1 }, "Json", /account_index is not of 0\.\.4294967295/],
     [
-      "an address of Fog of another type",
-      { mnemonic, fog_report_url: 1 },
+      "a misspelled index",
+      { mnemonic, acount_index: 3 },
       "Json",
-      /fog_report_url is not a text/,
+      /unknown field acount_index; did you mean account_index\?/,
     ],
+    ["an index below 0", { mnemonic, account_index: -1 }, "Json", /account_index is not of 0\.\.4294967295/],
+    ["a Fog URL of the wrong type", { mnemonic, fog_report_url: 1 }, "Json", /fog_report_url is not a text/],
     [
-      "bytes that are none",
+      "an invalid byte array",
       { mnemonic, fog_authority_spki: [256] },
       "Json",
       /fog_authority_spki\[0\] is not a byte/,
     ],
-    ["an entropy that is too short", { root_entropy: [1] }, "Json", /root_entropy has 1 bytes instead of 32/],
+    ["entropy that is too short", { root_entropy: [1] }, "Json", /root_entropy has 1 bytes instead of 32/],
     [
-      "an entropy that is no hex",
+      "entropy that is not hex",
       { entropy: "secretsecret" },
       "Json",
-      /entropy is neither an array of bytes nor hex/,
+      /entropy must be a byte array or a hex string/,
     ],
     [
-      "a way of derivation made later",
+      "an unknown key derivation version",
       { mnemonic, key_derivation_version: "3" },
       "Json",
-      /version 3; known are 1 and 2/,
+      /version 3: expected 1 or 2/,
     ],
     [
-      "keys that are none",
+      "invalid keys",
       { view_private_key: "ff".repeat(32), spend_private_key: "ff".repeat(32) },
       "Key",
-      /are none/,
+      /invalid private key/,
     ],
     [
-      "keys of another account",
+      "keys from a different account",
       { ...secrets, account_key: accountKey(ofEntropy) },
       "Key",
-      /belong to another account/,
+      /do not match its recovery phrase or entropy/,
     ],
     [
-      "JSON with a slip",
+      "JSON with a syntax error",
       `{"mnemonic": "${mnemonic}",\n}`,
       "Json",
       /^line 1, column \d+: a comma stands before/,
@@ -211,7 +216,7 @@ describe("parseKeyFile", () => {
   ])("refuses %s", (_, file, code, message) => {
     const error = refusalOf(file);
     expect(error).toMatchObject({ code, message: expect.stringMatching(message) });
-    // Nothing of a secret is repeated.
+    // The message never quotes a secret.
     expect(`${error.message}${String(error.cause)}`).not.toMatch(/secretsecret|agree|addict/);
   });
 });

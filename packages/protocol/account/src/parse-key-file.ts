@@ -10,42 +10,46 @@ import type { AccountPrivateKeys } from "./slip10.ts";
 
 export interface KeyFileOptions {
   /**
-   * The account of the phrase that is wanted. A file that names another one, or has no phrase, is refused. Unless given,
-   * it is the file's, and the first one (0) where the file names none.
+   * The index of the account to derive from the phrase. A file that specifies a different index, or has no phrase, is
+   * rejected. Defaults to the index in the file, or to 0 if the file has none.
    */
   readonly accountIndex?: number | undefined;
 }
 
 /**
- * Reads an account from a key file of either form, from what other wallets export (full-service, its command line and its
- * signer, mobilecoind), or from a phrase as text.
+ * Parses an account from a key file in either format, from another wallet's export (full-service, its command line and
+ * signer, or mobilecoind), or from a plain-text recovery phrase.
  *
- * @throws AccountError `Json` for what is no such file, with line and column where it is JSON; `NoMnemonic` for a file
- * without a secret, `InvalidMnemonic`, `AccountIndex` for a file of another account than the wanted, `Key` for keys that
- * are none or belong to another account than the phrase beside them
+ * @throws AccountError `Json` if the format is not recognized. For JSON input, the message includes the line and
+ * column.
+ * @throws AccountError `NoMnemonic` if the file has no secret, or `InvalidMnemonic` if its phrase is invalid.
+ * @throws AccountError `AccountIndex` if the file is for a different account than the requested one.
+ * @throws AccountError `Key` if the keys are invalid or do not match the phrase in the same file.
  */
 export function parseKeyFile(text: string, options: KeyFileOptions = {}): KeyFile {
   const file = text.includes("{") ? readRecord(text, options) : readSecretAlone(text, options);
   const { accountIndex } = options;
   if (accountIndex !== undefined && file.kind !== "mnemonic") {
-    throw otherAccount("the file has no phrase to make other accounts from; leave the account index out");
+    throw otherAccount(
+      "the file has no recovery phrase to derive other accounts from; omit the account index",
+    );
   }
   return file;
 }
 
-/** The account index that stands beside a phrase, as in YAML and TOML. */
+/** Matches an account index written next to a phrase, as in YAML or TOML. */
 const ACCOUNT_INDEX = /account[ _-]?index["']?\s*[:=]\s*["']?(\d{1,9})(?!\d)/i;
 
 function readSecretAlone(text: string, { accountIndex: wanted }: KeyFileOptions): KeyFile {
   const hex = withoutBlanks(text);
-  if (hex === "") throw new AccountError("Json", "there is nothing in this file");
+  if (hex === "") throw new AccountError("Json", "the file is empty");
   if (/^[0-9a-fA-F]{64}$/.test(hex)) return { kind: "rootEntropy", rootEntropy: hexToBytes(hex) };
   const told = ACCOUNT_INDEX.exec(text)?.[1];
   try {
     return ofPhrase(text, told === undefined ? undefined : Number(told), wanted);
   } catch (error) {
     if (!isNoPhrase(error)) throw error;
-    throw new AccountError("Json", "this is neither a key file, which is JSON, nor a recovery phrase");
+    throw new AccountError("Json", "the file is neither a JSON key file nor a recovery phrase");
   }
 }
 
@@ -68,19 +72,21 @@ function readRecord(text: string, options: KeyFileOptions): KeyFile {
   return file;
 }
 
-/** The account of a phrase that its file tells, or that is wanted. */
+/** Returns the key file for a phrase, using the stored account index or else the requested one. */
 function ofPhrase(mnemonic: string, told: number | undefined, wanted: number | undefined): KeyFile {
   if (told !== undefined && wanted !== undefined && told !== wanted) {
-    throw otherAccount(`the file is of account ${told} of its phrase, and asked for is ${wanted}`);
+    throw otherAccount(`the file is for account ${told} of its phrase, but account ${wanted} was requested`);
   }
   return mnemonicKeyFile({ mnemonic, accountIndex: told ?? wanted ?? 0 });
 }
 
-/** What the account's keys are made from, or the keys where the file has nothing else. */
+/**
+ * Returns the secret from which the account's keys are derived, or the keys themselves if the file has nothing else.
+ */
 function secretOf(record: KeyRecord, { accountIndex: wanted }: KeyFileOptions): KeyFile {
   const version = fieldOf(record, "keyDerivationVersion");
   if (version !== undefined && version !== 1 && version !== 2) {
-    throw new AccountError("Json", `the file is of key derivation version ${version}; known are 1 and 2`);
+    throw new AccountError("Json", `unsupported key derivation version ${version}: expected 1 or 2`);
   }
   const entropy = fieldOf(record, "entropy");
   const mnemonic =
@@ -94,12 +100,12 @@ function secretOf(record: KeyRecord, { accountIndex: wanted }: KeyFileOptions): 
   if (fieldOf(record, "viewPrivateKey") !== undefined) {
     throw new AccountError(
       "NoMnemonic",
-      "the file is of a view-only account: it can look at the money and not spend it",
+      "the file is for a view-only account, which can see funds but cannot spend them",
     );
   }
   throw new AccountError(
     "NoMnemonic",
-    "the file holds no secret of an account: no phrase, no entropy and no keys",
+    "the file has no account secret: expected a recovery phrase, entropy or private keys",
   );
 }
 
@@ -111,10 +117,7 @@ function privateKeysOf(record: KeyRecord): AccountPrivateKeys | undefined {
     return { viewPrivateKey: Scalar.fromBytes(view), spendPrivateKey: Scalar.fromBytes(spend) };
   } catch (cause) {
     if (!(cause instanceof CurveError)) throw cause;
-    throw new AccountError(
-      "Key",
-      "the private keys of the file are none: a digit may be missing or mistyped",
-    );
+    throw new AccountError("Key", "invalid private key in key file: check for a missing or mistyped digit");
   }
 }
 
@@ -123,7 +126,7 @@ function requireSameKeys(file: KeyFile, told: AccountPrivateKeys | undefined): v
   const made = accountKeyOfKeyFile(file);
   const isSame = (name: keyof AccountPrivateKeys) => equalBytes(made[name].toBytes(), told[name].toBytes());
   if (isSame("viewPrivateKey") && isSame("spendPrivateKey")) return;
-  throw new AccountError("Key", "the keys of the file belong to another account than the secret beside them");
+  throw new AccountError("Key", "the private keys in the file do not match its recovery phrase or entropy");
 }
 
 function otherAccount(reason: string): AccountError {

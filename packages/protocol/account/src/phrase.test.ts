@@ -11,7 +11,10 @@ const numbered = (write: (word: string, number: number) => string): string =>
 const fullWidth = (text: string): string =>
   text.replace(/[!-~]/g, (character) => String.fromCharCode(character.charCodeAt(0) + 0xfee0));
 
-/** A table of so many columns that is read line by line, with numbers running down the columns. */
+/**
+ * Formats the phrase as a table with this many columns. The numbers run down the columns, but the text is read row by
+ * row.
+ */
 function inColumns(columns: number): string {
   const rows = WORDS.length / columns;
   const cell = (row: number, column: number) => {
@@ -30,16 +33,16 @@ function refusalOf(text: string): AccountError {
     if (error instanceof AccountError) return error;
     throw error;
   }
-  throw new Error("the phrase was taken");
+  throw new Error("expected the phrase to be rejected");
 }
 
 describe("readPhrase", () => {
   test.each<[string, string]>([
-    ["as it is", TWENTY_FOUR],
-    ["in capitals", TWENTY_FOUR.toUpperCase()],
-    ["with a capital, as telephones begin a text", `A${TWENTY_FOUR.slice(1)}`],
-    ["in capitals of a Turkish keyboard", TWENTY_FOUR.toLocaleUpperCase("tr")],
-    ["with spaces and line ends", `\r\n  ${TWENTY_FOUR.replaceAll(" ", " \t\r\n")}\n\n`],
+    ["in canonical form", TWENTY_FOUR],
+    ["in uppercase", TWENTY_FOUR.toUpperCase()],
+    ["with its first letter capitalized by a phone keyboard", `A${TWENTY_FOUR.slice(1)}`],
+    ["in Turkish uppercase", TWENTY_FOUR.toLocaleUpperCase("tr")],
+    ["with extra spaces and line breaks", `\r\n  ${TWENTY_FOUR.replaceAll(" ", " \t\r\n")}\n\n`],
     ["with no-break spaces", TWENTY_FOUR.replaceAll(" ", "\u00a0")],
     ["numbered, as wallets show it", numbered((word, i) => `${String(i).padEnd(4)}${word.toUpperCase()}`)],
     ["numbered with points", numbered((word, i) => `${i}. ${word}`)],
@@ -49,57 +52,57 @@ describe("readPhrase", () => {
       "numbered in emoji",
       numbered((word, i) => `${[...String(i)].map((d) => `${d}\ufe0f\u20e3`).join("")} ${word}`),
     ],
-    ["with numbers behind", numbered((word, i) => `${word} ${i}`)],
+    ["with a number after each word", numbered((word, i) => `${word} ${i}`)],
     ["numbered in three columns", inColumns(3)],
     ["with a label for each word", numbered((word, i) => `Word ${i}: ${word}`)],
     ["with a label and a number for each word", numbered((word, i) => `Word ${i}\n${word}`)],
     ["with a label", `Recovery phrase: ${TWENTY_FOUR}`],
-    ["as a variable of a shell", `export PHRASE='${TWENTY_FOUR}'`],
+    ["as a shell variable", `export PHRASE='${TWENTY_FOUR}'`],
     ["under a title", `MobileCoin, recovery phrase\r\n\r\n${TWENTY_FOUR}`],
     ["among remarks", `# Alice's wallet, 2025-05-01\n${numbered((word) => word)}\n--\nalice@example.com`],
-    ["with the colours of a terminal", WORDS.map((word) => `\u001b[1;32m${word}\u001b[0m`).join(" ")],
+    ["with terminal color codes", WORDS.map((word) => `\u001b[1;32m${word}\u001b[0m`).join(" ")],
     ["with commas", WORDS.join(",")],
-    ["as a list of JSON", JSON.stringify(WORDS)],
+    ["as a JSON array", JSON.stringify(WORDS)],
     ["with typographic quotation marks", `“${TWENTY_FOUR}”`],
     ["with hyphens", WORDS.join("-")],
     ["with a byte-order mark", `\ufeff${TWENTY_FOUR}`],
     ["with an invisible character before it", `\u200b${TWENTY_FOUR}`],
     ["with invisible characters in it", WORDS.join(" \u2060").replace("e", "e\u00ad")],
-    ["with invisible characters alone between words", WORDS.join("\u200b")],
+    ["with only invisible characters between words", WORDS.join("\u200b")],
     ["in full width", fullWidth(numbered((word, i) => `${i} ${word}`))],
-    ["with ligatures of a PDF file", TWENTY_FOUR.replaceAll("fi", "ﬁ")],
+    ["with ligatures from a PDF file", TWENTY_FOUR.replaceAll("fi", "ﬁ")],
     [
-      "as stamped on a plate, four letters a word",
+      "abbreviated to four letters per word, as on a steel backup plate",
       WORDS.map((word) => word.slice(0, 4).toUpperCase()).join(" "),
     ],
   ])("reads a phrase %s", (_, text) => {
     expect(readPhrase(text).text).toBe(TWENTY_FOUR);
   });
 
-  test("names a wrong word, its place and the word that was meant, and no other", () => {
+  test("reports an incorrect word with its position and a suggestion, and quotes no other word", () => {
     const error = refusalOf(`${"abandon ".repeat(23)}arts`);
     expect(error).toMatchObject({ code: "InvalidMnemonic" });
-    expect(error.message).toMatch(/word 24 .*"arts".*: perhaps art$/);
+    expect(error.message).toMatch(/word 24 .*"arts".*: try art$/);
     expect(error.message).not.toContain("abandon");
     expect(error).not.toHaveProperty("cause");
     expect(refusalOf(TWENTY_FOUR.replace(WORDS[4]!, "qqqq")).message).toMatch(
-      /word 5 .*"qqqq".*written down$/,
+      /word 5 .*"qqqq".*check it against your backup$/,
     );
-    expect(refusalOf(`My savings\n${"abandon ".repeat(23)}arts`).message).toMatch(/word 24 .*perhaps art$/);
+    expect(refusalOf(`My savings\n${"abandon ".repeat(23)}arts`).message).toMatch(/word 24 .*try art$/);
     expect(refusalOf(numbered((word, i) => `${i} ${i === 13 ? "fibre" : word}`)).message).toMatch(
-      /word 13 .*perhaps fiber$/,
+      /word 13 .*try fiber$/,
     );
   });
 
-  test("says what is wrong where all words are known", () => {
+  test("explains the problem if all words are in the list", () => {
     const missing = refusalOf(WORDS.slice(1).join(" "));
     expect(missing.message).toMatch(/has 23 words/);
     const swapped = refusalOf("winner legal thank year wave sausage worth useful legal winner thank yellow");
-    expect(swapped.message).toMatch(/checksum does not match.*changed places/);
+    expect(swapped.message).toMatch(/checksum does not match.*swapped/);
     for (const { message } of [missing, swapped]) expect(message).not.toMatch(/winner|cram/);
   });
 
-  test("repeats nothing of a text that is no phrase", () => {
+  test("quotes nothing from text that is not a phrase", () => {
     for (const text of [
       "",
       "hunter2 correct horse battery",
@@ -107,11 +110,11 @@ describe("readPhrase", () => {
       `${WORDS.slice(0, 12).join(" ")} Secretword ${"x y z ".repeat(6)}`,
       "abandon ".repeat(10_000),
     ]) {
-      expect(refusalOf(text).message).toMatch(/^this is no recovery phrase/);
+      expect(refusalOf(text).message).toMatch(/^not a recovery phrase/);
     }
   });
 
-  test("reads or refuses any text with a typed error", () => {
+  test("parses any string or rejects it with a typed error", () => {
     const noisy = fc.array(fc.oneof(fc.constantFrom(...WORDS), fc.string({ unit: "binary" })), {
       maxLength: 30,
     });

@@ -3,30 +3,36 @@ import { mnemonicToEntropy } from "@scure/bip39";
 import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { AccountError } from "./error.ts";
 
-/** Characters of a text that are looked at: 24 words with numbers, signs and line breaks have a few hundred. */
+/**
+ * The maximum input length, in characters. A 24-word phrase with numbers, punctuation and line breaks has a few
+ * hundred.
+ */
 const MAX_PHRASE_LENGTH = 10_000;
 
-/** Letters by which every word of the list is known; plates of steel have no room for more. */
+/**
+ * The prefix length that uniquely identifies every word in the list. Steel backup plates store only this many letters.
+ */
 const ABBREVIATION_LENGTH = 4;
 
 const WORDS: ReadonlySet<string> = new Set(wordlist);
 const PHRASE_LENGTHS: readonly number[] = [12, 15, 18, 21, 24];
 
 const NO_PHRASE =
-  "this is no recovery phrase: it takes 12, 15, 18, 21 or 24 English BIP-39 words with a matching checksum";
+  "not a recovery phrase: expected 12, 15, 18, 21 or 24 English BIP-39 words with a valid checksum";
 
 export interface Phrase {
-  /** The words in small letters with one space between them, as they enter the key derivation. */
+  /** The lowercase words separated by single spaces, as used for key derivation. */
   readonly text: string;
   readonly entropy: Uint8Array;
 }
 
 /**
- * Reads a recovery phrase as people keep it: in any letter case, numbered (in columns too), with commas, quotation marks
- * and line breaks, labelled, under a title, with the invisible characters of messengers and web pages, or cut to four letters a word.
+ * Parses a recovery phrase in the formats in which people store it. The phrase may be in any letter case, numbered
+ * (including in columns), labeled, under a title, or abbreviated to four letters per word. It may contain commas,
+ * quotation marks, line breaks, and the invisible characters that messaging apps and web pages insert.
  *
- * A refusal names a single wrong word, its place and the nearest words; it repeats no other, and nothing at all of a text
- * that is no phrase, which may be another secret.
+ * An error message quotes at most one incorrect word, with its position and the closest valid words. It quotes nothing
+ * from text that is not a phrase, because that text could be a different secret.
  *
  * @throws AccountError `InvalidMnemonic`
  */
@@ -37,12 +43,12 @@ export function readPhrase(text: string): Phrase {
     const entropy = entropyOf(words);
     if (entropy !== undefined) return { text: words.join(" "), entropy };
   }
-  // The reading with the most words of the list is what was meant.
+  // The interpretation with the fewest unknown words is the most likely one.
   const [likeliest = []] = readings.toSorted((a, b) => countUnknown(a) - countUnknown(b));
   throw explain(likeliest);
 }
 
-/** Whether `readPhrase` refused a text as another kind of text, and not as a phrase with mistakes. */
+/** Returns whether `readPhrase` rejected the input as unrelated text, as opposed to a phrase with mistakes. */
 export function isNoPhrase(error: unknown): boolean {
   return error instanceof AccountError && error.message === NO_PHRASE;
 }
@@ -56,9 +62,9 @@ function entropyOf(words: readonly string[]): Uint8Array | undefined {
   }
 }
 
-/** The ways to read a text, the plainest first. The checksum tells which of them was meant. */
+/** Returns the possible interpretations of the text, simplest first. The checksum identifies the intended one. */
 function readingsOf(text: string): readonly (readonly string[])[] {
-  // Compatibility forms: letters and digits of full width, in circles and as ligatures; Turkish forms of i.
+  // Normalize full-width and circled characters, ligatures, and the Turkish forms of i.
   const marked = withoutColours(text).normalize("NFKD");
   const plain = marked.replace(/\p{M}/gu, "").toLowerCase().replaceAll("ı", "i");
   const joined = plain.replace(/\p{Cf}/gu, "");
@@ -66,11 +72,14 @@ function readingsOf(text: string): readonly (readonly string[])[] {
   const bare = withoutLabels(joined);
   const readings = [joined, parted, bare].map(wordsOf);
   const noted = wordsOf(withoutNotes(bare));
-  // Of other lengths it could be what mistakes have left of a longer phrase.
+  // Any other length could be the remainder of a longer phrase that has mistakes.
   return noted.length === 12 || noted.length === 24 ? [...readings, noted] : readings;
 }
 
-/** The text without "word" before numbers, and what stands before a colon or = in each line, unless that is a number alone. */
+/**
+ * Removes labels: "word" before a number, and the text before a colon or equals sign on each line, unless that text is
+ * only a number.
+ */
 function withoutLabels(text: string): string {
   const lines = text.split("\n").map((line) => {
     const sign = line.search(/[:=]/);
@@ -79,7 +88,9 @@ function withoutLabels(text: string): string {
   return lines.join("\n").replace(/\bword(?=\s*[0-9])/g, "");
 }
 
-/** The text without lines of mostly other words before and after the phrase: titles, remarks, signatures. */
+/**
+ * Removes the lines before and after the phrase that are mostly non-BIP-39 words, such as titles, notes and signatures.
+ */
 function withoutNotes(text: string): string {
   const lines = text.split("\n");
   const isOfPhrase = (line: string) => {
@@ -89,7 +100,7 @@ function withoutNotes(text: string): string {
   return lines.slice(lines.findIndex(isOfPhrase), lines.findLastIndex(isOfPhrase) + 1).join("\n");
 }
 
-/** The words in the order of their numbers, where each has one, else in the order of the text. */
+/** Returns the words in numbered order if every word has a number, and otherwise in the order in which they appear. */
 function wordsOf(text: string): readonly string[] {
   const parts = [...text.matchAll(/\p{L}+|[0-9]+/gu)].map(([part]) => part);
   const words = parts.filter((part) => !/^[0-9]/.test(part));
@@ -103,7 +114,10 @@ function wordsOf(text: string): readonly string[] {
   return words.map((_, place) => words[numbers.indexOf(first + place)]!);
 }
 
-/** Whole words for a phrase in which all are abbreviated; one short word among others is a slip. */
+/**
+ * Expands the words of a fully abbreviated phrase. A short word in an unabbreviated phrase is a typo and is left
+ * unchanged.
+ */
 function expanded(words: readonly string[]): readonly string[] {
   if (words.some(({ length }) => length > ABBREVIATION_LENGTH)) return words;
   return words.map((word) => {
@@ -118,28 +132,27 @@ function countUnknown(words: readonly string[]): number {
 
 function explain(words: readonly string[]): AccountError {
   const unknown = countUnknown(words);
-  // What is mostly other words is no phrase with slips in it.
+  // Text with many unknown words is unrelated text, not a phrase with typos.
   if (words.length < 6 || unknown > words.length / 4) return refusal(NO_PHRASE);
   if (unknown > 0) {
     const at = words.findIndex((word) => !WORDS.has(word));
     const word = words[at]!;
     const near = likelyWords(words, at);
-    const advice =
-      near.length === 0 ? "compare it with what was written down" : `perhaps ${near.join(" or ")}`;
-    const others = unknown === 1 ? "" : `; and ${unknown - 1} more behind it`;
+    const advice = near.length === 0 ? "check it against your backup" : `try ${near.join(" or ")}`;
+    const others = unknown === 1 ? "" : `; more unknown words follow (${unknown - 1})`;
     return refusal(`word ${at + 1} of the phrase, "${word}", is not in the BIP-39 list: ${advice}${others}`);
   }
   if (!PHRASE_LENGTHS.includes(words.length)) {
     return refusal(
-      `the phrase has ${words.length} words, and phrases have 12, 15, 18, 21 or 24: compare what was written down`,
+      `the phrase has ${words.length} words, expected 12, 15, 18, 21 or 24: check it against your backup`,
     );
   }
   return refusal(
-    "all words of the phrase are in the BIP-39 list, but its checksum does not match: one is another word than was written down, or two have changed places",
+    "all words are in the BIP-39 list, but the phrase's checksum does not match: check for an incorrect word or two swapped words",
   );
 }
 
-/** Words near a wrong one; where the checksum matches with some of them, those alone. */
+/** Returns suggestions for an incorrect word. If some of them produce a valid checksum, returns only those. */
 function likelyWords(words: readonly string[], at: number): readonly string[] {
   const near = nearestNames(words[at]!, wordlist, 10);
   const matching = near.filter((word) => entropyOf(words.with(at, word)) !== undefined);

@@ -36,7 +36,7 @@ type RequestMember = Tagged<"paymentRequest", ApiPaymentRequest>;
 type PayloadMember = Tagged<"transferPayload", ApiTransferPayload>;
 type GiftCodeMember = Tagged<"txOutGiftCode", ApiTxOutGiftCode>;
 
-/** A member of the wrapper's oneof, told apart by `kind`. */
+/** A member of the wrapper's oneof, discriminated by `kind`. */
 export type PrintableMessage = AddressMember | RequestMember | PayloadMember | GiftCodeMember;
 
 const addressMember = message<AddressMember>("PublicAddress", {
@@ -63,13 +63,13 @@ const payloadMember = message<PayloadMember>("TransferPayload", {
 
 const giftCodeMember = message<GiftCodeMember>("TxOutGiftCode", {
   kind: f.constant("txOutGiftCode"),
-  // A varint: the text of MCIP 32 says fixed64, the implementation does not.
+  // MCIP 32 specifies fixed64, but the reference implementation uses a varint.
   globalIndex: f.uint64(1),
   onetimePrivateKey: f.message(2, apiPrivateKeyCodec, { optional: true }),
   sharedSecret: f.message(3, apiPublicKeyCodec, { optional: true }),
 });
 
-/** printable.PrintableWrapper: at most one content. */
+/** The codec for `printable.PrintableWrapper`, which holds at most one message. */
 export const printableWrapperCodec: Codec<{ readonly wrapper: PrintableMessage | undefined }> = message(
   "PrintableWrapper",
   {

@@ -8,36 +8,39 @@ import type { ApiPaymentRequest, ApiTransferPayload, ApiTxOutGiftCode } from "./
 import type { PublicAddress } from "./public-address.ts";
 import { type ApiPublicAddress, publicAddressFromApi, publicAddressToApi } from "./public-address-codec.ts";
 
-/** A wish to be paid. */
+/** A request for a payment to an address. */
 export interface PaymentRequest {
   readonly address: PublicAddress;
-  /** u64, in the token's smallest unit; 0 leaves the amount open. */
+  /** The amount in the token's smallest unit (u64), or 0 to let the payer choose. */
   readonly value: bigint;
   readonly memo: string;
-  /** u64; 0 is MOB. */
+  /** The token id (u64). MOB is 0. */
   readonly tokenId: bigint;
-  /** u64 of the recipient's choosing, which a payment's memo repeats. */
+  /** An id chosen by the recipient (u64), which the payer includes in the payment's memo. */
   readonly paymentId: bigint;
 }
 
-/** Where the account that holds a transfer comes from. */
+/** The entropy of the account that holds a transfer's funds. */
 export type TransferEntropy =
-  /** 32 bytes; deprecated. */
+  /** Legacy root entropy (32 bytes). Deprecated. */
   | { readonly kind: "rootEntropy"; readonly bytes: Uint8Array }
-  /** Entropy of a BIP-39 phrase, account index 0. */
+  /** The entropy of a BIP-39 phrase. The account index is 0. */
   | { readonly kind: "bip39Entropy"; readonly bytes: Uint8Array };
 
-/** A funded account handed over: its secret, and the output that lies on its subaddress 0. */
+/** A transfer of a funded account: the account's secret, and the output held by its subaddress 0. */
 export interface TransferPayload {
   readonly entropy: TransferEntropy;
-  /** 32 bytes; not checked to be a point. */
+  /** The output's public key (32 bytes). It is not validated as a point. */
   readonly txOutPublicKey: Uint8Array;
   readonly memo: string;
 }
 
-/** A single output handed over: everything needed to spend it, and nothing else of the giver's account. */
+/**
+ * A gift of a single output. It contains everything needed to spend the output, and reveals nothing else about the
+ * sender's account.
+ */
 export interface TxOutGiftCode {
-  /** u64 index of the output in the ledger. */
+  /** The index of the output in the ledger (u64). */
   readonly globalIndex: bigint;
   readonly onetimePrivateKey: Scalar;
   /** The output's shared secret: the 32-byte encoding of a point. */
@@ -54,7 +57,7 @@ const NO_ADDRESS: ApiPublicAddress = {
   fogAuthoritySig: NO_BYTES,
 };
 
-/** The account that a transfer payload hands over. Throws `TransferPayloadEntropy`. */
+/** Returns the account key in a transfer payload. Throws `TransferPayloadEntropy`. */
 export function transferPayloadAccountKey({ entropy }: TransferPayload): AccountKey {
   checkEntropy(entropy);
   return entropy.kind === "rootEntropy"
@@ -131,6 +134,6 @@ function checkEntropy({ kind, bytes }: TransferEntropy): void {
 function badEntropy(): AccountError {
   return new AccountError(
     "TransferPayloadEntropy",
-    "a transfer payload holds either root entropy of 32 bytes or BIP-39 entropy of 16 to 32, and not both",
+    "a transfer payload must contain either 32 bytes of root entropy or 16 to 32 bytes of BIP-39 entropy, but not both",
   );
 }

@@ -29,7 +29,7 @@ function refusal(run: () => unknown, code: string): void {
   expect(run).toThrow(expect.objectContaining({ code }));
 }
 
-/** The code of raw wrapper bytes. */
+/** Returns the printable code for raw wrapper bytes. */
 function codeOf(...bytes: (number | Uint8Array)[]): string {
   return encodeBase58Check(
     concat(...bytes.map((part) => (typeof part === "number" ? Uint8Array.of(part) : part))),
@@ -37,7 +37,7 @@ function codeOf(...bytes: (number | Uint8Array)[]): string {
 }
 
 describe("printable codes", () => {
-  test("the quotable address without Fog, and the burn address (01)", () => {
+  test("match the example address without Fog and the burn address (01)", () => {
     const plain = AccountKey.fromRootEntropy(new Uint8Array(32)).defaultSubaddress;
     expect(encodePrintable({ kind: "publicAddress", address: plain })).toBe(
       "6UEtkm1rieLhuz2wvELPHdGiCb96zNnW856QVeGLvYzE7NhmbG1MxnoSPGqyVfEHDvxzQmaURFpZcxT9TSypVgRVAusr7svtD1TcrYj92Uh",
@@ -88,13 +88,13 @@ describe("printable codes", () => {
         } else {
           expect(decoded).toEqual(content);
         }
-        if (decoded.kind === "unknown") throw new Error("not recognised");
+        if (decoded.kind === "unknown") throw new Error("not recognized");
         expect(encodePrintable(decoded)).toBe(code);
       }),
     );
   });
 
-  test("a request can stand where an address is asked for, other codes cannot", () => {
+  test("a payment request can be used as an address, but other codes cannot", () => {
     const request = { address, value: 0n, memo: "", tokenId: 0n, paymentId: 0n };
     expect(addressOfPrintable(encodePrintable({ kind: "publicAddress", address }))).toEqual(address);
     expect(addressOfPrintable(encodePrintable({ kind: "paymentRequest", request }))).toEqual(address);
@@ -102,7 +102,7 @@ describe("printable codes", () => {
     expect(addressOfPrintable(encodePrintable({ kind: "txOutGiftCode", giftCode }))).toBeUndefined();
   });
 
-  test("what people give is read, whatever their programs have put into it", () => {
+  test("accepts pasted codes with the extra characters that apps insert", () => {
     const code = encodePrintable({ kind: "publicAddress", address });
     const uri = `mob:///b58/${code}`;
     const wrapped = `${code.slice(0, 76)}\r\n${code.slice(76)}`;
@@ -129,7 +129,7 @@ describe("printable codes", () => {
     }
   });
 
-  test("says which character is wrong, and nothing else of a code that may be a secret", () => {
+  test("reports the invalid character and quotes nothing else, because the code may be secret", () => {
     const code = encodePrintable({ kind: "publicAddress", address });
     const refusal = (text: string, message: RegExp) =>
       expect(() => readPrintable(text)).toThrow(
@@ -137,26 +137,26 @@ describe("printable codes", () => {
       );
     refusal(
       `${code.slice(0, 9)}O${code.slice(10)}`,
-      /^character 10 of the code is "O", which base58 does not have/,
+      /^character 10 of the code is "O", which is not valid in base58/,
     );
-    refusal(`${code.slice(0, 9)}…${code.slice(-9)}`, /^the code is shortened/);
+    refusal(`${code.slice(0, 9)}…${code.slice(-9)}`, /^the code is truncated/);
     refusal(code.slice(0, -1), /checksum does not match: a character is missing or mistyped/);
     refusal("mob:///x/abc", /^the mob: URI is not of the form mob:\/\/\/b58\/<code>$/);
     refusal(`${"!".repeat(1_000_000)}a`, /./);
   });
 
-  test("a wrapper with nothing known in it is no error", () => {
-    // Field 15, a message of no bytes.
+  test("accepts a wrapper that has only unknown fields", () => {
+    // Field 15, an empty message.
     expect(decodePrintable(codeOf(0x7a, 0))).toEqual({ kind: "unknown" });
   });
 
-  test("bytes that are no wrapper are", () => {
+  test("rejects bytes that are not a wrapper", () => {
     refusal(() => decodePrintable(codeOf(0x0a, 0x7f, 0)), "Deserialization");
     refusal(() => decodePrintable(codeOf(0x08, 0)), "Deserialization");
     refusal(() => decodePrintable(codeOf(0xff, 0xff)), "Deserialization");
   });
 
-  test("keys of an address must be there and be points", () => {
+  test("requires both address keys to be present and valid points", () => {
     const key = (tag: number, bytes: Uint8Array) =>
       concat(Uint8Array.of((tag << 3) | 2, bytes.length + 2, 0x0a, bytes.length), bytes);
     const wrapped = (...keys: Uint8Array[]) => {
@@ -173,7 +173,7 @@ describe("printable codes", () => {
     );
   });
 
-  test("without a report URL the other Fog fields of a code are dropped", () => {
+  test("drops the other Fog fields if there is no report URL", () => {
     const half = { ...address, fogReportUrl: "" };
     const decoded = decodePrintable(encodePrintable({ kind: "publicAddress", address: half }));
     expect(decoded).toEqual({
@@ -182,12 +182,12 @@ describe("printable codes", () => {
     });
   });
 
-  test("what does not fit is not encoded", () => {
+  test("rejects out-of-range values when encoding", () => {
     const request = { address, value: 2n ** 64n, memo: "", tokenId: 0n, paymentId: 0n };
     refusal(() => encodePrintable({ kind: "paymentRequest", request }), "Serialization");
   });
 
-  test("altered wrappers are decoded or refused with a typed error", () => {
+  test("decodes a modified wrapper or rejects it with a typed error", () => {
     const wrapper = Uint8Array.of(
       0x0a,
       0x48,
@@ -220,7 +220,7 @@ describe("printable codes", () => {
 describe("transfer payloads", () => {
   const base = { txOutPublicKey: point, memo: "" };
 
-  test("hand over the account of their entropy", () => {
+  test("yield the account derived from their entropy", () => {
     const bytes = new Uint8Array(32).fill(3);
     const root: TransferPayload = { ...base, entropy: { kind: "rootEntropy", bytes } };
     expect(transferPayloadAccountKey(root).equals(AccountKey.fromRootEntropy(bytes))).toBe(true);
@@ -230,7 +230,7 @@ describe("transfer payloads", () => {
     ).toBe(true);
   });
 
-  test("hold exactly one entropy of a length that makes an account", () => {
+  test("must contain exactly one entropy value of a valid length", () => {
     const field = (tag: number, bytes: Uint8Array) =>
       concat(Uint8Array.of((tag << 3) | 2, bytes.length), bytes);
     const key = concat(Uint8Array.of(0x12, 34, 0x0a, 32), point);

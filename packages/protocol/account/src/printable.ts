@@ -18,28 +18,28 @@ import {
 import type { PublicAddress } from "./public-address.ts";
 import { publicAddressFromApi, publicAddressToApi } from "./public-address-codec.ts";
 
-/** What a printable code can hold (01 section 2.14). */
+/** The contents of a printable code (01 section 2.14). */
 export type Printable =
   | { readonly kind: "publicAddress"; readonly address: PublicAddress }
   | { readonly kind: "paymentRequest"; readonly request: PaymentRequest }
   | { readonly kind: "transferPayload"; readonly payload: TransferPayload }
   | { readonly kind: "txOutGiftCode"; readonly giftCode: TxOutGiftCode }
-  /** A code of a kind made later than this software, or with nothing in it. */
+  /** An empty code, or a kind of code that is newer than this software. */
   | { readonly kind: "unknown" };
 
-/** The printable code of an address, request, payload or gift code. Throws `Serialization`. */
+/** Encodes an address, payment request, transfer payload or gift code as a printable code. Throws `Serialization`. */
 export function encodePrintable(content: Exclude<Printable, { kind: "unknown" }>): string {
   try {
     return encodeBase58Check(printableWrapperCodec.encode({ wrapper: toMessage(content) }, "wire"));
   } catch (cause) {
-    throw new AccountError("Serialization", "the content does not fit a printable code", { cause });
+    throw new AccountError("Serialization", "the content cannot be encoded as a printable code", { cause });
   }
 }
 
 /**
- * Reads a printable code as programs write it; `readPrintable` takes what people give. Throws `B58`,
- * `InsufficientBytes`, `ChecksumMismatch`, `Deserialization`; `Key` and `TransferPayloadEntropy` for content that is no
- * use.
+ * Decodes an exact printable code. For user input, use `readPrintable`. Throws `B58`, `InsufficientBytes`,
+ * `ChecksumMismatch` or `Deserialization` if the code is malformed, and `Key` or `TransferPayloadEntropy` if its
+ * contents are invalid.
  */
 export function decodePrintable(code: string): Printable {
   const payload = decodeBase58Check(code);
@@ -48,19 +48,22 @@ export function decodePrintable(code: string): Printable {
     wrapper = printableWrapperCodec.decode(payload, { form: "wire" }).wrapper;
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    throw new AccountError("Deserialization", "the code holds no printable wrapper", { cause });
+    throw new AccountError("Deserialization", "the code does not contain a valid printable wrapper", {
+      cause,
+    });
   }
   return wrapper === undefined ? { kind: "unknown" } : fromMessage(wrapper);
 }
 
 /**
- * Reads a printable code as a person gives it: the code or a `mob:` URI of it, with white space, line breaks, invisible
- * characters, and quotation marks or brackets around it. Throws as `decodePrintable`, and `B58` for another URI.
+ * Decodes a printable code or `mob:` URI from user input. Ignores whitespace, line breaks, invisible characters, and
+ * surrounding quotation marks or brackets. Throws the same errors as `decodePrintable`, and `B58` if the URI is
+ * malformed.
  */
 export function readPrintable(text: string): Printable {
-  // Mail programs begin quoted lines with >.
+  // Email clients prefix quoted lines with >.
   const bare = withoutSignsAround(withoutBlanks(text).replaceAll(">", ""));
-  if (bare === "") throw new AccountError("InsufficientBytes", "there is no code here");
+  if (bare === "") throw new AccountError("InsufficientBytes", "the code is empty");
   if (!/^mob:/i.test(bare)) return decodePrintable(bare);
   let code: string;
   try {
@@ -73,8 +76,8 @@ export function readPrintable(text: string): Printable {
 }
 
 /**
- * The address in a code that a wallet is asked to pay to: an address, or a payment request with one. Undefined for
- * codes of other kinds; reads and throws as `readPrintable`.
+ * Returns the recipient's address from an address code or a payment request, or undefined for other kinds of code.
+ * Accepts the same input and throws the same errors as `readPrintable`.
  */
 export function addressOfPrintable(text: string): PublicAddress | undefined {
   const content = readPrintable(text);

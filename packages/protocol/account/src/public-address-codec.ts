@@ -3,7 +3,7 @@ import { type ApiKey, apiPublicKeyCodec, publicKeyFromApi } from "./api-key.ts";
 import { ristrettoPublicCodec } from "./key-codec.ts";
 import type { PublicAddress } from "./public-address.ts";
 
-/** An address as ledger records and `.pub` files hold it; both keys must be points. */
+/** The codec for an address in ledger records and `.pub` files. Both keys must be valid points. */
 export const publicAddressCodec: Codec<PublicAddress> = message<PublicAddress>("PublicAddress", {
   viewPublicKey: f.message(1, ristrettoPublicCodec),
   spendPublicKey: f.message(2, ristrettoPublicCodec),
@@ -12,7 +12,7 @@ export const publicAddressCodec: Codec<PublicAddress> = message<PublicAddress>("
   fogAuthoritySig: f.bytes(5),
 });
 
-/** An address as API messages and printable codes hold it, not yet checked. */
+/** An unvalidated address from an API message or a printable code. */
 export interface ApiPublicAddress {
   readonly viewPublicKey: ApiKey | undefined;
   readonly spendPublicKey: ApiKey | undefined;
@@ -34,7 +34,10 @@ export const apiPublicAddressCodec: Codec<ApiPublicAddress> = message(
   apiPublicAddressFields,
 );
 
-/** Checks both keys. Without a report URL the other Fog fields are dropped (01 section 2.12.3). Throws `Key`. */
+/**
+ * Validates both keys and returns the address. If there is no report URL, the other Fog fields are dropped (01 section
+ * 2.12.3). Throws `Key`.
+ */
 export function publicAddressFromApi(address: ApiPublicAddress): PublicAddress {
   const hasFog = address.fogReportUrl !== "";
   return {

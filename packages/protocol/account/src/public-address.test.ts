@@ -20,7 +20,7 @@ describe("short address hash (01 section 5.3)", () => {
     );
   });
 
-  test("of the burn address", () => {
+  test("matches the known value for the burn address", () => {
     const address = burnAddress();
     expect(bytesToHex(address.viewPublicKey)).toBe(
       "56538fc65c5da5cb667888a80c20da656aa4a3befe8cd6a4b3eba8b57d75db6e",
@@ -31,7 +31,7 @@ describe("short address hash (01 section 5.3)", () => {
     expect(bytesToHex(shortAddressHash(address))).toBe("121f1d80f93043f19ec0c0aee2e8c226");
   });
 
-  test("every field counts, for the hash and for equality", () => {
+  test("every field affects the hash and equality", () => {
     const address = zero.withFog({ ...fog, reportId: "id" }).subaddress(0n);
     const changes: Partial<PublicAddress>[] = [
       { viewPublicKey: address.spendPublicKey },
@@ -49,7 +49,7 @@ describe("short address hash (01 section 5.3)", () => {
   });
 });
 
-test("the text form shows the spend key first, then what there is of Fog", () => {
+test("the log format shows the spend key first and ends with any Fog fields", () => {
   const plain = zero.subaddress(0n);
   const keys = `MOB${bytesToHex(plain.spendPublicKey).toUpperCase()}${bytesToHex(plain.viewPublicKey).toUpperCase()}`;
   expect(describeAddress(plain)).toBe(keys);

@@ -7,21 +7,24 @@ import { bytesToHex, type Digestible, d, digest32, equalBytes } from "@mobilecoi
  * printable base58 address. Copies made by spreading or cloning are plain data: encode them with `encodePrintable`.
  */
 export interface PublicAddress {
-  /** C, 32 bytes. */
+  /** The view public key (32 bytes, `C` in the protocol). */
   readonly viewPublicKey: Uint8Array;
-  /** D, 32 bytes. */
+  /** The spend public key (32 bytes, `D` in the protocol). */
   readonly spendPublicKey: Uint8Array;
-  /** Empty when the recipient uses no Fog. Carried as written: never normalise it. */
+  /**
+   * The Fog report URL, or an empty string if the recipient does not use Fog. Keep it exactly as written, and never
+   * normalize it.
+   */
   readonly fogReportUrl: string;
   readonly fogReportId: string;
-  /** Ristretto signature (64 bytes) over the Fog authority's key; empty without Fog. */
+  /** The 64-byte Ristretto signature of the Fog authority's key. Empty if the recipient does not use Fog. */
   readonly fogAuthoritySig: Uint8Array;
 }
 
-/** Length of a short address hash. */
+/** The length of a short address hash, in bytes. */
 export const SHORT_ADDRESS_HASH_LENGTH = 16;
 
-/** How an address is hashed (01 section 2.13.4). */
+/** The digest schema of an address (01 section 2.13.4). */
 export const publicAddressDigestible: Digestible<PublicAddress> = d.struct<PublicAddress>("PublicAddress", [
   ["view_public_key", d.ristretto],
   ["spend_public_key", d.ristretto],
@@ -30,12 +33,15 @@ export const publicAddressDigestible: Digestible<PublicAddress> = d.struct<Publi
   ["fog_authority_sig", d.bytes, { neverOmit: true }],
 ]);
 
-/** The 16 bytes that stand for an address in memos. Compare with `equalBytes`; print as lower-case hex. */
+/**
+ * Returns the 16-byte hash that identifies an address in memos. Compare it with `equalBytes`, and display it as
+ * lowercase hex.
+ */
 export function shortAddressHash(address: PublicAddress): Uint8Array {
   return digest32("mc-address", publicAddressDigestible, address).slice(0, SHORT_ADDRESS_HASH_LENGTH);
 }
 
-/** Whether two addresses agree in every field. */
+/** Returns whether two addresses are equal in every field. */
 export function addressesEqual(a: PublicAddress, b: PublicAddress): boolean {
   return (
     equalBytes(a.viewPublicKey, b.viewPublicKey) &&
@@ -46,7 +52,10 @@ export function addressesEqual(a: PublicAddress, b: PublicAddress): boolean {
   );
 }
 
-/** Text for logs, not for users: `MOB`, both keys in upper-case hex (spend first), Fog URL and report id. */
+/**
+ * Formats an address for logs: `MOB`, both keys in uppercase hex (spend key first), the Fog URL and the report id. Do
+ * not show this format to users.
+ */
 export function describeAddress(address: PublicAddress): string {
   const keys = bytesToHex(address.spendPublicKey) + bytesToHex(address.viewPublicKey);
   const url = address.fogReportUrl === "" ? "" : `:'${address.fogReportUrl}'`;

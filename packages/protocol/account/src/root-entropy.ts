@@ -3,10 +3,13 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { requireLength } from "./error.ts";
 import type { AccountPrivateKeys } from "./slip10.ts";
 
-/** Private keys of 32 bytes of root entropy, the scheme before mnemonics (01 section 2.12.1). */
+/**
+ * Derives the private keys from 32 bytes of root entropy, the legacy scheme that predates mnemonics (01 section
+ * 2.12.1).
+ */
 export function privateKeysFromRootEntropy(rootEntropy: Uint8Array): AccountPrivateKeys {
   requireLength(rootEntropy, 32, "root entropy");
-  // Unlike the mnemonic scheme, 32 bytes are reduced, not 64.
+  // This scheme reduces 32 bytes to a scalar, whereas the mnemonic scheme reduces 64.
   const derive = (info: string) =>
     Scalar.fromBytesModOrder(hkdfBlake2b256({ key: rootEntropy, info, length: 32 }));
   return { viewPrivateKey: derive("view"), spendPrivateKey: derive("spend") };

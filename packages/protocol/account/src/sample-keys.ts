@@ -3,18 +3,18 @@ import type { FogInfo } from "./account-key.ts";
 import type { MnemonicKeyFile } from "./key-file.ts";
 import { mnemonicFromEntropy } from "./mnemonic.ts";
 
-/** One account of a sample key set, and the name of its file without suffix. */
+/** An account in a sample key set, with its file name (without the extension). */
 export interface SampleKey {
   readonly name: string;
   readonly file: MnemonicKeyFile;
 }
 
-/** Seed of the reference's default sample keys: 32 bytes of 01. */
+/** The seed of the reference's default sample keys, which is 32 bytes of 0x01. */
 export const DEFAULT_SAMPLE_SEED: Uint8Array = new Uint8Array(32).fill(1);
 
 /**
- * The deterministic accounts that test networks are filled with (01 section 2.12.4): known to everyone, never to hold
- * value. Account i takes the next 32 bytes of HC-128 as BIP-39 entropy.
+ * Returns the deterministic accounts that test networks are funded with (01 section 2.12.4). Their keys are public, so
+ * never use them for real funds. Each account uses the next 32 bytes of HC-128 output as its BIP-39 entropy.
  */
 export function sampleKeys(
   count: number,
@@ -28,7 +28,7 @@ export function sampleKeys(
   });
 }
 
-/** Order in which key files of a folder are read: by length of the name, then bytewise. */
+/** Compares file names in the order in which a directory's key files are read: by name length, then bytewise. */
 export function compareKeyFileNames(a: string, b: string): number {
   if (a.length !== b.length) return a.length - b.length;
   if (a === b) return 0;

@@ -3,7 +3,7 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { AccountError, requireLength } from "./error.ts";
 import { mnemonicSeed } from "./mnemonic.ts";
 
-/** An account's secret: view a and spend b. */
+/** An account's private keys: the view key `a` and the spend key `b`. */
 export interface AccountPrivateKeys {
   readonly viewPrivateKey: Scalar;
   readonly spendPrivateKey: Scalar;
@@ -15,17 +15,17 @@ const ZERO = Uint8Array.of(0);
 const U32_MAX = 0xffff_ffff;
 
 /**
- * SLIP-0010 Ed25519 key (32 bytes) of a phrase on the path m/44'/866'/accountIndex' (01 section 2.12.2). Bit 31 of
- * the index is dropped. Throws `InvalidMnemonic`, `IndexOutOfRange`.
+ * Derives the 32-byte SLIP-0010 Ed25519 key of a phrase at the path m/44'/866'/accountIndex' (01 section 2.12.2). Bit
+ * 31 of the index is ignored. Throws `InvalidMnemonic` or `IndexOutOfRange`.
  */
 export function slip10KeyFromMnemonic(mnemonic: string, accountIndex = 0): Uint8Array {
   return slip10KeyFromSeed(mnemonicSeed(mnemonic), accountIndex);
 }
 
-/** The same of a phrase's BIP-39 seed. Throws `IndexOutOfRange`. */
+/** Derives the SLIP-0010 key from a phrase's BIP-39 seed. Throws `IndexOutOfRange`. */
 export function slip10KeyFromSeed(seed: Uint8Array, accountIndex: number): Uint8Array {
   if (!Number.isInteger(accountIndex) || accountIndex < 0 || accountIndex > U32_MAX) {
-    throw new AccountError("IndexOutOfRange", "an account index must be of 0..2^32-1");
+    throw new AccountError("IndexOutOfRange", "the account index must be an integer from 0 to 2^32-1");
   }
   const path = [44, 866, accountIndex];
   const master = hmacSha512(MASTER_KEY, seed);
@@ -36,7 +36,10 @@ export function slip10KeyFromSeed(seed: Uint8Array, accountIndex: number): Uint8
   return node.slice(0, 32);
 }
 
-/** View and spend keys of a SLIP-10 key, each still 64 bytes wide. Throws `LengthMismatch`. */
+/**
+ * Expands a SLIP-10 key into the 64-byte view and spend keys, before they are reduced to scalars. Throws
+ * `LengthMismatch`.
+ */
 export function slip10WideKeys(slip10Key: Uint8Array): { view: Uint8Array; spend: Uint8Array } {
   requireLength(slip10Key, 32, "SLIP-10 key");
   const expand = (salt: string) => hkdfSha512({ salt, key: slip10Key, length: 64 });
@@ -46,13 +49,13 @@ export function slip10WideKeys(slip10Key: Uint8Array): { view: Uint8Array; spend
   };
 }
 
-/** Private keys of a SLIP-10 key. Throws `LengthMismatch`. */
+/** Derives an account's private keys from a SLIP-10 key. Throws `LengthMismatch`. */
 export function privateKeysFromSlip10(slip10Key: Uint8Array): AccountPrivateKeys {
   const { view, spend } = slip10WideKeys(slip10Key);
   return { viewPrivateKey: Scalar.fromBytesWide(view), spendPrivateKey: Scalar.fromBytesWide(spend) };
 }
 
-/** Four bytes, big-endian, with the hardened bit. */
+/** Encodes an index as four big-endian bytes with the hardened bit set. */
 function hardenedIndex(index: number): Uint8Array {
   const out = new Uint8Array(4);
   new DataView(out.buffer).setUint32(0, (index | HARDENED) >>> 0);

@@ -2,28 +2,28 @@ import { concat, hashToScalar, u64le } from "@mobilecoin-ts/crypto";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import { requireSubaddressIndex } from "./subaddress-index.ts";
 
-/** The pair of points that makes an address: view C and spend D. */
+/** The public keys of a subaddress, as points: the view key `C` and the spend key `D`. */
 export interface SubaddressPoints {
   readonly viewPublicKey: Point;
   readonly spendPublicKey: Point;
 }
 
-/** The private keys of one subaddress: view c and spend d. */
+/** The private keys of a subaddress: the view key `c` and the spend key `d`. */
 export interface SubaddressPrivateKeys {
   readonly viewPrivateKey: Scalar;
   readonly spendPrivateKey: Scalar;
 }
 
-// The index is hashed in the form of a scalar: 32 bytes, not 8.
+// The index is hashed as a 32-byte scalar, not as 8 bytes.
 const INDEX_PADDING = new Uint8Array(24);
 
-/** What separates subaddress `index` from the account's own spend key (01 section 2.13.2). */
+/** Returns the offset that is added to the account's spend key to derive subaddress `index` (01 section 2.13.2). */
 function subaddressOffset(viewPrivateKey: Scalar, index: bigint): Scalar {
   requireSubaddressIndex(index);
   return hashToScalar("mc_subaddress", viewPrivateKey.toBytes(), concat(u64le(index), INDEX_PADDING));
 }
 
-/** Private keys of a subaddress from the account's private keys a and b. */
+/** Derives a subaddress's private keys from the account's private keys `a` and `b`. */
 export function subaddressPrivateKeys(
   viewPrivateKey: Scalar,
   spendPrivateKey: Scalar,
@@ -33,7 +33,7 @@ export function subaddressPrivateKeys(
   return { viewPrivateKey: viewPrivateKey.multiply(spend), spendPrivateKey: spend };
 }
 
-/** Public keys of a subaddress from the view private key a and the spend public key B. */
+/** Derives a subaddress's public keys from the view private key `a` and the spend public key `B`. */
 export function subaddressPoints(
   viewPrivateKey: Scalar,
   spendPublicKey: Point,
@@ -43,7 +43,7 @@ export function subaddressPoints(
   return { viewPublicKey: spend.multiply(viewPrivateKey), spendPublicKey: spend };
 }
 
-/** The spend public key alone, which costs a fraction of both. */
+/** Derives only a subaddress's spend public key, which is much cheaper than deriving both keys. */
 export function subaddressSpendPublicKey(
   viewPrivateKey: Scalar,
   spendPublicKey: Point,

@@ -4,7 +4,10 @@ import type { PublicAddress } from "./public-address.ts";
 import { type SubaddressPoints, subaddressPoints, subaddressSpendPublicKey } from "./subaddress.ts";
 import { DEFAULT_SUBADDRESS } from "./subaddress-index.ts";
 
-/** What it takes to find an account's outputs, but not to spend them: view private key a and spend public key B. */
+/**
+ * A view-only account key, which can find an account's outputs but cannot spend them. It consists of the view private
+ * key `a` and the spend public key `B`.
+ */
 export class ViewAccountKey {
   readonly viewPrivateKey: Scalar;
   readonly spendPublicKey: Point;
@@ -14,24 +17,24 @@ export class ViewAccountKey {
     this.spendPublicKey = spendPublicKey;
   }
 
-  /** The address of subaddress 0, as `subaddress` gives it. */
+  /** The address of subaddress 0, without Fog fields (see `subaddress`). */
   get defaultSubaddress(): PublicAddress {
     return this.subaddress(DEFAULT_SUBADDRESS);
   }
 
-  /** Points C and D of a subaddress. */
+  /** Returns the public keys of a subaddress as points (`C` and `D`). */
   subaddressPoints(index: bigint): SubaddressPoints {
     return subaddressPoints(this.viewPrivateKey, this.spendPublicKey, index);
   }
 
-  /** Spend public key D of a subaddress, with which outputs sent to it are recognised. */
+  /** Returns a subaddress's spend public key (`D`), which is used to recognize the outputs sent to it. */
   subaddressSpendPublicKey(index: bigint): Point {
     return subaddressSpendPublicKey(this.viewPrivateKey, this.spendPublicKey, index);
   }
 
   /**
-   * Address of a subaddress, without Fog: the Fog authority signature takes the spend private key, so for a Fog
-   * account this differs from the address of the full account.
+   * Returns the address of a subaddress, without Fog fields. Signing the Fog authority key requires the spend private
+   * key, so for a Fog account the result differs from the address that the full account key returns.
    */
   subaddress(index: bigint): PublicAddress {
     const { viewPublicKey, spendPublicKey } = this.subaddressPoints(index);

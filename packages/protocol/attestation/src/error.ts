@@ -1,68 +1,74 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Refusals of the attested key exchange and its sessions (05 sections 2.4 to 2.7, 2.15 and 3). */
+/** The error codes of the attested key exchange and its sessions (05 sections 2.4 to 2.7, 2.15 and 3). */
 export type SessionErrorCode =
-  /** A responder id without a colon. */
+  /** The responder id has no colon. */
   | "InvalidResponderId"
-  /** A handshake message that the initiator cannot read: cut, altered, or made under another responder id. */
+  /**
+   * The initiator cannot read a handshake message because it is truncated, was modified, or uses a different responder
+   * id.
+   */
   | "HandshakeRead"
-  /** The same at the responder, which the reference names so. */
+  /** The responder cannot read a handshake message. The name comes from the reference. */
   | "HandshakeWrite"
-  /** A handshake message over the limit of 64 KiB. */
+  /** A handshake message exceeds the 64 KiB limit. */
   | "MessageTooLong"
-  /** A handshake payload that is no evidence; `cause` tells the broken rule of conversion. */
+  /** A handshake payload is not valid evidence. `cause` holds the conversion error. */
   | "AttestationEvidenceDeserialization"
-  /** Evidence that was understood and refused; `cause` is the verifier's error. */
+  /** The evidence is well formed but failed verification. `cause` holds the verifier's error. */
   | "AttestationEvidenceVerification"
-  /** The evidence is about another key than the one the handshake was made with. */
+  /** The evidence attests a different key from the one used in the handshake. */
   | "BadRemoteIdentity"
-  /** No identity to trust, or a root that this chain must not trust. */
+  /** No trusted identity is configured, or the root is not allowed for this chain. */
   | "InvalidTrust"
-  /** A call in a state that does not have it: no handshake pending, no session, no pending report. */
+  /** The call requires a pending handshake, a session or a pending report, and there is none. */
   | "InvalidState"
-  /** No session of that channel id. */
+  /** No session has this channel id. */
   | "NotFound"
-  /** The tag does not match: altered, replayed, out of order, or under another aad. */
+  /**
+   * The authentication tag does not match: the message was modified, replayed or reordered, or has different associated
+   * data.
+   */
   | "Aead"
-  /** The session has served its number of messages or bytes. */
+  /** The session has reached its message or byte limit. */
   | "ReKeyNeeded"
-  /** No evidence was cached yet. */
+  /** No evidence has been cached yet. */
   | "NoAttestationEvidenceAvailable"
-  /** A fresh quote is about another report than the one that was asked for. */
+  /** A new quote covers a different report from the requested one. */
   | "ReportMismatch";
 
-/** Refusals of evidence as such, in the order they are looked for (05 section 2.5). */
+/** The error codes for malformed evidence, in the order in which they are checked (05 section 2.5). */
 export type ConversionErrorCode =
-  /** A required part is absent; `data.field` names it. */
+  /** A required field is missing. `data.field` holds its name. */
   | "MissingField"
-  /** An empty chain or text, or bytes that are not one DER value. */
+  /** A chain or string is empty, or a field is not exactly one DER value. */
   | "InvalidContents"
-  /** A nonce or custom identity of another length; `data.field` names it. */
+  /** The nonce or custom identity has the wrong length. `data.field` holds its name. */
   | "LengthMismatch"
   /** The key is not 32 bytes. */
   | "Key";
 
-/** Refusals by the verifier of evidence, by the rule that was broken (05 sections 2.9 to 2.13 and 3). */
+/** The error codes of evidence verification, one for each rule (05 sections 2.9 to 2.13 and 3). */
 export type VerificationErrorCode =
-  /** A quote, report or SIGSTRUCT too short for what it declares. */
+  /** A quote, report or SIGSTRUCT is shorter than its declared length. */
   | "InputLength"
-  /** A quote of another version, key type or vendor. */
+  /** The quote has an unsupported version. The next two codes cover its key type and vendor. */
   | "Version"
   | "AttestationKeyType"
   | "QeVendorId"
-  /** A signature or key of the quote that is no number or point of the curve. */
+  /** A signature or key in the quote is not a valid scalar or curve point. */
   | "Ecdsa"
   | "CertificationDataType"
   | "UnsupportedQuoteCertificationData"
-  /** Bytes that mean the same as others would: only refused in the strict mode. */
+  /** The encoding is not canonical. Only strict mode rejects this. */
   | "NotCanonical"
-  /** A certificate, revocation list or extension that does not read. */
+  /** A certificate, revocation list or extension is malformed. */
   | "Der"
   | "MissingSgxExtension"
   | "FmspcSize"
-  /** Signed JSON that does not read. */
+  /** A signed JSON document is malformed. */
   | "Serde"
   | "InvalidTrustAnchor"
-  /** A chain longer than any that is followed. */
+  /** A certificate chain is empty or too long. */
   | "GeneralCertificateError"
   | "CertificateRevoked"
   | "CertificateNotYetValid"
@@ -84,51 +90,51 @@ export type VerificationErrorCode =
   | "QeIdentityVersion"
   | "QeIdentityNotYetValid"
   | "QeIdentityExpired"
-  /** The quoting enclave is not the one of the QE identity, or not up to date. */
+  /** The quoting enclave does not match the QE identity or is out of date. */
   | "QeReport"
-  /** The quoting enclave's report is about another attestation key. */
+  /** The quoting enclave's report covers a different attestation key. */
   | "QeReportData"
-  /** No identity to compare with. */
+  /** The list of trusted identities is empty. */
   | "NoIdentities"
-  /** No trusted identity has the measurement. */
+  /** No trusted identity matches the measurement. */
   | "Identity"
-  /** The measurement is trusted, the state of its platform is not. */
+  /** The measurement is trusted, but the platform's TCB status or advisories are not allowed. */
   | "Advisories"
   | "ReportData"
   | "DebugEnclave"
-  /** Reports of Intel's attestation service. */
+  /** This code and the next three apply to reports from the Intel Attestation Service (IAS). */
   | "NoChain"
   | "BadSignature"
   | "Parse"
   | "QuoteStatus"
-  /** A list of trusted identities that does not read, or does not name the enclave. */
+  /** A list of trusted identities is malformed. The next code means that it has no entry for the enclave. */
   | "InvalidIdentities"
   | "NoIdentitiesFound"
-  /** SIGSTRUCT (05 section 2.13). */
+  /** This code and the next four apply to SIGSTRUCT parsing (05 section 2.13). */
   | "BadHeader1"
   | "BadHeader2"
   | "UnknownVendor"
   | "BadDate"
   | "NonZeroReserved"
-  /** No certificate of a server has a pinned key. */
+  /** None of a server's certificates has a pinned key. */
   | "NotPinned";
 
 export type AttestationErrorCode = SessionErrorCode | ConversionErrorCode | VerificationErrorCode;
 
 export interface AttestationErrorOptions {
   readonly cause?: unknown;
-  /** What was found and wanted; never a secret. */
+  /** The actual and expected values. They never include a secret. */
   readonly data?: Readonly<Record<string, number | bigint | string>>;
 }
 
-/** A refusal by this package; `code` tells which rule was broken. */
+/** An error thrown by this package. `code` identifies the rule that was violated. */
 export class AttestationError extends CodedError<AttestationErrorCode> {
   constructor(code: AttestationErrorCode, message: string, options?: AttestationErrorOptions) {
     super("AttestationError", code, message, options);
   }
 }
 
-/** A refusal in one line: at which step, what was found there and what was wanted. */
+/** Creates an error whose one-line message states the failed step, the actual value and the expected value. */
 export function refusal(
   code: AttestationErrorCode,
   step: string,
@@ -136,7 +142,7 @@ export function refusal(
   wanted: string,
   cause?: unknown,
 ): AttestationError {
-  return new AttestationError(code, `${step}: found ${found}, wanted ${wanted}`, {
+  return new AttestationError(code, `${step}: found ${found}, expected ${wanted}`, {
     ...(cause === undefined ? {} : { cause }),
     data: { step, found, wanted },
   });

@@ -1,15 +1,15 @@
 import { type Digestible, d } from "@mobilecoin-ts/crypto";
 import { type Codec, type DecodeOptions, f, message } from "@mobilecoin-ts/wire";
 
-/** A report of Intel's attestation service, as transmitted; the evidence of blocks before DCAP. */
+/** An Intel Attestation Service (IAS) report in wire format. Blocks that predate DCAP use this kind of evidence. */
 export interface VerificationReport {
   readonly signature: Uint8Array;
-  /** Certificates in DER, leaf first. */
+  /** The DER-encoded certificates, leaf first. */
   readonly chain: readonly Uint8Array[];
   readonly httpBody: string;
 }
 
-/** What a DCAP quote is checked against, as transmitted. */
+/** The collateral needed to verify a DCAP quote, in wire format. */
 export interface Collateral {
   readonly pckCrlIssuerChain: readonly Uint8Array[];
   readonly rootCaCrl: Uint8Array;
@@ -20,24 +20,24 @@ export interface Collateral {
   readonly qeIdentity: string;
 }
 
-/** What the report data of a quote commits to. */
+/** The values that a quote's report data commits to. */
 export interface EnclaveReportDataContents {
   /** 16 bytes. */
   readonly nonce: Uint8Array;
   /** 32 bytes. */
   readonly key: Uint8Array;
-  /** 32 bytes, or empty; for a consensus enclave its block-signing key. */
+  /** An extra 32-byte value, or empty. A consensus enclave puts its block-signing key here. */
   readonly customIdentity: Uint8Array;
 }
 
-/** A DCAP quote with its collateral. A sub-message that was not sent is undefined. */
+/** A DCAP quote with its collateral. A field is undefined if it was not sent. */
 export interface DcapEvidence {
   readonly quote: Uint8Array | undefined;
   readonly collateral: Collateral | undefined;
   readonly reportData: EnclaveReportDataContents | undefined;
 }
 
-/** What an enclave proves itself by, as transmitted. Nothing here looks inside it. */
+/** An enclave's attestation evidence in wire format. This module does not validate it. */
 export type AttestationEvidence =
   | { readonly case: "verificationReport"; readonly value: VerificationReport }
   | { readonly case: "dcapEvidence"; readonly value: DcapEvidence };
@@ -90,7 +90,10 @@ const fromDcap: Digestible<AttestationEvidence> = d.from(
   dcapEvidenceDigestible,
 );
 
-/** Either kind, without a node for which: the hash name of the field stayed when DCAP came. */
+/**
+ * The digest schema for both kinds of evidence. It does not hash the variant, because the field kept its digest name
+ * when DCAP was introduced.
+ */
 export const attestationEvidenceDigestible: Digestible<AttestationEvidence> = d.transparent((evidence) =>
   evidence.case === "verificationReport" ? fromReport : fromDcap,
 );
@@ -150,19 +153,26 @@ export const dcapEvidenceCodec: Codec<DcapEvidence> = message<DcapEvidence>("Dca
   reportData: f.message(3, reportDataContentsCodec, { optional: true }),
 });
 
-// The field number is free in `VerificationReport`, whose bytes stand in the same place where evidence is of that kind.
+// `VerificationReport` does not use field 4, so the same bytes can hold either a bare report or this wrapper.
 const wrappedDcapCodec = message<{ readonly dcapEvidence: DcapEvidence | undefined }>("evidence", {
   dcapEvidence: f.message(4, dcapEvidenceCodec, { optional: true }),
 });
 
-/** Either kind in one place, as responders of a handshake send and watchers store it: a report bare, DCAP evidence at field 4. */
+/**
+ * Encodes either kind of evidence in the format that handshake responders send and watchers store: an IAS report is
+ * unwrapped, and DCAP evidence is wrapped in field 4.
+ */
 export function encodeEvidence(evidence: AttestationEvidence): Uint8Array {
   return evidence.case === "dcapEvidence"
     ? wrappedDcapCodec.encode({ dcapEvidence: evidence.value })
     : verificationReportCodec.encode(evidence.value);
 }
 
-/** Reads what `encodeEvidence` writes; no bytes are an empty report. @throws WireError */
+/**
+ * Decodes the output of `encodeEvidence`. Empty input decodes as an empty report.
+ *
+ * @throws WireError
+ */
 export function decodeEvidence(bytes: Uint8Array, options?: DecodeOptions): AttestationEvidence {
   const { dcapEvidence } = wrappedDcapCodec.decode(bytes, options);
   return dcapEvidence === undefined

@@ -14,7 +14,7 @@ import { AttestedConnection } from "./attested-connection.ts";
 
 const RESPONDER_ID = "view.test:443";
 
-/** A service whose enclave answers with what it is asked, and which has an `Auth` of its own. */
+/** Creates a service with its own `Auth` RPC and an enclave that echoes requests. */
 async function startEcho() {
   const authority = await createDevelopmentRoot({ now: new Date() });
   const { root } = authority;
@@ -66,7 +66,7 @@ async function startEcho() {
   return { server, connection, echo };
 }
 
-test("an enclave is asked in one session, and in a new one when its server has lost it", async () => {
+test("reuses one session, and opens a new one if the server has lost it", async () => {
   const { server, connection, echo } = await startEcho();
   expect(await Promise.all([echo(1), echo(2), echo(3)])).toEqual(
     [1, 2, 3].map((byte) => Uint8Array.of(byte)),

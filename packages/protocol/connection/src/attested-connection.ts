@@ -19,19 +19,19 @@ export type AuthCall = (
 
 export interface AttestedConnectionOptions extends CallSettings {
   /**
-   * A gRPC or gRPC-web transport to the server. Where it keeps cookies, by which load balancers lead all calls to one
-   * server, they are cleared when the session with that server ends.
+   * A gRPC or gRPC-web transport to the server. If it stores cookies for sticky load balancing, they are cleared when
+   * the session ends.
    */
   readonly transport: Transport & { readonly clearCookies?: () => void };
-  /** Responder id of the server, `host:port`; both sides put it into the handshake. */
+  /** The server's responder id (`host:port`), which both sides include in the handshake. */
   readonly responderId: string;
-  /** Judges the server's evidence; throws where the enclave is not one that is trusted. */
+  /** Verifies the server's evidence, and throws if the enclave is not trusted. */
   readonly verify: EvidenceVerifier;
-  /** For services with an `Auth` of their own; that of `attest.AttestedApi` unless given. */
+  /** The `Auth` RPC, for services that define their own. Defaults to the one in `attest.AttestedApi`. */
   readonly auth?: AuthCall;
 }
 
-/** What an enclave is told, with what its host may read too, but not change. */
+/** A request to an enclave. The host cannot read `plaintext`. It can read `aad` but cannot modify it. */
 export interface EnclaveRequest {
   readonly plaintext: Uint8Array;
   readonly aad?: Uint8Array;
@@ -44,25 +44,28 @@ interface Session {
 
 const NO_AAD = new Uint8Array(0);
 
-/** Whether a server refused a message because it does not know its session: it did not act on it. */
+/**
+ * Returns whether a server rejected a message because it does not know the session. In that case, the server did not
+ * process the message.
+ */
 export function isSessionLost(error: unknown): boolean {
   return error instanceof ConnectError && error.code === Code.PermissionDenied;
 }
 
-/** Whether an answer does not decrypt, as one of another server would not. */
+/** Returns whether a response failed to decrypt, which happens if it comes from a different server. */
 function isOfAnotherSession(error: unknown): boolean {
   return error instanceof AttestationError && error.code === "Aead";
 }
 
 /**
- * A client's connection to the enclave of a server, attested when a call needs it and anew after any failure (05 section
- * 2.6). Nobody on the way, the server's operator included, reads what is sent through it.
+ * A client's connection to a server's enclave. It attests when a call first needs a session, and again after any
+ * failure (05 section 2.6). No intermediary, including the server's operator, can read the encrypted messages.
  */
 export class AttestedConnection {
   readonly #options: AttestedConnectionOptions;
   readonly #auth: AuthCall;
   readonly #session: RenewedSession<Session>;
-  /** Messages of one session have to arrive in the order they were encrypted. */
+  /** Serializes calls, because a session's messages must arrive in the order in which they were encrypted. */
   readonly #queue = new TaskQueue();
   #evidence: VerifiedEvidence | undefined;
 
@@ -76,21 +79,28 @@ export class AttestedConnection {
     });
   }
 
-  /** What the enclave proved about itself last; undefined before the first call that needs it. */
+  /** The enclave's most recently verified evidence, or undefined before the first attestation. */
   get evidence(): VerifiedEvidence | undefined {
     return this.#evidence;
   }
 
-  /** Makes sure of a session. @throws AttestationError where the enclave is not trusted; ConnectError */
+  /**
+   * Opens a session if there is none, and returns the enclave's verified evidence.
+   *
+   * @throws AttestationError if the enclave is not trusted.
+   * @throws ConnectError if the RPC fails.
+   */
   attest(signal?: AbortSignal): Promise<VerifiedEvidence> {
     return this.#queue.run(() => this.#using(async ({ evidence }) => evidence, signal));
   }
 
   /**
-   * Sends the enclave a message, once more in a new session where the server has lost this one.
+   * Sends an encrypted message to the enclave and returns the RPC's response. If the server has lost the session,
+   * retries once in a new session.
    *
-   * @param call hands the encrypted message to an RPC
-   * @throws AttestationError where the enclave is not trusted; ConnectError
+   * @param call Passes the encrypted message to an RPC.
+   * @throws AttestationError if the enclave is not trusted.
+   * @throws ConnectError if the RPC fails.
    */
   send<T>(
     request: EnclaveRequest,
@@ -100,7 +110,10 @@ export class AttestedConnection {
     return this.#sendBy(request, async (_client, message, how) => call(message, how), options.signal);
   }
 
-  /** As `send`, for RPCs whose answer is encrypted too: gives its plaintext. The enclave may be asked twice. */
+  /**
+   * Sends an encrypted message like `send`, and returns the decrypted response. The enclave may receive the request
+   * twice.
+   */
   ask(
     request: EnclaveRequest,
     call: (message: AttestedMessage, options: CallOptions) => Promise<AttestedMessage>,
@@ -116,7 +129,7 @@ export class AttestedConnection {
     );
   }
 
-  /** Makes a call that is not encrypted. Its failure ends the session too: the server may be another now. */
+  /** Makes an unencrypted call. A failure also ends the session, because the next call may reach a different server. */
   async callPlain<T>(call: (options: CallOptions) => Promise<T>, signal?: AbortSignal): Promise<T> {
     try {
       return await call(callOptions(this.#options, signal));
@@ -144,7 +157,10 @@ export class AttestedConnection {
     }
   }
 
-  /** Forgets the session; the next call makes a new one. The transport is its owner's to close. */
+  /**
+   * Discards the session, so that the next call opens a new one. It does not close the transport, which belongs to the
+   * caller.
+   */
   close(): void {
     this.#session.drop();
     this.#options.transport.clearCookies?.();

@@ -1,19 +1,19 @@
 import type { CallOptions } from "@connectrpc/connect";
 
-/** How long a call may take, milliseconds. */
+/** The default call timeout, in milliseconds. */
 const TIMEOUT_MS = 30_000;
 
-/** What goes along with every call to a server. */
+/** The settings that apply to every call to a server. */
 export interface CallSettings {
-  /** The network's name; empty where it is not to be compared. */
+  /** The network's chain id. If empty, the server does not check it. */
   readonly chainId?: string;
-  /** The value of an `authorization` header, for servers that ask for one. */
+  /** Returns the value of the `authorization` header, for servers that require one. */
   readonly authorization?: () => string;
-  /** Milliseconds that a call may take; 30 000 unless given. */
+  /** The call timeout in milliseconds. Defaults to 30,000. */
   readonly timeoutMs?: number;
 }
 
-/** The options of one call. */
+/** Returns the headers, timeout and abort signal for one call. */
 export function callOptions(
   { chainId = "", authorization, timeoutMs = TIMEOUT_MS }: CallSettings,
   signal?: AbortSignal,

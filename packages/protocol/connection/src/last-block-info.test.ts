@@ -6,7 +6,7 @@ import { lastBlockInfoOf } from "./last-block-info.ts";
 const read = (fields: Parameters<typeof create<typeof LastBlockInfoResponseSchema>>[1]) =>
   lastBlockInfoOf(create(LastBlockInfoResponseSchema, fields));
 
-test("fees are known by token, also those of nodes that know one token only", () => {
+test("returns fees by token, including from nodes that support only one token", () => {
   expect(
     read({ index: 6n, networkBlockVersion: 3, mobMinimumFee: 5n, minimumFees: { 8192: 2n, 1: 1n, 7: 0n } }),
   ).toEqual({

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { NodeChoice } from "./node-choice.ts";
 
-test("who is preferred is asked first, and last where it was asked in vain", () => {
+test("the preferred node comes first, or last if it was already tried", () => {
   const nodes = new NodeChoice(["a", "b", "c"], 4);
   expect([nodes.preferred, nodes.inTurn()]).toEqual(["b", ["b", "c", "a"]]);
   nodes.prefer("c");

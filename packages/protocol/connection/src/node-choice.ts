@@ -1,11 +1,13 @@
-/** Several nodes that do the same, and which of them is asked first. */
+/** A list of interchangeable nodes that tracks which one to try first. */
 export class NodeChoice<Node> {
   readonly #nodes: readonly Node[];
   #preferred: number;
 
-  /** @param preferred position of the node to ask first until another is preferred; counted on from the last to the first. */
+  /**
+   * @param preferred The index of the node that is initially preferred. It wraps around if it exceeds the last index.
+   */
   constructor(nodes: readonly Node[], preferred = 0) {
-    if (nodes.length === 0) throw new RangeError("there are no nodes to choose from");
+    if (nodes.length === 0) throw new RangeError("at least one node is required");
     this.#nodes = nodes;
     this.#preferred = preferred % nodes.length;
   }
@@ -14,12 +16,15 @@ export class NodeChoice<Node> {
     return this.#nodes[this.#preferred] as Node;
   }
 
-  /** Asks this node first from now on. */
+  /** Makes this node the preferred one. */
   prefer(node: Node): void {
     this.#preferred = Math.max(0, this.#nodes.indexOf(node));
   }
 
-  /** All nodes in the order to ask them: the preferred first, or, where it was asked in vain, last. */
+  /**
+   * Returns all nodes in the order in which to try them. The preferred node comes first, or last if `wasAsked` is true
+   * because it has already been tried.
+   */
   inTurn(options: { readonly wasAsked?: boolean } = {}): readonly Node[] {
     const first = this.#preferred + (options.wasAsked === true ? 1 : 0);
     return [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { RenewedSession } from "./renewed-session.ts";
 
-/** Sessions are numbers, from 1 on. */
+/** Creates sessions that are consecutive numbers, starting at 1. */
 function numbered() {
   const closed: number[] = [];
   let opened = 0;
@@ -16,20 +16,20 @@ const fail = (error: Error) => async (): Promise<never> => {
   throw error;
 };
 
-test("a session is made when it is needed, serves many, and ends with a failure", async () => {
+test("opens a session on demand, reuses it, and closes it after a failure", async () => {
   const { session, closed } = numbered();
   const number = async (found: number) => found;
   expect(session.isOpen).toBe(false);
   expect(await Promise.all([session.use(number), session.use(number)])).toEqual([1, 1]);
   expect(session.isOpen).toBe(true);
-  // Both meet the failure; only one session ends by it.
+  // Both calls see the failure, but only one session is closed.
   const failures = [session.use(fail(new Error("gone"))), session.use(fail(new Error("gone")))];
   expect((await Promise.allSettled(failures)).map(({ status }) => status)).toEqual(["rejected", "rejected"]);
   expect([session.isOpen, closed]).toEqual([false, [1]]);
   expect(await session.use(number)).toBe(2);
 });
 
-test("a late failure of an old session does not end the new one", async () => {
+test("a late failure in an old session does not close the new one", async () => {
   const { session, closed } = numbered();
   const late = Promise.withResolvers<never>();
   const work = session.use(() => late.promise);
@@ -41,7 +41,7 @@ test("a late failure of an old session does not end the new one", async () => {
   expect([session.isOpen, closed]).toEqual([true, [1]]);
 });
 
-test("a failure that says nothing of the session leaves it", async () => {
+test("keeps the session after a failure that is unrelated to it", async () => {
   const { session } = numbered();
   const refused = session.use(fail(new RangeError("no")), {
     outlives: (error) => error instanceof RangeError,

@@ -1,19 +1,19 @@
-/** How a session is made, and let go. */
+/** The functions that open and close a session. */
 export interface SessionMaker<Session> {
   readonly open: (signal: AbortSignal | undefined) => Promise<Session>;
-  /** What it throws counts for nothing. */
+  /** Closes a session. Any error is ignored. */
   readonly close: (session: Session) => unknown;
 }
 
 export interface UseOptions {
   readonly signal?: AbortSignal | undefined;
-  /** Tells failures that say nothing of the session; none do unless given. */
+  /** Returns whether the session remains usable after an error. By default, every error ends the session. */
   readonly outlives?: (error: unknown) => boolean;
 }
 
 /**
- * A session that is made when a call needs it. None outlives a failure: the counters of the two sides may differ from then
- * on, and what comes next may reach another server (05 section 2.6).
+ * A session that is opened on demand and discarded after a failure. After a failure, the two sides' nonce counters may
+ * differ, and the next call may reach a different server (05 section 2.6).
  */
 export class RenewedSession<Session> {
   readonly #maker: SessionMaker<Session>;
@@ -24,12 +24,15 @@ export class RenewedSession<Session> {
     this.#maker = maker;
   }
 
-  /** Whether there is a session that no failure has ended. */
+  /** Whether a session is currently open. */
   get isOpen(): boolean {
     return this.#isOpen;
   }
 
-  /** Works with the session, which several may do at a time: then the first one's signal ends the making of it. */
+  /**
+   * Runs `work` with the session, opening one if necessary. Concurrent callers share the session, and only the first
+   * caller's signal can abort opening it.
+   */
   async use<T>(work: (session: Session) => Promise<T>, options: UseOptions = {}): Promise<T> {
     const { signal, outlives } = options;
     this.#session ??= this.#maker.open(signal);
@@ -39,13 +42,13 @@ export class RenewedSession<Session> {
       this.#isOpen ||= this.#session === session;
       return await work(open);
     } catch (error) {
-      // Another call may have met the same failure, and somebody has a new session already.
+      // Another call may have seen the same failure and already opened a new session.
       if (this.#session === session && outlives?.(error) !== true) this.drop();
       throw error;
     }
   }
 
-  /** Lets the session go; the next call makes a new one. */
+  /** Discards the session, so that the next call opens a new one. */
   drop(): void {
     const session = this.#session;
     this.#session = undefined;

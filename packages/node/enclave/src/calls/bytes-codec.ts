@@ -1,13 +1,13 @@
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 
-/** Bytes alone, as a message around them. */
+/** A codec that wraps a byte array in a single-field message. */
 export const bytesCodec: Codec<Uint8Array> = mapped(
   message<{ readonly bytes: Uint8Array }>("Bytes", { bytes: f.bytes(1) }),
   ({ bytes }) => bytes,
   (bytes) => ({ bytes }),
 );
 
-/** The argument or result of a call that has none. */
+/** The input or output type of a call that takes or returns no value. */
 export type Nothing = Readonly<Record<never, never>>;
 
 export const nothingCodec: Codec<Nothing> = message<Nothing>("Nothing", {});

@@ -14,25 +14,30 @@ const MIB = 1024 * KIB;
 
 const HANDSHAKE = { maxInput: 256 * KIB, maxOutput: 256 * KIB };
 
-/** Limits of a call that takes a client's request, which gRPC has limited to 4 MiB. */
+/** The size limits for a call that carries a client request, which gRPC has already limited to 4 MiB. */
 export const CLIENT_MESSAGE = { maxInput: 5 * MIB, maxOutput: 5 * MIB };
 
-/** By these an enclave gets evidence about itself (05 section 2.15); `ReportCache` makes them. */
+/**
+ * The calls through which an enclave obtains its attestation evidence (05 section 2.15). `ReportCache` invokes them.
+ */
 export const evidenceCalls = {
   newReport: call(nothingCodec, newReportCodec),
   cacheEvidence: call(dcapEvidenceCodec, nothingCodec),
   evidence: call(nothingCodec, dcapEvidenceCodec),
 };
 
-/** Sessions that clients begin (05 section 2.2). */
+/** The calls for sessions that clients initiate (05 section 2.2). */
 export const clientSessionCalls = {
   clientAccept: call(bytesCodec, acceptedHandshakeCodec, HANDSHAKE),
   clientClose: call(channelCodec, nothingCodec),
-  /** Decrypts and forgets, so that the session's counter keeps step with a client that is turned away. */
+  /**
+   * Decrypts and discards a message, so that the session's nonce counter stays in sync with a client whose request is
+   * rejected.
+   */
   clientDiscard: call(attestedMessageCodec, nothingCodec, CLIENT_MESSAGE),
 };
 
-/** Sessions between enclaves that run the same program, whoever begins them (05 section 2.3). */
+/** The calls for sessions between enclaves that run the same program. Either side can initiate (05 section 2.3). */
 export const peerSessionCalls = {
   peerInit: call(peerAddressCodec, bytesCodec, HANDSHAKE),
   peerConnect: call(peerResponseCodec, channelCodec, HANDSHAKE),
@@ -40,7 +45,10 @@ export const peerSessionCalls = {
   peerClose: call(channelCodec, nothingCodec),
 };
 
-/** Sessions of routers with the stores behind them: `frontend` is a store's side, `backend` a router's (05 section 2.6). */
+/**
+ * The calls for sessions between a router and its stores. Stores use the `frontend` calls and routers use the `backend`
+ * calls (05 section 2.6).
+ */
 export const routerSessionCalls = {
   frontendAccept: call(bytesCodec, acceptedHandshakeCodec, HANDSHAKE),
   frontendClose: call(channelCodec, nothingCodec),

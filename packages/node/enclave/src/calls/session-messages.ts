@@ -5,9 +5,9 @@ import {
 } from "@mobilecoin-ts/attestation";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** A report to be quoted, and what its report data commits to (05 section 2.15). */
+/** A report to be quoted, with the contents that its report data commits to (05 section 2.15). */
 export interface NewReport {
-  /** Report body, 384 bytes. */
+  /** The report body (384 bytes). */
   readonly report: Uint8Array;
   readonly contents: EnclaveReportDataContents;
 }
@@ -25,14 +25,17 @@ export const acceptedHandshakeCodec: Codec<AcceptedHandshake> = message<Accepted
   },
 );
 
-/** Names a session. */
+/** A reference to a session. */
 export interface Channel {
   readonly channelId: Uint8Array;
 }
 
 export const channelCodec: Codec<Channel> = message<Channel>("Channel", { channelId: f.bytes(1) });
 
-/** A peer to begin a handshake with, by the responder id it is dialled at, without any digest. */
+/**
+ * The peer to start a handshake with, identified by the responder id that is used to connect to it (without a digest
+ * suffix).
+ */
 export interface PeerAddress {
   readonly responderId: string;
 }
@@ -41,7 +44,7 @@ export const peerAddressCodec: Codec<PeerAddress> = message<PeerAddress>("PeerAd
   responderId: f.string(1),
 });
 
-/** A peer's answer to the handshake that was begun with it. */
+/** A peer's response to a handshake request. */
 export interface PeerResponse extends PeerAddress {
   readonly response: Uint8Array;
 }

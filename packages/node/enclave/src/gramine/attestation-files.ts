@@ -1,22 +1,25 @@
 import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 
-/** Where Gramine keeps what an enclave asks the processor (05 section 5.1). */
+/** The directory of pseudo-files through which Gramine exposes SGX attestation to an enclave (05 section 5.1). */
 export const ATTESTATION_FOLDER = "/dev/attestation";
 
-/** Gramine's attestation files by name. Reading and writing are synchronous: there is one set for the process. */
+/**
+ * Access to Gramine's attestation files by name. Reads and writes are synchronous because the whole process shares one
+ * set of files.
+ */
 export interface AttestationFiles {
-  /** @throws where there is no such file */
+  /** Reads a file. Throws if the file does not exist. */
   read(name: string): Uint8Array;
   write(name: string, bytes: Uint8Array): void;
 }
 
-/** The files of a folder. */
+/** Returns an `AttestationFiles` that reads and writes the files in a directory. */
 export function attestationFilesIn(folder: string): AttestationFiles {
   return {
     read: (name) => new Uint8Array(readFileSync(join(folder, name))),
     write: (name, bytes) => {
-      // Opened, written once and closed: Gramine takes each write for the whole value.
+      // Open, write once and close, because Gramine treats each write as the complete value.
       const file = openSync(join(folder, name), "r+");
       try {
         writeSync(file, bytes);

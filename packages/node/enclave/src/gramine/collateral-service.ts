@@ -2,26 +2,32 @@ import { request } from "node:https";
 import { EnclaveError } from "../error.ts";
 
 const API = "/sgx/certification/v4";
-/** As `sgx_default_qcnl.conf` and the documentation of hosted services give it. */
+/**
+ * Matches a URL that already includes the API path, as in `sgx_default_qcnl.conf` and the documentation of hosted
+ * services.
+ */
 const ENDS_WITH_API = /\/sgx\/certification\/v\d+$/;
 const TIMEOUT_MS = 20_000;
-/** Most bytes of one answer; a revocation list of Intel's has some thousands. */
+/** The maximum response size, in bytes. Intel's revocation lists are a few kilobytes. */
 const MAX_ANSWER = 1 << 20;
 
-/** Statuses of a busy or broken service, and of a PCCS that does not reach Intel's. */
+/** The HTTP statuses of an overloaded or failing service, or of a PCCS that cannot reach Intel's service. */
 const TEMPORARY = new Set([408, 425, 429, 500, 502, 503, 504]);
-/** Statuses by which a PCCS says that it has nothing for a platform. */
+/** The HTTP statuses that a PCCS returns if it has no data for a platform. */
 const NOT_REGISTERED = new Set([404, 461, 462]);
-/** Node.js's names for certificates that are not the service's, or that nobody known has signed. */
+/** The Node.js error codes for a TLS certificate that names a different host or has an unknown issuer. */
 const UNTRUSTED = /^(DEPTH_ZERO_SELF_SIGNED_CERT|ERR_TLS_CERT_ALTNAME_INVALID|SELF_SIGNED_CERT|UNABLE_TO_)/;
 
 export interface CollateralServiceOptions {
   /**
-   * Of a PCCS, or of Intel's PCS, `https://api.trustedservices.intel.com`; with or without the path of the API, such as
+   * The URL of a PCCS or of Intel's PCS (`https://api.trustedservices.intel.com`). It may include the API path, as in
    * `https://localhost:8081/sgx/certification/v4/`.
    */
   readonly url: string;
-  /** PEM of the only authorities that may have signed the service's TLS certificate; those of Node.js unless given. */
+  /**
+   * The certificate authorities to trust for the service's TLS certificate, in PEM format. If set, they replace the
+   * Node.js defaults.
+   */
   readonly ca?: string;
   readonly fetch?: typeof fetch;
 }
@@ -32,14 +38,14 @@ export interface CollateralAnswer {
   readonly body: Uint8Array;
 }
 
-/** What is needed of a `Response`. */
+/** The subset of `Response` that this module uses. */
 interface Reply {
   readonly status: number;
   readonly headers: Pick<Headers, "get">;
   readonly body: AsyncIterable<Uint8Array> | null;
 }
 
-/** Asks a service with the API of Intel's Provisioning Certification Service. */
+/** A client for any service that implements the API of Intel's Provisioning Certification Service. */
 export class CollateralService {
   readonly #base: string;
   readonly #ca: string | undefined;
@@ -53,8 +59,10 @@ export class CollateralService {
   }
 
   /**
-   * @param path below the API's, or the URL of another place
-   * @throws EnclaveError `Collateral`, temporary where trying again may help
+   * Sends a GET request and returns the response.
+   *
+   * @param path A path relative to the API root, or an absolute URL.
+   * @throws EnclaveError `Collateral`, with `retryAfterMs` set if a retry may succeed.
    */
   async get(path: string, signal?: AbortSignal): Promise<CollateralAnswer> {
     const isElsewhere = /^https?:/.test(path);
@@ -76,7 +84,7 @@ export class CollateralService {
   }
 }
 
-/** `fetch` takes no authorities of one's own. */
+/** Sends a GET request with `node:https`, because `fetch` does not accept custom certificate authorities. */
 function getTrusting(ca: string, url: string, signal: AbortSignal): Promise<Reply> {
   return new Promise((resolve, reject) => {
     request(url, { ca, signal }, (message) => {
@@ -90,14 +98,17 @@ function getTrusting(ca: string, url: string, signal: AbortSignal): Promise<Repl
 
 function refusal(url: string, { status, headers }: Reply): EnclaveError {
   const advice = NOT_REGISTERED.has(status)
-    ? "; it has nothing for this platform, which may have to be registered with it"
+    ? "; the service has no data for this platform, so check that the platform is registered with it"
     : "";
-  return new EnclaveError("Collateral", `${url} gave no collateral: status ${status}${advice}`, {
+  return new EnclaveError("Collateral", `cannot fetch collateral from ${url}: status ${status}${advice}`, {
     ...(TEMPORARY.has(status) ? { retryAfterMs: retryAfter(headers) } : {}),
   });
 }
 
-/** Milliseconds, of seconds or a date (RFC 9110 section 10.2.3); 0 where the service does not say. */
+/**
+ * Returns the `Retry-After` delay in milliseconds, or 0 if there is none. The header holds seconds or a date (RFC 9110
+ * section 10.2.3).
+ */
 function retryAfter(headers: Reply["headers"]): number {
   const value = headers.get("retry-after")?.trim() ?? "";
   if (/^\d+$/.test(value)) return Number(value) * 1000;
@@ -108,13 +119,18 @@ function retryAfter(headers: Reply["headers"]): number {
 function unreachable(url: string, cause: unknown): EnclaveError {
   const { code, text } = innermost(cause);
   if (UNTRUSTED.test(code)) {
-    const message = `${url} is not trusted: ${text}; name the certificate authority that signed its certificate`;
+    const message = `${url} is not trusted: ${text}; specify the certificate authority that signed its certificate`;
     return new EnclaveError("Collateral", message, { cause });
   }
-  return new EnclaveError("Collateral", `${url} gave no collateral: ${text}`, { cause, retryAfterMs: 0 });
+  return new EnclaveError("Collateral", `cannot fetch collateral from ${url}: ${text}`, {
+    cause,
+    retryAfterMs: 0,
+  });
 }
 
-/** `fetch` says no more than that it failed, and has the reason as its cause. */
+/**
+ * Returns the code and message of the root cause. `fetch` throws a generic error and puts the real reason in `cause`.
+ */
 function innermost(error: unknown): { readonly code: string; readonly text: string } {
   if (!(error instanceof Error)) return { code: "", text: "unknown" };
   if (error.cause instanceof Error) return innermost(error.cause);
@@ -130,7 +146,7 @@ async function limitedBody(url: string, { body }: Reply): Promise<Uint8Array> {
     if (length > MAX_ANSWER) {
       throw new EnclaveError(
         "Collateral",
-        `${url} gave no collateral: it is longer than ${MAX_ANSWER} bytes`,
+        `cannot fetch collateral from ${url}: the response is longer than ${MAX_ANSWER} bytes`,
       );
     }
     chunks.push(chunk);

@@ -15,7 +15,7 @@ const options: GramineManifestOptions = {
 };
 
 describe("a Gramine manifest", () => {
-  test("has every key of 05 section 5.1", () => {
+  test("has every key listed in 05 section 5.1", () => {
     expect(parse(gramineManifest({ ...options, workers: 2, nodeFlags: ["--jitless"] }))).toEqual({
       loader: {
         entrypoint: { uri: "file:{{ gramine.libos }}" },
@@ -61,9 +61,10 @@ describe("a Gramine manifest", () => {
     });
   });
 
-  test.runIf(process.platform === "linux")("has Node.js fit WebAssembly into few addresses", async () => {
+  test.runIf(process.platform === "linux")("lets WebAssembly run in a small address space", async () => {
     const { loader } = parse(gramineManifest(options)) as { loader: { argv: string[] } };
-    // Room for one memory with guards around it, so that Node.js does not leave them out by itself, and for no second.
+    // The limit fits one memory with guard regions, so Node.js does not disable them automatically, but it does not fit
+    // two.
     const limited = ["-c", `ulimit -v ${20 * 2 ** 20} && exec "$@"`, "sh", process.execPath];
     const inFewAddresses = (flags: readonly string[]) =>
       promisify(execFile)("sh", [...limited, ...flags, "-e", THREE_MEMORIES]);
@@ -71,7 +72,7 @@ describe("a Gramine manifest", () => {
     await expect(inFewAddresses([])).rejects.toThrow("RangeError: WebAssembly.Memory()");
   });
 
-  test("takes what a machine has, and nothing insecure", () => {
+  test("accepts machine-specific options and enables nothing insecure", () => {
     const text = gramineManifest({
       ...options,
       node: "/opt/node/bin/node",
@@ -96,14 +97,14 @@ describe("a Gramine manifest", () => {
   });
 
   test.each<[string, Partial<GramineManifestOptions>]>([
-    ["a hash of another length", { bundleSha256: new Uint8Array(31) }],
+    ["a hash of the wrong length", { bundleSha256: new Uint8Array(31) }],
     ["a relative path", { bundleFile: "enclave.mjs" }],
-    ["a product id that does not fit", { productId: 65536 }],
-    ["a security version that does not fit", { securityVersion: -1 }],
-    ["less memory than Node starts with", { size: 2n ** 30n }],
-    ["memory that is no power of two", { size: 3n * 2n ** 30n }],
-    ["half a worker", { workers: 0.5 }],
-  ])("is not made with %s", (_, changed) => {
+    ["an out-of-range product id", { productId: 65536 }],
+    ["an out-of-range security version", { securityVersion: -1 }],
+    ["less memory than Node needs to start", { size: 2n ** 30n }],
+    ["a memory size that is not a power of two", { size: 3n * 2n ** 30n }],
+    ["a fractional worker count", { workers: 0.5 }],
+  ])("cannot be generated with %s", (_, changed) => {
     expect(() => gramineManifest({ ...options, ...changed })).toThrow(
       expect.objectContaining({ name: "EnclaveError", code: "Bundle" }),
     );

@@ -3,55 +3,60 @@ import { stringify } from "smol-toml";
 import { EnclaveError } from "../error.ts";
 import { HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 
-/** Where the bundle is inside the enclave. */
+/** The path of the bundle inside the enclave. */
 const BUNDLE_PATH = "/enclave/enclave.mjs";
 const NODE_PATH = "/usr/bin/node";
 const LIBRARY_FOLDERS = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu"];
 
 /**
- * Without it V8 reserves 8 GiB of addresses and more for each WebAssembly memory. Node.js leaves that out by itself only
- * where the limit is the operating system's (`ulimit -v`), and an enclave's size is none.
+ * Without this flag, V8 reserves at least 8 GiB of address space for each WebAssembly memory. Node.js skips the
+ * reservation automatically only under an operating system limit (`ulimit -v`), and it does not detect an enclave's
+ * size as such a limit.
  */
 const SMALL_WASM_MEMORIES = "--disable-wasm-trap-handler";
 
-/** Node asks for about 1.7 GB as it starts. */
+/** The minimum enclave size. Node requests about 1.7 GB at startup. */
 const LEAST_SIZE = 2n ** 31n;
 const DEFAULT_SIZE = 2n ** 32n;
-/** Main thread, libuv's and V8's threads and Gramine's own. */
+/** The thread slots for the main thread and for the threads of libuv, V8 and Gramine. */
 const BASE_THREADS = 32;
 const STACK_SIZE = "4M";
 
 export interface GramineManifestOptions {
-  /** Path of the bundle on the machine where the manifest is signed. */
+  /** The path of the bundle on the machine that signs the manifest. */
   readonly bundleFile: string;
-  /** SHA-256 of the bundle, 32 bytes: signing fails for any other file. */
+  /** The SHA-256 hash of the bundle (32 bytes). Signing fails if the file does not match. */
   readonly bundleSha256: Uint8Array;
   /** ISVPRODID and ISVSVN, as in the enclave's declaration. */
   readonly productId: number;
   readonly securityVersion: number;
-  /** Path of the Node binary on that machine; `/usr/bin/node` unless told. */
+  /** The path of the Node binary on the signing machine. Defaults to `/usr/bin/node`. */
   readonly node?: string;
-  /** Folders of the shared libraries that Node needs; those of Debian for x86-64 unless told. */
+  /** The directories that contain Node's shared libraries. Defaults to the Debian x86-64 directories. */
   readonly libraryFolders?: readonly string[];
-  /** Flags for Node and V8; they are measured. */
+  /** Flags for Node and V8. They are included in the measurement. */
   readonly nodeFlags?: readonly string[];
-  /** Size of the enclave in bytes, a power of two of at least 2 GiB; 4 GiB unless told. */
+  /** The enclave size in bytes, which must be a power of two and at least 2 GiB. Defaults to 4 GiB. */
   readonly size?: bigint;
-  /** Threads of the enclave's pool, which come on top of Node's own. */
+  /** The number of threads in the enclave's worker pool, in addition to Node's own threads. */
   readonly workers?: number;
-  /** Makes a debug enclave: its memory can be read from outside, and clients refuse it. */
+  /** Whether to build a debug enclave. The host can read a debug enclave's memory, so clients reject it. */
   readonly debug?: boolean;
-  /** Adds pages as they are needed (EDMM): Linux 6.0 and a processor that can. */
+  /** Whether to allocate pages on demand (EDMM). Requires Linux 6.0 and a CPU that supports EDMM. */
   readonly dynamicMemory?: boolean;
-  /** Folder of the host for a mount that Gramine encrypts; none unless told, since enclaves here seal by themselves. */
+  /**
+   * The host directory for a mount that Gramine encrypts. By default there is no such mount, because these enclaves
+   * seal their own data.
+   */
   readonly encryptedFolder?: string;
 }
 
 /**
- * A Gramine manifest (a template for `gramine-manifest`) that runs a trusted program on SGX: everything that runs is
- * measured, nothing of the host's command line or environment comes in but the port it listens on (05 section 5.1).
+ * Returns a Gramine manifest template (the input to `gramine-manifest`) that runs a trusted program on SGX. All code is
+ * measured. The enclave receives none of the host's command line or environment, except for the port that the host
+ * listens on (05 section 5.1).
  *
- * @throws EnclaveError `Bundle` for options that no enclave can have
+ * @throws EnclaveError `Bundle` if the options are invalid.
  */
 export function gramineManifest(options: GramineManifestOptions): string {
   const { bundleFile, bundleSha256, productId, securityVersion, nodeFlags = [], workers = 0 } = options;
@@ -67,7 +72,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
       argv: ["node", SMALL_WASM_MEMORIES, ...nodeFlags, BUNDLE_PATH],
       env: {
         LD_LIBRARY_PATH: ["/lib", ...folders].join(":"),
-        // A port of the loopback: a wrong one makes an enclave that nobody reaches, and no more.
+        // This is only a loopback port. A wrong value makes the enclave unreachable but does no other harm.
         [HOST_PORT_VARIABLE]: { passthrough: true },
       },
     },
@@ -99,7 +104,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
       enclave_size: `${size / 2n ** 20n}M`,
       max_threads: BASE_THREADS + workers,
       edmm_enable: dynamicMemory,
-      // V8 maps memory without reserving it, which EDMM only takes with this.
+      // V8 maps memory without reserving it, which EDMM supports only with this option.
       use_exinfo: dynamicMemory,
       file_check_policy: "strict",
       allowed_files: [],
@@ -120,15 +125,15 @@ function requireOptions(options: GramineManifestOptions, size: bigint): void {
   const isU16 = (value: number) => Number.isInteger(value) && value >= 0 && value <= 0xffff;
   const refusal =
     bundleSha256.length !== 32
-      ? "the bundle's SHA-256 has 32 bytes"
+      ? "the bundle's SHA-256 hash must be 32 bytes"
       : !bundleFile.startsWith("/")
-        ? "the bundle's path is absolute"
+        ? "the bundle path must be absolute"
         : !isU16(productId) || !isU16(securityVersion)
-          ? "product id and security version are whole numbers of 0 to 65535"
+          ? "the product id and security version must be integers from 0 to 65535"
           : size < LEAST_SIZE || (size & (size - 1n)) !== 0n
-            ? "the enclave's size is a power of two of at least 2 GiB"
+            ? "the enclave size must be a power of two and at least 2 GiB"
             : !Number.isInteger(workers) || workers < 0
-              ? "the number of workers is a whole number"
+              ? "the number of workers must be a non-negative integer"
               : undefined;
-  if (refusal !== undefined) throw new EnclaveError("Bundle", `no manifest can be made: ${refusal}`);
+  if (refusal !== undefined) throw new EnclaveError("Bundle", `cannot generate the manifest: ${refusal}`);
 }

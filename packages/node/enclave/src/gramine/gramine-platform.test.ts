@@ -16,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const MR_ENCLAVE = new Uint8Array(32).fill(0xee);
 
-/** Gramine's folder, as far as files that do not change can stand in for it. */
+/** A fake of Gramine's attestation directory that uses static files. */
 function standIn(type = "dcap"): AttestationFiles {
   mkdirSync(join(folder, "keys"));
   writeFileSync(join(folder, "attestation_type"), type);
@@ -29,7 +29,7 @@ function standIn(type = "dcap"): AttestationFiles {
   return attestationFilesIn(folder);
 }
 
-/** The stand-in with a processor behind it: reports and quotes are over the data written last. */
+/** The fake directory with a simulated CPU, whose reports and quotes cover the most recently written report data. */
 function withProcessor() {
   const files = standIn();
   const steps: string[] = [];
@@ -57,7 +57,7 @@ test.each([
   ["dcap\n", true],
   ["none", false],
   [undefined, false],
-])("attestation type %j: on SGX hardware is %j", (type, expected) => {
+])("attestation type %j: running on SGX hardware is %j", (type, expected) => {
   if (type !== undefined) writeFileSync(join(folder, "attestation_type"), type);
   const files = attestationFilesIn(folder);
   expect(isUnderSgx(files)).toBe(expected);
@@ -66,8 +66,8 @@ test.each([
   }
 });
 
-describe("the platform under Gramine", () => {
-  test("reports about itself to itself, to learn its measurement", () => {
+describe("the Gramine platform", () => {
+  test("creates a report that targets itself to read its own measurement", () => {
     const { processor, steps } = withProcessor();
     const platform = gramineEnclavePlatform(processor);
     expect(platform.mrEnclave).toEqual(MR_ENCLAVE);
@@ -84,7 +84,7 @@ describe("the platform under Gramine", () => {
     ]);
   });
 
-  test("writes report data, then reads the report and the quote over it", () => {
+  test("writes the report data, then reads the report and its quote", () => {
     const { processor, steps, body } = withProcessor();
     const platform = gramineEnclavePlatform(processor);
     steps.length = 0;
@@ -96,14 +96,14 @@ describe("the platform under Gramine", () => {
     expect(platform.lastQuote?.()?.slice(48, 48 + 384)).toEqual(report);
   });
 
-  test("takes report data of 64 bytes only, since Gramine would fill or cut others", () => {
+  test("accepts only 64 bytes of report data, because Gramine would pad or truncate other lengths", () => {
     const platform = gramineEnclavePlatform(withProcessor().processor);
     for (const length of [0, 63, 65]) {
       expect(() => platform.createReport(new Uint8Array(length))).toThrow("64 bytes");
     }
   });
 
-  test("seals under the processor's key", () => {
+  test("seals with the CPU's key", () => {
     const platform = gramineEnclavePlatform(withProcessor().processor);
     const sealed = seal(platform, "a purpose", Uint8Array.of(1));
     expect(unseal(platform, "a purpose", sealed)).toEqual(Uint8Array.of(1));
@@ -111,7 +111,7 @@ describe("the platform under Gramine", () => {
     expect(() => unseal(platform, "a purpose", sealed)).toThrow(expect.objectContaining({ code: "Unseal" }));
   });
 
-  test.each([["my_target_info"], ["report"]])("does not start on a short %s", (name) => {
+  test.each([["my_target_info"], ["report"]])("fails to start if %s is too short", (name) => {
     const files = standIn();
     writeFileSync(join(folder, name), new Uint8Array(20));
     expect(() => gramineEnclavePlatform(files)).toThrow(expect.objectContaining({ code: "StartFailed" }));

@@ -8,17 +8,18 @@ const MR_ENCLAVE_OFFSET = 64;
 const TARGET_INFO_LENGTH = 512;
 const REPORT_DATA_LENGTH = 64;
 const SEAL_KEY_LENGTH = 16;
-/** Header and report body of a quote. */
+/** The minimum length of a quote: its header and report body. */
 const QUOTE_AT_LEAST = 48 + REPORT_BODY_LENGTH;
 
 /**
- * The platform of a program under Gramine on SGX, through Gramine's attestation files. The calls are synchronous, which
- * keeps writing report data and reading report and quote together: the files are one for the whole process.
+ * Returns the platform for a program that runs under Gramine on SGX, backed by Gramine's attestation files. The whole
+ * process shares these files, so the calls are synchronous: nothing can run between writing the report data and reading
+ * the report and quote.
  *
- * The quote over a report is read at once and kept for the host to fetch, because only the enclave can read it. The
- * host names no report data, so it can have nothing quoted but what the program itself reported.
+ * Only the enclave can read a quote, so the platform reads it immediately after each report and stores it for the host
+ * to fetch. The host never supplies report data, so it can obtain quotes only for reports that the program created.
  *
- * @throws EnclaveError `StartFailed` where the files are not those of a DCAP enclave.
+ * @throws EnclaveError `StartFailed` if the files do not belong to a DCAP enclave.
  */
 export function gramineEnclavePlatform(
   files: AttestationFiles = attestationFilesIn(ATTESTATION_FOLDER),
@@ -27,7 +28,7 @@ export function gramineEnclavePlatform(
   if (kind !== "dcap") {
     throw new EnclaveError(
       "StartFailed",
-      `the enclave is not under Gramine with DCAP attestation (found ${kind === "" ? "nothing" : kind}); set sgx.remote_attestation = "dcap" in its manifest`,
+      `the enclave is not running under Gramine with DCAP attestation (found ${kind === "" ? "nothing" : kind}); set sgx.remote_attestation = "dcap" in its manifest`,
     );
   }
   files.write("target_info", read(files, "my_target_info", TARGET_INFO_LENGTH));
@@ -35,7 +36,7 @@ export function gramineEnclavePlatform(
     if (reportData.length !== REPORT_DATA_LENGTH) {
       throw new EnclaveError(
         "Protocol",
-        `report data has ${REPORT_DATA_LENGTH} bytes, not ${reportData.length}`,
+        `report data must be ${REPORT_DATA_LENGTH} bytes, got ${reportData.length}`,
       );
     }
     files.write("user_report_data", reportData);
@@ -59,7 +60,7 @@ export function gramineEnclavePlatform(
   };
 }
 
-/** Whether this process is a Gramine enclave with DCAP attestation. */
+/** Returns whether this process is a Gramine enclave with DCAP attestation. */
 export function isUnderSgx(files: AttestationFiles = attestationFilesIn(ATTESTATION_FOLDER)): boolean {
   return attestationType(files) === "dcap";
 }
@@ -77,7 +78,7 @@ function read(files: AttestationFiles, name: string, atLeast: number): Uint8Arra
   if (bytes.length < atLeast) {
     throw new EnclaveError(
       "StartFailed",
-      `${ATTESTATION_FOLDER}/${name} has ${bytes.length} bytes, not ${atLeast}: Gramine has no SGX here`,
+      `${ATTESTATION_FOLDER}/${name} has ${bytes.length} bytes, expected at least ${atLeast}: Gramine is not running on SGX`,
     );
   }
   return bytes;

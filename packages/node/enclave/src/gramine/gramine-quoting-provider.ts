@@ -6,12 +6,12 @@ import type { QuotingProvider } from "../host/report-cache.ts";
 const BODY_OFFSET = 48;
 
 export interface GramineQuotingProviderOptions {
-  /** The running enclave, which had its newest report quoted. */
+  /** The running enclave, which holds the quote of its latest report. */
   readonly enclave: { quote(): Promise<Uint8Array> };
   readonly collateral: { collateral(quote: Uint8Array, signal?: AbortSignal): Promise<Collateral> };
 }
 
-/** Evidence on hardware: the quote comes from the enclave itself, what it is checked against from a service. */
+/** Provides evidence on SGX hardware. The quote comes from the enclave, and the collateral comes from a service. */
 export class GramineQuotingProvider implements QuotingProvider {
   readonly #options: GramineQuotingProviderOptions;
 
@@ -19,7 +19,12 @@ export class GramineQuotingProvider implements QuotingProvider {
     this.#options = options;
   }
 
-  /** @throws EnclaveError `Evidence` where the enclave's quote is over another report; `Collateral` */
+  /**
+   * Returns the enclave's quote of `report`, with its collateral.
+   *
+   * @throws EnclaveError `Evidence` if the quote covers a different report, or `Collateral` if the collateral cannot be
+   * fetched.
+   */
   async quote(
     report: Uint8Array,
     signal?: AbortSignal,
@@ -27,7 +32,7 @@ export class GramineQuotingProvider implements QuotingProvider {
     const { enclave, collateral } = this.#options;
     const quote = await enclave.quote();
     if (!equalBytes(quote.subarray(BODY_OFFSET, BODY_OFFSET + REPORT_BODY_LENGTH), report)) {
-      throw new EnclaveError("Evidence", "the enclave's quote is over another report than its newest");
+      throw new EnclaveError("Evidence", "the enclave's quote does not cover its latest report");
     }
     return { quote, collateral: await collateral.collateral(quote, signal) };
   }

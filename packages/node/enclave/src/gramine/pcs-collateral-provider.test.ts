@@ -63,7 +63,7 @@ beforeEach(() => {
 });
 
 describe("collateral from a service", () => {
-  test("is that of the quote's platform", async () => {
+  test("matches the quote's platform", async () => {
     expect(await new PcsCollateralProvider({ url }).collateral(quote)).toEqual(collateral);
     expect(asked.sort()).toEqual([
       "/sgx/certification/v4/pckcrl?ca=processor&encoding=der",
@@ -74,23 +74,23 @@ describe("collateral from a service", () => {
   });
 
   test.each([
-    ["as a PCCS is configured", "sgx/certification/v4/"],
-    ["behind a proxy's path", "proxy//"],
-  ])("comes from a URL with path, %s", async (_, path) => {
+    ["as in a PCCS configuration", "sgx/certification/v4/"],
+    ["behind a proxy path", "proxy//"],
+  ])("is fetched from a URL with a path, %s", async (_, path) => {
     await new PcsCollateralProvider({ url: `${url}${path}` }).collateral(quote);
     const prefix = path.startsWith("proxy") ? "/proxy" : "";
     expect(asked).toContain(`${prefix}/sgx/certification/v4/qe/identity`);
     expect(asked).toHaveLength(4);
   });
 
-  test("may have its chains under the former name", async () => {
+  test("may carry its chains in the legacy header", async () => {
     const { body, headers } = collateralAnswers(collateral).tcb!;
     const chain = headers["TCB-Info-Issuer-Chain"]!;
     answers.tcb = answer(body, { "SGX-TCB-Info-Issuer-Chain": chain });
     expect(await new PcsCollateralProvider({ url }).collateral(quote)).toEqual(collateral);
   });
 
-  test("has the root's list from where it is told, also as DER", async () => {
+  test("includes the root CRL from the configured URL, which may serve DER", async () => {
     const provider = new PcsCollateralProvider({ url, rootCrlUrl: `${url}root.der` });
     answers["/root.der"] = answer(collateral.rootCaCrl);
     expect((await provider.collateral(quote)).rootCaCrl).toEqual(collateral.rootCaCrl);
@@ -98,13 +98,18 @@ describe("collateral from a service", () => {
 
   test.each<[string, string, Answer, string]>([
     ["fails", "tcb", (response) => void response.writeHead(500).end(), "status 500"],
-    ["gives no chain", "tcb", answer("{}"), "TCB-Info-Issuer-Chain"],
-    ["gives a broken chain", "tcb", answer("{}", { "TCB-Info-Issuer-Chain": "%zz" }), "cannot be read"],
-    ["gives no list", "rootcacrl", answer("no list"), "no revocation list"],
-    ["gives too much", "qe/identity", answer(new Uint8Array(2 << 20)), "longer than"],
-    ["breaks off", "pckcrl", (response) => void response.destroy(), "gave no collateral"],
+    ["returns no chain", "tcb", answer("{}"), "TCB-Info-Issuer-Chain"],
+    [
+      "returns a malformed chain",
+      "tcb",
+      answer("{}", { "TCB-Info-Issuer-Chain": "%zz" }),
+      "returned a malformed",
+    ],
+    ["returns an invalid CRL", "rootcacrl", answer("no list"), "invalid revocation list"],
+    ["returns too much data", "qe/identity", answer(new Uint8Array(2 << 20)), "longer than"],
+    ["drops the connection", "pckcrl", (response) => void response.destroy(), "cannot fetch collateral"],
     ["does not know the platform", "tcb", (response) => void response.writeHead(404).end(), "registered"],
-  ])("is refused where the service %s (%s)", async (_, path, bent, message) => {
+  ])("is rejected if the service %s (%s)", async (_, path, bent, message) => {
     answers[path] = bent;
     await expect(new PcsCollateralProvider({ url }).collateral(quote)).rejects.toMatchObject({
       name: "EnclaveError",
@@ -117,19 +122,19 @@ describe("collateral from a service", () => {
 test.each<[string, Answer, number | undefined]>([
   ["busy", (response) => void response.writeHead(503).end(), 0],
   [
-    "busy for so many seconds",
+    "busy for a number of seconds",
     (response) => void response.writeHead(429, { "retry-after": "7" }).end(),
     7000,
   ],
-  ["busy until a day past", (response) => void response.writeHead(503, { "retry-after": PAST }).end(), 0],
-  ["cut off", (response) => void response.destroy(), 0],
-  ["not for us", (response) => void response.writeHead(401, { "retry-after": "7" }).end(), undefined],
-])("a service that is %s says when it may be asked again", async (_, bent, retryAfterMs) => {
+  ["busy until a past date", (response) => void response.writeHead(503, { "retry-after": PAST }).end(), 0],
+  ["disconnected", (response) => void response.destroy(), 0],
+  ["denying access", (response) => void response.writeHead(401, { "retry-after": "7" }).end(), undefined],
+])("a service that is %s yields the right retry delay", async (_, bent, retryAfterMs) => {
   answers["qe/identity"] = bent;
   await expect(new PcsCollateralProvider({ url }).collateral(quote)).rejects.toMatchObject({ retryAfterMs });
 });
 
-test("a service that is busy until a day to come is spared until then", async () => {
+test("a Retry-After date in the future delays the retry until then", async () => {
   const then = new Date(Date.now() + 3_600_000).toUTCString();
   answers.tcb = (response) => void response.writeHead(503, { "retry-after": then }).end();
   const asking = new PcsCollateralProvider({ url }).collateral(quote);
@@ -152,7 +157,7 @@ describe("the quote of an enclave on hardware", () => {
     expect(await provider.quote(report)).toEqual({ quote, collateral });
   });
 
-  test("is refused over another report", async () => {
+  test("is rejected if it covers a different report", async () => {
     const provider = new GramineQuotingProvider({
       enclave: { quote: async () => quote },
       collateral: service(),

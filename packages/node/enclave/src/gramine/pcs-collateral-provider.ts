@@ -11,11 +11,14 @@ const CERTIFICATE = /-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]+?)-----END CER
 const DER_SEQUENCE = 0x30;
 
 export interface PcsCollateralProviderOptions extends CollateralServiceOptions {
-  /** Where the root's revocation list is; `rootcacrl` of a PCCS where it is not given. Intel's PCS has none itself. */
+  /**
+   * The URL of the root CA's revocation list. Defaults to the `rootcacrl` endpoint of a PCCS. Intel's PCS does not have
+   * that endpoint.
+   */
   readonly rootCrlUrl?: string;
 }
 
-/** Gets what a quote is checked against from a PCCS or Intel's PCS, API version 4 (05 section 5.1). */
+/** Fetches the collateral for a quote from a PCCS or Intel's PCS, using API version 4 (05 section 5.1). */
 export class PcsCollateralProvider {
   readonly #service: CollateralService;
   readonly #rootCrl: string;
@@ -26,10 +29,12 @@ export class PcsCollateralProvider {
   }
 
   /**
-   * @param quote of the platform that the collateral is for
-   * @throws EnclaveError `Collateral` where the service does not answer, or not with what was asked; it has `retryAfterMs`
-   * where trying again may help
-   * @throws AttestationError for a quote without a chain of certificates
+   * Returns the collateral needed to verify a quote.
+   *
+   * @param quote A quote from the platform whose collateral is needed.
+   * @throws EnclaveError `Collateral` if the service does not respond or the response is invalid. `retryAfterMs` is set
+   * if a retry may succeed.
+   * @throws AttestationError if the quote has no certificate chain.
    */
   async collateral(quote: Uint8Array, signal?: AbortSignal): Promise<Collateral> {
     const [leaf, authority] = pckChainOf(parseQuote(quote), false);
@@ -39,7 +44,7 @@ export class PcsCollateralProvider {
     if (leaf === undefined || ca === undefined) {
       throw new EnclaveError(
         "Collateral",
-        `the quote's certificate was given by ${authority?.subjectText ?? "nobody"}, neither a PCK platform nor a PCK processor CA`,
+        `the quote's certificate was issued by ${authority?.subjectText ?? "an unknown issuer"}, expected a PCK platform CA or a PCK processor CA`,
       );
     }
     const fmspc = bytesToHex(platformTcbOf(leaf).fmspc);
@@ -54,7 +59,7 @@ export class PcsCollateralProvider {
       rootCaCrl: revocationListIn(rootCaCrl),
       pckCrl: revocationListIn(pckCrl),
       tcbInfoIssuerChain: chainIn(tcbInfo, "TCB-Info-Issuer-Chain", "SGX-TCB-Info-Issuer-Chain"),
-      // As they are, since signatures are over the text.
+      // Keep the text unmodified, because the signatures cover its exact bytes.
       tcbInfo: textIn(tcbInfo),
       qeIdentityIssuerChain: chainIn(qeIdentity, "SGX-Enclave-Identity-Issuer-Chain"),
       qeIdentity: textIn(qeIdentity),
@@ -62,29 +67,38 @@ export class PcsCollateralProvider {
   }
 }
 
-/** Certificates of a header, URL-encoded PEM there. `formerName` is that of version 3, which some caches keep. */
+/**
+ * Returns the certificates in a header that holds URL-encoded PEM. `formerName` is the header's name in API version 3,
+ * which some caches still use.
+ */
 function chainIn({ url, headers }: CollateralAnswer, name: string, formerName = name): Uint8Array[] {
   let pem: string;
   try {
     pem = decodeURIComponent(headers.get(name) ?? headers.get(formerName) ?? "");
   } catch (cause) {
-    throw new EnclaveError("Collateral", `${url} gave a header ${name} that cannot be read`, { cause });
+    throw new EnclaveError("Collateral", `${url} returned a malformed ${name} header`, { cause });
   }
   const chain = [...pem.matchAll(CERTIFICATE)].map((found) =>
     Uint8Array.from(Buffer.from(found[1] ?? "", "base64")),
   );
   if (chain.length === 0) {
-    throw new EnclaveError("Collateral", `${url} gave no certificates in its header ${name}`);
+    throw new EnclaveError("Collateral", `${url} returned no certificates in the ${name} header`);
   }
   return chain;
 }
 
-/** DER, or DER in hex as a PCCS gives the root's list. */
+/**
+ * Returns a revocation list as DER. The response may be raw DER or hex-encoded DER, which a PCCS uses for the root CA's
+ * list.
+ */
 function revocationListIn({ url, body }: CollateralAnswer): Uint8Array {
   if (body[0] === DER_SEQUENCE && body[1] !== undefined && body[1] >= 0x80) return body;
   const text = textIn({ url, body }).trim();
   if (!/^30([0-9a-f]{2})+$/i.test(text)) {
-    throw new EnclaveError("Collateral", `${url} gave no revocation list, neither as DER nor in hex`);
+    throw new EnclaveError(
+      "Collateral",
+      `${url} returned an invalid revocation list: expected DER or hex-encoded DER`,
+    );
   }
   return Uint8Array.from(Buffer.from(text, "hex"));
 }
@@ -93,6 +107,6 @@ function textIn({ url, body }: Pick<CollateralAnswer, "url" | "body">): string {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(body);
   } catch (cause) {
-    throw new EnclaveError("Collateral", `${url} gave bytes that are no text`, { cause });
+    throw new EnclaveError("Collateral", `${url} returned a response that is not valid UTF-8`, { cause });
   }
 }

@@ -6,10 +6,10 @@ import type { EnclaveCalls, EnclaveDeclaration } from "../declaration.ts";
 type PeerCalls = EnclaveCalls<EnclaveDeclaration<typeof peerSessionCalls>>;
 
 /**
- * Makes a session between an enclave and that of a peer, who prove themselves to each other (05 section 2.7).
+ * Opens a mutually attested session between an enclave and a peer's enclave (05 section 2.7).
  *
- * @param responderId that the peer is dialled at
- * @returns the session's id in the enclave
+ * @param responderId The responder id that is used to connect to the peer.
+ * @returns The id of the session in the local enclave.
  */
 export async function attestPeer(
   enclave: Pick<PeerCalls, "peerInit" | "peerConnect">,

@@ -2,8 +2,8 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { isAttestationFailure } from "../host/remote-refusal.ts";
 
 /**
- * The status of a call whose session the enclave does not know, or whose message does not decrypt: the caller has to
- * attest anew. Undefined for other failures.
+ * Returns the gRPC error that tells a caller to attest again, if the enclave does not know the session or cannot
+ * decrypt the message. Returns undefined for any other failure.
  */
 export function attestationRefusal(error: unknown): ConnectError | undefined {
   return isAttestationFailure(error)

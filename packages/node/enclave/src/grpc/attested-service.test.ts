@@ -34,7 +34,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Starts a server as its operator would: enclave, evidence, listener. */
+/** Starts a server in the same order as in production: the enclave, its evidence, then the listener. */
 async function startEchoServer() {
   await using parts = new AsyncDisposableStack();
   const site: EnclaveSite = { kind: "worker", authority: await authority, sealFolder: join(folder, "seal") };
@@ -76,7 +76,7 @@ async function startEchoServer() {
   };
 }
 
-/** What the enclave answers to a question in a session of its own. */
+/** Sends a query to the enclave in a new session and returns the response. */
 async function ask(
   {
     api,
@@ -94,7 +94,7 @@ async function ask(
   return client.decrypt({ aad, channelId, data });
 }
 
-test("an enclave answers clients through its server, and keeps its key over a restart", async () => {
+test("an enclave serves clients through its server and keeps its key across a restart", async () => {
   const answers: Uint8Array[] = [];
   for (const question of ["who?", "and now?"]) {
     await using server = await startEchoServer();
@@ -105,7 +105,7 @@ test("an enclave answers clients through its server, and keeps its key over a re
   expect(answers[0]).toEqual(answers[1]);
 });
 
-test("a session that the enclave does not know has to be made anew, and a bad handshake is refused", async () => {
+test("requires attesting again for an unknown session, and rejects an invalid handshake", async () => {
   await using server = await startEchoServer();
   const stranger = { aad: new Uint8Array(0), channelId: new Uint8Array(64), data: new Uint8Array(32) };
   await expect(server.api.query(stranger)).rejects.toMatchObject({ code: Code.PermissionDenied });

@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A program of two files in a folder of its own. */
+/** Writes a two-file program to a new directory. */
 function program(name: string, value: string): string {
   const sources = join(folder, name);
   mkdirSync(sources, { recursive: true });
@@ -38,7 +38,7 @@ const bundles = () => join(folder, "bundles");
 const bundle = (main: string = entry) => bundleEnclave(main, { folder: bundles() });
 
 describe("a bundle", () => {
-  test("has the same hash wherever its sources lie, and another when they change", async () => {
+  test("has a hash that depends on the contents of its sources but not on their location", async () => {
     const first = await bundle();
     const elsewhere = await bundle(program("another/place", "1"));
     expect(elsewhere.sha256).toEqual(first.sha256);
@@ -47,14 +47,14 @@ describe("a bundle", () => {
     expect(readFileSync(other.file, "utf8")).toContain("2");
   });
 
-  test("is made once while nothing changes", async () => {
+  test("is built only once if nothing changes", async () => {
     const first = await bundle();
     const { ino } = statSync(first.file);
     expect(await bundle()).toEqual(first);
     expect(statSync(first.file).ino).toBe(ino);
   });
 
-  test("of a bundle is that bundle", async () => {
+  test("is unchanged by bundling it again", async () => {
     const published = join(folder, "published.js");
     writeFileSync(
       published,
@@ -63,7 +63,7 @@ describe("a bundle", () => {
     expect(readFileSync((await bundle(published)).file)).toEqual(readFileSync(published));
   });
 
-  test("is made again when a file that decides what imports mean appears", async () => {
+  test("is rebuilt if a file that affects import resolution is added", async () => {
     const { file } = await bundle();
     const { ino } = statSync(file);
     writeFileSync(join(folder, "sources/tsconfig.json"), "{}");
@@ -71,7 +71,7 @@ describe("a bundle", () => {
     expect(statSync(file).ino).not.toBe(ino);
   });
 
-  test("is made anew where the file was changed", async () => {
+  test("is rebuilt if the bundle file was modified", async () => {
     const { file, sha256 } = await bundle();
     const code = readFileSync(file, "utf8");
     writeFileSync(file, "changed();\n");
@@ -80,7 +80,7 @@ describe("a bundle", () => {
   });
 
   test.each(["", "[]", '{"key": 1}', '{"key":"1 esbuild 0","bundle":"00","inputs":{}}'])(
-    "is made anew where its record is %j",
+    "is rebuilt if its cache record is %j",
     async (text) => {
       const { file, sha256 } = await bundle();
       const record = readdirSync(bundles()).find((name) => name.endsWith(".json"));
@@ -89,29 +89,29 @@ describe("a bundle", () => {
     },
   );
 
-  test("is readable by its owner only, in a folder of the owner's", async () => {
+  test("is readable only by its owner, in a private directory", async () => {
     const { file } = await bundle();
     expect(statSync(file).mode & 0o777).toBe(0o600);
     expect(statSync(bundles()).mode & 0o777).toBe(0o700);
   });
 
   test.each<[string, () => void]>([
-    ["others may write to", () => chmodSync(bundles(), 0o777)],
+    ["is writable by other users", () => chmodSync(bundles(), 0o777)],
     [
-      "is a link",
+      "is a symbolic link",
       () => {
         rmSync(bundles(), { recursive: true });
         mkdirSync(join(folder, "elsewhere"));
         symlinkSync(join(folder, "elsewhere"), bundles());
       },
     ],
-  ])("is refused a folder that %s", async (_, spoil) => {
+  ])("cannot be stored in a directory that %s", async (_, spoil) => {
     await bundle();
     spoil();
     await expect(bundle()).rejects.toMatchObject({ name: "EnclaveError", code: "Bundle" });
   });
 
-  test("of sources that do not hold together is refused with the reason", async () => {
+  test("fails with the reason if the sources do not compile", async () => {
     writeFileSync(entry, 'import "./missing.ts";\n');
     await expect(bundle()).rejects.toMatchObject({
       code: "Bundle",

@@ -6,48 +6,48 @@ import { build, version } from "esbuild";
 import { EnclaveError } from "../error.ts";
 import { ownFolder } from "./own-folder.ts";
 
-/** A trusted program as one file; its hash is what a simulated enclave is measured by. */
+/** A trusted program bundled into one file. A simulated enclave's measurement is derived from the file's hash. */
 export interface EnclaveBundle {
-  /** Path of the file. */
+  /** The path of the file. */
   readonly file: string;
-  /** SHA-256 of the file, 32 bytes. */
+  /** The SHA-256 hash of the file (32 bytes). */
   readonly sha256: Uint8Array;
 }
 
-/** What a bundle may still ask the runtime for; everything else is in it. */
+/** The modules that a bundle may import at run time. Everything else is inlined. */
 const RUNTIME_MODULES = ["node:*"];
 
-/** Some libraries ask for built-ins with `require`. */
+/** Defines `require`, which some libraries use to load built-in modules. */
 const BANNER =
   'import { createRequire as $createRequire } from "node:module"; const require = $createRequire(import.meta.url);';
 
-/** Raised whenever the way of bundling changes, so that no record of an older way is used. */
+/** The cache record version. Increment it whenever the bundling method changes, to invalidate older records. */
 const RECORD_FORMAT = 2;
 
-/** Files that decide which file an import means, in any folder above a source. */
+/** The files that affect import resolution if they are in any ancestor directory of a source file. */
 const RESOLUTION_FILES = ["package.json", "tsconfig.json", "node_modules/.package-lock.json"];
 
 export interface BundleOptions {
   /**
-   * Folder to keep bundles in, which nobody else may write to; one of this user among the system's temporary files where
-   * it is not given.
+   * The directory in which to cache bundles. It must not be writable by other users. Defaults to a per-user directory
+   * in the system's temporary directory.
    */
   readonly folder?: string;
 }
 
-/** What a bundle was made of: SHA-256 of each file in hex, null for one that was not there. */
+/** The inputs of a bundle: the hex SHA-256 hash of each file, or null for a file that did not exist. */
 interface BundleRecord {
   readonly bundle: string;
   readonly inputs: Readonly<Record<string, string | null>>;
 }
 
 /**
- * Bundles a trusted program with all that it imports. The same sources give the same bytes, so the same measurement,
- * wherever they lie. A bundle whose sources are unchanged is taken from the folder, after its own hash was checked. A program
- * that is a bundle already, as in published packages, stays as it is.
+ * Bundles a trusted program with all of its imports. The same sources produce the same bytes, and therefore the same
+ * measurement, regardless of their location. If the sources are unchanged, the cached bundle is returned after its hash
+ * is verified. A program that is already a bundle, as in the published packages, is left unchanged.
  *
- * @param entry path of the program's main file
- * @throws EnclaveError `Bundle`
+ * @param entry The path of the program's main file.
+ * @throws EnclaveError `Bundle` if bundling fails or the cache directory is unsafe.
  */
 export async function bundleEnclave(entry: string, options: BundleOptions = {}): Promise<EnclaveBundle> {
   const main = resolve(entry);
@@ -84,7 +84,7 @@ function hashOfFile(path: string): string | null {
   }
 }
 
-/** What was bundled before, where every file is as it was; undefined where it has to be bundled again. */
+/** Returns the cached bundle if none of its files have changed, or undefined if it must be rebuilt. */
 function bundleOfRecord(folder: string, record: BundleRecord | undefined): EnclaveBundle | undefined {
   if (record === undefined) return undefined;
   const { bundle, inputs } = record;
@@ -107,7 +107,7 @@ function readRecord(path: string): BundleRecord | undefined {
   }
 }
 
-/** Sources, and what decides where their imports lead. */
+/** Returns the source files and the files that affect how their imports are resolved. */
 function inputFiles(sources: readonly string[]): string[] {
   const folders = new Set<string>();
   for (const source of sources) {
@@ -117,7 +117,7 @@ function inputFiles(sources: readonly string[]): string[] {
   return [...sources, ...resolution];
 }
 
-/** Writes a file under its name only when it is whole. */
+/** Writes a file atomically. */
 function writeWhole(file: string, bytes: Uint8Array): void {
   const next = `${file}.${randomUUID()}`;
   writeFileSync(next, bytes, { mode: 0o600 });
@@ -126,7 +126,7 @@ function writeWhole(file: string, bytes: Uint8Array): void {
 
 interface Bundled {
   readonly code: Uint8Array;
-  /** Absolute paths of all that is in it. */
+  /** The absolute paths of all bundled source files. */
   readonly sources: readonly string[];
 }
 
@@ -137,7 +137,8 @@ async function bundled(entry: string): Promise<Bundled> {
     if (program.toString("latin1", 0, BANNER.length) === BANNER) return { code: program, sources: [entry] };
     const { outputFiles, metafile } = await build({
       entryPoints: [entry],
-      // Paths in the bundle's comments are relative to it: a checkout elsewhere gives the same bytes.
+      // Paths in the bundle's comments are relative to this directory, so the output does not depend on the checkout's
+      // location.
       absWorkingDir: folder,
       bundle: true,
       write: false,
@@ -152,7 +153,7 @@ async function bundled(entry: string): Promise<Bundled> {
       banner: { js: BANNER },
     });
     const [output] = outputFiles;
-    if (output === undefined) throw new EnclaveError("Bundle", `bundling ${entry} gave no file`);
+    if (output === undefined) throw new EnclaveError("Bundle", `bundling ${entry} produced no output file`);
     return {
       code: output.contents,
       sources: Object.keys(metafile.inputs).map((path) => resolve(folder, path)),

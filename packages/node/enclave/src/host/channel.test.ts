@@ -5,7 +5,7 @@ import { loopbackChannel } from "./channel.ts";
 
 const events = { onFrame: () => undefined, onEnd: () => undefined };
 
-/** Whether a process runs that has this word in its command line. */
+/** Returns whether any running process has this word in its command line. */
 function isRunning(word: string): boolean {
   return readdirSync("/proc").some((pid) => {
     try {
@@ -16,7 +16,7 @@ function isRunning(word: string): boolean {
   });
 }
 
-test("a process that never connects is ended", async () => {
+test("kills a process that never connects", async () => {
   const word = randomUUID();
   const command = [process.execPath, "-e", "setInterval(() => {}, 1000)", word] as const;
   await expect(loopbackChannel(command, events, 500)).rejects.toMatchObject({

@@ -9,23 +9,23 @@ import { FrameStream } from "../frame-stream.ts";
 import { HOST_CHANNEL_FD, HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 import { PROCESS_LIMITS, THREAD_LIMITS } from "../young-generation.ts";
 
-/** An enclave of some gigabytes on SGX takes a while to load. */
+/** The connection timeout. A multi-gigabyte enclave is slow to load on SGX. */
 const CONNECT_WITHIN_MS = 300_000;
 
-/** How an enclave runs, and what carries its frames. */
+/** The transport that carries frames to a running enclave. */
 export interface EnclaveChannel {
   send(frame: Uint8Array): void;
-  /** Ends the enclave; resolves when it is gone. */
+  /** Stops the enclave and resolves when it has exited. */
   close(): Promise<void>;
 }
 
 export interface ChannelEvents {
   readonly onFrame: (frame: Uint8Array) => void;
-  /** Once, when the enclave is gone, with what is known of why. */
+  /** Called once when the enclave exits, with the reason as far as it is known. */
   readonly onEnd: (reason: string) => void;
 }
 
-/** A thread of this process, with nothing of its environment. */
+/** Runs the enclave in a worker thread with no environment variables. */
 export function workerChannel(file: string, { onFrame, onEnd }: ChannelEvents): EnclaveChannel {
   const worker = new Worker(pathToFileURL(file), {
     env: {},
@@ -41,7 +41,7 @@ export function workerChannel(file: string, { onFrame, onEnd }: ChannelEvents): 
   worker.once("error", (error: unknown) => {
     reason = reasonOf(error);
   });
-  worker.once("exit", (code) => onEnd(reason === "" ? `its thread ended with ${code}` : reason));
+  worker.once("exit", (code) => onEnd(reason === "" ? `its thread exited with code ${code}` : reason));
   return {
     send: (frame) => worker.postMessage(frame, frame.buffer instanceof ArrayBuffer ? [frame.buffer] : []),
     close: async () => {
@@ -50,7 +50,7 @@ export function workerChannel(file: string, { onFrame, onEnd }: ChannelEvents): 
   };
 }
 
-/** A process of its own, over a channel that only the two have. */
+/** Runs the enclave in a child process, connected by a private pipe. */
 export function processChannel(file: string, events: ChannelEvents): EnclaveChannel {
   const child = spawn(process.execPath, [...PROCESS_LIMITS, file], {
     stdio: ["ignore", "ignore", "inherit", "pipe"],
@@ -64,9 +64,10 @@ export function processChannel(file: string, events: ChannelEvents): EnclaveChan
 }
 
 /**
- * A process that connects back over the loopback: under Gramine, pipes between enclave and host are not shared.
+ * Runs the enclave in a process that connects back over the loopback interface, because Gramine does not share pipes
+ * between the enclave and its host.
  *
- * @param command how to run the bundle, `gramine-sgx` and its manifest
+ * @param command The command that runs the bundle: `gramine-sgx` and its manifest.
  */
 export async function loopbackChannel(
   command: readonly [string, ...string[]],
@@ -80,7 +81,7 @@ export async function loopbackChannel(
   });
   const address = server.address();
   if (address === null || typeof address === "string") {
-    throw new EnclaveError("StartFailed", "no port of the loopback interface could be had");
+    throw new EnclaveError("StartFailed", "cannot allocate a port on the loopback interface");
   }
   const [program, ...words] = command;
   const child = spawn(program, words, {
@@ -95,7 +96,9 @@ export async function loopbackChannel(
       timer = setTimeout(() => reject(new EnclaveError("StartFailed", late)), connectWithinMs);
       server.once("connection", resolve);
       child.once("error", reject);
-      child.once("exit", (code) => reject(new EnclaveError("StartFailed", `${program} ended with ${code}`)));
+      child.once("exit", (code) =>
+        reject(new EnclaveError("StartFailed", `${program} exited with code ${code}`)),
+      );
     });
     return childChannel(child, new FrameStream(socket, events.onFrame, () => undefined), events);
   } catch (error) {
@@ -116,7 +119,7 @@ function childChannel(child: ChildProcess, stream: FrameStream, { onEnd }: Chann
       resolve();
     };
     child.once("error", (error) => report(error.message));
-    child.once("exit", (code, signal) => report(`its process ended with ${signal ?? code}`));
+    child.once("exit", (code, signal) => report(`its process exited with ${signal ?? code}`));
   });
   return {
     send: (frame) => stream.send(frame),

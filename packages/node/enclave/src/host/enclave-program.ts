@@ -4,27 +4,39 @@ import type { AnyCalls, EnclaveDeclaration } from "../declaration.ts";
 import { bundleEnclave, type EnclaveBundle } from "./bundle.ts";
 import { type RunningEnclave, type StartEnclaveOptions, startEnclave } from "./start-enclave.ts";
 
-/** A trusted program of a package, ready to be bundled and started. */
+/** A package's trusted program, ready to be bundled and started. */
 export interface EnclaveProgram<Calls extends AnyCalls> {
   /**
-   * The program as one file, made once a process and folder. Its hash is what a simulated enclave is measured by.
+   * Bundles the program into one file, at most once per process and directory. A simulated enclave's measurement is
+   * derived from the file's hash.
    *
-   * @param folder where the bundle is kept; a folder for temporary files where it is not given.
+   * @param folder The directory in which to cache the bundle. Defaults to a temporary directory.
    * @throws EnclaveError `Bundle`
    */
   bundle(folder?: string): Promise<EnclaveBundle>;
-  /** What clients know it by where it is simulated. Takes and throws as `bundle`. */
+  /**
+   * Returns the identity by which clients recognize the simulated enclave. The parameter and errors are the same as for
+   * `bundle`.
+   */
   identity(folder?: string): Promise<SimulatedEnclaveIdentity>;
-  /** @throws EnclaveError `Bundle`, `StartFailed` */
+  /**
+   * Bundles and starts the program.
+   *
+   * @throws EnclaveError `Bundle` or `StartFailed`
+   */
   start(options: StartProgramOptions): Promise<RunningEnclave<EnclaveDeclaration<Calls>>>;
 }
 
 export interface StartProgramOptions extends StartEnclaveOptions {
-  /** Where the bundle is kept; a folder for temporary files where it is not given. */
+  /** The directory in which to cache the bundle. Defaults to a temporary directory. */
   readonly bundleFolder?: string;
 }
 
-/** @param main the program's main file, which ends in `enclaveMain`. */
+/**
+ * Creates an `EnclaveProgram` from a declaration and its implementation.
+ *
+ * @param main The program's main file, whose last statement calls `enclaveMain`.
+ */
 export function enclaveProgram<const Calls extends AnyCalls>(
   declaration: EnclaveDeclaration<Calls>,
   main: URL,

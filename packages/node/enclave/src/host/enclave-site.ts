@@ -7,28 +7,28 @@ import {
 import type { QuotingProvider } from "./report-cache.ts";
 import type { StartEnclaveOptions, StatedEnclave } from "./start-enclave.ts";
 
-/** How a server's enclave runs, and who makes its evidence. */
+/** The run mode of a server's enclave and the source of its evidence. */
 export type EnclaveSite =
   | {
-      /** A thread of this process, or a process of its own; simulated either way. */
+      /** A simulated enclave in a worker thread or in a separate process. */
       readonly kind: "worker" | "process";
-      /** Under whose root the evidence is made. */
+      /** The development authority that issues the evidence. */
       readonly authority: DevelopmentAuthority;
-      /** Where the key that stands in for the processor's sealing key is kept. */
+      /** The directory that stores the simulated CPU sealing key. */
       readonly sealFolder: string;
-      /** What its evidence says of the enclave, where not what it is measured as. */
+      /** The identity to put in the evidence instead of the enclave's actual measurement. */
       readonly statedAs?: StatedEnclave;
     }
   | {
-      /** On SGX hardware, under Gramine. */
+      /** An enclave on SGX hardware, under Gramine. */
       readonly kind: "gramine";
-      /** Runs the signed manifest: `gramine-sgx` and its name. */
+      /** The command that runs the signed manifest: `gramine-sgx` and the manifest name. */
       readonly command: readonly [string, ...string[]];
-      /** What gives the collateral of quotes. */
+      /** The service that provides the collateral for quotes. */
       readonly collateral: PcsCollateralProviderOptions;
     };
 
-/** The options by which an enclave starts there. */
+/** Returns the options for starting an enclave at `site`. */
 export function startOptionsAt(
   site: EnclaveSite,
 ): Pick<StartEnclaveOptions, "mode" | "sealFolder" | "root" | "statedAs"> {
@@ -37,7 +37,7 @@ export function startOptionsAt(
   return { mode: { kind }, root: authority.root, ...simulated };
 }
 
-/** What makes the evidence of an enclave that runs there, for its `ReportCache`. */
+/** Returns the quoting provider for the `ReportCache` of an enclave that runs at `site`. */
 export function quotingAt(site: EnclaveSite, enclave: { quote(): Promise<Uint8Array> }): QuotingProvider {
   return site.kind === "gramine"
     ? new GramineQuotingProvider({ enclave, collateral: new PcsCollateralProvider(site.collateral) })

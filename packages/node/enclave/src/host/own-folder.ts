@@ -4,26 +4,26 @@ import { EnclaveError } from "../error.ts";
 const OTHERS_MAY_WRITE = 0o022;
 
 /**
- * Makes a folder, or takes the one there is if nobody but this user can put or swap files in it.
+ * Creates a directory if necessary, and verifies that only the current user can add or replace files in it.
  *
- * @throws EnclaveError `Bundle`
+ * @throws EnclaveError `Bundle` if the directory is unsafe.
  */
 export function ownFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  // Not followed: a link in a folder of the system may be anybody's.
+  // Do not follow symbolic links, because any user could have created one in a shared system directory.
   const found = lstatSync(folder);
   const uid = process.getuid?.();
   const refusal = !found.isDirectory()
-    ? "it is no folder"
+    ? "it is not a directory"
     : uid !== undefined && found.uid !== uid
       ? "it belongs to another user"
       : uid !== undefined && (found.mode & OTHERS_MAY_WRITE) !== 0
-        ? "others may write to it"
+        ? "other users can write to it"
         : undefined;
   if (refusal !== undefined) {
     throw new EnclaveError(
       "Bundle",
-      `${folder} is not used for bundles, because ${refusal}; remove it or name another folder`,
+      `cannot store bundles in ${folder} because ${refusal}; remove it or specify another directory`,
     );
   }
 }

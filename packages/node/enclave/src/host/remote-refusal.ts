@@ -1,11 +1,14 @@
 import { EnclaveError, type RemoteFailure } from "../error.ts";
 
-/** What the enclave said when it refused a call; undefined for any other failure. */
+/** Returns the failure that the enclave reported when it rejected a call, or undefined for any other error. */
 export function remoteRefusalOf(error: unknown): RemoteFailure | undefined {
   return error instanceof EnclaveError && error.code === "CallFailed" ? error.remote : undefined;
 }
 
-/** Whether the enclave refused because of a session: one that it does not know, or a message that does not decrypt. */
+/**
+ * Returns whether the enclave rejected a call with an attestation error, such as an unknown session or a message that
+ * fails to decrypt.
+ */
 export function isAttestationFailure(error: unknown): boolean {
   return remoteRefusalOf(error)?.code === "Attest";
 }

@@ -18,7 +18,7 @@ const collateral: Collateral = {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** A cache over an enclave that keeps what it is given, and a provider that works while it is `up`. */
+/** Sets up a cache with a fake enclave that stores its evidence and a provider that succeeds while `up` is true. */
 function parts() {
   const state = {
     up: true,
@@ -46,7 +46,7 @@ function parts() {
   return { state, options };
 }
 
-test("an enclave has evidence from the start, and new evidence after 18 hours", async () => {
+test("obtains evidence at startup and renews it after 18 hours", async () => {
   const { state, options } = parts();
   await using _cache = await ReportCache.start(options);
   expect(state.kept.map(({ quote }) => quote)).toEqual([Uint8Array.of(1, 1)]);
@@ -58,7 +58,7 @@ test("an enclave has evidence from the start, and new evidence after 18 hours", 
   expect(state.quotes).toBe(2);
 });
 
-test("evidence is renewed when asked for, and the next renewal counts from there", async () => {
+test("renews evidence on request and restarts the renewal interval", async () => {
   const { state, options } = parts();
   await using cache = await ReportCache.start(options);
   await vi.advanceTimersByTimeAsync(10 * HOUR);
@@ -73,7 +73,7 @@ test("evidence is renewed when asked for, and the next renewal counts from there
   expect(state.kept).toHaveLength(4);
 });
 
-test("without a first quote there is no cache, where the reason is a lasting one", async () => {
+test("fails to start if the first quote fails permanently", async () => {
   const { state, options } = parts();
   state.up = false;
   await expect(ReportCache.start(options)).rejects.toMatchObject({
@@ -84,7 +84,7 @@ test("without a first quote there is no cache, where the reason is a lasting one
   expect(state.quotes).toBe(1);
 });
 
-test("an outage at the start is waited for", async () => {
+test("waits out an outage at startup", async () => {
   const { state, options } = parts();
   state.up = false;
   state.outage = new EnclaveError("Collateral", "busy", { retryAfterMs: 0 });
@@ -97,7 +97,7 @@ test("an outage at the start is waited for", async () => {
   expect(state.kept.length).toBe(1);
 });
 
-test("the wait for the first evidence can be ended", async () => {
+test("can abort the wait for the first evidence", async () => {
   const { state, options } = parts();
   state.up = false;
   state.outage = new EnclaveError("Collateral", "busy", { retryAfterMs: HOUR });
@@ -110,7 +110,7 @@ test("the wait for the first evidence can be ended", async () => {
   expect(state.quotes).toBe(1);
 });
 
-test("a renewal that fails leaves the evidence and is tried again after growing pauses", async () => {
+test("keeps the evidence and retries with backoff if a renewal fails", async () => {
   const { state, options } = parts();
   await using _cache = await ReportCache.start(options);
   state.up = false;
@@ -127,7 +127,7 @@ test("a renewal that fails leaves the evidence and is tried again after growing 
   expect(state.quotes).toBe(quotes);
 });
 
-test("a service that asks for time gets it, but not so much that the evidence runs out", async () => {
+test("honors a service's retry delay, up to a limit that keeps the evidence from expiring", async () => {
   const { state, options } = parts();
   await using _cache = await ReportCache.start(options);
   state.up = false;
@@ -139,7 +139,7 @@ test("a service that asks for time gets it, but not so much that the evidence ru
   expect(state.pauses).toEqual([90_000, 6 * HOUR]);
 });
 
-test("a closed cache asks for nothing more", async () => {
+test("sends no more requests after it is closed", async () => {
   const { state, options } = parts();
   const cache = await ReportCache.start(options);
   await cache.close();

@@ -2,58 +2,58 @@ import type { Collateral, DcapEvidence, EnclaveReportDataContents } from "@mobil
 import { growingPause, sleep } from "@mobilecoin-ts/runtime";
 import { EnclaveError } from "../error.ts";
 
-/** How old evidence gets before it is renewed (05 section 2.15). */
+/** The age at which evidence is renewed (05 section 2.15). */
 const RENEW_AFTER_MS = 18 * 3_600_000;
 
-/** How often it is looked whether evidence is due. */
+/** The interval between checks for whether the evidence is due for renewal. */
 const CHECK_EVERY_MS = 1_000;
 
-/** Pauses before what failed is tried again: the first, doubled with each failure up to the longest. */
+/** The initial retry delay. It doubles after each failure, up to the maximum below. */
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 5 * 60_000;
 
-/** The most that a service may ask to be spared for. Evidence holds for days after it should be renewed. */
+/** The longest `Retry-After` delay that is honored. Evidence remains valid for days after it is due for renewal. */
 const LONGEST_RETRY_AFTER_MS = 6 * 3_600_000;
 
-/** Turns an enclave's report into a quote, with what the quote is checked against. */
+/** Converts an enclave's report into a quote and the collateral needed to verify it. */
 export interface QuotingProvider {
-  /** An error with `retryAfterMs` (`EnclaveError`) says that it may work later. */
+  /** Returns the quote and its collateral. An `EnclaveError` with `retryAfterMs` indicates that a retry may succeed. */
   quote(
     report: Uint8Array,
     signal?: AbortSignal,
   ): Promise<{ readonly quote: Uint8Array; readonly collateral: Collateral }>;
 }
 
-/** The calls by which an enclave gets its evidence. */
+/** The calls through which an enclave obtains its evidence. */
 export interface ReportingEnclave {
   newReport(input: Readonly<Record<never, never>>): Promise<{
     readonly report: Uint8Array;
     readonly contents: EnclaveReportDataContents;
   }>;
-  /** Verifies the evidence and takes it into use. */
+  /** Verifies the evidence and starts using it. */
   cacheEvidence(evidence: DcapEvidence): Promise<unknown>;
 }
 
 export interface ReportCacheOptions {
   readonly enclave: ReportingEnclave;
   readonly provider: QuotingProvider;
-  /** Milliseconds. */
+  /** Returns the current time in milliseconds. */
   readonly now?: () => number;
   readonly onEvidence?: () => void;
-  /** Told of what failed and is tried again `pauseMs` later; evidence that is there stays in use. */
+  /** Called after a failure that will be retried in `pauseMs` milliseconds. Any existing evidence remains in use. */
   readonly onFailure?: (error: unknown, pauseMs: number) => void;
-  /** Ends the wait for the first evidence. */
+  /** A signal that aborts the wait for the first evidence. */
   readonly signal?: AbortSignal;
 }
 
-/** Keeps an enclave's evidence fresh: the host's side of 05 section 2.15. */
+/** Keeps an enclave's evidence up to date. This is the host's side of 05 section 2.15. */
 export class ReportCache implements AsyncDisposable {
   readonly #options: ReportCacheOptions;
   readonly #timer: NodeJS.Timeout;
   readonly #closing = new AbortController();
   #renewedAt: number;
   #failures = 0;
-  /** When a renewal that failed may be tried again. */
+  /** The earliest time at which a failed renewal may be retried. */
   #retryAt = 0;
   #renewing: Promise<void> | undefined;
 
@@ -65,10 +65,10 @@ export class ReportCache implements AsyncDisposable {
   }
 
   /**
-   * Gets the first evidence, without which an enclave is of no use. Waits while that fails for reasons that may pass, such
-   * as a service that does not answer.
+   * Obtains the first evidence, which the enclave needs before it can serve anyone, and returns the running cache.
+   * Retries after transient failures, such as an unresponsive service.
    *
-   * @throws EnclaveError `Evidence` for a lasting reason; the signal's reason when it is aborted
+   * @throws EnclaveError `Evidence` after a permanent failure, or the signal's reason if the signal is aborted.
    */
   static async start(options: ReportCacheOptions): Promise<ReportCache> {
     const { signal, onFailure } = options;
@@ -80,7 +80,9 @@ export class ReportCache implements AsyncDisposable {
         signal?.throwIfAborted();
         if (!(cause instanceof EnclaveError) || cause.retryAfterMs === undefined) {
           const why = cause instanceof Error ? cause.message : "unknown";
-          throw new EnclaveError("Evidence", `the enclave has no evidence about itself: ${why}`, { cause });
+          throw new EnclaveError("Evidence", `cannot obtain attestation evidence for the enclave: ${why}`, {
+            cause,
+          });
         }
         const pause = pauseAfter(cause, failures);
         onFailure?.(cause, pause);
@@ -93,7 +95,7 @@ export class ReportCache implements AsyncDisposable {
     return (this.#options.now ?? Date.now)();
   }
 
-  /** Renews the evidence when its time has come; the timer asks every second. */
+  /** Renews the evidence if it is due. A timer calls this method every second. */
   check(): void {
     const now = this.#now;
     const isDue = now - this.#renewedAt > RENEW_AFTER_MS && now >= this.#retryAt;
@@ -118,12 +120,13 @@ export class ReportCache implements AsyncDisposable {
   }
 
   /**
-   * Gets new evidence at once, after a change of what it tells. Where that fails, the evidence that was there stays.
+   * Renews the evidence immediately. Call this after the attested data changes. If the renewal fails, the existing
+   * evidence remains in use.
    *
-   * @throws what the enclave and the provider throw
+   * @throws Any error from the enclave or the provider.
    */
   async renewNow(): Promise<void> {
-    // What is under way may be about the former state.
+    // A pending renewal may describe the previous state.
     while (this.#renewing !== undefined) await this.#renewing;
     const renewal = renew(this.#options, this.#closing.signal);
     this.#renewing = renewal

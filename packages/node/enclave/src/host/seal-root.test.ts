@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-test("a seal root is made once, for its owner only", () => {
+test("creates the seal root once, readable only by its owner", () => {
   const root = loadOrCreateSealRoot(join(folder, "a/b"));
   expect(root.length).toBe(32);
   expect(loadOrCreateSealRoot(join(folder, "a/b"))).toEqual(root);
@@ -20,7 +20,7 @@ test("a seal root is made once, for its owner only", () => {
   expect(loadOrCreateSealRoot(join(folder, "c"))).not.toEqual(root);
 });
 
-test("those who come at once all get the same", async () => {
+test("returns the same root to concurrent callers", async () => {
   const module = fileURLToPath(new URL("./seal-root.ts", import.meta.url));
   const source = `
     const { parentPort } = require("node:worker_threads");
@@ -38,7 +38,7 @@ test("those who come at once all get the same", async () => {
   expect(readdirSync(folder)).toEqual(["seal-root"]);
 });
 
-test.each([0, 31, 33])("a damaged file of %i bytes is not replaced, but told of", (length) => {
+test.each([0, 31, 33])("reports a corrupt file of %i bytes instead of replacing it", (length) => {
   writeFileSync(join(folder, "seal-root"), new Uint8Array(length));
   expect(() => loadOrCreateSealRoot(folder)).toThrow(
     expect.objectContaining({ code: "StartFailed", message: expect.stringContaining("seal-root") }),

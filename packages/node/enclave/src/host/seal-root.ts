@@ -6,10 +6,11 @@ import { EnclaveError } from "../error.ts";
 const LENGTH = 32;
 
 /**
- * The key that stands in for the processor's sealing key on this machine: made on first use, readable by the owner
- * only. Whoever has it can open what simulated enclaves sealed here.
+ * Returns the key that simulates the CPU's sealing key on this machine. The key file is created on first use and is
+ * readable only by its owner. Anyone who has the key can unseal the data that simulated enclaves sealed on this
+ * machine.
  *
- * @throws EnclaveError `StartFailed` where the file is not one that this function made.
+ * @throws EnclaveError `StartFailed` if the existing file is not a valid seal root.
  */
 export function loadOrCreateSealRoot(folder: string): Uint8Array {
   const file = join(folder, "seal-root");
@@ -18,7 +19,7 @@ export function loadOrCreateSealRoot(folder: string): Uint8Array {
     const next = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
     writeFileSync(next, systemRandom(LENGTH), { mode: 0o600, flush: true });
     try {
-      // A link, not a renaming: of two processes that come at once, both use the file of the first.
+      // Use a hard link instead of a rename, so that two racing processes both end up with the first one's file.
       linkSync(next, file);
     } catch (error) {
       if (!existsSync(file)) throw error;
@@ -30,7 +31,7 @@ export function loadOrCreateSealRoot(folder: string): Uint8Array {
   if (root.length !== LENGTH) {
     throw new EnclaveError(
       "StartFailed",
-      `${file} is no seal root; restore it, or remove it and everything that was sealed with it`,
+      `${file} is not a valid seal root; restore it, or remove it and everything that was sealed with it`,
     );
   }
   return root;

@@ -11,7 +11,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 describe("SealedKeyFile", () => {
-  it("keeps binary contents, for the owner only, and leaves nothing else behind", () => {
+  it("stores binary contents, readable only by the owner, and leaves no temporary files", () => {
     const file = new SealedKeyFile(join(folder, "key"));
     expect(file.read()).toBeUndefined();
     const sealed = Uint8Array.from({ length: 600 }, (_, i) => i & 0xff);
@@ -22,11 +22,11 @@ describe("SealedKeyFile", () => {
     expect(readdirSync(folder)).toEqual(["key"]);
   });
 
-  it("takes an empty file for none, and refuses one that is another's", () => {
+  it("treats an empty file as missing and rejects an unrelated file", () => {
     const file = new SealedKeyFile(join(folder, "key"));
     writeFileSync(file.path, "");
     expect(file.read()).toBeUndefined();
     writeFileSync(file.path, new Uint8Array(1 << 17));
-    expect(() => file.read()).toThrow(/holds no sealed key/);
+    expect(() => file.read()).toThrow(/does not contain a sealed key/);
   });
 });

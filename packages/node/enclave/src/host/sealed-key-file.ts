@@ -10,10 +10,10 @@ import {
 } from "node:fs";
 import { EnclaveError } from "../error.ts";
 
-/** Most bytes that a sealed key takes. */
+/** The maximum size of a sealed key, in bytes. */
 const MAX_LENGTH = 64 * 1024;
 
-/** The file that keeps a key which an enclave sealed between its runs. Only the same enclave can open what is in it. */
+/** A file that persists an enclave's sealed key between runs. Only the same enclave can unseal its contents. */
 export class SealedKeyFile {
   readonly path: string;
 
@@ -22,19 +22,21 @@ export class SealedKeyFile {
   }
 
   /**
-   * What was sealed before; undefined on the first run. Throws the system's error where the file cannot be read, and
-   * EnclaveError `Unseal` where it is too long to be a sealed key: it is somebody's, and would be written over.
+   * Returns the stored sealed key, or undefined on the first run. Throws the system error if the file cannot be read.
+   *
+   * @throws EnclaveError `Unseal` if the file is too large to be a sealed key. This keeps an unrelated file from being
+   * overwritten.
    */
   read(): Uint8Array | undefined {
     if (!existsSync(this.path)) return undefined;
     if (statSync(this.path).size > MAX_LENGTH) {
-      throw new EnclaveError("Unseal", `${this.path} holds no sealed key: name another file for it`);
+      throw new EnclaveError("Unseal", `${this.path} does not contain a sealed key: specify another file`);
     }
     const bytes = new Uint8Array(readFileSync(this.path));
     return bytes.length === 0 ? undefined : bytes;
   }
 
-  /** Replaces the contents, at once or not at all. */
+  /** Replaces the file's contents atomically. */
   write(sealed: Uint8Array): void {
     const next = `${this.path}.next`;
     const file = openSync(next, "w", 0o600);

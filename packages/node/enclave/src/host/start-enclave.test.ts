@@ -50,7 +50,7 @@ async function start(changed: Partial<StartEnclaveOptions>, program = bundle) {
   return enclave;
 }
 
-/** A bundle of these lines. */
+/** Returns a bundle that consists of these lines. */
 function written(name: string, source: string): EnclaveBundle {
   const file = join(folder, `${name}.mjs`);
   writeFileSync(file, source);
@@ -62,8 +62,8 @@ const input = (length: number, word = ""): DemoMessage => ({ bytes: new Uint8Arr
 describe.each<[string, EnclaveMode]>([
   ["a thread", { kind: "worker" }],
   ["a process", { kind: "process" }],
-])("an enclave as %s", (_, mode) => {
-  test("answers calls, many at a time, each with its own answer and in the order they are done", async () => {
+])("an enclave in %s", (_, mode) => {
+  test("handles concurrent calls and returns each result as it completes", async () => {
     const { calls } = await start({ mode });
     const done: string[] = [];
     const held = ["first", "second"].map(async (word) => {
@@ -80,14 +80,14 @@ describe.each<[string, EnclaveMode]>([
     expect(echoes.map(({ word }) => word)).toEqual(words);
   });
 
-  test("tells of errors what they mean to tell, and nothing of others", async () => {
+  test("reports the details of coded errors and hides those of other errors", async () => {
     const { calls } = await start({ mode });
     await expect(calls.refuse(input(0))).rejects.toMatchObject({
       name: "EnclaveError",
       code: "CallFailed",
       remote: { code: "NotToday", message: "not on this day", data: { day: "Monday" } },
     });
-    // The second is an error of Node.js, which has a code and quotes what it was given.
+    // The second error comes from Node.js. It has a code, and its message quotes the argument.
     for (const size of [0, 1]) {
       const stumbled = await calls.stumble(input(size)).catch((error: unknown) => error);
       expect(stumbled).toMatchObject({ code: "CallFailed", remote: { code: "Failed", data: {} } });
@@ -96,19 +96,19 @@ describe.each<[string, EnclaveMode]>([
     await expect(calls.nobody(input(0))).rejects.toMatchObject({ remote: { code: "UnknownCall" } });
   });
 
-  test("takes and gives no more than was declared", async () => {
+  test("enforces the declared input and output limits", async () => {
     const { calls } = await start({ mode });
     await expect(calls.echo(input(5000))).rejects.toMatchObject({ code: "TooLarge" });
     await expect(calls.flood(input(0))).rejects.toMatchObject({ remote: { code: "TooLarge" } });
     expect(await calls.echo(input(4000))).toEqual(input(4000));
   });
 
-  test("sees nothing of the host's environment", async () => {
+  test("cannot see the host's environment variables", async () => {
     const { calls } = await start({ mode });
     expect((await calls.environment(input(0))).bytes).toEqual(utf8(""));
   });
 
-  test("writes to the host's log, and the host can watch all that crosses", async () => {
+  test("writes to the host's log and lets the host observe every frame", async () => {
     const lines: [string, string][] = [];
     const seen: [string, string][] = [];
     const { calls } = await start({
@@ -144,13 +144,13 @@ describe.each<[string, EnclaveMode]>([
     await expect(calls.task(input(1, "fail"))).rejects.toMatchObject({ code: "CallFailed" });
   });
 
-  test("replaces a worker that ended", async () => {
+  test("replaces a worker that has exited", async () => {
     const { calls } = await start({ mode, workers: 1 });
     await expect(calls.task(input(1, "die"))).rejects.toMatchObject({ remote: { code: "Ended" } });
     expect((await calls.task(input(1, "double"))).bytes).toEqual(Uint8Array.of(10));
   });
 
-  test("opens what it sealed, also after a new start, for the same purpose only", async () => {
+  test("unseals its own data after a restart, but only for the same purpose", async () => {
     const sealed = await (await start({ mode })).calls.seal(input(9, "a key"));
     const { calls } = await start({ mode });
     const opened = await calls.unseal({ bytes: sealed.bytes, word: "a key" });
@@ -164,7 +164,7 @@ describe.each<[string, EnclaveMode]>([
     });
   });
 
-  test("that ends fails the calls under way and those to come, and tells the host once", async () => {
+  test("fails pending and future calls when it exits, and notifies the host once", async () => {
     const reasons: string[] = [];
     const { calls, close } = await start({ mode, onExit: (reason) => reasons.push(reason) });
     const under = Promise.allSettled([calls.hold(input(0)), calls.die(input(0))]);
@@ -175,7 +175,7 @@ describe.each<[string, EnclaveMode]>([
     expect(reasons.length).toBe(1);
   });
 
-  test("that is closed answers no more, and its end is no news", async () => {
+  test("rejects calls after it is closed, and does not report the exit", async () => {
     const reasons: string[] = [];
     const { calls, close } = await start({ mode, onExit: (reason) => reasons.push(reason) });
     const under = calls.hold(input(0));
@@ -186,7 +186,7 @@ describe.each<[string, EnclaveMode]>([
     expect(reasons).toEqual([]);
   });
 
-  test("that cannot run says why it did not start", async () => {
+  test("reports why it failed to start", async () => {
     await expect(start({ mode }, written("broken", "process.exit(5);"))).rejects.toMatchObject({
       code: "StartFailed",
       message: expect.stringContaining("5"),
@@ -210,7 +210,7 @@ test("a simulated enclave is measured by its bundle, and needs a development roo
   await expect(start({ root: intel })).rejects.toMatchObject({ code: "StartFailed" });
 });
 
-test("more calls than the boundary takes are refused at once", async () => {
+test("immediately rejects calls beyond the concurrency limit", async () => {
   const { calls } = await start({});
   const results = await Promise.allSettled(Array.from({ length: 4100 }, () => calls.echo(input(0))));
   const refused = results.filter(({ status }) => status === "rejected");
@@ -218,7 +218,7 @@ test("more calls than the boundary takes are refused at once", async () => {
   expect(refused[0]).toMatchObject({ reason: { code: "Busy" } });
 });
 
-test("a program that speaks no frames is ended", async () => {
+test("stops a program that sends malformed frames", async () => {
   const babbling = written(
     "babbling",
     'import { parentPort } from "node:worker_threads"; parentPort.postMessage(new Uint8Array(3)); setInterval(() => {}, 1000);',
@@ -226,16 +226,16 @@ test("a program that speaks no frames is ended", async () => {
   await expect(start({}, babbling)).rejects.toMatchObject({ code: "StartFailed" });
 });
 
-test("an enclave over the loopback, as under Gramine, asks the processor and says that there is none", async () => {
+test("an enclave on the loopback channel, as under Gramine, reports that SGX is unavailable", async () => {
   const mode: EnclaveMode = { kind: "gramine", command: [process.execPath, bundle.file] };
   await expect(start({ mode })).rejects.toMatchObject({
     code: "StartFailed",
-    message: expect.stringContaining("not under Gramine"),
+    message: expect.stringContaining("not running under Gramine"),
   });
   await expect(start({ mode: { kind: "gramine", command: ["/no/such/program"] } })).rejects.toThrow("ENOENT");
 });
 
-test("a process that is killed is gone for its callers", async () => {
+test("calls fail after the enclave's process is killed", async () => {
   const enclave = await start({ mode: { kind: "process" } });
   const pid = Number((await enclave.calls.environment(input(0))).word);
   const under = enclave.calls.hold(input(0));
@@ -247,7 +247,7 @@ test("a process that is killed is gone for its callers", async () => {
   await refused;
 });
 
-test("an enclave's process ends with its host", async () => {
+test("an enclave's process exits with its host", async () => {
   const host = written(
     "host",
     `import { spawn } from "node:child_process";
@@ -272,7 +272,7 @@ test("an enclave's process ends with its host", async () => {
   await expect.poll(isAlive).toBe(false);
 });
 
-/** The demonstration program as a bare thread, to be spoken to in frames no host would send. */
+/** Starts the demo program in a bare worker thread, so that tests can send frames that a real host never would. */
 async function bare() {
   const worker = new Worker(pathToFileURL(bundle.file), { env: {} });
   const frames: Frame[] = [];
@@ -301,7 +301,7 @@ async function bare() {
 }
 
 describe("a hostile host", () => {
-  test("starts a program only once, and gets no answer before", async () => {
+  test("can start a program only once, and gets no response before that", async () => {
     const { worker, frames, settings, echo } = await bare();
     worker.postMessage(echo(1));
     worker.postMessage(settings(1));
@@ -315,12 +315,12 @@ describe("a hostile host", () => {
     await worker.terminate();
   });
 
-  test("is told nothing by a program that was sent rubbish, and the program goes on", async () => {
+  test("gets no response to garbage, and the program keeps running", async () => {
     const { worker, frames, settings, echo } = await bare();
     worker.postMessage(settings(1));
     await expect.poll(() => frames.length).toBe(1);
     for (const garbage of fc.sample(fc.uint8Array({ maxLength: 60 }), 500)) {
-      // Its first byte is no kind of frame.
+      // The first byte is not a valid frame kind.
       worker.postMessage(Uint8Array.of(0, ...garbage));
     }
     for (const value of [undefined, "start", { kind: "call" }, 7n]) worker.postMessage(value);
@@ -330,7 +330,7 @@ describe("a hostile host", () => {
     await worker.terminate();
   });
 
-  test("gets a failure for every call with arguments that are none", async () => {
+  test("gets a failure for every call with malformed arguments", async () => {
     const { worker, frames, settings } = await bare();
     worker.postMessage(settings(1));
     await expect.poll(() => frames.length).toBe(1);

@@ -16,20 +16,23 @@ import { loadOrCreateSealRoot } from "./seal-root.ts";
 
 const LOG_LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error"];
 
-/** Calls that may be under way; a host that has more waits or refuses. */
+/** The maximum number of pending calls. Beyond it, the host must queue or reject requests. */
 const MAX_CALLS = 4096;
 
-/** Long enough for gigabytes on SGX, or a busy machine: an enclave that fails ends, which is noticed at once. */
+/**
+ * The startup timeout, which allows for a multi-gigabyte SGX enclave or a busy machine. An enclave that fails exits,
+ * and the host detects that immediately.
+ */
 const START_TIMEOUT_MS = 300_000;
 
-/** Where and how an enclave runs. */
+/** The way in which an enclave is run. */
 export type EnclaveMode =
   | { readonly kind: "worker" }
   | { readonly kind: "process" }
-  /** On SGX hardware: `command` runs the signed manifest of the bundle, `gramine-sgx NAME` usually. */
+  /** An enclave on SGX hardware. `command` runs the bundle's signed manifest, and is usually `gramine-sgx NAME`. */
   | { readonly kind: "gramine"; readonly command: readonly [string, ...string[]] };
 
-/** An enclave as reports name it. */
+/** An enclave's identity as it appears in reports. */
 export interface StatedEnclave extends Measurement {
   readonly productId: number;
   readonly securityVersion: number;
@@ -37,33 +40,35 @@ export interface StatedEnclave extends Measurement {
 
 export interface StartEnclaveOptions {
   readonly mode: EnclaveMode;
-  /** Where a simulated enclave keeps the key that stands in for the processor's; none on hardware. */
+  /** The directory that stores a simulated enclave's substitute for the CPU sealing key. Not used on hardware. */
   readonly sealFolder?: string;
-  /** The development root under which a simulated enclave's evidence is made; none on hardware. */
+  /** The development root that a simulated enclave's evidence chains to. Not used on hardware. */
   readonly root?: AttestationRoot;
-  /** Simulated enclaves only: what reports say of the program, where not what it is measured as. */
+  /** The identity to put in reports instead of the actual measurement. Applies only to simulated enclaves. */
   readonly statedAs?: StatedEnclave;
-  /** Simulated enclaves only: shows as a debug enclave, which verifiers refuse. */
+  /** Whether to report a debug enclave, which verifiers reject. Applies only to simulated enclaves. */
   readonly debug?: boolean;
-  /** Threads for the enclave's tasks besides its own; 0 runs them in its own. */
+  /** The number of worker threads for the enclave's tasks. If 0, tasks run in the enclave's main thread. */
   readonly workers?: number;
-  /** Told what the enclave logs. */
+  /** Called with each line that the enclave logs. */
   readonly onLog?: (level: LogLevel, text: string) => void;
-  /** Called when the enclave ends without having been closed. */
+  /** Called if the enclave exits without having been closed. */
   readonly onExit?: (reason: string) => void;
-  /** Sees every frame that crosses the boundary, as bytes; for tests of what a host gets to see. */
+  /** Called with the payload of every frame that crosses the boundary. Tests use it to check what a host can see. */
   readonly observe?: (direction: "in" | "out", name: string, payload: Uint8Array) => void;
 }
 
-/** An enclave that runs, as its host sees it. */
+/** The host's handle to a running enclave. */
 export interface RunningEnclave<Declaration> extends AsyncDisposable {
   readonly calls: EnclaveCalls<Declaration>;
-  /** What a simulated enclave is measured as; undefined on hardware, where its report tells. */
+  /** The measurement of a simulated enclave. Undefined on hardware, where the report contains the measurement. */
   readonly measurement: Measurement | undefined;
   /**
-   * The quote over the report that the enclave made last: on hardware, where only the enclave can have it made.
+   * Returns the quote of the enclave's latest report. This is needed on hardware, where only the enclave can obtain a
+   * quote.
    *
-   * @throws EnclaveError `CallFailed` with remote code `Evidence` where it made none or is simulated
+   * @throws EnclaveError `CallFailed` with the remote code `Evidence` if the enclave has not created a report or is
+   * simulated.
    */
   quote(): Promise<Uint8Array>;
   close(): Promise<void>;
@@ -76,10 +81,10 @@ interface Waiting {
 }
 
 /**
- * Starts an enclave and waits until it takes calls.
+ * Starts an enclave and waits until it accepts calls.
  *
- * @param bundle what runs; on hardware the signed manifest says so instead.
- * @throws EnclaveError `StartFailed` with the reason it gave, or when it is not ready within five minutes.
+ * @param bundle The program to run. On hardware, the signed manifest determines the program instead.
+ * @throws EnclaveError `StartFailed` if the enclave reports a startup failure or is not ready within five minutes.
  */
 export async function startEnclave<const Calls extends AnyCalls>(
   declaration: EnclaveDeclaration<Calls>,
@@ -125,7 +130,7 @@ class EnclaveHost<Calls extends AnyCalls> {
     const ready = new Promise<void>((resolve, reject) => {
       this.#ready = { resolve, reject };
     });
-    // Also where nobody gets to wait for it, because the enclave could not be opened at all.
+    // Avoid an unhandled rejection if opening the enclave fails before `ready` is awaited.
     ready.catch(() => undefined);
     const timer = setTimeout(() => {
       this.#ready?.reject(this.#startFailed(`it was not ready within ${START_TIMEOUT_MS / 1000} s`));
@@ -163,7 +168,7 @@ class EnclaveHost<Calls extends AnyCalls> {
     if (measurement === undefined) return startSettingsCodec.encode({ workers, simulated: undefined });
     if (root?.kind !== "development" || sealFolder === undefined) {
       throw this.#startFailed(
-        "a simulated enclave needs a folder for its sealing key, and the development root that its evidence is made under",
+        "a simulated enclave needs a directory for its sealing key and a development root for its evidence",
       );
     }
     const { productId, securityVersion } = this.#declaration;
@@ -176,7 +181,7 @@ class EnclaveHost<Calls extends AnyCalls> {
     return new EnclaveError("StartFailed", `the ${this.#declaration.name} enclave did not start: ${reason}`);
   }
 
-  /** One method for each declared call. */
+  /** Returns an object with one method for each declared call. */
   calls(): EnclaveCalls<EnclaveDeclaration<Calls>> {
     const entries = Object.entries(this.#declaration.calls).map(
       ([name, { input, output, maxInput, maxOutput }]) => [
@@ -186,14 +191,14 @@ class EnclaveHost<Calls extends AnyCalls> {
           if (payload.length > maxInput) {
             throw new EnclaveError(
               "TooLarge",
-              `the input of ${name} has ${payload.length} bytes, at most ${maxInput} are taken`,
+              `the input of ${name} is too large: ${payload.length} bytes, limit ${maxInput}`,
             );
           }
           const answer = await this.#call(name, payload);
           if (answer.length > maxOutput) {
             throw new EnclaveError(
               "TooLarge",
-              `the output of ${name} has ${answer.length} bytes, more than ${maxOutput}`,
+              `the output of ${name} is too large: ${answer.length} bytes, limit ${maxOutput}`,
             );
           }
           return output.decode(answer);
@@ -210,12 +215,12 @@ class EnclaveHost<Calls extends AnyCalls> {
   #call(name: string, payload: Uint8Array, kind: "call" | "quote" = "call"): Promise<Uint8Array> {
     if (this.#ended !== undefined || this.#channel === undefined) {
       return Promise.reject(
-        new EnclaveError("Ended", `the enclave has ended: ${this.#ended ?? "it was closed"}`),
+        new EnclaveError("Ended", `the enclave has exited: ${this.#ended ?? "it was closed"}`),
       );
     }
     if (this.#waiting.size >= MAX_CALLS) {
       return Promise.reject(
-        new EnclaveError("Busy", `${MAX_CALLS} calls of the enclave are under way already`),
+        new EnclaveError("Busy", `the enclave is busy: ${MAX_CALLS} calls are already pending`),
       );
     }
     const id = this.#next;
@@ -236,7 +241,7 @@ class EnclaveHost<Calls extends AnyCalls> {
     try {
       frame = decodeFrame(bytes);
     } catch {
-      // A program that sends no frames is not the one that was started.
+      // The expected program never sends a malformed frame, so stop this one.
       void this.#channel?.close();
       return;
     }
@@ -266,7 +271,7 @@ class EnclaveHost<Calls extends AnyCalls> {
     this.#ended = reason;
     this.#ready?.reject(this.#startFailed(reason));
     for (const { reject } of this.#waiting.values()) {
-      reject(new EnclaveError("Ended", `the enclave ended during the call: ${reason}`));
+      reject(new EnclaveError("Ended", `the enclave exited during the call: ${reason}`));
     }
     this.#waiting.clear();
     if (!this.#closing) this.#options.onExit?.(reason);
@@ -279,7 +284,7 @@ class EnclaveHost<Calls extends AnyCalls> {
   }
 }
 
-/** What the enclave calls by no known name is no less than a warning: it is not the program that was started. */
+/** Parses a log level. An unknown level is treated as a warning, because the expected program never sends one. */
 function levelOf(name: string): LogLevel {
   return LOG_LEVELS.find((level) => level === name) ?? "warn";
 }
@@ -289,6 +294,6 @@ function failure(name: string, payload: Uint8Array): EnclaveError {
     const remote = decodeFailure(payload);
     return new EnclaveError("CallFailed", remote.message, { remote });
   } catch (cause) {
-    return new EnclaveError("Protocol", `the enclave's answer to ${name} cannot be read`, { cause });
+    return new EnclaveError("Protocol", `cannot decode the enclave's response to ${name}`, { cause });
   }
 }

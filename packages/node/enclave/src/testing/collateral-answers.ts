@@ -1,13 +1,13 @@
 import type { Collateral } from "@mobilecoin-ts/attestation";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 
-/** What a service for collateral answers a path (below `/sgx/certification/v4/`, without its query) with. */
+/** A collateral service's response for one path (relative to `/sgx/certification/v4/`, without the query string). */
 export interface CollateralAnswer {
   readonly body: Uint8Array | string;
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Collateral as a PCCS serves it (05 section 5.1). */
+/** Returns the responses with which a PCCS would serve this collateral, by path (05 section 5.1). */
 export function collateralAnswers(collateral: Collateral): Record<string, CollateralAnswer> {
   return {
     pckcrl: {

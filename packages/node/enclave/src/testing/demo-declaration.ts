@@ -1,7 +1,7 @@
 import { f, message } from "@mobilecoin-ts/wire";
 import { call, defineEnclave } from "../declaration.ts";
 
-/** The one message of the demonstration enclave: bytes and a word. */
+/** The demo enclave's only message type: a byte array and a word. */
 export interface DemoMessage {
   readonly bytes: Uint8Array;
   readonly word: string;
@@ -10,33 +10,33 @@ export interface DemoMessage {
 const demoCodec = message<DemoMessage>("DemoMessage", { bytes: f.bytes(1), word: f.string(2) });
 const demoCall = call(demoCodec, demoCodec, { maxInput: 4096, maxOutput: 4096 });
 
-/** An enclave that does what the tests of the boundary need. */
+/** An enclave for testing the boundary between host and enclave. */
 export const demoEnclave = defineEnclave({
   name: "demo",
   productId: 7,
   securityVersion: 1,
   calls: {
-    /** Answers with what it got. */
+    /** Returns its input. */
     echo: demoCall,
-    /** Answers once `release` is called with the same word. */
+    /** Returns after `release` is called with the same word. */
     hold: demoCall,
     release: demoCall,
-    /** Answers with twice 4096 bytes, which is too much. */
+    /** Returns 8192 bytes, which is twice the output limit. */
     flood: demoCall,
     /** Fails with a code and data. */
     refuse: demoCall,
-    /** Fails with an error nobody thought of. */
+    /** Fails with an unexpected error. */
     stumble: demoCall,
     /** Runs the named task. */
     task: demoCall,
-    /** Seals or opens for the named purpose. */
+    /** Seals or unseals data for the named purpose. */
     seal: demoCall,
     unseal: demoCall,
     /** Writes to the log. */
     log: demoCall,
-    /** Names the environment variables that the program sees, and its process. */
+    /** Returns the names of the program's environment variables, and its process id. */
     environment: demoCall,
-    /** Ends the program at once. */
+    /** Exits the program immediately. */
     die: demoCall,
     /** Has no handler. */
     nobody: demoCall,

@@ -3,11 +3,11 @@ import { f, message } from "@mobilecoin-ts/wire";
 import { bytesCodec, clientSessionCalls, evidenceCalls } from "../calls/index.ts";
 import { call, defineEnclave } from "../declaration.ts";
 
-/** What the enclave is told first. */
+/** The input of the enclave's first call. */
 export interface EchoInit {
-  /** `host:port` that clients dial the server at. */
+  /** The `host:port` that clients use to connect to the server. */
   readonly responderId: string;
-  /** What an earlier run returned. */
+  /** The sealed key that an earlier run returned. */
   readonly sealedKey?: Uint8Array | undefined;
 }
 
@@ -16,7 +16,7 @@ const initCodec = message<EchoInit>("EchoInit", {
   sealedKey: f.bytes(2, { optional: true }),
 });
 
-/** The smallest enclave that clients have attested sessions with. */
+/** A minimal enclave that supports attested client sessions. */
 export const echoEnclave = defineEnclave({
   name: "echo",
   productId: 8,
@@ -24,9 +24,9 @@ export const echoEnclave = defineEnclave({
   calls: {
     ...evidenceCalls,
     ...clientSessionCalls,
-    /** The sealed key, for the host to keep. */
+    /** Initializes the enclave and returns the sealed key for the host to store. */
     init: call(initCodec, bytesCodec),
-    /** Answers with the enclave's key and what was asked. */
+    /** Returns the enclave's key followed by the query. */
     query: call(attestedMessageCodec, attestedMessageCodec),
   },
 });

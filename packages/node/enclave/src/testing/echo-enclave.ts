@@ -25,7 +25,7 @@ enclaveMain({
   setup: ({ platform }) => {
     let started: Started | undefined;
     const required = (): Started => {
-      if (started === undefined) throw new EchoError("the enclave has no name yet; call init first");
+      if (started === undefined) throw new EchoError("the enclave is not initialized; call init first");
       return started;
     };
     return {

@@ -11,8 +11,8 @@ const NO_BYTES = new Uint8Array(0);
 export type Send = (frame: Uint8Array) => void;
 
 /**
- * What the host is told of an error: `Attest` for sessions and evidence, else its code, message and data where it is one
- * with a code, and no more otherwise.
+ * Converts an error to the failure that is reported to the host. Session and evidence errors become `Attest`. Other
+ * errors with a code keep their code, message and data. For all remaining errors, only the class name is reported.
  */
 function failureOf(error: unknown): RemoteFailure {
   if (!(error instanceof Error)) return { code: "Failed", message: "the enclave failed", data: {} };
@@ -20,7 +20,7 @@ function failureOf(error: unknown): RemoteFailure {
     return { code: "Attest", message: `${error.code}: ${error.message}`, data: {} };
   }
   const code = ownCodeOf(error);
-  // The text of an error that nobody thought of may hold anything, so it stays inside.
+  // The message of an unexpected error could contain secrets, so it must not leave the enclave.
   if (code === undefined) return { code: "Failed", message: `the enclave failed: ${error.name}`, data: {} };
   const data = "data" in error && typeof error.data === "object" && error.data !== null ? error.data : {};
   const texts = Object.entries(data).filter(
@@ -29,13 +29,16 @@ function failureOf(error: unknown): RemoteFailure {
   return { code, message: error.message, data: Object.fromEntries(texts) };
 }
 
-/** The code of a program's error; undefined where it has none or Node.js gave it, whose texts quote values. */
+/**
+ * Returns the code of an error that the program defines. Returns undefined if there is no code, or if the error comes
+ * from Node.js, whose messages quote values.
+ */
 function ownCodeOf(error: Error): string | undefined {
   const code = "code" in error ? error.code : undefined;
   return typeof code === "string" && !code.startsWith("ERR_") && !("errno" in error) ? code : undefined;
 }
 
-/** Answers one call: always with exactly one frame. */
+/** Handles a call and returns exactly one frame, which holds the result or the failure. */
 export async function answerCall<Calls extends AnyCalls>(
   declaration: EnclaveDeclaration<Calls>,
   handlers: EnclaveHandlers<EnclaveDeclaration<Calls>>,
@@ -43,11 +46,11 @@ export async function answerCall<Calls extends AnyCalls>(
 ): Promise<Uint8Array> {
   try {
     if (!Object.hasOwn(declaration.calls, name))
-      throw new EnclaveError("UnknownCall", "there is no such call");
+      throw new EnclaveError("UnknownCall", "unknown enclave call");
     const declared = declaration.calls[name];
     const handler: ((input: unknown) => unknown) | undefined = handlers[name];
     if (declared === undefined || handler === undefined) {
-      throw new EnclaveError("UnknownCall", "there is no such call");
+      throw new EnclaveError("UnknownCall", "unknown enclave call");
     }
     if (payload.length > declared.maxInput) {
       throw new EnclaveError("TooLarge", `the input of ${name} is longer than ${declared.maxInput} bytes`);
@@ -64,15 +67,15 @@ export async function answerCall<Calls extends AnyCalls>(
   }
 }
 
-/** Answers the host's wish for the quote over the newest report. */
+/** Handles the host's request for the quote of the latest report. */
 export function answerQuote(platform: EnclavePlatform | undefined, { id }: Frame): Uint8Array {
   const quote = platform?.lastQuote?.();
   if (quote !== undefined) return encodeFrame({ kind: "result", id, name: "", payload: quote });
-  const error = new EnclaveError("Evidence", "the enclave has no quote of its own to give");
+  const error = new EnclaveError("Evidence", "the enclave has no quote available");
   return encodeFrame({ kind: "failure", id, name: "", payload: encodeFailure(failureOf(error)) });
 }
 
-/** The frame in bytes from the host; undefined for what is no frame, which costs nobody anything. */
+/** Decodes a frame from the host. Returns undefined for a malformed frame, which is safe to ignore. */
 export function readFrame(bytes: Uint8Array): Frame | undefined {
   try {
     return decodeFrame(bytes);

@@ -18,13 +18,16 @@ import {
   WorkerPool,
 } from "./task-pool.ts";
 
-/** The file descriptor on which the host of a child process speaks. */
+/** The file descriptor over which a child process communicates with its host. */
 export const HOST_CHANNEL_FD = 3;
 
-/** Names the port of the host on the loopback interface, where there is no inherited channel (Gramine). */
+/**
+ * The environment variable that holds the host's loopback port. It is used under Gramine, where no channel is
+ * inherited.
+ */
 export const HOST_PORT_VARIABLE = "MC_ENCLAVE_HOST_PORT";
 
-/** Makes the program's answers, once the enclave knows where it runs. */
+/** Creates the program's call handlers after the enclave's environment is known. */
 export type EnclaveSetup<Declaration> = (
   environment: EnclaveEnvironment,
 ) => EnclaveHandlers<Declaration> | Promise<EnclaveHandlers<Declaration>>;
@@ -38,8 +41,8 @@ export interface EnclaveMainOptions<Calls extends AnyCalls> {
 }
 
 /**
- * Runs a trusted program: the last statement of its main file. Calls that the host makes reach the handlers, and there
- * is no other way in or out. The same file is the program of the pool's workers.
+ * Runs a trusted program. Call this as the last statement of the program's main file. The host's calls are dispatched
+ * to the handlers, which are the only way into or out of the enclave. The pool's workers run the same file.
  */
 export function enclaveMain<const Calls extends AnyCalls>(options: EnclaveMainOptions<Calls>): void {
   const tasks = new Map(Object.entries(options.tasks ?? {}));
@@ -61,7 +64,7 @@ export function enclaveMain<const Calls extends AnyCalls>(options: EnclaveMainOp
       ? new Socket().connect(hostPort, "127.0.0.1")
       : new Socket({ fd: HOST_CHANNEL_FD });
   const receive = serveCalls(options, tasks, (frame) => stream.send(frame));
-  // Without its host an enclave has nothing to do.
+  // Exit when the host disconnects.
   const stream = new FrameStream(socket, receive, () => process.exit(0));
 }
 
@@ -81,7 +84,7 @@ function serveTasks(port: MessagePort, tasks: ReadonlyMap<string, EnclaveTask>):
   });
 }
 
-/** What to do with each frame of the host. */
+/** Returns the function that handles each frame from the host. */
 function serveCalls<Calls extends AnyCalls>(
   { declaration, setup, bundle }: EnclaveMainOptions<Calls>,
   tasks: ReadonlyMap<string, EnclaveTask>,
@@ -93,9 +96,12 @@ function serveCalls<Calls extends AnyCalls>(
 
   const start = async ({ payload }: Frame): Promise<void> => {
     const { workers, simulated } = startSettingsCodec.decode(payload);
-    // The host must not talk an enclave on hardware into keys and reports of the host's making (05 section 5.2).
+    // On hardware, the host must not be able to make the enclave use host-chosen keys and reports (05 section 5.2).
     if (simulated !== undefined && isUnderSgx()) {
-      throw new EnclaveError("StartFailed", "an enclave on SGX hardware is not started as a simulated one");
+      throw new EnclaveError(
+        "StartFailed",
+        "an enclave on SGX hardware cannot be started in simulation mode",
+      );
     }
     platform = simulated === undefined ? gramineEnclavePlatform() : simulatedEnclavePlatform(simulated);
     handlers = await setup({
@@ -110,7 +116,7 @@ function serveCalls<Calls extends AnyCalls>(
   return (bytes) => {
     const frame = readFrame(bytes);
     if (frame?.kind === "start" && !starting) {
-      // Once: whoever has the host must not put a running program on another platform.
+      // Start only once, so that an attacker who controls the host cannot switch a running program to another platform.
       starting = true;
       start(frame).catch((error: unknown) => {
         const text = error instanceof Error ? error.message : "unknown";

@@ -1,32 +1,32 @@
 import type { QuotingPlatform } from "@mobilecoin-ts/attestation";
 import type { SealKeys } from "./seal.ts";
 
-/** The processor as a program sees it, or what stands in for it. */
+/** The SGX features that a trusted program uses, either real or simulated. */
 export interface EnclavePlatform extends QuotingPlatform, SealKeys {
   /**
-   * The quote over the newest report, where only the enclave can have it made (Gramine); undefined before any. A
-   * platform without this has its reports quoted by the host.
+   * Returns the quote of the latest report, or undefined if there is no report yet. Defined only if the enclave must
+   * obtain its own quotes, as under Gramine. On other platforms, the host obtains them.
    */
   readonly lastQuote?: () => Uint8Array | undefined;
 }
 
-/** Runs named tasks of the same program in other threads, still inside the enclave. */
+/** Runs the program's named tasks in other threads inside the enclave. */
 export interface TaskPool {
-  /** How many tasks run at a time; 0 where they run in the caller's thread. */
+  /** The number of worker threads, or 0 if tasks run in the caller's thread. */
   readonly size: number;
-  /** Throws what the task throws, as `EnclaveError` `CallFailed`. */
+  /** Runs a task and returns its output. If the task throws in a worker, rejects with `EnclaveError` `CallFailed`. */
   run(task: string, input: Uint8Array): Promise<Uint8Array>;
 }
 
 export type LogLevel = "debug" | "info" | "warn" | "error";
 
-/** All that a trusted program has besides its calls. */
+/** The facilities that are available to a trusted program. */
 export interface EnclaveEnvironment {
   readonly platform: EnclavePlatform;
   readonly pool: TaskPool;
-  /** Writes to the host's log, which is anybody's: no secrets. */
+  /** Writes to the host's log. The log is not confidential, so never write secrets to it. */
   readonly log: (level: LogLevel, text: string) => void;
 }
 
-/** A function that workers of the pool run: bytes to bytes, no state. */
+/** A stateless function from bytes to bytes that the pool's workers run. */
 export type EnclaveTask = (input: Uint8Array) => Uint8Array | Promise<Uint8Array>;

@@ -12,7 +12,7 @@ const keys = keysOf(1, 2);
 const refused = expect.objectContaining({ name: "EnclaveError", code: "Unseal" });
 
 describe("sealed bytes", () => {
-  test("are opened by who sealed them, for the same purpose and with the same additional bytes", () => {
+  test("can be unsealed by the same enclave with the same purpose and associated data", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.string(), fc.uint8Array(), (plain, purpose, aad) => {
         expect(unseal(keys, purpose, seal(keys, purpose, plain, aad), aad)).toEqual(plain);
@@ -26,12 +26,12 @@ describe("sealed bytes", () => {
     ["another purpose", () => unseal(keys, "another purpose", sealed, utf8("aad"))],
     ["another measurement", () => unseal(keysOf(1, 3), "a purpose", sealed, utf8("aad"))],
     ["another machine", () => unseal(keysOf(9, 2), "a purpose", sealed, utf8("aad"))],
-    ["other additional bytes", () => unseal(keys, "a purpose", sealed, utf8("bbd"))],
-  ])("are not opened with %s", (_, open) => {
+    ["other associated data", () => unseal(keys, "a purpose", sealed, utf8("bbd"))],
+  ])("cannot be unsealed with %s", (_, open) => {
     expect(open).toThrow(refused);
   });
 
-  test("are not opened with any bit flipped or any byte missing", () => {
+  test("cannot be unsealed after a bit flip or truncation", () => {
     for (let bit = 0; bit < sealed.length * 8; bit++) {
       const bent = sealed.slice();
       bent[bit >> 3]! ^= 1 << (bit & 7);
@@ -42,7 +42,7 @@ describe("sealed bytes", () => {
     }
   });
 
-  test("are never the same twice", () => {
+  test("differ each time the same plaintext is sealed", () => {
     expect(seal(keys, "a purpose", utf8("a secret"))).not.toEqual(seal(keys, "a purpose", utf8("a secret")));
   });
 });

@@ -2,20 +2,21 @@ import { aesGcm, concat, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { EnclaveError } from "../error.ts";
 
-/** Begins every sealed blob: what it is, and its version. */
+/** The prefix of every sealed blob, which identifies the format and its version. */
 const MAGIC = utf8("MCTSEAL1");
 const NONCE_LENGTH = 12;
 const NO_AAD = new Uint8Array(0);
 
-/** Where sealing keys come from: the processor, or what stands in for it. */
+/** The source of sealing keys: the CPU or a simulation of it. */
 export interface SealKeys {
-  /** A key of 32 bytes for a purpose; the same for the same enclave on the same machine only. */
+  /** Returns the 32-byte key for a purpose. Only the same enclave on the same machine derives the same key. */
   sealKey(purpose: string): Uint8Array;
 }
 
 /**
- * Encrypts bytes for the host to keep: AES-256-GCM under a key of this enclave, machine and `purpose`, with a random
- * nonce. Who has the blob cannot read or change it, but can hand in an older one (05 sections 2.16 and 5.1).
+ * Encrypts data for the host to store, using AES-256-GCM with a random nonce and a key that is specific to this
+ * enclave, machine and `purpose`. The holder of the blob cannot read or modify it, but can substitute an older blob (05
+ * sections 2.16 and 5.1).
  */
 export function seal(
   keys: SealKeys,
@@ -29,7 +30,11 @@ export function seal(
   return concat(MAGIC, nonce, sealed);
 }
 
-/** Opens what `seal` made. @throws EnclaveError `Unseal` */
+/**
+ * Decrypts a blob that `seal` created.
+ *
+ * @throws EnclaveError `Unseal` if the blob is invalid or was sealed with a different key.
+ */
 export function unseal(
   keys: SealKeys,
   purpose: string,
@@ -37,7 +42,7 @@ export function unseal(
   aad: Uint8Array = NO_AAD,
 ): Uint8Array {
   if (!equalBytes(sealed.subarray(0, MAGIC.length), MAGIC)) {
-    throw new EnclaveError("Unseal", "the bytes are nothing that an enclave sealed");
+    throw new EnclaveError("Unseal", "cannot unseal: the data is not a sealed blob");
   }
   const nonce = sealed.slice(MAGIC.length, MAGIC.length + NONCE_LENGTH);
   try {
@@ -46,7 +51,7 @@ export function unseal(
   } catch (cause) {
     throw new EnclaveError(
       "Unseal",
-      "the bytes were sealed by another enclave, for another purpose or on another machine, or were changed",
+      "cannot unseal: the data was modified, or was sealed by another enclave, for another purpose or on another machine",
       { cause },
     );
   }

@@ -1,14 +1,14 @@
 import { EnclaveError } from "../error.ts";
 import { type SealKeys, seal, unseal } from "./seal.ts";
 
-/** Bytes that only this program on this machine can read again. */
+/** Seals data so that only this program on this machine can read it. */
 export interface Sealing {
   seal(plaintext: Uint8Array): Uint8Array;
-  /** Throws where the bytes were sealed elsewhere, or were changed. */
+  /** Returns the plaintext. Throws if the data was sealed elsewhere or has been modified. */
   unseal(sealed: Uint8Array): Uint8Array;
 }
 
-/** Sealing for one purpose: what was sealed for another does not open. */
+/** Returns a `Sealing` for one purpose. It cannot unseal data that was sealed for another purpose. */
 export function sealingFor(keys: SealKeys, purpose: string): Sealing {
   return {
     seal: (plaintext) => seal(keys, purpose, plaintext),
@@ -16,16 +16,17 @@ export function sealingFor(keys: SealKeys, purpose: string): Sealing {
   };
 }
 
-/** A key, and the form in which the host keeps it for the next run (`SealedKeyFile`). */
+/** A key and its sealed form, which the host stores for the next run (see `SealedKeyFile`). */
 export interface SealedKey {
   readonly key: Uint8Array;
   readonly sealed: Uint8Array;
 }
 
 /**
- * A key of 32 bytes that outlives the program: what an earlier run sealed, or a new one.
+ * Returns a 32-byte key that persists across restarts. Unseals the key from an earlier run if there is one, and
+ * otherwise creates a new key.
  *
- * @throws EnclaveError `Unseal`, and what `sealing` throws
+ * @throws EnclaveError `Unseal` if the unsealed data is not 32 bytes long, and any error from `sealing`.
  */
 export function sealedKey(
   sealing: Sealing,
@@ -38,6 +39,6 @@ export function sealedKey(
   }
   const key = sealing.unseal(sealed);
   if (key.length !== 32)
-    throw new EnclaveError("Unseal", `what was sealed is no key: it has ${key.length} bytes, not 32`);
+    throw new EnclaveError("Unseal", `the sealed data is not a key: expected 32 bytes, got ${key.length}`);
   return { key, sealed };
 }

@@ -12,7 +12,7 @@ import { evidenceHandlers, peerSessionHandlers, routerSessionHandlers } from "./
 const AAD = new Uint8Array(0);
 const authority = createDevelopmentRoot({ now: new Date() });
 
-/** An enclave with evidence, as its host calls it. Both sides of these sessions run the same program. */
+/** Starts an enclave with evidence and returns its handlers. Both sides of these sessions run the same program. */
 async function startEnclave(responderId: string) {
   const { root } = await authority;
   const measurement = simulatedMeasurement(new Uint8Array(32).fill(1), 1);
@@ -35,7 +35,7 @@ async function startEnclave(responderId: string) {
   return { endpoint, calls };
 }
 
-test("peers connect under the names that handshakes have", async () => {
+test("peers connect using the responder ids mapped for handshakes", async () => {
   const [a, b] = [await startEnclave("a.test:1"), await startEnclave("b.test:1")];
   const { response } = b.calls.peerAccept(a.calls.peerInit({ responderId: "b.test:1" }));
   const { channelId } = a.calls.peerConnect({ responderId: "b.test:1", response });
@@ -46,7 +46,7 @@ test("peers connect under the names that handshakes have", async () => {
   );
 });
 
-test("a router has sessions with its stores", async () => {
+test("a router opens sessions with its stores", async () => {
   const [router, store] = [await startEnclave("router.test:1"), await startEnclave("store.test:1")];
   const responderId = "store.test:1";
   const { response, channelId } = store.calls.frontendAccept(router.calls.backendInit({ responderId }));

@@ -15,12 +15,12 @@ import type { AnyCalls, EnclaveDeclaration, EnclaveHandlers } from "../declarati
 
 type HandlersOf<Calls extends AnyCalls> = EnclaveHandlers<EnclaveDeclaration<Calls>>;
 
-/** The endpoint of a program's sessions; throws as long as there is none. */
+/** Returns the endpoint for a program's sessions. Throws if the endpoint has not been created yet. */
 export type EndpointOf = () => AttestedEndpoint;
 
 const NOTHING = {};
 
-/** Answers `evidenceCalls`. */
+/** Returns the handlers for `evidenceCalls`. */
 export function evidenceHandlers(endpoint: EndpointOf) {
   return {
     newReport: (): NewReport => endpoint().newReport(),
@@ -32,7 +32,7 @@ export function evidenceHandlers(endpoint: EndpointOf) {
   } satisfies HandlersOf<typeof evidenceCalls>;
 }
 
-/** Answers `clientSessionCalls`. */
+/** Returns the handlers for `clientSessionCalls`. */
 export function clientSessionHandlers(endpoint: EndpointOf) {
   return {
     clientAccept: (request: Uint8Array): AcceptedHandshake => endpoint().clientAccept(request),
@@ -48,9 +48,10 @@ export function clientSessionHandlers(endpoint: EndpointOf) {
 }
 
 /**
- * Answers `peerSessionCalls`.
+ * Returns the handlers for `peerSessionCalls`.
  *
- * @param nameOf the responder id that a peer dialled at the given one has in handshakes; the same unless told.
+ * @param nameOf Maps the responder id that is used to connect to a peer to the one that is used in the handshake.
+ * Defaults to the identity function.
  */
 export function peerSessionHandlers(
   endpoint: EndpointOf,
@@ -70,7 +71,7 @@ export function peerSessionHandlers(
   } satisfies HandlersOf<typeof peerSessionCalls>;
 }
 
-/** Answers `routerSessionCalls`. */
+/** Returns the handlers for `routerSessionCalls`. */
 export function routerSessionHandlers(endpoint: EndpointOf) {
   return {
     frontendAccept: (request: Uint8Array): AcceptedHandshake => endpoint().frontendAccept(request),

@@ -7,12 +7,12 @@ import type { EnclavePlatform } from "./environment.ts";
 
 const SEAL_LABEL = "mobilecoin-ts enclave seal";
 
-/** The sealing key of a purpose, from a machine's (or processor's) root key and the enclave's measurement. */
+/** Derives the sealing key for a purpose from the root key of the machine (or CPU) and the enclave's measurement. */
 export function deriveSealKey(root: Uint8Array, mrEnclave: Uint8Array, purpose: string): Uint8Array {
   return hkdf(sha256, root, mrEnclave, concat(utf8(`${SEAL_LABEL} `), utf8(purpose)), 32);
 }
 
-/** A platform outside of hardware, as the loader describes it. */
+/** Creates a simulated platform from the loader's settings. */
 export function simulatedEnclavePlatform(settings: SimulatedSettings): EnclavePlatform {
   const { mrEnclave, mrSigner, productId, securityVersion, debug, sealRoot, root } = settings;
   const quoting = simulatedPlatform({

@@ -3,10 +3,10 @@ import { EnclaveError } from "../error.ts";
 import { THREAD_LIMITS } from "../young-generation.ts";
 import type { EnclaveTask, TaskPool } from "./environment.ts";
 
-/** What tells a thread of the bundle that it is a worker of the pool. */
+/** The `workerData` value that marks a thread as a pool worker. */
 export const TASK_WORKER = "mobilecoin-enclave-task-worker";
 
-/** A task for a worker, and its answer. */
+/** A task that is sent to a worker. */
 export interface TaskRequest {
   readonly id: number;
   readonly task: string;
@@ -22,18 +22,22 @@ interface Waiting {
   readonly reject: (error: EnclaveError) => void;
 }
 
-/** @throws EnclaveError `UnknownCall` */
+/**
+ * Runs the named task and returns its output.
+ *
+ * @throws EnclaveError `UnknownCall` if the task does not exist.
+ */
 export async function runTask(
   tasks: ReadonlyMap<string, EnclaveTask>,
   name: string,
   input: Uint8Array,
 ): Promise<Uint8Array> {
   const task = tasks.get(name);
-  if (task === undefined) throw new EnclaveError("UnknownCall", `there is no task ${name}`);
+  if (task === undefined) throw new EnclaveError("UnknownCall", `unknown task ${name}`);
   return task(input);
 }
 
-/** Runs tasks in the thread that asks. */
+/** Returns a pool that runs tasks in the calling thread. */
 export function inlinePool(tasks: ReadonlyMap<string, EnclaveTask>): TaskPool {
   return { size: 0, run: (task, input) => runTask(tasks, task, input) };
 }
@@ -43,14 +47,17 @@ interface PoolWorker {
   readonly waiting: Map<number, Waiting>;
 }
 
-/** Threads of the same bundle, inside the enclave; tasks go to the one with the fewest. One that ends is replaced. */
+/**
+ * A pool of threads that run the same bundle inside the enclave. Each task goes to the least busy worker. A worker that
+ * exits is replaced.
+ */
 export class WorkerPool implements TaskPool {
   readonly size: number;
   readonly #bundle: URL;
   readonly #workers: (PoolWorker | undefined)[];
   #next = 1;
 
-  /** @param bundle the program's own file */
+  /** @param bundle The program's own file. */
   constructor(bundle: URL, size: number) {
     this.size = size;
     this.#bundle = bundle;
@@ -60,7 +67,8 @@ export class WorkerPool implements TaskPool {
 
   run(task: string, input: Uint8Array): Promise<Uint8Array> {
     const place = this.#leastBusy();
-    // Not before there is a task for it: a program whose workers end at once would start them for ever.
+    // Replace a worker only when there is a task for it. Otherwise, workers that exit immediately would be restarted
+    // forever.
     const { worker, waiting } = this.#workers[place] ?? this.#start(place);
     const request: TaskRequest = { id: this.#next++, task, input };
     return new Promise((resolve, reject) => {
@@ -92,7 +100,7 @@ export class WorkerPool implements TaskPool {
     const fail = (): void => {
       if (this.#workers[place] === started) this.#workers[place] = undefined;
       for (const { reject } of waiting.values()) {
-        reject(new EnclaveError("Ended", "a worker of the enclave ended"));
+        reject(new EnclaveError("Ended", "an enclave worker thread exited"));
       }
       waiting.clear();
     };

@@ -29,7 +29,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-test("an authority is made once, by whichever of several was first", async () => {
+test("concurrent callers share one newly created authority", async () => {
   const sub = at("new/folder");
   const made = await Promise.all([1, 2, 3].map(() => loadOrCreateDevelopmentAuthority(sub)));
   made.push(await loadOrCreateDevelopmentAuthority(sub));
@@ -38,10 +38,10 @@ test("an authority is made once, by whichever of several was first", async () =>
   expect((await stat(join(sub, DEVELOPMENT_KEY_FILE))).mode & 0o777).toBe(0o600);
 });
 
-test("whoever comes second takes the first one's", async () => {
+test("a caller that loses the race uses the winner's authority", async () => {
   const first = await loadOrCreateDevelopmentAuthority(at("first"));
   const text = await readFile(join(at("first"), DEVELOPMENT_KEY_FILE), "utf8");
-  // The first is done while the second makes its key.
+  // The first caller finishes while the second is generating its key.
   const random = (length: number) => {
     writeFileSync(at(DEVELOPMENT_KEY_FILE), text, { mode: 0o600 });
     return systemRandom(length);
@@ -50,7 +50,7 @@ test("whoever comes second takes the first one's", async () => {
   expect(second.secrets()).toEqual(first.secrets());
 });
 
-test("others trust the certificate's file, in PEM or DER, in place of Intel's root", async () => {
+test("the certificate file, in PEM or DER, can be trusted in place of Intel's root", async () => {
   const authority = await loadOrCreateDevelopmentAuthority(folder);
   expect(await readAttestationRoot(at(DEVELOPMENT_CERTIFICATE_FILE))).toEqual(authority.root);
   const pem = await readFile(at(DEVELOPMENT_CERTIFICATE_FILE), "utf8");
@@ -63,20 +63,20 @@ test("others trust the certificate's file, in PEM or DER, in place of Intel's ro
   expect(await readFile(at(DEVELOPMENT_CERTIFICATE_FILE), "utf8")).not.toContain("PRIVATE KEY");
 });
 
-test("a certificate's file that went missing or astray is put back", async () => {
+test("restores a missing or incorrect certificate file", async () => {
   const authority = await loadOrCreateDevelopmentAuthority(folder);
   await writeFile(at(DEVELOPMENT_CERTIFICATE_FILE), "other");
   await loadOrCreateDevelopmentAuthority(folder);
   expect(await readAttestationRoot(at(DEVELOPMENT_CERTIFICATE_FILE))).toEqual(authority.root);
 });
 
-test("a key that others can read is refused", async () => {
+test("rejects a key file that other users can read", async () => {
   await loadOrCreateDevelopmentAuthority(folder);
   await chmod(at(DEVELOPMENT_KEY_FILE), 0o640);
   await expect(loadOrCreateDevelopmentAuthority(folder)).rejects.toMatchObject({ code: "InvalidTrust" });
 });
 
-test("a damaged file is refused, and nothing of the key shows", async () => {
+test("rejects a corrupt file without revealing the key", async () => {
   await loadOrCreateDevelopmentAuthority(folder);
   const text = await readFile(at(DEVELOPMENT_KEY_FILE), "utf8");
   const other = join(folder, "other");
@@ -93,7 +93,7 @@ test("a damaged file is refused, and nothing of the key shows", async () => {
   }
 });
 
-test("the root that a build of the reference leaves needs no key, and no valid dates", async () => {
+test("the root from a build of the reference needs neither a key nor valid dates", async () => {
   const ofBuild = referenceSimulationAuthority({ now: new Date("1990-01-01") });
   await writeFile(at("root_anchor.pem"), new X509Certificate(ofBuild.root.der).toString());
   const read = readDevelopmentAuthority(at("root_anchor.pem"));
@@ -101,10 +101,10 @@ test("the root that a build of the reference leaves needs no key, and no valid d
   expect(new Date(new X509Certificate(read.root.der).validTo).getTime()).toBeGreaterThan(Date.now());
 });
 
-test("Intel's root is known", async () => {
+test("recognizes Intel's root", async () => {
   await writeFile(at("intel.der"), INTEL_SGX_ROOT.der);
   expect(await readAttestationRoot(at("intel.der"))).toEqual(INTEL_SGX_ROOT);
-  // The same name, another certificate.
+  // A different certificate with the same name.
   const altered = INTEL_SGX_ROOT.der.map((byte, i) =>
     i === INTEL_SGX_ROOT.der.length - 1 ? byte ^ 1 : byte,
   );
@@ -112,7 +112,7 @@ test("Intel's root is known", async () => {
   await expect(readAttestationRoot(at("fake.der"))).rejects.toMatchObject({ code: "InvalidTrust" });
 });
 
-test("a file without a certificate is no root", async () => {
+test("rejects a root file that has no certificate", async () => {
   await writeFile(at("root.pem"), "no certificate");
   await expect(readAttestationRoot(at("root.pem"))).rejects.toMatchObject({ code: "InvalidTrust" });
   await expect(readAttestationRoot(at("none.pem"))).rejects.toMatchObject({ code: "ENOENT" });
@@ -120,7 +120,7 @@ test("a file without a certificate is no root", async () => {
 
 const hasOpenSsl = spawnSync("openssl", ["version"]).status === 0;
 
-describe.skipIf(!hasOpenSsl)("an authority of somebody else's making (by the openssl command)", () => {
+describe.skipIf(!hasOpenSsl)("an external authority created with openssl", () => {
   const made = (...words: string[]) => execFileSync("openssl", words, { cwd: folder, stdio: "pipe" });
   const KEY = ["ecparam", "-name", "prime256v1", "-genkey", "-out", "key.pem"];
   const CERTIFICATE = [
@@ -135,7 +135,7 @@ describe.skipIf(!hasOpenSsl)("an authority of somebody else's making (by the ope
   ];
   async function together(...names: string[]): Promise<string> {
     const texts = await Promise.all(names.map((name) => readFile(at(name), "utf8")));
-    // As an editor of another system saves it.
+    // Simulate a file saved by an editor on another operating system.
     await writeFile(
       at("both.pem"),
       Buffer.from(`\uFEFF${texts.join("\n").replaceAll("\n", "\r\n")}`, "utf16le"),
@@ -143,7 +143,7 @@ describe.skipIf(!hasOpenSsl)("an authority of somebody else's making (by the ope
     return at("both.pem");
   }
 
-  test("is read from a file with certificate and key, and its enclaves are believed by who has the certificate", async () => {
+  test("loads from a file with its certificate and key, and its evidence verifies against the certificate", async () => {
     made(...KEY);
     made(...CERTIFICATE, "-days", "9", "-addext", "keyUsage=keyCertSign,cRLSign");
     const authority = readDevelopmentAuthority(await together("key.pem", "root.pem"));
@@ -158,24 +158,24 @@ describe.skipIf(!hasOpenSsl)("an authority of somebody else's making (by the ope
     expect(verifyDcapQuote(quote, collateral, { identities, root: authority.root, time: now }).trust).toBe(
       "development",
     );
-    // Other verifiers find the issuer by the identifier of its key.
+    // Other verifiers look up the issuer by its key identifier.
     const [authorityBelow] = collateral.pckCrlIssuerChain.map((der) => new X509Certificate(der));
     expect(authorityBelow?.checkIssued(new X509Certificate(authority.root.der))).toBe(true);
   });
 
-  test("is refused with the reason where it cannot sign evidence", async () => {
+  test("is rejected with the reason if it cannot sign evidence", async () => {
     made(...KEY);
     made(...CERTIFICATE, "-addext", "basicConstraints=critical,CA:FALSE");
-    expect(() => readDevelopmentAuthority(at("root.pem"))).toThrow("found no certificate with its key");
+    expect(() => readDevelopmentAuthority(at("root.pem"))).toThrow("found no matching certificate and key");
     const file = await together("root.pem", "key.pem");
-    expect(() => readDevelopmentAuthority(file)).toThrow("may not sign others");
+    expect(() => readDevelopmentAuthority(file)).toThrow("is not allowed to sign");
     made(...CERTIFICATE, "-days", "1");
     const later = new Date(Date.now() + 3 * 24 * 3_600_000);
     await together("root.pem", "key.pem");
-    expect(() => readDevelopmentAuthority(file, later)).toThrow("wanted one that is valid now");
+    expect(() => readDevelopmentAuthority(file, later)).toThrow("expected one that is valid now");
     made("ecparam", "-name", "secp384r1", "-genkey", "-out", "key.pem");
     made(...CERTIFICATE);
     await together("root.pem", "key.pem");
-    expect(() => readDevelopmentAuthority(file)).toThrow("the curve P-256");
+    expect(() => readDevelopmentAuthority(file)).toThrow("a P-256 key");
   });
 });

@@ -16,24 +16,27 @@ import { parseCertificate } from "../verify/certificate.ts";
 import { INTEL_SGX_ROOT } from "../verify/roots.ts";
 import { textOf, withLineFeeds } from "./text-of.ts";
 
-/** Root certificate, PEM: what others are given to trust. */
+/** The name of the PEM file that holds the root certificate. Distribute it to anyone who should trust the root. */
 export const DEVELOPMENT_CERTIFICATE_FILE = "development-root.pem";
-/** Root certificate and private key (PKCS#8), PEM: for the simulated quoting enclaves of this machine alone. */
+/**
+ * The name of the PEM file that holds the root certificate and its PKCS#8 private key. Only this machine's simulated
+ * quoting enclaves should use it.
+ */
 export const DEVELOPMENT_KEY_FILE = "development-root-with-key.pem";
 
 const CERTIFICATE_BLOCKS = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 const KEY_BLOCK = /-----BEGIN (EC )?PRIVATE KEY-----[^-]+-----END \1PRIVATE KEY-----/;
 
 export interface LoadDevelopmentAuthorityOptions {
-  /** For the validity of a new root. */
+  /** Returns the current time, which determines a new root's validity period. */
   readonly now?: () => Date;
   readonly random?: RandomBytes;
 }
 
 /**
- * The development authority of a folder, made on first use (05 section 5.2). Several processes may start at once: one of
- * them makes it, all get the same. The file with the key is for its owner only (0600). Throws `InvalidTrust` when the
- * file is damaged or open to others.
+ * Loads the development authority in a directory, creating it on first use (05 section 5.2). If several processes start
+ * concurrently, one of them creates the authority and all of them use it. The key file is accessible only to its owner
+ * (mode 0600). Throws `InvalidTrust` if the file is corrupt or accessible to other users.
  */
 export async function loadOrCreateDevelopmentAuthority(
   folder: string,
@@ -53,7 +56,7 @@ export async function loadOrCreateDevelopmentAuthority(
   if (secrets === undefined) {
     throw new AttestationError(
       "InvalidTrust",
-      `development authority ${path}: found no certificate with its key, wanted both: remove the file to have another made`,
+      `development authority ${path}: found no matching certificate and key; delete the file to generate a new authority`,
     );
   }
   const authority = new DevelopmentAuthority(secrets);
@@ -84,7 +87,7 @@ function keyOf(authority: DevelopmentAuthority): KeyObject {
   });
 }
 
-/** Those that read. */
+/** Returns the certificates in the text, skipping any that cannot be parsed. */
 function certificatesIn(text: string): X509Certificate[] {
   return (text.match(CERTIFICATE_BLOCKS) ?? []).flatMap((block) => {
     try {
@@ -96,36 +99,37 @@ function certificatesIn(text: string): X509Certificate[] {
 }
 
 /**
- * An authority of somebody else's making, from a file (PEM) with the root's certificate and its private key in any order.
- * For the root that a build of the reference leaves (`root_anchor.pem`), the certificate is enough: its key is public.
- * Throws `InvalidTrust` where the two are not there, do not belong together, or cannot sign evidence; DocumentError where
- * the file cannot be read.
+ * Loads an external authority from a PEM file that contains the root certificate and its private key, in either order.
+ * For the root that a build of the reference generates (`root_anchor.pem`), the certificate is sufficient because its
+ * key is public. Throws `InvalidTrust` if the certificate or key is missing, if they do not match, or if they cannot
+ * sign evidence. Throws `DocumentError` if the file cannot be read.
  */
 export function readDevelopmentAuthority(file: string, now = new Date()): DevelopmentAuthority {
   const text = withLineFeeds(readTextFile(file));
   const refuse = (found: string, wanted: string) =>
-    new AttestationError("InvalidTrust", `development root ${file}: found ${found}, wanted ${wanted}`);
-  if (text.includes("ENCRYPTED")) throw refuse("a key with a pass phrase", "one without (openssl pkey)");
+    new AttestationError("InvalidTrust", `development root ${file}: found ${found}, expected ${wanted}`);
+  if (text.includes("ENCRYPTED"))
+    throw refuse("an encrypted key", "an unencrypted key (decrypt it with openssl pkey)");
   const secrets = parseSecrets(text);
   if (secrets === undefined) {
     const reference = referenceSimulationAuthority({ now });
     if (certificatesIn(text).some((certificate) => certificate.checkPrivateKey(keyOf(reference))))
       return reference;
     throw refuse(
-      "no certificate with its key",
-      "both in PEM, the key of the curve P-256: put the two files into one",
+      "no matching certificate and key",
+      "a certificate and a P-256 key in PEM format; concatenate the two files into one",
     );
   }
   const { isAuthority, keyUsage, notBefore, notAfter, subjectText } = parseCertificate(secrets.certificate);
   if (!isAuthority || keyUsage?.signsCertificates === false || keyUsage?.signsCrls === false) {
     throw refuse(
-      `"${subjectText}", which may not sign others`,
-      "an authority for certificates and their revocation",
+      `"${subjectText}", which is not allowed to sign certificates and revocation lists`,
+      "a certificate authority that can sign both",
     );
   }
   if (now < notBefore || now > notAfter) {
     throw refuse(
-      `one valid from ${notBefore.toISOString()} to ${notAfter.toISOString()}`,
+      `a certificate valid from ${notBefore.toISOString()} to ${notAfter.toISOString()}`,
       "one that is valid now",
     );
   }
@@ -134,7 +138,7 @@ export function readDevelopmentAuthority(file: string, now = new Date()): Develo
   return authority;
 }
 
-/** Makes an authority that of a folder, in place of the one there. */
+/** Saves an authority to a directory, replacing any existing one. */
 export async function saveDevelopmentAuthority(
   folder: string,
   authority: DevelopmentAuthority,
@@ -145,7 +149,10 @@ export async function saveDevelopmentAuthority(
   await loadOrCreateDevelopmentAuthority(folder);
 }
 
-/** Undefined where there are no certificate and key that belong together. Tells nothing more: errors could quote the key. */
+/**
+ * Returns the matching certificate and key, or undefined if there are none. Errors are discarded because they could
+ * quote the key.
+ */
 function parseSecrets(text: string): DevelopmentAuthoritySecrets | undefined {
   try {
     const key = createPrivateKey(KEY_BLOCK.exec(text)?.[0] ?? "");
@@ -168,7 +175,7 @@ async function requirePrivate(path: string): Promise<void> {
   if ((mode & 0o077) !== 0) {
     throw new AttestationError(
       "InvalidTrust",
-      `development authority ${path}: found mode ${(mode & 0o777).toString(8)}, wanted 600: others could forge evidence`,
+      `development authority ${path}: found mode ${(mode & 0o777).toString(8)}, expected 600, because other users could forge evidence with this key`,
     );
   }
 }
@@ -182,19 +189,19 @@ async function readIfThere(path: string): Promise<string | undefined> {
   }
 }
 
-/** Puts a whole file in place unless one is there. */
+/** Creates a file atomically, unless it already exists. */
 async function createOnce(path: string, content: string): Promise<void> {
   await viaTemporary(path, content, 0o600, async (temporary) => {
     try {
       await link(temporary, path);
     } catch (error) {
-      // Another process was first; its authority counts.
+      // Another process created the file first, so use its authority.
       if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
     }
   });
 }
 
-/** Puts a whole file in the place of whatever is there. */
+/** Writes a file atomically, replacing any existing one. */
 async function replace(path: string, content: string, mode = 0o644): Promise<void> {
   await viaTemporary(path, content, mode, (temporary) => rename(temporary, path));
 }

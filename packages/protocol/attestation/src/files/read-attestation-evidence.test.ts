@@ -21,7 +21,7 @@ async function read(content: Uint8Array | string) {
   return readAttestationEvidence(file);
 }
 
-test("DCAP evidence is read bare, wrapped, and in hex", async () => {
+test("reads DCAP evidence unwrapped, wrapped and as hex", async () => {
   const value = (await attestedEndpoint()).evidence();
   const expected = { case: "dcapEvidence", value };
   const bytes = dcapEvidenceCodec.encode(value);
@@ -32,7 +32,7 @@ test("DCAP evidence is read bare, wrapped, and in hex", async () => {
   expect(await read(Buffer.from(`\uFEFF${hex}`, "utf16le"))).toEqual(expected);
 });
 
-test("reports of the older kind are read", async () => {
+test("reads legacy IAS reports", async () => {
   const value = {
     signature: new Uint8Array(256).fill(1),
     chain: [Uint8Array.of(0x30, 2, 5, 0), Uint8Array.of(0x30, 0)],
@@ -41,7 +41,7 @@ test("reports of the older kind are read", async () => {
   expect(await read(verificationReportCodec.encode(value))).toEqual({ case: "verificationReport", value });
 });
 
-test("anything else is refused", async () => {
+test("rejects any other content", async () => {
   const code = "AttestationEvidenceDeserialization";
   await expect(read("no evidence")).rejects.toMatchObject({ code });
   const value = (await attestedEndpoint()).evidence();

@@ -7,26 +7,29 @@ import { MAX_AUTH_MESSAGE_BYTES } from "../session/messages.ts";
 import { textOf } from "./text-of.ts";
 
 /**
- * Evidence from a file: a `DcapEvidence` or `VerificationReport` message, or the payload of a handshake that wraps the
- * first; as bytes, or as hex. Throws `AttestationEvidenceDeserialization` when it is none of these, `MessageTooLong`
- * beyond 64 KiB, the system's error when the file cannot be read.
+ * Reads evidence from a binary or hex file. The file may hold a `DcapEvidence` message, a `VerificationReport` message,
+ * or a handshake payload that wraps DCAP evidence. Throws `AttestationEvidenceDeserialization` for any other content,
+ * `MessageTooLong` if the evidence exceeds 64 KiB, and the system error if the file cannot be read.
  */
 export async function readAttestationEvidence(file: string): Promise<AttestationEvidence> {
   const content = new Uint8Array(await readFile(file));
-  // Hex is twice as long, and four times in UTF-16; it may begin with a mark and end in a new line.
+  // Hex doubles the size, and UTF-16 doubles it again. Also allow for a byte order mark and a trailing newline.
   const isHuge = content.length > 4 * MAX_AUTH_MESSAGE_BYTES + 8;
   const text = isHuge ? "" : (textOf(content) ?? "").trim();
   const bytes = /^(?:[0-9a-fA-F]{2})+$/.test(text) ? hexToBytes(text) : content;
   if (bytes.length > MAX_AUTH_MESSAGE_BYTES) {
     throw new AttestationError(
       "MessageTooLong",
-      `evidence ${file}: found ${bytes.length} bytes, wanted at most ${MAX_AUTH_MESSAGE_BYTES}`,
+      `evidence ${file}: found ${bytes.length} bytes, expected at most ${MAX_AUTH_MESSAGE_BYTES}`,
     );
   }
   return bareDcapEvidence(bytes) ?? decodeResponderPayload(bytes);
 }
 
-/** The two messages share their first field's form, but a report's chain never decodes to whole collateral. */
+/**
+ * Decodes unwrapped DCAP evidence, or returns undefined. An IAS report's first field has the same format, but its chain
+ * never decodes as complete collateral.
+ */
 function bareDcapEvidence(bytes: Uint8Array): AttestationEvidence | undefined {
   try {
     return { case: "dcapEvidence", value: completeDcapEvidence(dcapEvidenceCodec.decode(bytes)) };

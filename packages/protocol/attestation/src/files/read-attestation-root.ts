@@ -5,22 +5,23 @@ import { AttestationError } from "../error.ts";
 import { type AttestationRoot, INTEL_SGX_ROOT } from "../verify/roots.ts";
 import { textOf } from "./text-of.ts";
 
-/** A file with one certificate in PEM, and nothing else. */
+/** Matches a file that contains exactly one PEM certificate and nothing else. */
 const ONE_PEM = /^\s*-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----\s*$/;
 
 const INTEL_COMMON_NAME = "CN=Intel SGX Root CA";
 
 /**
- * A root of trust from a file with one certificate, PEM or DER. Intel's is recognised byte by byte; any other is a
- * development root, which is trusted in place of Intel's and never for chains with coins of value. Throws `InvalidTrust`
- * when the file holds no certificate, or one that only bears Intel's name; the system's error when it cannot be read.
+ * Reads a root of trust from a file that contains one PEM or DER certificate. Intel's root is recognized by its exact
+ * bytes. Any other certificate is a development root, which is trusted instead of Intel's and is never accepted for a
+ * chain with real funds. Throws `InvalidTrust` if the file has no certificate or one that merely uses Intel's name, and
+ * the system error if the file cannot be read.
  */
 export async function readAttestationRoot(file: string): Promise<AttestationRoot> {
   const certificate = onlyCertificateOf(await readFile(file));
   if (certificate === undefined) {
     throw new AttestationError(
       "InvalidTrust",
-      `attestation root ${file}: found no certificate, wanted one in PEM or DER`,
+      `attestation root ${file}: found no certificate, expected one in PEM or DER`,
     );
   }
   const der = Uint8Array.from(certificate.raw);
@@ -28,13 +29,16 @@ export async function readAttestationRoot(file: string): Promise<AttestationRoot
   if (certificate.subject.split("\n").includes(INTEL_COMMON_NAME)) {
     throw new AttestationError(
       "InvalidTrust",
-      `attestation root ${file}: found Intel's name on another certificate, wanted Intel's own or a development root`,
+      `attestation root ${file}: found a different certificate that uses Intel's name, expected Intel's root or a development root`,
     );
   }
   return { der, kind: "development" };
 }
 
-/** Undefined where the file holds no certificate, or more than one: whoever names a quote's chain does not mean its first. */
+/**
+ * Returns the file's certificate, or undefined unless there is exactly one. If the file is a quote's chain, its first
+ * certificate is not the intended root.
+ */
 function onlyCertificateOf(content: Uint8Array): X509Certificate | undefined {
   const text = textOf(content);
   try {

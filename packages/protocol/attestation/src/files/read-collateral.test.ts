@@ -14,7 +14,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-test("collateral is read from its parts, chains in DER or PEM", async () => {
+test("reads collateral from separate files, with chains in DER or PEM", async () => {
   const authority = await developmentAuthority;
   const report = platformOf(authority).createReport(new Uint8Array(64));
   const enclave = new SimulatedQuotingEnclave({ authority, now: () => NOW });

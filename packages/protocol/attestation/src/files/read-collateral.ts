@@ -5,16 +5,16 @@ import { AttestationError } from "../error.ts";
 import type { Collateral } from "../evidence.ts";
 import { textOf } from "./text-of.ts";
 
-/** Where the parts of a collateral lie. */
+/** The paths of the files that make up the collateral. */
 export interface CollateralFiles {
-  /** One certificate in DER or any number in PEM a file; leaf first over all files. */
+  /** The files of the chain, in leaf-first order. Each holds one DER certificate or any number of PEM certificates. */
   readonly pckCrlIssuerChain: readonly string[];
-  /** DER. */
+  /** The root CA's revocation list, in DER. */
   readonly rootCaCrl: string;
-  /** DER. */
+  /** The PCK revocation list, in DER. */
   readonly pckCrl: string;
   readonly tcbInfoIssuerChain: readonly string[];
-  /** Signed JSON, taken to the byte. */
+  /** The signed JSON, which must not be reformatted. */
   readonly tcbInfo: string;
   readonly qeIdentityIssuerChain: readonly string[];
   readonly qeIdentity: string;
@@ -23,8 +23,8 @@ export interface CollateralFiles {
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /**
- * Collateral from files, as another implementation's simulation or a caching service leaves it. Throws `InvalidContents`
- * where certificates were expected and none is there, the system's error when a file cannot be read.
+ * Reads collateral from files, such as those written by another implementation's simulation or by a caching service.
+ * Throws `InvalidContents` if a chain file has no certificates, and the system error if a file cannot be read.
  */
 export async function readCollateral(files: CollateralFiles): Promise<Collateral> {
   return {
@@ -50,7 +50,7 @@ async function readCertificates(file: string): Promise<Uint8Array[]> {
   } catch (cause) {
     throw new AttestationError(
       "InvalidContents",
-      `collateral ${file}: found no certificate, wanted one in DER or some in PEM`,
+      `collateral ${file}: found no certificate, expected one DER certificate or a list of PEM certificates`,
       { cause, data: { field: file } },
     );
   }

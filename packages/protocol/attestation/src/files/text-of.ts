@@ -1,8 +1,8 @@
 import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
 
 /**
- * The text of a file's content as people save it, with line feeds for line ends; undefined where it is no text, as
- * certificates in DER are none.
+ * Decodes a file as text and normalizes its line endings to LF. Returns undefined for binary content, such as a DER
+ * certificate.
  */
 export function textOf(content: Uint8Array): string | undefined {
   try {
@@ -13,7 +13,7 @@ export function textOf(content: Uint8Array): string | undefined {
   }
 }
 
-/** PEM is read in lines, and not every library knows all of their ends. */
+/** Normalizes line endings to LF, because some PEM parsers do not accept the others. */
 export function withLineFeeds(text: string): string {
   return text.replace(/\r\n?/g, "\n");
 }

@@ -48,7 +48,7 @@ function clientOf(change: Partial<EvidenceVerifierOptions> = {}, responderId = C
   return new AttestedClient({ responderId, verify: evidenceVerifier({ ...options, ...change }) });
 }
 
-test("client and enclave agree on a session after the client has judged the evidence", () => {
+test("the client and enclave establish a session after the client verifies the evidence", () => {
   const client = clientOf();
   const request = client.authRequest();
   expect(request.length).toBe(32);
@@ -67,7 +67,7 @@ test("client and enclave agree on a session after the client has judged the evid
   expect(client.decrypt(reply)).toEqual(utf8("answer"));
 });
 
-test("any flipped byte of a handshake is refused; then a new one is needed, and works", () => {
+test("rejects a handshake with any flipped byte, after which a new handshake succeeds", () => {
   fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 255 }), fc.boolean(), (at, flip, inRequest) => {
       const client = clientOf();
@@ -88,7 +88,7 @@ test("any flipped byte of a handshake is refused; then a new one is needed, and 
   );
 });
 
-test("messages of a wrong length are refused", () => {
+test("rejects messages of the wrong length", () => {
   const client = clientOf();
   const { response } = server.clientAccept(client.authRequest());
   refusal(() => client.processAuthResponse(response.subarray(0, 31)), "HandshakeRead");
@@ -105,14 +105,14 @@ test("a payload in the request is hashed and otherwise ignored", () => {
   expect(handshake.finish().binding).toEqual(channelId);
 });
 
-test("another responder id ends in a refused tag, and the error names ours", () => {
+test("a mismatched responder id fails authentication, and the error includes the local id", () => {
   const client = clientOf({}, "node.test:444");
   const { response } = server.clientAccept(client.authRequest());
   const read = () => client.processAuthResponse(response);
   refusal(read, "HandshakeRead", { code: "Aead" });
 });
 
-test("the calls of a session need one", () => {
+test("session methods require a session", () => {
   const client = clientOf();
   refusal(() => client.channelId, "InvalidState");
   refusal(() => client.encrypt(NONE, NONE), "InvalidState");
@@ -127,7 +127,7 @@ test("the calls of a session need one", () => {
   );
 });
 
-describe("a client refuses", () => {
+describe("a client rejects", () => {
   const refused = (
     change: Partial<EvidenceVerifierOptions>,
     cause: object = {},
@@ -144,14 +144,13 @@ describe("a client refuses", () => {
 
   test("simulated evidence under Intel's root", () => refused({ root: INTEL_SGX_ROOT }));
 
-  test("another program", () => {
+  test("a different program", () => {
     refused({ identities: [ownIdentity(simulatedMeasurement(new Uint8Array(32), 9).mrEnclave)] });
   });
 
-  test("evidence that is out of date", () =>
-    refused({ time: () => new Date(NOW.getTime() + 31 * 24 * 3_600_000) }));
+  test("expired evidence", () => refused({ time: () => new Date(NOW.getTime() + 31 * 24 * 3_600_000) }));
 
-  test("a platform with an advisory that is not mitigated, until it is", async () => {
+  test("a platform advisory, unless it is marked as mitigated", async () => {
     const peer = await attestedEndpoint({ profile: "swHardeningNeeded" });
     const own = ownIdentity(platformOf(await developmentAuthority).mrEnclave);
     refused({ identities: [{ ...own, hardeningAdvisories: [] }] }, {}, peer);
@@ -160,25 +159,25 @@ describe("a client refuses", () => {
     expect(verified.tcbStatus).toBe("SWHardeningNeeded");
   });
 
-  test("a debug enclave, until told otherwise", async () => {
+  test("a debug enclave, unless debug enclaves are allowed", async () => {
     const peer = await attestedEndpoint({ platform: platformOf(await developmentAuthority, 1, true) });
     refused({}, {}, peer);
     const client = clientOf({ allowDebug: true });
     client.processAuthResponse(peer.clientAccept(client.authRequest()).response);
   });
 
-  test("an older server's report, when it trusts a development root", () => {
+  test("a legacy IAS report if it trusts a development root", () => {
     answer(NONE, "AttestationEvidenceVerification");
   });
 
-  test("evidence that is about another key", () => {
+  test("evidence for a different key", () => {
     answer(encodeResponderPayload(server.evidence()), "BadRemoteIdentity");
   });
 
-  test("a payload that is no evidence", () =>
+  test("a payload that is not evidence", () =>
     answer(Uint8Array.of(0x22, 9), "AttestationEvidenceDeserialization"));
 
-  test("to judge without an identity, or a development root for a chain of value", () => {
+  test("an empty identity list, and a development root on a production chain", () => {
     refusal(() => evidenceVerifier({ ...options, identities: [] }), "InvalidTrust");
     for (const chainId of ["main", "test"]) {
       refusal(() => evidenceVerifier({ ...options, chainId }), "InvalidTrust");
@@ -188,7 +187,7 @@ describe("a client refuses", () => {
   });
 });
 
-/** Plays a server that shows `payload`, with a key of its own. */
+/** Acts as a server that presents `payload` but uses its own key. */
 function answer(payload: Uint8Array, code: string): void {
   const staticPrivateKey = new Uint8Array(32).fill(5);
   expect(x25519PublicKey(staticPrivateKey)).not.toEqual(server.identityKey);

@@ -9,7 +9,7 @@ import { prologueOf, readHandshake } from "./handshake-errors.ts";
 import type { AttestedMessage, NonceMessage } from "./messages.ts";
 
 export interface AttestedClientOptions {
-  /** The server's responder id, byte for byte as the server is configured (05 section 2.3). */
+  /** The server's responder id, which must match the server's configuration exactly (05 section 2.3). */
   readonly responderId: string;
   readonly verify: EvidenceVerifier;
   readonly random?: RandomBytes;
@@ -23,9 +23,9 @@ type State =
 const UNATTESTED: State = { kind: "unattested" };
 
 /**
- * A client's side of a session with an enclave (05 sections 2.2 to 2.6), without transport. Calls on it are one after
- * another. When a call fails at the transport, or a reply does not decrypt, `drop` it and attest again: the counters no
- * longer agree.
+ * The client side of a session with an enclave (05 sections 2.2 to 2.6). It has no transport, and its methods must be
+ * called sequentially. If a call fails in the transport or a response fails to decrypt, the nonce counters are out of
+ * sync, so call `drop` and attest again.
  */
 export class AttestedClient {
   readonly responderId: string;
@@ -45,12 +45,14 @@ export class AttestedClient {
     return this.#state.kind === "ready";
   }
 
-  /** 64 bytes. Throws `InvalidState` without a session. */
+  /** The session's 64-byte channel id. Throws `InvalidState` if there is no session. */
   get channelId(): Uint8Array {
     return this.#session.binding.slice();
   }
 
-  /** The first handshake message, 32 bytes (`AuthMessage.data`); starts over in any state. */
+  /**
+   * Starts a new handshake, discarding any current state, and returns its 32-byte first message (`AuthMessage.data`).
+   */
   authRequest(): Uint8Array {
     const handshake = new NoiseHandshake({
       pattern: "NX",
@@ -64,9 +66,9 @@ export class AttestedClient {
   }
 
   /**
-   * Takes the answer and judges the server. Throws `InvalidState`, `MessageTooLong`, `HandshakeRead`,
-   * `AttestationEvidenceDeserialization`, `BadRemoteIdentity` or `AttestationEvidenceVerification`; the handshake is
-   * then spent, the next begins with a new request.
+   * Processes the server's handshake response and verifies its evidence. Throws `InvalidState`, `MessageTooLong`,
+   * `HandshakeRead`, `AttestationEvidenceDeserialization`, `BadRemoteIdentity` or `AttestationEvidenceVerification`.
+   * After a failure, start over with `authRequest`.
    */
   processAuthResponse(response: Uint8Array): VerifiedEvidence {
     const state = this.#state;
@@ -74,7 +76,7 @@ export class AttestedClient {
     if (state.kind !== "pending") {
       throw new AttestationError(
         "InvalidState",
-        `handshake: found ${state.kind}, wanted a request under way`,
+        `handshake: found state ${state.kind}, expected a pending request`,
       );
     }
     const { handshake } = state;
@@ -82,34 +84,34 @@ export class AttestedClient {
       handshake.read(response),
     );
     const evidence = decodeResponderPayload(payload);
-    // The second message of NX holds the key, so it was read.
+    // The second NX message contains the static key, so it is set by now.
     const staticKey = handshake.remoteStaticKey!;
     const verified = verifyRemote(this.#verify, evidence, staticKey, this.responderId);
     this.#state = { kind: "ready", session: new AttestedSession(handshake.finish()) };
     return verified;
   }
 
-  /** Throws `InvalidState` or `ReKeyNeeded`. */
+  /** Encrypts a message for the enclave. Throws `InvalidState` or `ReKeyNeeded`. */
   encrypt(aad: Uint8Array, plaintext: Uint8Array): AttestedMessage {
     return this.#session.encrypt(aad, plaintext);
   }
 
-  /** Under the aad that the reply carries. Throws `InvalidState`, `Aead` or `ReKeyNeeded`. */
+  /** Decrypts a response, using the associated data that it carries. Throws `InvalidState`, `Aead` or `ReKeyNeeded`. */
   decrypt(message: AttestedMessage): Uint8Array {
     return this.#session.decrypt(message);
   }
 
-  /** As `encrypt`, with the counter in the message: what a router sends a store. */
+  /** Encrypts a message and includes its nonce. A router uses this format for messages to a store. */
   encryptWithNonce(aad: Uint8Array, plaintext: Uint8Array): NonceMessage {
     return this.#session.encryptWithNonce(aad, plaintext);
   }
 
-  /** Under the counter that the message carries. Throws as `decrypt`. */
+  /** Decrypts a message, using the nonce that it carries. Throws `InvalidState`, `Aead` or `ReKeyNeeded`. */
   decryptWithNonce(message: NonceMessage): Uint8Array {
     return this.#session.decryptWithNonce(message);
   }
 
-  /** Forgets session and handshake. */
+  /** Discards the session and any pending handshake. */
   drop(): void {
     this.#state = UNATTESTED;
   }
@@ -118,7 +120,7 @@ export class AttestedClient {
     if (this.#state.kind !== "ready") {
       throw new AttestationError(
         "InvalidState",
-        `session: found ${this.#state.kind}, wanted an attested one`,
+        `session: found state ${this.#state.kind}, expected an attested session`,
       );
     }
     return this.#state.session;

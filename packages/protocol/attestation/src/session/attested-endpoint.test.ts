@@ -40,8 +40,8 @@ function clientHandshake(): NoiseHandshake {
   return new NoiseHandshake({ pattern: "NX", role: "initiator", prologue: utf8(CLIENT_ID) });
 }
 
-describe("evidence about itself", () => {
-  test("without evidence there is no handshake", async () => {
+describe("an endpoint's own evidence", () => {
+  test("is required for a handshake", async () => {
     const endpoint = await bare();
     const code = "NoAttestationEvidenceAvailable";
     refusal(() => endpoint.evidence(), code);
@@ -49,7 +49,7 @@ describe("evidence about itself", () => {
     refusal(() => endpoint.peerInit(PEER_ID), code);
   });
 
-  test("is cached once, when it is of a pending report and holds", async () => {
+  test("is cached once if it is valid and matches a pending report", async () => {
     const authority = await developmentAuthority;
     const endpoint = await bare();
     const evidence = await quoted(endpoint, authority);
@@ -60,7 +60,7 @@ describe("evidence about itself", () => {
     refusal(() => endpoint.cacheEvidence({ ...evidence, quote: undefined }), "MissingField");
   });
 
-  test("of another report is refused, and the old one stays", async () => {
+  test("is rejected if it covers a different report, and the old evidence is kept", async () => {
     const authority = await developmentAuthority;
     const endpoint = await attestedEndpoint();
     const before = endpoint.evidence();
@@ -81,13 +81,13 @@ describe("evidence about itself", () => {
     expect(endpoint.evidence()).toEqual(two);
   });
 
-  test("an enclave has no clock: collateral that ended is good enough for it and its peers", async () => {
+  test("may have expired collateral, because the enclave and its peers have no clock", async () => {
     const old = await attestedEndpoint({ profile: "expired" });
     const { response } = old.peerAccept(a.peerInit(PEER_ID));
     a.peerConnect(PEER_ID, response);
   });
 
-  test("64 reports are pending at most", async () => {
+  test("has at most 64 pending reports", async () => {
     const authority = await developmentAuthority;
     const endpoint = await bare();
     const [first, second] = [await quoted(endpoint, authority), await quoted(endpoint, authority)];
@@ -96,7 +96,7 @@ describe("evidence about itself", () => {
     endpoint.cacheEvidence(second);
   });
 
-  test("a nonce in use is not used again", async () => {
+  test("never reuses a pending nonce", async () => {
     const random = vi.fn((length: number) => new Uint8Array(length).fill(random.mock.calls.length >> 1));
     const authority = await developmentAuthority;
     const endpoint = new AttestedEndpoint({
@@ -109,7 +109,7 @@ describe("evidence about itself", () => {
     expect(random.mock.calls.length).toBeGreaterThan(4);
   });
 
-  test("a custom identity is 32 bytes and part of the evidence", async () => {
+  test("includes the custom identity, which must be 32 bytes", async () => {
     const customIdentity = new Uint8Array(32);
     const endpoint = await attestedEndpoint({ customIdentity });
     expect(endpoint.evidence().reportData!.customIdentity).toEqual(customIdentity);
@@ -142,7 +142,7 @@ describe("clients", () => {
     return { channelId, message, reader };
   }
 
-  test("a session survives a bad tag, and ends when closed", () => {
+  test("a session survives a bad tag and ends when it is closed", () => {
     const { channelId, message } = session();
     const good = message("one");
     const altered = { ...good, data: good.data.map((byte, i) => (i === 0 ? byte ^ 1 : byte)) };
@@ -157,7 +157,7 @@ describe("clients", () => {
     refusal(() => a.clientDecrypt({ aad: NONE, channelId: NONE, data: NONE }), "NotFound");
   });
 
-  test("a client's session is no peer's", () => {
+  test("a client session cannot be used as a peer session", () => {
     const { channelId, message } = session();
     refusal(() => a.peerEncrypt(channelId, NONE, NONE), "NotFound");
     refusal(() => a.peerDecrypt(message("one")), "NotFound");
@@ -166,7 +166,7 @@ describe("clients", () => {
 });
 
 describe("peers", () => {
-  test("each judges the other, and the session goes both ways", () => {
+  test("both sides verify each other and exchange messages in both directions", () => {
     const { response, channelId } = b.peerAccept(a.peerInit(PEER_ID));
     const connected = a.peerConnect(PEER_ID, response);
     expect(connected.channelId).toEqual(channelId);
@@ -187,7 +187,7 @@ describe("peers", () => {
     refusal(() => b.peerEncrypt(channelId, NONE, NONE), "NotFound");
   });
 
-  test("any flipped byte of a handshake is refused", () => {
+  test("rejects a handshake with any flipped byte", () => {
     fc.assert(
       fc.property(
         fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
@@ -203,7 +203,8 @@ describe("peers", () => {
           try {
             response = b.peerAccept(inRequest ? alter(request) : request).response;
           } catch (error) {
-            // Evidence in clear: the responder may notice before the initiator's tag does.
+            // The evidence is sent in the clear, so the responder may detect the change before the initiator's tag
+            // check does.
             expect(inRequest).toBe(true);
             expect(error).toMatchObject({ name: "AttestationError" });
             return;
@@ -216,27 +217,27 @@ describe("peers", () => {
     );
   });
 
-  test("another handshake with the same peer takes the place of the first", () => {
+  test("a second handshake with the same peer replaces the first", () => {
     const first = b.peerAccept(a.peerInit(PEER_ID));
     const second = b.peerAccept(a.peerInit(PEER_ID));
     refusal(() => a.peerConnect(PEER_ID, first.response), "HandshakeRead");
     refusal(() => a.peerConnect(PEER_ID, second.response), "InvalidState");
   });
 
-  test("responder ids, with the configuration's digest, have to agree", () => {
+  test("responder ids must match, including the configuration digest", () => {
     const { response } = b.peerAccept(a.peerInit("node.test:8443-d2"));
     refusal(() => a.peerConnect("node.test:8443-d2", response), "HandshakeRead", { code: "Aead" });
     refusal(() => a.peerInit("node.test"), "InvalidResponderId");
     refusal(() => a.peerConnect("node.test:1", response), "InvalidState");
   });
 
-  test("another program is no peer, whoever calls", async () => {
+  test("a different program is rejected, regardless of which side initiates", async () => {
     const other = await attestedEndpoint({ platform: platformOf(await developmentAuthority, 2) });
     refusal(() => other.peerAccept(a.peerInit(PEER_ID)), "AttestationEvidenceVerification");
     refusal(() => a.peerAccept(other.peerInit(PEER_ID)), "AttestationEvidenceVerification");
   });
 
-  test("nor is the same program under another root", async () => {
+  test("the same program under a different root is rejected", async () => {
     const authority = await createDevelopmentRoot({ now: NOW });
     const other = await attestedEndpoint({ authority });
     refusal(() => other.peerAccept(a.peerInit(PEER_ID)), "AttestationEvidenceVerification");
@@ -247,7 +248,7 @@ describe("peers", () => {
     return new NoiseHandshake({ pattern: "IX", role, prologue: utf8(PEER_ID), staticPrivateKey });
   }
 
-  test("whoever shows a copy of a peer's evidence is refused", () => {
+  test("a replayed copy of a peer's evidence is rejected", () => {
     refusal(
       () => a.peerAccept(impostor("initiator").write(encodeInitiatorPayload(b.evidence()))),
       "BadRemoteIdentity",
@@ -258,7 +259,7 @@ describe("peers", () => {
     refusal(() => a.peerConnect(PEER_ID, response), "BadRemoteIdentity");
   });
 
-  test("payloads in the other side's form are refused", () => {
+  test("payloads in the other side's format are rejected", () => {
     const code = "AttestationEvidenceDeserialization";
     refusal(() => a.peerAccept(impostor("initiator").write(encodeResponderPayload(b.evidence()))), code);
     const responder = impostor("responder");
@@ -267,14 +268,14 @@ describe("peers", () => {
     refusal(() => a.peerConnect(PEER_ID, response), code);
   });
 
-  test("an endpoint without a name for peers takes none", async () => {
+  test("an endpoint without a peer responder id accepts no peers", async () => {
     const endpoint = await bare();
     refusal(() => endpoint.peerAccept(a.peerInit(PEER_ID)), "InvalidState");
     refusal(() => a.peerAccept(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
     refusal(() => a.peerAccept(new Uint8Array(63)), "HandshakeWrite");
   });
 
-  test("the sessions and handshakes used least recently make room", () => {
+  test("the least recently used sessions and handshakes are evicted", () => {
     const connect = () => a.peerConnect(PEER_ID, b.peerAccept(a.peerInit(PEER_ID)).response).channelId;
     const first = connect();
     const second = connect();
@@ -283,7 +284,7 @@ describe("peers", () => {
     connect();
     expect(a.peerEncrypt(first, NONE, NONE).channelId).toEqual(first);
     refusal(() => a.peerEncrypt(second, NONE, NONE), "NotFound");
-    // On the other side nobody used the first.
+    // The other side never used the first session.
     refusal(() => b.peerEncrypt(first, NONE, NONE), "NotFound");
 
     a.peerInit("first:1");
@@ -294,7 +295,7 @@ describe("peers", () => {
 });
 
 describe("routers and stores", () => {
-  test("a router's messages reach stores whatever became of others", async () => {
+  test("a router's messages reach stores even if earlier messages were lost", async () => {
     const [router, store] = [a, b];
     const { response, channelId } = store.frontendAccept(router.backendInit(CLIENT_ID));
     expect(router.backendConnect(CLIENT_ID, response).reportData.key).toEqual(store.identityKey);
@@ -313,7 +314,7 @@ describe("routers and stores", () => {
     refusal(() => router.backendConnect(CLIENT_ID, response), "InvalidState");
   });
 
-  test("a store of another program is refused", async () => {
+  test("a store that runs a different program is rejected", async () => {
     const store = await attestedEndpoint({ platform: platformOf(await developmentAuthority, 2) });
     const { response } = store.frontendAccept(a.backendInit(CLIENT_ID));
     refusal(() => a.backendConnect(CLIENT_ID, response), "AttestationEvidenceVerification");

@@ -15,7 +15,7 @@ import type { AttestedMessage, NonceMessage } from "./messages.ts";
 import type { QuotingPlatform } from "./quoting-platform.ts";
 import { notFound, SessionTable } from "./session-table.ts";
 
-/** How many entries each table of an endpoint holds (05 section 2.7). */
+/** The capacity of each of an endpoint's session tables (05 section 2.7). */
 export const SESSION_LIMITS = {
   pendingPeers: 64,
   peersEachWay: 64,
@@ -25,14 +25,17 @@ export const SESSION_LIMITS = {
   backends: 100,
 } as const;
 
-/** Hardening advisories that the enclaves of a network hold mitigated in one another. */
+/** The hardening advisories that a network's enclaves treat as mitigated when they verify each other. */
 export const MITIGATED_HARDENING_ADVISORIES: readonly string[] = [
   "INTEL-SA-00334",
   "INTEL-SA-00615",
   "INTEL-SA-00657",
 ];
 
-/** Trust in one measurement with the advisories of `MITIGATED_HARDENING_ADVISORIES`, and no configuration advisory. */
+/**
+ * Returns an identity that trusts one measurement. It allows `MITIGATED_HARDENING_ADVISORIES` and no configuration
+ * advisories.
+ */
 export function ownIdentity(mrEnclave: Uint8Array): TrustedIdentity {
   return {
     kind: "mrEnclave",
@@ -44,24 +47,30 @@ export function ownIdentity(mrEnclave: Uint8Array): TrustedIdentity {
 
 export interface AttestedEndpointOptions {
   readonly platform: QuotingPlatform;
-  /** 32 bytes that evidence shall commit to besides the key: a block-signing key, an ingress key, 32 zeros. */
+  /**
+   * A 32-byte value that the evidence commits to in addition to the session key, such as a block-signing key, an
+   * ingress key or zeros.
+   */
   readonly customIdentity?: Uint8Array;
-  /** Under which clients (and routers) call. */
+  /** The responder id that clients and routers use. */
   readonly clientResponderId: string;
-  /** Under which peers call; for consensus with `-<configuration digest>` behind it. Without it there are no peers. */
+  /**
+   * The responder id that peers use. For consensus, it ends in `-<configuration digest>`. If omitted, the endpoint
+   * accepts no peers.
+   */
   readonly peerResponderId?: string;
   readonly random?: RandomBytes;
 }
 
-/** An answered handshake. */
+/** The result of accepting a handshake. */
 export interface AcceptedHandshake {
   /** The second handshake message (`AuthMessage.data`). */
   readonly response: Uint8Array;
-  /** 64 bytes. */
+  /** The session's 64-byte channel id. */
   readonly channelId: Uint8Array;
 }
 
-/** A handshake with a peer that this side began. */
+/** The result of a peer handshake that this side initiated. */
 export interface ConnectedPeer {
   readonly channelId: Uint8Array;
   readonly evidence: DcapEvidence;
@@ -69,8 +78,9 @@ export interface ConnectedPeer {
 }
 
 /**
- * The trusted side of all attested traffic: what an enclave has of keys, evidence and sessions (05 sections 2.5 to 2.7
- * and 2.15). Nothing here waits or keeps time. The identity key lives as long as the object and never leaves it.
+ * The enclave side of all attested traffic. It holds the enclave's keys, evidence and sessions (05 sections 2.5 to 2.7
+ * and 2.15). All methods are synchronous, and none uses a clock. The private identity key lasts as long as the object
+ * and never leaves it.
  */
 export class AttestedEndpoint {
   readonly #privateKey: Uint8Array;
@@ -115,51 +125,65 @@ export class AttestedEndpoint {
     });
   }
 
-  /** X25519 public key of every session of this endpoint, 32 bytes. */
+  /** The 32-byte X25519 public key that this endpoint uses for every session. */
   get identityKey(): Uint8Array {
     return this.#identityKey.slice();
   }
 
   /**
-   * Replaces what evidence commits to besides the key, such as an ingress key that was changed. Evidence that is there
-   * goes on telling the former one: new evidence has to follow. Throws `LengthMismatch` for other than 32 bytes.
+   * Replaces the custom identity, for example after the ingress key changes. Cached evidence still contains the old
+   * value, so the evidence must be renewed afterward. Throws `LengthMismatch` unless the value is 32 bytes.
    */
   setCustomIdentity(customIdentity: Uint8Array): void {
     requireCustomIdentity(customIdentity);
     this.#evidence.setCustomIdentity(customIdentity);
   }
 
-  /** A report body of 384 bytes to have quoted, and what it commits to. Pending until `cacheEvidence`. */
+  /**
+   * Returns a 384-byte report body to be quoted, and the contents that it commits to. The report is pending until
+   * `cacheEvidence` is called.
+   */
   newReport(): { readonly report: Uint8Array; readonly contents: EnclaveReportDataContents } {
     return this.#evidence.newReport();
   }
 
-  /** Takes evidence made of `newReport` into use. Throws as `EvidenceCache.cache` does; the old evidence stays then. */
+  /**
+   * Verifies and caches the evidence for a report from `newReport`. Throws the same errors as `EvidenceCache.cache`, in
+   * which case the old evidence is kept.
+   */
   cacheEvidence(evidence: DcapEvidence): void {
     this.#evidence.cache(evidence);
   }
 
-  /** Throws `NoAttestationEvidenceAvailable`. */
+  /** Returns the cached evidence. Throws `NoAttestationEvidenceAvailable` if there is none. */
   evidence(): DcapEvidence {
     return this.#evidence.current.evidence;
   }
 
-  /** Answers a client's request. Throws `MessageTooLong`, `HandshakeWrite` or `NoAttestationEvidenceAvailable`. */
+  /**
+   * Accepts a client's handshake request. Throws `MessageTooLong`, `HandshakeWrite` or
+   * `NoAttestationEvidenceAvailable`.
+   */
   clientAccept(authMessage: Uint8Array): AcceptedHandshake {
     return this.#acceptInto(this.#clients, authMessage);
   }
 
-  /** Throws `NotFound`; or `Aead`, `ReKeyNeeded`, after which the session is as before. */
+  /**
+   * Decrypts a client's message. Throws `NotFound`, `Aead` or `ReKeyNeeded`. A failure leaves the session unchanged.
+   */
   clientDecrypt(message: AttestedMessage): Uint8Array {
     return this.#clients.require(message.channelId).decrypt(message);
   }
 
-  /** Throws `NotFound` or `ReKeyNeeded`. */
+  /** Encrypts a message for a client. Throws `NotFound` or `ReKeyNeeded`. */
   clientEncrypt(channelId: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): AttestedMessage {
     return this.#clients.require(channelId).encrypt(aad, plaintext);
   }
 
-  /** Decrypts and forgets, so that the counters of a request that is turned away stay in step. Throws as `clientDecrypt`. */
+  /**
+   * Decrypts and discards a rejected request, so that the nonce counters stay in sync. Throws the same errors as
+   * `clientDecrypt`.
+   */
   clientDiscard(message: AttestedMessage): void {
     this.clientDecrypt(message);
   }
@@ -169,8 +193,9 @@ export class AttestedEndpoint {
   }
 
   /**
-   * The first message to a peer, under its responder id (for consensus with the digest behind it). Another call for the
-   * same peer takes the place of the first. Throws `InvalidResponderId` or `NoAttestationEvidenceAvailable`.
+   * Starts a handshake with a peer and returns the first message. For consensus, the responder id includes the digest
+   * suffix. A second call for the same peer replaces the pending handshake. Throws `InvalidResponderId` or
+   * `NoAttestationEvidenceAvailable`.
    */
   peerInit(responderId: string): Uint8Array {
     const handshake = new NoiseHandshake({
@@ -186,20 +211,20 @@ export class AttestedEndpoint {
   }
 
   /**
-   * Takes a peer's answer and judges the peer; the pending handshake is spent either way. Throws `InvalidState`,
-   * `MessageTooLong`, `HandshakeRead`, `AttestationEvidenceDeserialization`, `BadRemoteIdentity` or
-   * `AttestationEvidenceVerification`.
+   * Processes a peer's handshake response and verifies its evidence. The pending handshake is consumed even on failure.
+   * Throws `InvalidState`, `MessageTooLong`, `HandshakeRead`, `AttestationEvidenceDeserialization`, `BadRemoteIdentity`
+   * or `AttestationEvidenceVerification`.
    */
   peerConnect(responderId: string, response: Uint8Array): ConnectedPeer {
     const handshake = this.#pendingPeers.take(responderId);
     if (handshake === undefined) throw noHandshake(responderId);
     const payload = readHandshake("HandshakeRead", response, responderId, () => handshake.read(response));
     const evidence = decodeResponderPayload(payload);
-    // Peers run this very program, and its evidence is of this kind.
+    // Peers run the same program, which always sends DCAP evidence.
     if (evidence.case !== "dcapEvidence") {
       throw new AttestationError(
         "AttestationEvidenceDeserialization",
-        `the handshake's payload: found no DCAP evidence of peer ${responderId}, wanted one`,
+        `handshake payload: peer ${responderId} did not send DCAP evidence`,
       );
     }
     const verified = verifyRemote(this.#verify, evidence, handshake.remoteStaticKey!, `peer ${responderId}`);
@@ -209,13 +234,16 @@ export class AttestedEndpoint {
   }
 
   /**
-   * Judges a peer that called and answers it. Throws `InvalidState` at an endpoint without peers, `MessageTooLong`,
-   * `HandshakeWrite`, `AttestationEvidenceDeserialization`, `BadRemoteIdentity`, `AttestationEvidenceVerification` or
-   * `NoAttestationEvidenceAvailable`.
+   * Verifies a peer's handshake request and returns the response. Throws `InvalidState` if the endpoint has no peer
+   * responder id. Also throws `MessageTooLong`, `HandshakeWrite`, `AttestationEvidenceDeserialization`,
+   * `BadRemoteIdentity`, `AttestationEvidenceVerification` or `NoAttestationEvidenceAvailable`.
    */
   peerAccept(authMessage: Uint8Array): AcceptedHandshake {
     if (this.#peerResponderId === undefined) {
-      throw new AttestationError("InvalidState", "handshake: found no responder id for peers, wanted one");
+      throw new AttestationError(
+        "InvalidState",
+        "handshake: this endpoint has no peer responder id, so it cannot accept peers",
+      );
     }
     const handshake = this.#responder("IX", this.#peerResponderId);
     const payload = readHandshake("HandshakeWrite", authMessage, this.#peerResponderId, () =>
@@ -231,12 +259,12 @@ export class AttestedEndpoint {
     return this.#answer(handshake, this.#inboundPeers);
   }
 
-  /** For a session with a peer, whoever began it. Throws `NotFound` or `ReKeyNeeded`. */
+  /** Encrypts a message for a peer on an inbound or outbound session. Throws `NotFound` or `ReKeyNeeded`. */
   peerEncrypt(channelId: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): AttestedMessage {
     return this.#peer(channelId).encrypt(aad, plaintext);
   }
 
-  /** Throws `NotFound`; or `Aead`, `ReKeyNeeded`, after which the session is as before. */
+  /** Decrypts a peer's message. Throws `NotFound`, `Aead` or `ReKeyNeeded`. A failure leaves the session unchanged. */
   peerDecrypt(message: AttestedMessage): Uint8Array {
     return this.#peer(message.channelId).decrypt(message);
   }
@@ -245,17 +273,17 @@ export class AttestedEndpoint {
     if (!this.#inboundPeers.remove(channelId)) this.#outboundPeers.remove(channelId);
   }
 
-  /** A store's answer to a router's request. Throws as `clientAccept`. */
+  /** Accepts a router's handshake request at a store. Throws the same errors as `clientAccept`. */
   frontendAccept(authMessage: Uint8Array): AcceptedHandshake {
     return this.#acceptInto(this.#frontends, authMessage);
   }
 
-  /** A router's message, under the counter it carries. Throws `NotFound`, `Aead` or `ReKeyNeeded`. */
+  /** Decrypts a router's message, using the nonce that it carries. Throws `NotFound`, `Aead` or `ReKeyNeeded`. */
   frontendDecrypt(message: NonceMessage): Uint8Array {
     return this.#frontends.require(message.channelId).decryptWithNonce(message);
   }
 
-  /** Throws `NotFound` or `ReKeyNeeded`. */
+  /** Encrypts a message for a router. Throws `NotFound` or `ReKeyNeeded`. */
   frontendEncrypt(channelId: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): NonceMessage {
     return this.#frontends.require(channelId).encryptWithNonce(aad, plaintext);
   }
@@ -264,7 +292,10 @@ export class AttestedEndpoint {
     this.#frontends.remove(channelId);
   }
 
-  /** A router's request to a store, named as in the store's `store_uri`. Throws `InvalidResponderId`. */
+  /**
+   * Starts a router's handshake with a store and returns the request. The responder id comes from the store's
+   * `store_uri`. Throws `InvalidResponderId`.
+   */
   backendInit(responderId: string): Uint8Array {
     const client = new AttestedClient({ responderId, verify: this.#verify, random: this.#random });
     const request = client.authRequest();
@@ -272,7 +303,10 @@ export class AttestedEndpoint {
     return request;
   }
 
-  /** Takes a store's answer and judges the store, which runs this router's program. Throws as `AttestedClient`. */
+  /**
+   * Processes a store's handshake response and verifies that the store runs the same program as this router. Throws the
+   * same errors as `AttestedClient.processAuthResponse`.
+   */
   backendConnect(responderId: string, response: Uint8Array): VerifiedEvidence {
     const client = this.#pendingBackends.take(responderId);
     if (client === undefined) throw noHandshake(responderId);
@@ -281,17 +315,17 @@ export class AttestedEndpoint {
     return verified;
   }
 
-  /** The stores there are sessions with. */
+  /** Returns the responder ids of the stores that have a session. */
   backendResponderIds(): string[] {
     return this.#backends.keys();
   }
 
-  /** Throws `NotFound` or `ReKeyNeeded`. */
+  /** Encrypts a message for a store. Throws `NotFound` or `ReKeyNeeded`. */
   backendEncrypt(responderId: string, aad: Uint8Array, plaintext: Uint8Array): NonceMessage {
     return this.#backend(responderId).encryptWithNonce(aad, plaintext);
   }
 
-  /** A store's reply; its channel id is not looked at. Throws `NotFound`, `Aead` or `ReKeyNeeded`. */
+  /** Decrypts a store's response, ignoring its channel id. Throws `NotFound`, `Aead` or `ReKeyNeeded`. */
   backendDecrypt(responderId: string, message: NonceMessage): Uint8Array {
     return this.#backend(responderId).decryptWithNonce(message);
   }
@@ -336,7 +370,7 @@ function requireCustomIdentity({ length }: Uint8Array): void {
   if (length === 32) return;
   throw new AttestationError(
     "LengthMismatch",
-    `endpoint: found a custom identity of ${length} bytes, wanted 32`,
+    `endpoint: found a custom identity of ${length} bytes, expected 32`,
     { data: { field: "custom_identity", found: length, required: 32 } },
   );
 }
@@ -344,6 +378,6 @@ function requireCustomIdentity({ length }: Uint8Array): void {
 function noHandshake(responderId: string): AttestationError {
   return new AttestationError(
     "InvalidState",
-    `handshake with ${responderId}: found none pending, wanted one: it was answered, replaced or evicted`,
+    `handshake with ${responderId}: no handshake is pending; it may have been completed, replaced or evicted`,
   );
 }

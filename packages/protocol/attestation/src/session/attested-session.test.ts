@@ -18,7 +18,7 @@ function sides(counter = 0n) {
   };
 }
 
-test("a flipped byte in ciphertext or aad is refused, and the session goes on", () => {
+test("rejects a flipped byte in the ciphertext or aad, and the session remains usable", () => {
   fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),
@@ -41,18 +41,18 @@ test("a flipped byte in ciphertext or aad is refused, and the session goes on", 
   );
 });
 
-test("messages are read in order, none missing", () => {
+test("messages must be decrypted in order, without gaps", () => {
   const { client, server } = sides();
   const [one, two] = [client.encrypt(NONE, utf8("1")), client.encrypt(NONE, utf8("2"))];
   refusal(() => server.decrypt(two), "Aead");
   refusal(() => server.decrypt({ ...one, data: one.data.subarray(0, 15) }), "Aead");
   expect(server.decrypt(one)).toEqual(utf8("1"));
   expect(server.decrypt(two)).toEqual(utf8("2"));
-  // Its own messages are for the other side.
+  // A side cannot decrypt its own messages.
   refusal(() => client.decrypt(one), "Aead");
 });
 
-test("messages with their counter are read in any order, and again; each direction counts for itself", () => {
+test("messages with a nonce can be decrypted repeatedly and in any order, and each direction has its own counter", () => {
   const { client, server } = sides();
   const messages = ["0", "1", "2"].map((text) => client.encryptWithNonce(NONE, utf8(text)));
   expect(messages.map(({ nonce }) => nonce)).toEqual([0n, 1n, 2n]);
@@ -62,16 +62,16 @@ test("messages with their counter are read in any order, and again; each directi
   expect(server.encryptWithNonce(NONE, NONE).nonce).toBe(0n);
 });
 
-test("the counter of a message is taken over even when the message is refused", () => {
+test("adopts a message's nonce even if the message is rejected", () => {
   const { client, server } = sides();
   const first = client.encryptWithNonce(NONE, utf8("0"));
   const second = client.encryptWithNonce(NONE, utf8("1"));
   refusal(() => server.decryptWithNonce({ ...first, nonce: 1n }), "Aead");
-  // Now at 1, where the second message stands.
+  // The counter is now 1, which is the second message's nonce.
   expect(server.decrypt(second)).toEqual(utf8("1"));
 });
 
-test("the last counter is never used", () => {
+test("never uses the maximum counter value", () => {
   const { client, server } = sides(0xffff_ffff_ffff_ffffn);
   refusal(() => client.encrypt(NONE, NONE), "ReKeyNeeded");
   refusal(() => server.decrypt({ aad: NONE, data: new Uint8Array(16) }), "ReKeyNeeded");
@@ -81,7 +81,7 @@ test("the last counter is never used", () => {
   expect(fresh.server.decryptWithNonce(message)).toEqual(NONE);
 });
 
-test("a message with its counter has it at field 4, fixed", () => {
+test("encodes the nonce as a fixed64 in field 4", () => {
   const message = { aad: Uint8Array.of(1), channelId: Uint8Array.of(2), data: Uint8Array.of(3), nonce: 258n };
   const bytes = [0x0a, 1, 1, 0x12, 1, 2, 0x1a, 1, 3, 0x21, 2, 1, 0, 0, 0, 0, 0, 0];
   expect(nonceMessageCodec.encode(message)).toEqual(Uint8Array.from(bytes));

@@ -3,11 +3,11 @@ import { AttestationError } from "../error.ts";
 import type { AttestedMessage, NonceMessage } from "./messages.ts";
 
 /**
- * A session as either side holds it (05 section 2.6). The messages of one direction are read in the order they were
- * encrypted, none missing; whoever lost one drops the session, nothing resynchronises it.
+ * One side's state of a session (05 section 2.6). In each direction, messages must be decrypted in the order in which
+ * they were encrypted, without gaps. A session cannot be resynchronized, so drop it if a message is lost.
  */
 export class AttestedSession {
-  /** Final handshake hash, 64 bytes: the channel id of every message. */
+  /** The 64-byte final handshake hash, which is the channel id of every message. */
   readonly binding: Uint8Array;
   readonly #writer: NoiseCipherState;
   readonly #reader: NoiseCipherState;
@@ -18,26 +18,29 @@ export class AttestedSession {
     this.#reader = reader;
   }
 
-  /** Throws `ReKeyNeeded`. */
+  /** Encrypts a message. Throws `ReKeyNeeded`. */
   encrypt(aad: Uint8Array, plaintext: Uint8Array): AttestedMessage {
     const data = translated(() => this.#writer.encrypt(aad, plaintext));
     return { aad, channelId: this.binding.slice(), data };
   }
 
-  /** As `encrypt`, with the counter in the message. */
+  /** Encrypts a message and includes its nonce. */
   encryptWithNonce(aad: Uint8Array, plaintext: Uint8Array): NonceMessage {
     const nonce = this.#writer.counter;
     return { ...this.encrypt(aad, plaintext), nonce };
   }
 
-  /** Throws `Aead` or `ReKeyNeeded`; the session then stands where it stood. The channel id is not looked at. */
+  /**
+   * Decrypts a message, ignoring its channel id. Throws `Aead` or `ReKeyNeeded`, in which case the session is
+   * unchanged.
+   */
   decrypt({ aad, data }: Pick<AttestedMessage, "aad" | "data">): Uint8Array {
     return translated(() => this.#reader.decrypt(aad, data));
   }
 
   /**
-   * Goes to the message's counter, also when it then fails with `Aead` or `ReKeyNeeded`. Gaps, another order and replay
-   * pass here.
+   * Sets the counter to the message's nonce and decrypts the message. The counter changes even if decryption throws
+   * `Aead` or `ReKeyNeeded`. This method does not detect gaps, reordering or replays.
    */
   decryptWithNonce({ aad, data, nonce }: Pick<NonceMessage, "aad" | "data" | "nonce">): Uint8Array {
     this.#reader.setCounter(nonce);

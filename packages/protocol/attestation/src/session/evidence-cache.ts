@@ -9,7 +9,7 @@ import { reportDataHash } from "../verify/verified-evidence.ts";
 import { completeDcapEvidence, encodeInitiatorPayload, encodeResponderPayload } from "./evidence-payload.ts";
 import type { QuotingPlatform } from "./quoting-platform.ts";
 
-/** Reports that wait for their quote (05 section 2.7). */
+/** The maximum number of reports that can be waiting for a quote (05 section 2.7). */
 const MAX_PENDING_REPORTS = 64;
 
 const NONCE_LENGTH = 16;
@@ -24,16 +24,16 @@ interface CachedEvidence {
 
 export interface EvidenceCacheOptions {
   readonly platform: QuotingPlatform;
-  /** Public key of the enclave's sessions, 32 bytes. */
+  /** The 32-byte public key that the enclave uses for its sessions. */
   readonly identityKey: Uint8Array;
-  /** 32 bytes, or none. */
+  /** The custom identity (32 bytes or empty). */
   readonly customIdentity: Uint8Array;
-  /** Whom this program trusts: itself. */
+  /** The program's own identity, which its evidence must match. */
   readonly identity: TrustedIdentity;
   readonly random: RandomBytes;
 }
 
-/** A program's evidence about itself, and the reports that are to become evidence (05 section 2.15). */
+/** Stores a program's own evidence and the reports that are waiting to be quoted (05 section 2.15). */
 export class EvidenceCache {
   readonly #options: EvidenceCacheOptions;
   readonly #pending = new LruMap<Uint8Array>(MAX_PENDING_REPORTS);
@@ -45,12 +45,12 @@ export class EvidenceCache {
     this.#customIdentity = options.customIdentity;
   }
 
-  /** What reports commit to from now on; evidence that was there tells the former one until it is replaced. */
+  /** Sets the custom identity for future reports. Cached evidence contains the old value until it is replaced. */
   setCustomIdentity(customIdentity: Uint8Array): void {
     this.#customIdentity = customIdentity.slice();
   }
 
-  /** A report for the host to have quoted, and what its report data commits to. */
+  /** Returns a report for the host to get quoted, and the contents that its report data commits to. */
   newReport(): { readonly report: Uint8Array; readonly contents: EnclaveReportDataContents } {
     const { platform, identityKey } = this.#options;
     const nonce = this.#unusedNonce();
@@ -61,25 +61,19 @@ export class EvidenceCache {
   }
 
   /**
-   * Takes the evidence into use if it is about a report that was asked for and holds for this program itself. Throws
-   * the codes of conversion, `InvalidState` when no such report is pending (each is taken once), `ReportMismatch`, or
-   * the verifier's; evidence that was there stays then.
+   * Caches the evidence if it covers a pending report and verifies against this program's own identity. Each pending
+   * report can be used once. Throws a conversion error, `InvalidState` if the report is not pending, `ReportMismatch`,
+   * or a verification error. On failure, the existing evidence is kept.
    */
   cache(untrusted: DcapEvidence): void {
     const evidence = completeDcapEvidence(untrusted);
     const pending = this.#pending.take(bytesToHex(evidence.reportData.nonce));
     if (pending === undefined) {
-      throw new AttestationError(
-        "InvalidState",
-        "evidence: found no pending report of its nonce, wanted one",
-      );
+      throw new AttestationError("InvalidState", "evidence: no pending report has this nonce");
     }
     const quoted = evidence.quote.subarray(REPORT_BODY_OFFSET, REPORT_BODY_OFFSET + REPORT_BODY_LENGTH);
     if (!equalBytes(quoted, pending)) {
-      throw new AttestationError(
-        "ReportMismatch",
-        "evidence: found a quote of another report, wanted the pending one",
-      );
+      throw new AttestationError("ReportMismatch", "evidence: the quote does not cover the pending report");
     }
     const { platform, identity } = this.#options;
     verifyDcapEvidence(evidence, {
@@ -94,12 +88,12 @@ export class EvidenceCache {
     };
   }
 
-  /** Throws `NoAttestationEvidenceAvailable` before the first evidence. */
+  /** The cached evidence. Throws `NoAttestationEvidenceAvailable` if there is none yet. */
   get current(): CachedEvidence {
     if (this.#cached === undefined) {
       throw new AttestationError(
         "NoAttestationEvidenceAvailable",
-        "evidence: found none, wanted some: the report cache has to be filled before a handshake",
+        "evidence: none is available yet; the report cache must be filled before a handshake",
       );
     }
     return this.#cached;

@@ -24,7 +24,7 @@ const undeserialized = (cause: object) =>
     cause: expect.objectContaining(cause),
   });
 
-test("an initiator sends evidence bare, a responder at field 4 of a wrapper", () => {
+test("an initiator sends evidence unwrapped, and a responder wraps it in field 4", () => {
   const bare = dcapEvidenceCodec.encode(evidence);
   expect(encodeInitiatorPayload(evidence)).toEqual(bare);
   const length = Uint8Array.of((bare.length & 0x7f) | 0x80, bare.length >> 7);
@@ -36,7 +36,7 @@ test("an initiator sends evidence bare, a responder at field 4 of a wrapper", ()
   });
 });
 
-test("without field 4 the same bytes are an EPID report, with it they never are", () => {
+test("a payload is an EPID report only if it has no field 4", () => {
   const bytes = verificationReportCodec.encode(report);
   expect(decodeResponderPayload(bytes)).toEqual({ case: "verificationReport", value: report });
   expect(decodeResponderPayload(concat(bytes, encodeResponderPayload(evidence))).case).toBe("dcapEvidence");
@@ -44,21 +44,21 @@ test("without field 4 the same bytes are an EPID report, with it they never are"
     case: "verificationReport",
     value: { signature: EMPTY, chain: [], httpBody: "" },
   });
-  // Unknown fields are no obstacle.
+  // Unknown fields are ignored.
   expect(decodeResponderPayload(Uint8Array.of(0x78, 1)).case).toBe("verificationReport");
   expect(() => decodeInitiatorPayload(encodeResponderPayload(evidence))).toThrow(
     undeserialized({ code: "MissingField", data: { field: "quote" } }),
   );
 });
 
-test("bytes that are no message are refused", () => {
+test("rejects bytes that are not a valid message", () => {
   for (const bytes of [Uint8Array.of(0x22, 5, 1), Uint8Array.of(0x0a, 0xff)]) {
     expect(() => decodeResponderPayload(bytes)).toThrow(undeserialized({ name: "WireError" }));
     expect(() => decodeInitiatorPayload(bytes)).toThrow(undeserialized({ name: "WireError" }));
   }
 });
 
-test("NUL bytes around the texts are no part of them", () => {
+test("strips NUL bytes around the JSON strings", () => {
   const { collateral } = evidence;
   const padded = {
     ...evidence,
@@ -71,7 +71,7 @@ test("NUL bytes around the texts are no part of them", () => {
   expect(completeDcapEvidence(padded)).toEqual(evidence);
 });
 
-describe("evidence that is refused unread", () => {
+describe("evidence that is rejected before verification", () => {
   const collateral = (part: object): Partial<DcapEvidence> => ({
     collateral: { ...evidence.collateral!, ...part },
   });
@@ -80,7 +80,7 @@ describe("evidence that is refused unread", () => {
   });
   const der = () => evidence.collateral!.rootCaCrl;
 
-  // In the order in which they are found.
+  // These cases are in the order in which they are checked.
   const rules: [string, () => Partial<DcapEvidence>, object][] = [
     ["no quote", () => ({ quote: undefined }), { code: "MissingField", data: { field: "quote" } }],
     [
@@ -99,23 +99,23 @@ describe("evidence that is refused unread", () => {
       { code: "InvalidContents", data: { field: "pck_crl_issuer_chain" } },
     ],
     [
-      "a list with bytes behind it",
+      "a CRL with trailing bytes",
       () => collateral({ rootCaCrl: concat(der(), Uint8Array.of(0)) }),
       { code: "InvalidContents", data: { field: "root_ca_crl" } },
     ],
     [
-      "a list cut short",
+      "a truncated CRL",
       () => collateral({ pckCrl: der().subarray(1) }),
       { code: "InvalidContents", data: { field: "pck_crl" } },
     ],
     ["no list", () => collateral({ pckCrl: EMPTY }), { code: "InvalidContents", data: { field: "pck_crl" } }],
     [
-      "a certificate that is none",
+      "a malformed certificate",
       () => collateral({ tcbInfoIssuerChain: [der(), Uint8Array.of(0x30, 0x80)] }),
       { code: "InvalidContents", data: { field: "tcb_info_issuer_chain" } },
     ],
     [
-      "a text of NUL bytes",
+      "a string of NUL bytes",
       () => collateral({ tcbInfo: "\0\0" }),
       { code: "InvalidContents", data: { field: "tcb_info" } },
     ],
@@ -125,7 +125,7 @@ describe("evidence that is refused unread", () => {
       { code: "InvalidContents", data: { field: "qe_identity_issuer_chain" } },
     ],
     [
-      "an empty text",
+      "an empty string",
       () => collateral({ qeIdentity: "" }),
       { code: "InvalidContents", data: { field: "qe_identity" } },
     ],
@@ -149,7 +149,7 @@ describe("evidence that is refused unread", () => {
     expect(() => decodeResponderPayload(encodeResponderPayload(broken))).toThrow(undeserialized(error));
   });
 
-  test("the first broken rule is the one reported", () => {
+  test("reports the first rule that is violated", () => {
     const all = {
       quote: undefined,
       ...contents({ nonce: EMPTY, key: EMPTY }),

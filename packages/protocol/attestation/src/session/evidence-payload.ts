@@ -10,36 +10,37 @@ import {
 } from "../evidence.ts";
 import { MAX_AUTH_MESSAGE_BYTES } from "./messages.ts";
 
-/** Certificates of one chain that are read. */
+/** The maximum number of certificates in a chain. */
 const MAX_CHAIN_CERTIFICATES = 32;
 
 const LIMITS = { maxBytes: MAX_AUTH_MESSAGE_BYTES, maxDepth: 8, maxElements: MAX_CHAIN_CERTIFICATES };
 
-/** Evidence of which nothing is missing or malformed; its quote is not looked into yet. */
+/** DCAP evidence whose fields are all present and well formed. Its quote has not been parsed yet. */
 export interface CompleteDcapEvidence extends DcapEvidence {
   readonly quote: Uint8Array;
   readonly collateral: Collateral;
   readonly reportData: EnclaveReportDataContents;
 }
 
-/** Payload of the first IX message: the evidence, bare (05 section 2.5). */
+/** Encodes the payload of the first IX message, which is the unwrapped evidence (05 section 2.5). */
 export function encodeInitiatorPayload(evidence: DcapEvidence): Uint8Array {
   return dcapEvidenceCodec.encode(evidence);
 }
 
-/** Payload of the second message of either pattern: the evidence at field 4 of a nameless wrapper. */
+/** Encodes the payload of the second NX or IX message, which is the evidence in field 4 of an unnamed wrapper. */
 export function encodeResponderPayload(evidence: DcapEvidence): Uint8Array {
   return encodeEvidence({ case: "dcapEvidence", value: evidence });
 }
 
-/** Throws `AttestationEvidenceDeserialization`. */
+/** Decodes the payload of the first IX message. Throws `AttestationEvidenceDeserialization`. */
 export function decodeInitiatorPayload(payload: Uint8Array): CompleteDcapEvidence {
   return deserialized(() => completeDcapEvidence(dcapEvidenceCodec.decode(payload, LIMITS)));
 }
 
 /**
- * DCAP evidence where field 4 is set, else an EPID report, which an empty payload is too: it fails when verified, for
- * want of a chain. Throws `AttestationEvidenceDeserialization`.
+ * Decodes a responder's payload as DCAP evidence if field 4 is set, and otherwise as an EPID report. An empty payload
+ * decodes as an EPID report that fails verification because it has no chain. Throws
+ * `AttestationEvidenceDeserialization`.
  */
 export function decodeResponderPayload(payload: Uint8Array): AttestationEvidence {
   return deserialized(() => {
@@ -51,8 +52,9 @@ export function decodeResponderPayload(payload: Uint8Array): AttestationEvidence
 }
 
 /**
- * The rules that evidence must meet before anyone looks at what it says, the first broken one reported: `MissingField`,
- * `InvalidContents`, `LengthMismatch`, `Key`. NUL bytes around the two texts are stripped (05 section 2.5).
+ * Checks that evidence is well formed, and returns it with any NUL bytes stripped from the ends of its two JSON strings
+ * (05 section 2.5). Throws `MissingField`, `InvalidContents`, `LengthMismatch` or `Key` for the first rule that is
+ * violated.
  */
 export function completeDcapEvidence(evidence: DcapEvidence): CompleteDcapEvidence {
   const quote = present(evidence.quote, "quote");
@@ -63,7 +65,7 @@ export function completeDcapEvidence(evidence: DcapEvidence): CompleteDcapEviden
 
 function present<T>(value: T | undefined, field: string): T {
   if (value === undefined) {
-    throw new AttestationError("MissingField", `evidence: found no ${field}, wanted one`, {
+    throw new AttestationError("MissingField", `evidence: ${field} is missing`, {
       data: { field },
     });
   }
@@ -85,7 +87,7 @@ function checkedReportData(contents: EnclaveReportDataContents): EnclaveReportDa
   const { nonce, key, customIdentity } = contents;
   if (nonce.length !== 16) throw lengthMismatch("nonce", nonce.length, "16");
   if (key.length !== 32) {
-    throw new AttestationError("Key", `report data: found a key of ${key.length} bytes, wanted 32`, {
+    throw new AttestationError("Key", `report data: found a key of ${key.length} bytes, expected 32`, {
       data: { found: key.length, required: 32 },
     });
   }
@@ -98,13 +100,13 @@ function checkedReportData(contents: EnclaveReportDataContents): EnclaveReportDa
 function lengthMismatch(field: string, found: number, required: string): AttestationError {
   return new AttestationError(
     "LengthMismatch",
-    `report data: found a ${field} of ${found} bytes, wanted ${required}`,
+    `report data: found a ${field} of ${found} bytes, expected ${required}`,
     { data: { field, found, required } },
   );
 }
 
 function checkChain(chain: readonly Uint8Array[], field: string): void {
-  if (chain.length === 0) throw invalidContents(field, "an empty chain, wanted at least one certificate");
+  if (chain.length === 0) throw invalidContents(field, "an empty chain, expected at least one certificate");
   for (const certificate of chain) checkDer(certificate, field);
 }
 
@@ -113,11 +115,11 @@ function strippedText(text: string, field: string): string {
   let end = text.length;
   while (start < end && text.charCodeAt(start) === 0) start += 1;
   while (end > start && text.charCodeAt(end - 1) === 0) end -= 1;
-  if (start === end) throw invalidContents(field, "an empty text, wanted JSON");
+  if (start === end) throw invalidContents(field, "an empty string, expected JSON");
   return text.slice(start, end);
 }
 
-/** One SEQUENCE that ends where the bytes do; what is in it is the verifier's to judge. */
+/** Checks that the bytes are exactly one DER SEQUENCE. The verifier checks its contents later. */
 function checkDer(der: Uint8Array, field: string): void {
   const first = der[1];
   let header = 2;
@@ -132,7 +134,7 @@ function checkDer(der: Uint8Array, field: string): void {
     }
   }
   if (der[0] !== 0x30 || length < 0 || header + length !== der.length) {
-    throw invalidContents(field, `${der.length} bytes that are not one DER sequence, wanted one`);
+    throw invalidContents(field, `${der.length} bytes of invalid data, expected exactly one DER sequence`);
   }
 }
 
@@ -148,7 +150,7 @@ function deserialized<T>(act: () => T): T {
   } catch (cause) {
     throw new AttestationError(
       "AttestationEvidenceDeserialization",
-      `the handshake's payload is no evidence: ${cause instanceof Error ? cause.message : "unreadable"}`,
+      `the handshake payload is not valid evidence: ${cause instanceof Error ? cause.message : "unreadable"}`,
       { cause },
     );
   }

@@ -7,47 +7,54 @@ import type { AttestationRoot } from "../verify/roots.ts";
 import type { TrustedIdentity } from "../verify/trusted-identity.ts";
 import type { VerifiedEvidence } from "../verify/verified-evidence.ts";
 
-/** Judges the evidence that came with a handshake made with `staticKey` (32 bytes), or throws. */
+/**
+ * Verifies the evidence from a handshake whose remote key is `staticKey` (32 bytes). Throws if the evidence is not
+ * trusted.
+ */
 export type EvidenceVerifier = (evidence: AttestationEvidence, staticKey: Uint8Array) => VerifiedEvidence;
 
-/** Chains with coins of value, or that stand for one: nothing simulated is believed there (05 section 5.2). */
+/** The chains that hold real funds or mirror one that does. They never accept simulated evidence (05 section 5.2). */
 const CHAINS_OF_HARDWARE: readonly string[] = ["main", "test"];
 
 export interface EvidenceVerifierOptions
   extends Pick<DcapVerificationOptions, "allowDebug" | "crlPolicy" | "strict"> {
-  /** Who is believed; the first that matches counts. None is an error. */
+  /** The trusted identities. The first match is used. An empty list is an error. */
   readonly identities: readonly TrustedIdentity[];
-  /** The one root that is believed, in place of any other. */
+  /** The only trusted root. */
   readonly root: AttestationRoot;
-  /** The time to judge by; enclaves, who have no clock, give none. */
+  /** Returns the time at which to check validity periods. Enclaves have no clock and return undefined. */
   readonly time: () => Date | undefined;
-  /** Root of EPID reports in DER, where not Intel's. A development root admits no such report. */
+  /**
+   * The DER-encoded root for EPID reports. Defaults to Intel's, except under a development root, where EPID reports are
+   * rejected by default.
+   */
   readonly iasRootDer?: Uint8Array;
-  /** The chain this is for: `main` and `test` refuse a development root. */
+  /** The id of the chain. `main` and `test` do not allow a development root. */
   readonly chainId?: string;
 }
 
-/** Throws `InvalidTrust` where a development root would be believed about `main` or `test`. */
+/** Throws `InvalidTrust` if `root` is a development root and the chain is `main` or `test`. */
 export function requireRootForChain(root: AttestationRoot, chainId: string): void {
   if (root.kind === "development" && CHAINS_OF_HARDWARE.includes(chainId)) {
     throw new AttestationError(
       "InvalidTrust",
-      `trust: found a development root for chain ${chainId}, wanted Intel's: take the root away, or name another chain`,
+      `trust: chain ${chainId} requires Intel's root, but a development root is configured; remove the development root or specify another chain`,
     );
   }
 }
 
 /**
- * What a client makes of a server's evidence: it is about the key of the handshake (`BadRemoteIdentity`), and it holds
- * under the one root and one of the identities (05 sections 2.7, 2.11 and 2.12). Throws `InvalidTrust` at once when
- * there is no identity, or the root is not for this chain.
+ * Returns a verifier for a server's evidence. The verifier checks that the evidence attests the handshake key
+ * (otherwise it throws `BadRemoteIdentity`), chains to the root and matches one of the identities (05 sections 2.7,
+ * 2.11 and 2.12). This function throws `InvalidTrust` immediately if there are no identities or the root is not allowed
+ * for the chain.
  */
 export function evidenceVerifier(options: EvidenceVerifierOptions): EvidenceVerifier {
   const { identities, root, time, iasRootDer, chainId, ...policy } = options;
   if (identities.length === 0) {
     throw new AttestationError(
       "InvalidTrust",
-      "trust: found no identity, wanted at least one to compare with",
+      "trust: no trusted identities are configured; specify at least one",
     );
   }
   if (chainId !== undefined) requireRootForChain(root, chainId);
@@ -65,7 +72,7 @@ export function evidenceVerifier(options: EvidenceVerifierOptions): EvidenceVeri
     if (root.kind === "development" && iasRootDer === undefined) {
       throw new AttestationError(
         "InvalidTrust",
-        "evidence: found a report of Intel's attestation service, wanted a quote under the development root",
+        "evidence: found an Intel Attestation Service report, expected a quote that chains to the development root",
       );
     }
     const verified = verifyIasReport(evidence.value, {
@@ -78,17 +85,22 @@ export function evidenceVerifier(options: EvidenceVerifierOptions): EvidenceVeri
   };
 }
 
-/** Evidence is public: without this rule, whoever shows a copy of it would be believed. */
+/**
+ * Checks that the evidence attests the handshake key. Evidence is public, so without this check anyone could replay it.
+ */
 function requireKey(key: Uint8Array | undefined, staticKey: Uint8Array): void {
   if (key === undefined || !equalBytes(key, staticKey)) {
     throw new AttestationError(
       "BadRemoteIdentity",
-      "evidence: found one about another key, wanted the key of this handshake",
+      "evidence: the attested key does not match the key used in this handshake",
     );
   }
 }
 
-/** Runs a verifier in a handshake: what it refuses becomes `AttestationEvidenceVerification`. */
+/**
+ * Runs a verifier during a handshake. Errors other than `BadRemoteIdentity` are wrapped in
+ * `AttestationEvidenceVerification`.
+ */
 export function verifyRemote(
   verify: EvidenceVerifier,
   evidence: AttestationEvidence,
@@ -102,7 +114,7 @@ export function verifyRemote(
     const why = cause instanceof Error ? cause.message : "unknown";
     throw new AttestationError(
       "AttestationEvidenceVerification",
-      `evidence of ${remote} is refused: ${why}`,
+      `evidence from ${remote} was rejected: ${why}`,
       {
         cause,
       },

@@ -2,20 +2,20 @@ import { CryptoError, utf8 } from "@mobilecoin-ts/crypto";
 import { AttestationError, type SessionErrorCode } from "../error.ts";
 import { MAX_AUTH_MESSAGE_BYTES } from "./messages.ts";
 
-/** UTF-8 bytes of a responder id, which both sides mix first (05 section 2.3). Throws `InvalidResponderId`. */
+/** Returns the handshake prologue, which is the responder id in UTF-8 (05 section 2.3). Throws `InvalidResponderId`. */
 export function prologueOf(responderId: string): Uint8Array {
   if (!responderId.includes(":")) {
     throw new AttestationError(
       "InvalidResponderId",
-      `responder id: found ${JSON.stringify(responderId)}, wanted host:port`,
+      `responder id: found ${JSON.stringify(responderId)}, expected host:port`,
     );
   }
   return utf8(responderId);
 }
 
 /**
- * Runs the reading of a handshake message. The usual cause of a refused tag is a responder id that differs between the
- * sides, so the error names ours.
+ * Reads a handshake message by calling `act`, and translates its errors. A bad tag usually means that the two sides use
+ * different responder ids, so the error includes the local one.
  */
 export function readHandshake<T>(
   code: Extract<SessionErrorCode, "HandshakeRead" | "HandshakeWrite">,
@@ -26,7 +26,7 @@ export function readHandshake<T>(
   if (message.length > MAX_AUTH_MESSAGE_BYTES) {
     throw new AttestationError(
       "MessageTooLong",
-      `handshake: found a message of ${message.length} bytes, wanted at most ${MAX_AUTH_MESSAGE_BYTES}`,
+      `handshake: found a message of ${message.length} bytes, expected at most ${MAX_AUTH_MESSAGE_BYTES}`,
       { data: { found: message.length, limit: MAX_AUTH_MESSAGE_BYTES } },
     );
   }
@@ -36,7 +36,7 @@ export function readHandshake<T>(
     if (!(cause instanceof CryptoError)) throw cause;
     throw new AttestationError(
       code,
-      `handshake under responder id ${responderId}: ${cause.message} (do both sides use this responder id?)`,
+      `handshake with responder id ${responderId} failed: ${cause.message} (do both sides use this responder id?)`,
       { cause, data: { responderId } },
     );
   }

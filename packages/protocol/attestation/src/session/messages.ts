@@ -1,16 +1,16 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** A message of a session (`attest.Message`, 05 section 2.1). */
+/** An encrypted session message (`attest.Message`, 05 section 2.1). */
 export interface AttestedMessage {
-  /** Sent in clear, authenticated with the ciphertext. */
+  /** The associated data, which is authenticated but not encrypted. */
   readonly aad: Uint8Array;
-  /** Which session: its 64-byte binding. */
+  /** The 64-byte id of the session. */
   readonly channelId: Uint8Array;
-  /** AES-256-GCM ciphertext and 16-byte tag. */
+  /** The AES-256-GCM ciphertext, followed by the 16-byte tag. */
   readonly data: Uint8Array;
 }
 
-/** A message that carries the counter it was encrypted under (`attest.NonceMessage`). */
+/** A session message that includes its encryption nonce (`attest.NonceMessage`). */
 export interface NonceMessage extends AttestedMessage {
   readonly nonce: bigint;
 }
@@ -24,11 +24,11 @@ export const nonceMessageCodec: Codec<NonceMessage> = message<NonceMessage>("Non
   nonce: f.fixed64(4),
 });
 
-/** One handshake message and nothing else (`attest.AuthMessage`). */
+/** The codec for `attest.AuthMessage`, which wraps one handshake message. */
 export const authMessageCodec: Codec<{ readonly data: Uint8Array }> = message<{ readonly data: Uint8Array }>(
   "AuthMessage",
   { data: f.bytes(1) },
 );
 
-/** Longest handshake message that is read; the longest in use has some 19 kB (05 section 3). */
+/** The maximum size of a handshake message. The largest real message is about 19 kB (05 section 3). */
 export const MAX_AUTH_MESSAGE_BYTES = 64 * 1024;

@@ -1,13 +1,13 @@
 import type { AttestationRoot } from "../verify/roots.ts";
 
-/** What a trusted program has of the processor, or of its simulation, to prove what it is. */
+/** The real or simulated CPU features that a trusted program uses to prove its identity. */
 export interface QuotingPlatform {
-  /** A report body of 384 bytes about this program over 64 bytes of its choice (05 section 2.8). */
+  /** Creates a 384-byte report body for this program that includes 64 bytes of caller-chosen data (05 section 2.8). */
   createReport(reportData: Uint8Array): Uint8Array;
-  /** Measurement of this program, 32 bytes. */
+  /** The program's 32-byte measurement. */
   readonly mrEnclave: Uint8Array;
-  /** The root that this program's own evidence and its peers' ends in. */
+  /** The root that the evidence of this program and its peers must chain to. */
   readonly attestationRoot: AttestationRoot;
-  /** Whether evidence of debug enclaves counts: simulation only. */
+  /** Whether to accept evidence from debug enclaves. Use this only in simulation. */
   readonly allowDebug: boolean;
 }

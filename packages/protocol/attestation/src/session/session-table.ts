@@ -3,7 +3,10 @@ import { LruMap } from "@mobilecoin-ts/runtime";
 import { AttestationError } from "../error.ts";
 import type { AttestedSession } from "./attested-session.ts";
 
-/** The sessions of one kind by binding, the least recently used making room for new ones (05 section 2.7). */
+/**
+ * A table of sessions, keyed by channel id. When it is full, the least recently used session is evicted (05 section
+ * 2.7).
+ */
 export class SessionTable {
   readonly #sessions: LruMap<AttestedSession>;
 
@@ -23,12 +26,12 @@ export class SessionTable {
     return this.#sessions.get(bytesToHex(channelId));
   }
 
-  /** Throws `NotFound`. */
+  /** Returns the session. Throws `NotFound` if it does not exist. */
   require(channelId: Uint8Array): AttestedSession {
     return this.find(channelId) ?? notFound();
   }
 
-  /** Whether there was such a session. */
+  /** Removes a session and returns whether it existed. */
   remove(channelId: Uint8Array): boolean {
     return this.#sessions.take(bytesToHex(channelId)) !== undefined;
   }
@@ -37,6 +40,6 @@ export class SessionTable {
 export function notFound(): never {
   throw new AttestationError(
     "NotFound",
-    "session: found none of this channel id: it was closed, evicted or never was",
+    "session: unknown channel id; the session was closed, was evicted or never existed",
   );
 }

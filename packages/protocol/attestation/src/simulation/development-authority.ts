@@ -13,32 +13,35 @@ import {
   signingKeyOf,
 } from "./certificates.ts";
 
-/** Every development root's name begins so: nobody shall take it for another. */
+/** The prefix of every generated development root's name, which keeps it from being mistaken for a real root. */
 export const DEVELOPMENT_NAME_PREFIX = "DEVELOPMENT ONLY";
 
 const ROOT_NAME = distinguishedName(`${DEVELOPMENT_NAME_PREFIX} SGX Root CA`);
 const ROOT_YEARS = 30;
 const YEAR = 365.25 * 24 * 3_600_000;
-/** Clocks of one machine agree, those of several may not. */
+/** The allowance for clock skew between machines. */
 const CLOCK_TOLERANCE = 3_600_000;
 
-/** What of an authority is kept: whoever has it can forge evidence for those who trust its root. */
+/** The stored form of an authority. Anyone who has it can forge evidence for verifiers that trust its root. */
 export interface DevelopmentAuthoritySecrets {
-  /** Root certificate in DER. */
+  /** The DER-encoded root certificate. */
   readonly certificate: Uint8Array;
-  /** P-256 scalar, 32 bytes. */
+  /** The 32-byte P-256 private key. */
   readonly privateKey: Uint8Array;
 }
 
-/** A root of trust for simulated enclaves (05 section 5.2). It proves nothing: use it to develop and to test. */
+/**
+ * A root of trust for simulated enclaves (05 section 5.2). It provides no security, so use it only for development and
+ * testing.
+ */
 export class DevelopmentAuthority {
-  /** To be trusted explicitly, in place of Intel's. */
+  /** The root, which verifiers must explicitly trust in place of Intel's. */
   readonly root: AttestationRoot;
-  /** Whether authorities may stand between the root and a platform, as they do under Intel's. */
+  /** Whether the root allows intermediate authorities above a platform's certificate, as Intel's root does. */
   readonly admitsAuthorities: boolean;
   readonly #issuer: Issuer;
 
-  /** Throws `Der` where the certificate does not read. */
+  /** Throws `Der` if the certificate is malformed. */
   constructor({ certificate: der, privateKey }: DevelopmentAuthoritySecrets) {
     const { subject, pathLength, extensions } = parseCertificate(der, "development root");
     this.root = { der: der.slice(), kind: "development" };
@@ -46,22 +49,22 @@ export class DevelopmentAuthority {
     this.#issuer = {
       name: subject.slice(),
       key: signingKeyOf(privateKey),
-      // Within an OCTET STRING of its own.
+      // Skip the header of the inner OCTET STRING.
       keyIdentifier: extensions.get("2.5.29.14")?.slice(2),
     };
   }
 
-  /** A certificate directly under the root. */
+  /** Issues a certificate that is signed directly by the root. */
   issue(contents: CertificateContents): Uint8Array {
     return certificate(this.#issuer, contents);
   }
 
-  /** The root's revocation list. */
+  /** Issues the root's revocation list. */
   revoke(contents: RevocationListContents): Uint8Array {
     return revocationList(this.#issuer, contents);
   }
 
-  /** For keeping it; the private key is secret. */
+  /** Returns the certificate and private key for storage. Keep the private key secret. */
   secrets(): DevelopmentAuthoritySecrets {
     return { certificate: this.root.der.slice(), privateKey: this.#issuer.key.privateKey.slice() };
   }
@@ -72,13 +75,13 @@ export interface DevelopmentRootOptions {
   readonly random?: RandomBytes;
 }
 
-/** A new root, valid for 30 years. */
+/** Creates a development root that is valid for 30 years. */
 export async function createDevelopmentRoot(options: DevelopmentRootOptions): Promise<DevelopmentAuthority> {
   const { now, random = systemRandom } = options;
   return selfSigned(now, { name: ROOT_NAME, key: newSigningKey(random) }, newSerial(random), 1);
 }
 
-/** An authority under a certificate of its own, valid for 30 years. */
+/** Creates an authority with a self-signed certificate that is valid for 30 years. */
 export function selfSigned(
   now: Date,
   { name, key }: Issuer,

@@ -22,7 +22,7 @@ async function judge(profile: SimulationProfile, root?: Uint8Array) {
   return verifier.verify(quote, foreignForm(collateral), NOW.getTime() / 1000);
 }
 
-/** As that library takes it: chains in PEM, statements without their envelope. */
+/** Converts collateral to the library's format: PEM chains, and JSON documents without their signature envelope. */
 function foreignForm(collateral: Collateral) {
   const [tcbInfo, tcbSignature] = opened(collateral.tcbInfo);
   const [qeIdentity, qeSignature] = opened(collateral.qeIdentity);
@@ -56,7 +56,7 @@ function pem(chain: readonly Uint8Array[]): string {
 }
 
 describe("an independent verifier", () => {
-  test("accepts a simulated quote under the development root alone", async () => {
+  test("accepts a simulated quote only under the development root", async () => {
     const { der } = (await developmentAuthority).root;
     expect((await judge("upToDate", der)).status).toBe("UpToDate");
     await expect(judge("upToDate")).rejects.toThrow("Failed to verify certificate chain");
@@ -74,7 +74,7 @@ describe("an independent verifier", () => {
     ["expired", "TCBInfo expired"],
     ["wrongFmspc", "Fmspc mismatch"],
     ["revokedPck", "Certificate is revoked"],
-  ] as const)("refuses profile %s", async (profile, message) => {
+  ] as const)("rejects profile %s", async (profile, message) => {
     await expect(judge(profile, (await developmentAuthority).root.der)).rejects.toThrow(message);
   });
 });

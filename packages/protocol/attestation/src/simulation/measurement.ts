@@ -4,15 +4,15 @@ import { SIMULATED_MR_SIGNER } from "./simulated-signer.ts";
 
 const MEASUREMENT_DOMAIN = utf8("mobilecoin-ts simulated enclave");
 
-/** What a report says about whose program runs; 32 bytes each. */
+/** The identity of a program and its signer in a report. Each value is 32 bytes. */
 export interface Measurement {
   readonly mrEnclave: Uint8Array;
   readonly mrSigner: Uint8Array;
 }
 
 /**
- * Measurement of a simulated enclave: of its bundle (SHA-256, 32 bytes) and product id, so that another program or
- * product is another enclave (05 section 5.2).
+ * Returns the measurement of a simulated enclave. It is derived from the bundle's 32-byte SHA-256 hash and the product
+ * id, so changing either produces a different enclave (05 section 5.2).
  */
 export function simulatedMeasurement(bundleSha256: Uint8Array, productId: number): Measurement {
   const product = Uint8Array.of(productId & 0xff, productId >> 8);
@@ -27,15 +27,15 @@ export interface SimulatedReportFields extends Measurement {
   readonly securityVersion: number;
   /** 64 bytes. */
   readonly reportData: Uint8Array;
-  /** Sets ATTRIBUTES.DEBUG: an enclave that can be looked into, which no verifier accepts by default. */
+  /** Whether to set ATTRIBUTES.DEBUG. The host can inspect a debug enclave, so verifiers reject it by default. */
   readonly debug?: boolean;
 }
 
-/** A report body of 384 bytes as an enclave in order would have it (05 section 2.8). */
+/** Returns a well-formed 384-byte report body for a simulated enclave (05 section 2.8). */
 export function simulatedReportBody(fields: SimulatedReportFields): Uint8Array {
   const body = new Uint8Array(384);
   const view = new DataView(body.buffer);
-  // INIT and MODE64BIT, with DEBUG on demand; x87 and SSE state.
+  // Set INIT, MODE64BIT and optionally DEBUG, then enable the x87 and SSE state.
   view.setBigUint64(48, fields.debug === true ? 7n : 5n, true);
   view.setBigUint64(56, 3n, true);
   body.set(fields.mrEnclave, 64);

@@ -38,7 +38,10 @@ function verdict(evidence: DcapEvidence, root: AttestationRoot, more: Partial<Dc
 
 const pem = (certificate: Uint8Array) => new X509Certificate(certificate).toString();
 
-/** What an enclave of the reference's simulation shows: one certificate for all purposes, and much left empty. */
+/**
+ * Builds evidence like the reference's simulation, which uses one certificate for every purpose and leaves many fields
+ * empty.
+ */
 async function evidenceOfReference(): Promise<DcapEvidence> {
   const [platform, attestation] = [newSigningKey(systemRandom), newSigningKey(systemRandom)];
   const sgx = "1.2.840.113741.1.13.1";
@@ -76,10 +79,10 @@ async function evidenceOfReference(): Promise<DcapEvidence> {
   const level = { tcbDate: "2021-11-10T00:00:00Z", tcbStatus: "UpToDate" };
   const svns = Array.from({ length: 16 }, () => ({ svn: 0 }));
   const mrSigner = "1234567890ABCDEFFEDCBA09876543211234567890ABCDEFFEDCBA0987654321";
-  // Of somebody who has nothing to do with it, as the reference takes Intel's.
+  // This comes from an unrelated issuer, just as the reference reuses Intel's.
   const list = (await developmentAuthority).revoke({ thisUpdate: NOW, nextUpdate: NOW, revoked: [] });
 
-  // An enclave that can be looked into, as all of the simulation.
+  // A debug enclave, like every enclave in the reference's simulation.
   const body = simulatedReportBody({
     ...program,
     productId: 1,
@@ -137,16 +140,16 @@ async function evidenceOfReference(): Promise<DcapEvidence> {
   };
 }
 
-/** What a simulated enclave of this project shows under a root. */
+/** Builds the evidence that this project's simulated enclaves present under a root. */
 async function ownEvidence(under = authority): Promise<DcapEvidence> {
   const enclave = new SimulatedQuotingEnclave({ authority: under, now: () => NOW });
   const body = simulatedReportBody({ ...program, productId: 1, securityVersion: 10, reportData });
   return { ...(await enclave.quote(body)), reportData: contents };
 }
 
-describe("the root of the reference's simulation", () => {
-  test("has the key and the name that are built into its programs", () => {
-    // The first 32 bytes of HC-128 under a seed of zeros, by the reference's crates for both.
+describe("the reference's simulation root", () => {
+  test("has the key and name that are built into the reference", () => {
+    // The first 32 bytes of HC-128 with an all-zero seed, computed with the reference's crates.
     expect(bytesToHex(authority.secrets().privateKey)).toBe(
       "82001573a003fd3b7fd72ffb0eaf63aac62f12deb629dca72785a66268ec758b",
     );
@@ -163,7 +166,7 @@ describe("the root of the reference's simulation", () => {
     expect(seeded.secrets().privateKey).not.toEqual(authority.secrets().privateKey);
   });
 
-  test("signs platforms itself, and what is made so holds strictly, too", async () => {
+  test("signs platform certificates directly, and the resulting evidence passes strict verification", async () => {
     const evidence = await ownEvidence();
     const begin = "-----BEGIN";
     const [, leaf, root, ...more] = new TextDecoder().decode(evidence.quote).split(begin);
@@ -172,12 +175,12 @@ describe("the root of the reference's simulation", () => {
     expect(new X509Certificate(`${begin}${leaf}`).verify(publicKey)).toBe(true);
     expect(verdict(evidence, authority.root)).toBe("development");
     expect(verdict(evidence, authority.root, { strict: true })).toBe("development");
-    // Each build of the reference has a certificate of its own for the same key.
+    // Each build of the reference has a different certificate for the same key.
     const ofBuild = referenceSimulationAuthority({ now: new Date(NOW.getTime() - 1e9) });
     expect(verdict(evidence, ofBuild.root)).toBe("development");
   });
 
-  test("vouches for enclaves of the reference to those who trust it, and to nobody else", async () => {
+  test("validates the reference's enclaves only for verifiers that trust it", async () => {
     const evidence = await evidenceOfReference();
     expect(verdict(evidence, authority.root)).toBe("development");
     expect(verdict(evidence, authority.root, { time: new Date("2027-01-01") })).toBe("TcbInfoExpired");

@@ -4,7 +4,7 @@ import { signingKeyOf } from "./certificates.ts";
 import { der } from "./der-writer.ts";
 import { type DevelopmentAuthority, selfSigned } from "./development-authority.ts";
 
-/** The root's name, part by part as the reference's certificates have it. */
+/** The root's name, with the same components as in the reference's certificates. */
 const NAME = der.sequence(
   namePart("2.5.4.6", der.printable("US")),
   namePart("2.5.4.8", der.text("CA")),
@@ -19,19 +19,19 @@ function namePart(oid: string, value: Uint8Array): Uint8Array {
 
 export interface ReferenceSimulationOptions {
   readonly now: Date;
-  /** 32 bytes that the reference was built with (`MC_SEED`); zeros unless given, as in every build that names none. */
+  /** The 32-byte seed that the reference was built with (`MC_SEED`). Defaults to zeros, as in the reference. */
   readonly seed?: Uint8Array;
 }
 
 /**
- * The root that programs of the reference trust when they are built for simulation, and no other (05 section 2.14). Its
- * key comes from a seed that everybody knows. Each build has a certificate of its own, with the same name and key.
+ * Returns the only root that simulation builds of the reference trust (05 section 2.14). Its key is derived from a
+ * publicly known seed. Each build has its own certificate, with the same name and key.
  */
 export function referenceSimulationAuthority(options: ReferenceSimulationOptions): DevelopmentAuthority {
   const { now, seed = new Uint8Array(32) } = options;
   const random = new Hc128Rng(seed);
   let scalar = random.bytes(32);
   while (!p256.utils.isValidSecretKey(scalar)) scalar = random.bytes(32);
-  // No authority below it: it signs the platform's certificate itself.
+  // The root allows no intermediate authority, so it signs the platform's certificate directly.
   return selfSigned(now, { name: NAME, key: signingKeyOf(scalar) }, Uint8Array.of(1), 0);
 }

@@ -1,23 +1,23 @@
 import { bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
 import { type SigningKey, signRaw } from "./certificates.ts";
 
-/** States a simulated platform can be in; all but the first are for tests of refusal (05 section 5.2). */
+/** The state of a simulated platform. All profiles except `upToDate` are for testing rejections (05 section 5.2). */
 export type SimulationProfile =
   | "upToDate"
-  /** Level `SWHardeningNeeded` with INTEL-SA-00334 and INTEL-SA-00615. */
+  /** The TCB status is `SWHardeningNeeded`, with INTEL-SA-00334 and INTEL-SA-00615. */
   | "swHardeningNeeded"
   | "outOfDate"
-  /** TCB info and QE identity ended a month ago. */
+  /** The TCB info and QE identity expired a month ago. */
   | "expired"
-  /** The TCB info is about another family of processors than the certificate. */
+  /** The TCB info and the certificate name different processor families. */
   | "wrongFmspc"
-  /** The platform's certificate stands in the revocation list. */
+  /** The platform's certificate is revoked. */
   | "revokedPck";
 
-/** A family of processors that Intel does not have. */
+/** A processor family id (FMSPC) that Intel does not use. */
 export const SIMULATED_FMSPC = Uint8Array.of(0xde, 0xc0, 0xde, 0, 0, 1);
 export const SIMULATED_PCE_ID = Uint8Array.of(0, 0);
-/** Signer, product and version of the simulated quoting enclave. */
+/** The signer, product id and security version of the simulated quoting enclave. */
 export const SIMULATED_QE = {
   mrSigner: new Uint8Array(32).fill(0xde),
   productId: 1,
@@ -32,7 +32,7 @@ export interface Validity {
   readonly until: Date;
 }
 
-/** Signed TCB info, version 3, with one level. */
+/** Returns signed TCB info (version 3) with one level. */
 export function simulatedTcbInfo(key: SigningKey, profile: SimulationProfile, validity: Validity): string {
   const advisories: Partial<Record<SimulationProfile, readonly string[]>> = {
     swHardeningNeeded: ["INTEL-SA-00334", "INTEL-SA-00615"],
@@ -63,7 +63,7 @@ export function simulatedTcbInfo(key: SigningKey, profile: SimulationProfile, va
   });
 }
 
-/** Signed identity of the quoting enclave, version 2, with one level. */
+/** Returns a signed quoting enclave identity (version 2) with one level. */
 export function simulatedQeIdentity(key: SigningKey, validity: Validity): string {
   return signedJson(key, "enclaveIdentity", {
     id: "QE",
@@ -81,7 +81,7 @@ export function simulatedQeIdentity(key: SigningKey, validity: Validity): string
   });
 }
 
-/** The signature covers the exact bytes of the member's value. */
+/** Wraps a value in a signed envelope. The signature covers the value's exact bytes. */
 function signedJson(key: SigningKey, member: string, value: object): string {
   const text = JSON.stringify(value);
   const signature = bytesToHex(signRaw(key, utf8(text)));

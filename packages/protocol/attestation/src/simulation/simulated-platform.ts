@@ -3,11 +3,14 @@ import type { AttestationRoot } from "../verify/roots.ts";
 import { type SimulatedReportFields, simulatedReportBody } from "./measurement.ts";
 
 export interface SimulatedPlatformOptions extends Omit<SimulatedReportFields, "reportData"> {
-  /** Root of the development authority. */
+  /** The root of the development authority. */
   readonly root: AttestationRoot;
 }
 
-/** A processor that reports whatever enclave it is told, for programs that run outside of hardware. */
+/**
+ * Returns a simulated platform that reports the given enclave identity. Use it for programs that run without SGX
+ * hardware.
+ */
 export function simulatedPlatform({ root, ...fields }: SimulatedPlatformOptions): QuotingPlatform {
   return {
     createReport: (reportData) => simulatedReportBody({ ...fields, reportData }),

@@ -20,7 +20,7 @@ async function simulated() {
   return { authority, ...(await enclave.quote(body)) };
 }
 
-test("certificates chain to the root, which says what it is for", async () => {
+test("certificates chain to the root, whose name states its purpose", async () => {
   const { authority, collateral } = await simulated();
   const root = new X509Certificate(authority.root.der);
   expect(root.subject).toContain("CN=DEVELOPMENT ONLY");
@@ -41,7 +41,7 @@ test("certificates chain to the root, which says what it is for", async () => {
   expect(new X509Certificate(collateral.tcbInfoIssuerChain[0]!).ca).toBe(false);
 });
 
-test("the quote holds the report and its own chain, leaf first", async () => {
+test("the quote contains the report and its certificate chain, leaf first", async () => {
   const { quote } = await simulated();
   expect(quote.subarray(48, 432)).toEqual(body);
   const text = new TextDecoder().decode(quote.subarray(1020 + 32));
@@ -59,7 +59,7 @@ test("the quote holds the report and its own chain, leaf first", async () => {
   expect(verify("sha256", quote.subarray(564, 948), signature, quote.subarray(948, 1012))).toBe(true);
 });
 
-test("statements are compact JSON, signed over the exact text of their value", async () => {
+test("the TCB info and QE identity are compact JSON, signed over the exact text of their value", async () => {
   const { collateral } = await simulated();
   const signer = createPublicKey(
     new X509Certificate(collateral.tcbInfoIssuerChain[0]!).publicKey.export({ type: "spki", format: "pem" }),
@@ -75,7 +75,7 @@ test("statements are compact JSON, signed over the exact text of their value", a
   }
 });
 
-test("validity follows the clock of the moment", async () => {
+test("validity periods are based on the current time", async () => {
   let now = NOW;
   const enclave = new SimulatedQuotingEnclave({ authority: await developmentAuthority, now: () => now });
   const nextUpdate = async () => {
@@ -87,7 +87,7 @@ test("validity follows the clock of the moment", async () => {
   expect(await nextUpdate()).toBe("2027-03-03T00:00:00Z");
 });
 
-test("an authority is the same after it was kept", async () => {
+test("an authority is unchanged after it is stored and restored", async () => {
   const made = await createDevelopmentRoot({ now: NOW });
   const again = new DevelopmentAuthority(made.secrets());
   expect(again.root).toEqual(made.root);
@@ -96,7 +96,7 @@ test("an authority is the same after it was kept", async () => {
   expect(leaf.verify(new X509Certificate(made.root.der).publicKey)).toBe(true);
 });
 
-test("a measurement depends on the program and the product, and on nothing else", () => {
+test("a measurement depends only on the program and the product id", () => {
   const [program, other] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
   const ids = [
     simulatedMeasurement(program, 1),
@@ -118,7 +118,7 @@ test("a platform reports its program", async () => {
   expect([debug.allowDebug, debug.createReport(reportData)[48]]).toEqual([true, 7]);
 });
 
-test("only report bodies are quoted", async () => {
+test("only report bodies can be quoted", async () => {
   const enclave = new SimulatedQuotingEnclave({ authority: await developmentAuthority, now: () => NOW });
   await expect(enclave.quote(body.subarray(1))).rejects.toMatchObject({ code: "LengthMismatch" });
 });

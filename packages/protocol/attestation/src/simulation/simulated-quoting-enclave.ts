@@ -28,7 +28,7 @@ import {
 } from "./simulated-collateral.ts";
 
 const DAY = 24 * 3_600_000;
-/** How long a quote's collateral lasts; a report cache renews it well before. */
+/** The validity period of a quote's collateral. The report cache renews it long before it expires. */
 const VALID_DAYS = 30;
 const HOUR = 3_600_000;
 
@@ -46,26 +46,26 @@ export interface SimulatedQuotingEnclaveOptions {
   readonly authority: DevelopmentAuthority;
   readonly now: () => Date;
   readonly random?: RandomBytes;
-  /** `upToDate` unless told. */
+  /** The platform's state. Defaults to `upToDate`. */
   readonly profile?: SimulationProfile;
 }
 
-/** A quote with what it is checked against. */
+/** A quote and the collateral needed to verify it. */
 export interface QuoteWithCollateral {
-  /** Quote v3 (05 section 2.9). */
+  /** A version 3 quote (05 section 2.9). */
   readonly quote: Uint8Array;
   readonly collateral: Collateral;
 }
 
 interface PlatformIssuer extends Pick<DevelopmentAuthority, "issue" | "revoke"> {
-  /** The issuer's certificate and those above it, to the root. */
+  /** The certificate chain from the issuer to the root. */
   readonly chain: readonly Uint8Array[];
 }
 
 /**
- * A platform and its quoting enclave as they would be, under a development root: real structures and signatures, made
- * by keys that prove nothing. It signs whatever report it is shown. Keys last as long as the object; certificates, lists
- * and statements are made anew with each quote and last 30 days.
+ * Simulates a platform and its quoting enclave under a development root. The structures and signatures are real, but
+ * the keys prove nothing, and the simulator signs any report that it is given. Keys last as long as the object.
+ * Certificates, revocation lists, TCB info and the QE identity are issued for each quote and are valid for 30 days.
  */
 export class SimulatedQuotingEnclave {
   readonly #authority: DevelopmentAuthority;
@@ -89,12 +89,15 @@ export class SimulatedQuotingEnclave {
     this.#attestation = newSigningKey(random);
   }
 
-  /** Throws `LengthMismatch` unless the report body has 384 bytes. */
+  /**
+   * Returns a quote of the report body, with its collateral. Throws `LengthMismatch` unless the report body is 384
+   * bytes.
+   */
   async quote(reportBody: Uint8Array): Promise<QuoteWithCollateral> {
     if (reportBody.length !== 384) {
       throw new AttestationError(
         "LengthMismatch",
-        `simulated quote: found a report body of ${reportBody.length} bytes, wanted 384`,
+        `simulated quote: found a report body of ${reportBody.length} bytes, expected 384`,
         { data: { field: "report_body", found: reportBody.length, required: 384 } },
       );
     }
@@ -137,7 +140,10 @@ export class SimulatedQuotingEnclave {
     return { quote: this.#sign(reportBody, [pck, ...platforms.chain]), collateral };
   }
 
-  /** Who signs certificates of platforms: an authority below the root, as Intel has it, where the root admits one. */
+  /**
+   * Returns the issuer of platform certificates. This is an intermediate authority, as in Intel's hierarchy, if the
+   * root allows one, and otherwise the root.
+   */
   #issuerOfPlatforms(dates: Pick<CertificateContents, "notBefore" | "notAfter">): PlatformIssuer {
     const authority = this.#authority;
     const { der: root } = authority.root;
@@ -164,7 +170,8 @@ export class SimulatedQuotingEnclave {
   }
 
   #sign(reportBody: Uint8Array, chain: readonly Uint8Array[]): Uint8Array {
-    // Version, ECDSA P-256, no data, versions of QE and PCE, vendor, no user data.
+    // The header fields: version, key type (ECDSA P-256), reserved bytes, QE and PCE versions, vendor, and empty user
+    // data.
     const header = concat(u16(3), u16(2), u32(0), u16(1), u16(1), INTEL_QE_VENDOR, new Uint8Array(20));
     const signedPart = concat(header, reportBody);
     const attestationKey = rawPublicKey(this.#attestation);
@@ -189,7 +196,7 @@ export class SimulatedQuotingEnclave {
   }
 }
 
-/** The platform's data in its certificate (05 section 2.10): every security version is 1. */
+/** Returns the SGX extension of the platform's certificate, with every security version set to 1 (05 section 2.10). */
 function sgxExtension(): Uint8Array {
   const member = (suffix: string, value: Uint8Array) =>
     der.sequence(der.oid(`${SGX_EXTENSION}.${suffix}`), value);

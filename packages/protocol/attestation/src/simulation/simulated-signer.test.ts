@@ -3,13 +3,13 @@ import { isSigStructSigned, parseSigStruct } from "../verify/sigstruct.ts";
 import { simulatedMeasurement } from "./measurement.ts";
 import { simulatedSigStruct } from "./simulated-signer.ts";
 
-test("a SIGSTRUCT states a simulated enclave as its reports do, signed as on hardware", () => {
+test("a SIGSTRUCT matches the simulated enclave's reports and is signed as on hardware", () => {
   const { mrEnclave, mrSigner } = simulatedMeasurement(new Uint8Array(32).fill(1), 1);
   const bytes = simulatedSigStruct({ mrEnclave, productId: 1, securityVersion: 10 });
   const read = parseSigStruct(bytes);
   expect(read).toMatchObject({ mrEnclave, mrSigner, isvProdId: 1, isvSvn: 10 });
   expect(isSigStructSigned(read)).toBe(true);
-  // What processors verify with: two quotients (SDM, volume 3, SIGSTRUCT).
+  // The CPU uses two quotients to verify the signature (SDM, volume 3, SIGSTRUCT).
   const number = (offset: number) =>
     BigInt(
       `0x${Buffer.from(bytes.slice(offset, offset + 384))

@@ -11,8 +11,9 @@ import {
 import type { Measurement } from "./measurement.ts";
 
 /**
- * The factors of the key that signs simulated enclaves: RSA of 3072 bits with exponent 3, as SGX wants it. Everybody knows
- * it, and it proves nothing: it is there so that a SIGSTRUCT can state the signer of a simulated enclave.
+ * The prime factors of the key that signs simulated enclaves. It is a 3072-bit RSA key with exponent 3, as SGX
+ * requires. The key is public and proves nothing. It exists only so that a SIGSTRUCT can identify a simulated enclave's
+ * signer.
  */
 const PRIME_1 = base64.decode(
   "73aVITkZgogH5r0skM0XRT/Uu1cZHkpld95djJDdzSl3tj8t7MOhOjc3tsfWcQ1GMymX6xDNVmk1jfdkLPb8Phsp5dkury5/CBK3" +
@@ -27,18 +28,18 @@ const PRIME_2 = base64.decode(
 
 const KEY_LENGTH = 384;
 
-/** The day on all simulated SIGSTRUCTs, in decimal digits: one program has one file, whenever it is made. */
+/** The date in every simulated SIGSTRUCT, in binary-coded decimal. It is fixed so that the file is reproducible. */
 const DATE = 0x2026_0101;
 
 const FACTORS = { p: bigEndian(PRIME_1), q: bigEndian(PRIME_2) };
 const MODULUS = FACTORS.p * FACTORS.q;
 
-/** As SIGSTRUCT has numbers: little-endian, 384 bytes. */
+/** Encodes a number in SIGSTRUCT format (384 bytes, little-endian). */
 function littleEndian(value: bigint): Uint8Array {
   return hexToBytes(value.toString(16).padStart(2 * KEY_LENGTH, "0")).reverse();
 }
 
-/** MRSIGNER of all simulated enclaves: the hash of their signer's modulus, as on hardware. */
+/** The MRSIGNER of all simulated enclaves. As on hardware, it is the hash of the signer's modulus. */
 export const SIMULATED_MR_SIGNER: Uint8Array = sha256(littleEndian(MODULUS));
 
 export interface SimulatedEnclaveIdentity extends Pick<Measurement, "mrEnclave"> {
@@ -47,8 +48,8 @@ export interface SimulatedEnclaveIdentity extends Pick<Measurement, "mrEnclave">
 }
 
 /**
- * The SIGSTRUCT (`.css` file, 1808 bytes) of a simulated enclave, by which programs of the reference are told whom to
- * trust (05 section 2.13). The same enclave gives the same bytes.
+ * Returns the SIGSTRUCT (an 1808-byte `.css` file) of a simulated enclave. The reference's programs use this file to
+ * configure which enclave to trust (05 section 2.13). The output is deterministic.
  */
 export function simulatedSigStruct(enclave: SimulatedEnclaveIdentity): Uint8Array {
   const out = new Uint8Array(SIGSTRUCT_LENGTH);
@@ -58,7 +59,8 @@ export function simulatedSigStruct(enclave: SimulatedEnclaveIdentity): Uint8Arra
   out.set(SIGSTRUCT_HEADER_2, 24);
   out.set(littleEndian(MODULUS), 128);
   view.setUint32(512, 3, true);
-  // MISCSELECT and ATTRIBUTES, each with the mask of what counts: all but DEBUG, and of XFRM what enclaves cannot do without.
+  // Write MISCSELECT and ATTRIBUTES with their masks. The masks cover every flag except DEBUG, and the XFRM bits that
+  // enclaves require.
   view.setUint32(904, 0xffff_ffff, true);
   view.setBigUint64(928, 0x4n, true);
   view.setBigUint64(936, 0x3n, true);
@@ -70,7 +72,7 @@ export function simulatedSigStruct(enclave: SimulatedEnclaveIdentity): Uint8Arra
 
   const signature = signRsaPkcs1(FACTORS, "SHA-256", parseSigStruct(out).signedBytes);
   out.set(littleEndian(signature), 516);
-  // Two quotients that spare a processor the division when it verifies.
+  // These two quotients let the CPU verify the signature without division.
   const square = signature * signature;
   const quotient = square / MODULUS;
   out.set(littleEndian(quotient), 1040);

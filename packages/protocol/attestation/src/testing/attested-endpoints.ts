@@ -7,7 +7,7 @@ import type { SimulationProfile } from "../simulation/simulated-collateral.ts";
 import { simulatedPlatform } from "../simulation/simulated-platform.ts";
 import { SimulatedQuotingEnclave } from "../simulation/simulated-quoting-enclave.ts";
 
-/** The time tests play at. */
+/** The current time in tests. */
 export const NOW = new Date("2026-11-21T08:00:00Z");
 
 export const CLIENT_ID = "node.test:443";
@@ -15,7 +15,7 @@ export const PEER_ID = "node.test:8443-d1";
 
 export const developmentAuthority: Promise<DevelopmentAuthority> = createDevelopmentRoot({ now: NOW });
 
-/** Platform of the program of which `program` is a stand-in for the hash. */
+/** Returns a simulated platform. `program` is repeated to form the bundle hash. */
 export function platformOf(authority: DevelopmentAuthority, program = 1, debug = false): QuotingPlatform {
   const bundle = new Uint8Array(32).fill(program);
   return simulatedPlatform({
@@ -32,7 +32,7 @@ export interface TestEndpointOptions extends Partial<AttestedEndpointOptions> {
   readonly profile?: SimulationProfile;
 }
 
-/** Has a report of the endpoint quoted. */
+/** Creates a report for the endpoint and returns its evidence. */
 export async function quoted(
   endpoint: AttestedEndpoint,
   authority: DevelopmentAuthority,
@@ -43,7 +43,7 @@ export async function quoted(
   return { ...(await enclave.quote(report)), reportData: contents };
 }
 
-/** An endpoint with evidence. */
+/** Creates an endpoint with cached evidence. */
 export async function attestedEndpoint(options: TestEndpointOptions = {}): Promise<AttestedEndpoint> {
   const { authority = await developmentAuthority, profile, ...rest } = options;
   const endpoint = new AttestedEndpoint({

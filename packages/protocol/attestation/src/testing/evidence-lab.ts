@@ -17,7 +17,7 @@ import { encodeReportBody, type ReportBody } from "../verify/report-body.ts";
 import type { AttestationRoot } from "../verify/roots.ts";
 import { reportDataHash } from "../verify/verified-evidence.ts";
 
-/** The time the lab's statements are about. */
+/** A time at which the default test evidence is valid. */
 export const LAB_TIME = new Date("2026-06-01T00:00:00Z");
 const FROM = new Date("2026-05-01T00:00:00Z");
 const UNTIL = new Date("2026-07-01T00:00:00Z");
@@ -47,7 +47,7 @@ const serials = { root: 1, pckCa: 2, pck: 3, signer: 4 };
 export const LAB_PROGRAM = new Uint8Array(32).fill(0xa1);
 export const LAB_SIGNER = new Uint8Array(32).fill(0xb2);
 
-/** What may be other than in order; each part is signed as it is. */
+/** Deviations from valid evidence. Each part is signed after the changes are applied. */
 export interface LabChanges {
   readonly tcbInfo?: Readonly<Record<string, unknown>>;
   readonly qeIdentity?: Readonly<Record<string, unknown>>;
@@ -68,7 +68,7 @@ export interface LabChanges {
   readonly pckCrlOf?: "pckCa" | "pck";
   readonly dates?: { readonly notBefore?: Date; readonly notAfter?: Date };
   readonly crlDates?: { readonly thisUpdate?: Date; readonly nextUpdate?: Date };
-  /** Certificates of the quote, in other order or number. */
+  /** Reorders, adds or removes the certificates in the quote. */
   readonly pckChain?: (chain: readonly Uint8Array[]) => readonly Uint8Array[];
   readonly header?: { readonly version?: number; readonly keyType?: number; readonly vendor?: Uint8Array };
   readonly certificationType?: number;
@@ -84,7 +84,7 @@ export interface LabEvidence {
   readonly root: AttestationRoot;
 }
 
-/** The value of the SGX extension. */
+/** Returns the value of the SGX extension. */
 export function sgxExtension(
   options: { fmspc?: Uint8Array; leaveOut?: string; pceSvn?: number } = {},
 ): Uint8Array {
@@ -99,7 +99,7 @@ export function sgxExtension(
   );
 }
 
-/** Evidence of a network's platform in order, but for the changes. */
+/** Builds valid evidence for a platform, with the given changes applied. */
 export function labEvidence(changes: LabChanges = {}): LabEvidence {
   const dates = { notBefore: FROM, notAfter: UNTIL, ...changes.dates };
   const lists = { thisUpdate: FROM, nextUpdate: UNTIL, ...changes.crlDates };
@@ -204,7 +204,7 @@ function qeIdentityOf({ qeIdentity }: LabChanges) {
     attributesMask: "FBFFFFFFFFFFFFFF0000000000000000",
     mrsigner: "C3".repeat(32),
     isvprodid: 1,
-    // In the wrong order, which must not matter.
+    // The levels are deliberately out of order, which must not affect the result.
     tcbLevels: [level(2, "OutOfDate"), level(5, "UpToDate")],
     ...qeIdentity,
   };

@@ -1,4 +1,4 @@
-/** States of a platform, from worst to best (05 section 2.11, advisory rule). */
+/** The TCB statuses of a platform, from worst to best (05 section 2.11, advisory rule). */
 export const TCB_STATUSES = [
   "Revoked",
   "OutOfDateConfigurationNeeded",
@@ -11,7 +11,7 @@ export const TCB_STATUSES = [
 
 export type TcbStatus = (typeof TCB_STATUSES)[number];
 
-/** A state with the advisories that name its reasons. */
+/** A TCB status and the ids of the advisories that caused it. */
 export interface Advisories {
   readonly ids: readonly string[];
   readonly status: TcbStatus;
@@ -21,7 +21,10 @@ export function isTcbStatus(text: string): text is TcbStatus {
   return (TCB_STATUSES as readonly string[]).includes(text);
 }
 
-/** What an identity puts up with: the advisories its program mitigates or its operators configured away. */
+/**
+ * Returns the worst status and the advisories that an identity allows, given those mitigated by its operators'
+ * configuration or by its program.
+ */
 export function allowedAdvisories(
   configAdvisories: readonly string[],
   hardeningAdvisories: readonly string[],
@@ -36,7 +39,10 @@ export function allowedAdvisories(
   return { ids, status: hardeningAdvisories.length > 0 ? "SWHardeningNeeded" : "UpToDate" };
 }
 
-/** Whether a platform is no worse than allowed, and each of its advisories is allowed; ids are exact strings. */
+/**
+ * Returns whether a platform's status is no worse than the allowed status and all of its advisories are allowed. Ids
+ * must match exactly.
+ */
 export function areAdvisoriesAllowed(actual: Advisories, allowed: Advisories): boolean {
   return (
     TCB_STATUSES.indexOf(allowed.status) <= TCB_STATUSES.indexOf(actual.status) &&
@@ -44,7 +50,7 @@ export function areAdvisoriesAllowed(actual: Advisories, allowed: Advisories): b
   );
 }
 
-/** For messages: `SWHardeningNeeded (INTEL-SA-00334)`. */
+/** Formats a status for messages, such as `SWHardeningNeeded (INTEL-SA-00334)`. */
 export function describeAdvisories({ ids, status }: Advisories): string {
   return ids.length === 0 ? status : `${status} (${ids.join(", ")})`;
 }

@@ -4,8 +4,8 @@ import { type Certificate, parseCertificate } from "./certificate.ts";
 import type { AttestationRoot } from "./roots.ts";
 
 /**
- * The certificate of a root. `intel` must be the genuine one to the byte, and a development root must not be it nor
- * bear its name. Throws `InvalidTrustAnchor`.
+ * Parses a root's certificate. A root of kind `intel` must match the genuine certificate exactly. A development root
+ * must not be Intel's certificate or use its name. Throws `InvalidTrustAnchor`.
  */
 export function anchorOf(root: AttestationRoot, genuine: AttestationRoot): Certificate {
   const isGenuine = equalBytes(root.der, genuine.der);
@@ -13,18 +13,23 @@ export function anchorOf(root: AttestationRoot, genuine: AttestationRoot): Certi
     throw refusal(
       "InvalidTrustAnchor",
       "root",
-      isGenuine ? "Intel's root called a development root" : "another root called Intel's",
-      "the kind that it is",
+      isGenuine ? "Intel's root labeled as a development root" : "a different root labeled as Intel's",
+      "a label that matches the certificate",
     );
   }
   let anchor: Certificate;
   try {
     anchor = parseCertificate(root.der, "root");
   } catch (cause) {
-    throw refusal("InvalidTrustAnchor", "root", "no certificate", "one in DER", cause);
+    throw refusal("InvalidTrustAnchor", "root", "no valid certificate", "a DER certificate", cause);
   }
   if (!isGenuine && equalBytes(anchor.subject, parseCertificate(genuine.der, "root").subject)) {
-    throw refusal("InvalidTrustAnchor", "root", "a development root under Intel's name", "a name of its own");
+    throw refusal(
+      "InvalidTrustAnchor",
+      "root",
+      "a development root that uses Intel's name",
+      "a distinct name",
+    );
   }
   return anchor;
 }

@@ -6,43 +6,49 @@ import { DER_TAG, DerReader, dottedOid, readDerSequence, smallInteger, wholeBits
 import { type PublicKey, parsePublicKey, type SignatureAlgorithm, signatureAlgorithm } from "./public-key.ts";
 import { nameText, readExtensions, readFlag, readTime } from "./x509-fields.ts";
 
-/** A signed object of X.509: the exact bytes that the signature covers, and the signature. */
+/** A signed X.509 object: the signature and the exact bytes that it covers. */
 export interface SignedObject {
   readonly der: Uint8Array;
   readonly signed: Uint8Array;
-  /** Undefined for one that is not trusted any more (SHA-1): such a signature never holds. */
+  /**
+   * The signature algorithm, or undefined if it is not trusted (such as SHA-1), in which case verification always
+   * fails.
+   */
   readonly algorithm: SignatureAlgorithm | undefined;
   readonly signature: Uint8Array;
-  /** Name of the issuer, in DER. */
+  /** The issuer's DER-encoded name. */
   readonly issuer: Uint8Array;
 }
 
-/** An X.509 certificate as far as chains need it. */
+/** The fields of an X.509 certificate that are needed to verify chains. */
 export interface Certificate extends SignedObject {
-  /** Content octets in hex. */
+  /** The content octets of the serial number, in hex. */
   readonly serial: string;
-  /** Name in DER. */
+  /** The subject's DER-encoded name. */
   readonly subject: Uint8Array;
-  /** The subject for people: `CN=…, O=…`. */
+  /** The subject in human-readable form, such as `CN=…, O=…`. */
   readonly subjectText: string;
   readonly notBefore: Date;
   readonly notAfter: Date;
-  /** SubjectPublicKeyInfo in DER. */
+  /** The DER-encoded SubjectPublicKeyInfo. */
   readonly spki: Uint8Array;
   readonly publicKey: PublicKey;
   readonly isAuthority: boolean;
-  /** Authorities that may stand below it; undefined for any number. */
+  /** The maximum number of intermediate authorities below this certificate, or undefined if there is no limit. */
   readonly pathLength: number | undefined;
-  /** Undefined without a key-usage extension, which allows everything. */
+  /**
+   * The allowed key usages. Undefined if the certificate has no key usage extension, in which case all usages are
+   * allowed.
+   */
   readonly keyUsage: { readonly signsCertificates: boolean; readonly signsCrls: boolean } | undefined;
-  /** Content of every extension by OID. */
+  /** The content of each extension, keyed by OID. */
   readonly extensions: ReadonlyMap<string, Uint8Array>;
 }
 
-/** No certificate or revocation list in use comes near. */
+/** The size limit, which is far above any real certificate or revocation list. */
 const MAX_DER_BYTES = 1 << 20;
 
-/** Tags of members that may be absent. */
+/** The tags of optional members. */
 const VERSION = 0xa0;
 const UNIQUE_IDS: ReadonlySet<number> = new Set([0x81, 0x82]);
 const EXTENSIONS = 0xa3;
@@ -50,11 +56,13 @@ const EXTENSIONS = 0xa3;
 const BASIC_CONSTRAINTS = "2.5.29.19";
 const KEY_USAGE = "2.5.29.15";
 
-/** Critical extensions that may stand in a certificate; any other makes it unreadable (05 section 2.11). */
+/**
+ * The critical extensions that a certificate may have. Any other critical extension is a parse error (05 section 2.11).
+ */
 const KNOWN_CRITICAL: ReadonlySet<string> = new Set([
   BASIC_CONSTRAINTS,
   KEY_USAGE,
-  // Extended key usage, names of the subject, policies.
+  // Extended key usage, subject alternative name and certificate policies.
   "2.5.29.37",
   "2.5.29.17",
   "2.5.29.32",
@@ -63,7 +71,7 @@ const KNOWN_CRITICAL: ReadonlySet<string> = new Set([
 const PARSED_LIMIT = 256;
 const parsed = new LruMap<Certificate>(PARSED_LIMIT);
 
-/** Reads a certificate: one DER value, nothing after it. Throws `Der`. */
+/** Parses a certificate, which must be one DER value with no trailing bytes. Throws `Der`. */
 export function parseCertificate(der: Uint8Array, what = "certificate"): Certificate {
   const digest = bytesToHex(sha256(der));
   const known = parsed.get(digest);
@@ -92,9 +100,9 @@ function readCertificate(der: Uint8Array, what: string): Certificate {
   const listed = members.done ? [] : readExtensions(members.next(EXTENSIONS).content, what);
   members.end();
   for (const { oid, isCritical, content } of listed) {
-    if (extensions.has(oid)) throw refusal("Der", what, `extension ${oid} twice`, "it once");
+    if (extensions.has(oid)) throw refusal("Der", what, `extension ${oid} twice`, "one occurrence");
     if (isCritical && !KNOWN_CRITICAL.has(oid)) {
-      throw refusal("Der", what, `unknown critical extension ${oid}`, "known ones only");
+      throw refusal("Der", what, `unknown critical extension ${oid}`, "only supported critical extensions");
     }
     extensions.set(oid, content);
   }
@@ -131,13 +139,13 @@ function constraintsOf(extension: Uint8Array | undefined, what: string): Constra
 function keyUsageOf(extension: Uint8Array | undefined, what: string): Certificate["keyUsage"] {
   if (extension === undefined) return undefined;
   const reader = new DerReader(extension, what);
-  // How many bits are unused, then the bits from the highest on.
+  // The first octet is the number of unused bits. The flags follow, most significant bit first.
   const [, bits = 0] = reader.next(DER_TAG.bitString).content;
   reader.end();
   return { signsCertificates: (bits & 0x04) !== 0, signsCrls: (bits & 0x02) !== 0 };
 }
 
-/** Takes apart SEQUENCE {what is signed, algorithm, signature}. Throws `Der`. */
+/** Splits the outer SEQUENCE into the signed data, the algorithm and the signature. Throws `Der`. */
 export function openSigned(der: Uint8Array, what: string): Omit<SignedObject, "der" | "issuer"> {
   if (der.length > MAX_DER_BYTES) {
     throw refusal("Der", what, `${der.length} bytes`, `at most ${MAX_DER_BYTES}`);
@@ -151,11 +159,13 @@ export function openSigned(der: Uint8Array, what: string): Omit<SignedObject, "d
   return { signed, algorithm, signature };
 }
 
-/** The algorithm is named inside and outside of what is signed; both must be the same bytes (RFC 5280 4.1.1.2). */
+/**
+ * Checks that the algorithm identifiers inside and outside the signed data are identical (RFC 5280 section 4.1.1.2).
+ */
 export function requireSameAlgorithm(inside: Uint8Array, der: Uint8Array, what: string): void {
   const outer = readDerSequence(der, what);
   outer.next();
   if (!equalBytes(outer.next().encoded, inside)) {
-    throw refusal("Der", what, "two different signature algorithms", "the same inside and outside");
+    throw refusal("Der", what, "two different signature algorithms", "identical inner and outer algorithms");
   }
 }

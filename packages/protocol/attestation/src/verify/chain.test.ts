@@ -39,7 +39,7 @@ const issue = (issuer: Entity, subject: Entity, pathLength?: number, extensions:
 const anchor = (pathLength: number) => issue(root, root, pathLength);
 const leafOf = (issuer: Entity) => issue(issuer, entity("leaf"));
 
-/** A leaf, and so many authorities above it, each allowing all that stand below. */
+/** Builds a chain with a leaf and the given number of authorities, each with a path length that allows the rest. */
 function tower(height: number) {
   const authorities = chainOf.slice(0, height);
   const above = [...authorities.slice(1), root];
@@ -54,17 +54,17 @@ const judge = (chain: ReturnType<typeof tower>, pathLength = 20) =>
 const refused = (code: string) => expect.objectContaining({ code });
 
 describe("a chain", () => {
-  test("leads to the anchor, which need not be in it", () => {
+  test("leads to the anchor, which may be omitted from it", () => {
     for (const height of [0, 1, 2, 8]) expect(judge(tower(height)).path).toHaveLength(height + 1);
     expect(judge([...tower(1), anchor(3)]).path).toHaveLength(2);
     expect(() => judge([])).toThrow(refused("GeneralCertificateError"));
   });
 
-  test("has eight authorities between at most", () => {
+  test("has at most eight intermediate authorities", () => {
     expect(() => judge(tower(9))).toThrow(refused("GeneralCertificateError"));
   });
 
-  test("is not longer than an authority of it, or the anchor, allows", () => {
+  test("respects the path length of each authority and of the anchor", () => {
     const [leaf, lower] = tower(1);
     expect(() => judge(tower(2), 1)).toThrow(refused("SignatureVerification"));
     expect(judge(tower(2), 2).path).toHaveLength(3);
@@ -76,18 +76,18 @@ describe("a chain", () => {
     expect(judge([leaf!, lower!]).path).toHaveLength(2);
   });
 
-  test("takes issuers from behind the issued, by name and signature", () => {
+  test("finds each issuer later in the chain, by name and signature", () => {
     const [leaf, lower] = tower(1);
     expect(() => judge([lower!, leaf!].slice(1))).toThrow(refused("SignatureVerification"));
     const impostor = { name: chainOf[0]!.name, key: newSigningKey(systemRandom) };
     expect(() => judge([leaf!, issue(root, impostor, 0)])).toThrow(refused("SignatureVerification"));
-    // One of the same name does not stand in the way.
+    // An unrelated certificate with the same name is skipped.
     expect(judge([leaf!, issue(root, impostor, 0), lower!]).path).toHaveLength(2);
     const misnamed = issue(root, { name: distinguishedName("x"), key: chainOf[0]!.key }, 0);
     expect(() => judge([leaf!, misnamed])).toThrow(refused("SignatureVerification"));
   });
 
-  test("has no unknown critical extension, and none twice", () => {
+  test("has no unknown critical extensions or duplicate extensions", () => {
     const unknown = extension("1.2.3.4", der.octets(new Uint8Array(1)), true);
     expect(() => issue(root, chainOf[0]!, 0, [unknown])).toThrow(refused("Der"));
     const harmless = extension("1.2.3.4", der.octets(new Uint8Array(1)));

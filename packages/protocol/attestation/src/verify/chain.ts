@@ -4,35 +4,35 @@ import type { Certificate, SignedObject } from "./certificate.ts";
 import type { RevocationList } from "./crl.ts";
 import { verifySignature } from "./public-key.ts";
 
-/** Authorities between a leaf and the anchor. */
+/** The maximum number of authorities between a leaf and the anchor. */
 const MAX_INTERMEDIATES = 8;
 
 export interface ChainOptions {
-  /** What the chain is for, in messages. */
+  /** The name of the chain in error messages. */
   readonly step: string;
-  /** Leaf first. The anchor need not be among them. */
+  /** The certificates, leaf first. The anchor may be omitted. */
   readonly chain: readonly Certificate[];
   readonly anchor: Certificate;
   readonly crls: readonly RevocationList[];
   /**
-   * Refuses what has no effect on trust, and what the reference lets pass: certificates that are not part of the path,
-   * a copy of the anchor that is not the anchor, a certificate whose issuer has no revocation list here.
+   * Whether to reject irregularities that the reference accepts: certificates that are not part of the path, an inexact
+   * copy of the anchor, and a certificate whose issuer has no revocation list in `crls`.
    */
   readonly strict: boolean;
 }
 
-/** A path from a leaf to the anchor whose signatures hold and of which nothing is revoked. */
+/** A path from a leaf to the anchor, with valid signatures and no revoked certificates. */
 export interface VerifiedChain {
-  /** Leaf first, without the anchor. */
+  /** The certificates, leaf first and without the anchor. */
   readonly path: readonly Certificate[];
-  /** The revocation lists that spoke for the path. */
+  /** The revocation lists that the path was checked against. */
   readonly crls: readonly RevocationList[];
 }
 
 /**
- * Follows a chain from its first certificate to the anchor (05 section 2.11 C.3): names, signatures, authority, key
- * usage, path length, revocation. Dates are `requireChainDates`. Throws `SignatureVerification`, `CertificateRevoked`,
- * `GeneralCertificateError`; strictly also `NotCanonical`, `CrlMissing`.
+ * Verifies a chain from its first certificate to the anchor (05 section 2.11 C.3). Checks names, signatures, CA flags,
+ * key usage, path length and revocation. Use `requireChainDates` to check dates. Throws `SignatureVerification`,
+ * `CertificateRevoked` or `GeneralCertificateError`, and in strict mode also `NotCanonical` or `CrlMissing`.
  */
 export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions): VerifiedChain {
   const leaf = chain[0];
@@ -53,7 +53,7 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
       throw refusal(
         "SignatureVerification",
         step,
-        `certificate "${subject.subjectText}" that no authority of its chain signed`,
+        `certificate "${subject.subjectText}" that is not signed by any authority in its chain`,
         `a chain of signatures to "${anchor.subjectText}"`,
       );
     }
@@ -64,7 +64,7 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
       throw refusal(
         "GeneralCertificateError",
         step,
-        `more than ${MAX_INTERMEDIATES} authorities in a row`,
+        `more than ${MAX_INTERMEDIATES} intermediate authorities`,
         `at most ${MAX_INTERMEDIATES}`,
       );
     }
@@ -97,7 +97,10 @@ export function requireChainDates(step: string, certificates: readonly Certifica
   }
 }
 
-/** Throws `CrlNotYetValid` or `CrlExpired` unless each list is current at `time`, or was `grace` milliseconds before. */
+/**
+ * Throws `CrlNotYetValid` or `CrlExpired` unless every revocation list is current at `time` or expired less than
+ * `grace` milliseconds earlier.
+ */
 export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Date, grace: number): void {
   for (const { thisUpdate, nextUpdate } of crls) {
     if (time < thisUpdate) {
@@ -112,14 +115,14 @@ export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Dat
       throw refusal(
         "CrlExpired",
         step,
-        `a revocation list to be renewed by ${nextUpdate.toISOString()}`,
+        `a revocation list that expired at ${nextUpdate.toISOString()}`,
         `one current at ${time.toISOString()}`,
       );
     }
   }
 }
 
-/** Whether a certificate may sign others with so many authorities between it and the leaf. */
+/** Returns whether a certificate may issue others, given the number of authorities between it and the leaf. */
 function mayIssue(issuer: Certificate, authoritiesBelow: number): boolean {
   return (
     issuer.isAuthority &&
@@ -128,7 +131,7 @@ function mayIssue(issuer: Certificate, authoritiesBelow: number): boolean {
   );
 }
 
-/** Whether the issuer's name and signature are on an object. */
+/** Returns whether an object names this issuer and has a valid signature from it. */
 export function isSignedBy(
   { issuer: name, algorithm, signed, signature }: SignedObject,
   issuer: Certificate,
@@ -153,21 +156,26 @@ function requireNotRevoked(
       throw refusal(
         "SignatureVerification",
         step,
-        `a revocation list in the name of "${issuer.subjectText}" without its signature`,
-        "a signed one",
+        `a revocation list from "${issuer.subjectText}" with an invalid signature`,
+        "a valid signature",
       );
     }
     if (crl.revoked.has(subject.serial)) {
       throw refusal(
         "CertificateRevoked",
         step,
-        `certificate "${subject.subjectText}", serial ${subject.serial}, revoked`,
-        "one that is not",
+        `revoked certificate "${subject.subjectText}" (serial ${subject.serial})`,
+        "an unrevoked certificate",
       );
     }
   }
   if (strict && lists.length === 0) {
-    throw refusal("CrlMissing", step, `no revocation list of "${issuer.subjectText}"`, "one");
+    throw refusal(
+      "CrlMissing",
+      step,
+      `no revocation list from "${issuer.subjectText}"`,
+      "one for each issuer",
+    );
   }
   return lists;
 }
@@ -187,8 +195,8 @@ function requireWholeChain(
     throw refusal(
       "NotCanonical",
       step,
-      `${chain.length} certificates, of which some are not part of the path`,
-      `the path to "${anchor.subjectText}" and nothing else`,
+      `${chain.length} certificates, some of which are not part of the path`,
+      `only the path to "${anchor.subjectText}"`,
     );
   }
 }

@@ -9,19 +9,19 @@ import { type Extension, isTime, readExtensions, readTime } from "./x509-fields.
 /** A certificate revocation list. */
 export interface RevocationList extends SignedObject {
   readonly thisUpdate: Date;
-  /** Undefined where the list says nothing; it never gets old then. */
+  /** The expiry time, or undefined if the list has none and therefore never expires. */
   readonly nextUpdate: Date | undefined;
-  /** Serial numbers, as `Certificate.serial`. */
+  /** The revoked serial numbers, in the format of `Certificate.serial`. */
   readonly revoked: ReadonlySet<string>;
 }
 
-/** Tag of a member that may be absent. */
+/** The tag of an optional member. */
 const EXTENSIONS = 0xa0;
 
 const PARSED_LIMIT = 64;
 const parsed = new LruMap<RevocationList>(PARSED_LIMIT);
 
-/** Reads a revocation list: one DER value, nothing after it. Throws `Der`. */
+/** Parses a revocation list, which must be one DER value with no trailing bytes. Throws `Der`. */
 export function parseRevocationList(der: Uint8Array, what = "revocation list"): RevocationList {
   const digest = bytesToHex(sha256(der));
   const known = parsed.get(digest);
@@ -51,7 +51,8 @@ function readRevocationList(der: Uint8Array, what: string): RevocationList {
   }
   if (!members.done) extensions.push(...readExtensions(members.next(EXTENSIONS).content, what));
   members.end();
-  // A critical extension changes what the list is about (RFC 5280 section 5.2): part of a list is not the list.
+  // A critical extension can restrict the list's scope (RFC 5280 section 5.2), and a partial list must not be treated
+  // as complete.
   const critical = extensions.find(({ isCritical }) => isCritical);
   if (critical !== undefined)
     throw refusal("Der", what, `unknown critical extension ${critical.oid}`, "none");

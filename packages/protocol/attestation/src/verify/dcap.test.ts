@@ -25,13 +25,15 @@ function judge(changes: LabChanges, options: Partial<DcapVerificationOptions> = 
   return verifyDcapEvidence(evidence, { identities: [program], root, time: LAB_TIME, ...options });
 }
 
-/** Code of the refusal, or what was accepted; every refusal is one line. */
+/** Returns the error code or the accepted result, and checks that every error message is a single line. */
 function verdict(changes: LabChanges, options: Partial<DcapVerificationOptions> = {}): string {
   try {
     return judge(changes, options).tcbStatus;
   } catch (error) {
     if (!(error instanceof AttestationError)) throw error;
-    expect(error.message).toBe(`${error.data.step}: found ${error.data.found}, wanted ${error.data.wanted}`);
+    expect(error.message).toBe(
+      `${error.data.step}: found ${error.data.found}, expected ${error.data.wanted}`,
+    );
     expect(error.message).not.toContain("\n");
     return error.code;
   }
@@ -41,7 +43,7 @@ const reference: Partial<DcapVerificationOptions> = { strict: false, crlPolicy: 
 const anyTime = new Date("2026-06-20T00:00:00Z");
 
 describe("DCAP evidence", () => {
-  test("in order is accepted, for a program and for a signer", () => {
+  test("is accepted if valid, by measurement or by signer", () => {
     const verified = judge({});
     expect(verified).toMatchObject({
       identity: program,
@@ -64,7 +66,7 @@ describe("DCAP evidence", () => {
     }
   });
 
-  test("is refused under Intel's root, and under a root that is not what it is called", () => {
+  test("is rejected under Intel's root and under a mislabeled root", () => {
     expect(verdict({}, { root: INTEL_SGX_ROOT })).toBe("SignatureVerification");
     expect(verdict({}, { root: { der: labEvidence().root.der, kind: "intel" } })).toBe("InvalidTrustAnchor");
     expect(verdict({}, { root: { der: INTEL_SGX_ROOT.der, kind: "development" } })).toBe(
@@ -73,102 +75,114 @@ describe("DCAP evidence", () => {
     expect(verdict({}, { root: { der: new Uint8Array(9), kind: "development" } })).toBe("InvalidTrustAnchor");
   });
 
-  test("is never accepted for nobody", () => {
+  test("is never accepted with an empty identity list", () => {
     expect(verdict({}, { identities: [] })).toBe("NoIdentities");
     expect(verdict({}, { identities: [], ...reference })).toBe("NoIdentities");
   });
 
-  test("is judged in tens of milliseconds", () => {
+  test("is verified in tens of milliseconds", () => {
     judge({});
     const start = process.threadCpuUsage();
     for (let i = 0; i < 5; i++) verdict({});
     expect(process.threadCpuUsage(start).user / 1000 / 5).toBeLessThan(250);
   });
 
-  // What each rule refuses, also as the reference has it.
+  // One case for each rule that the reference also enforces.
   test.each<[string, LabChanges, AttestationErrorCode]>([
-    ["version of the quote", { header: { version: 4 } }, "Version"],
-    ["certification data of no type", { certificationType: 8 }, "CertificationDataType"],
-    ["certification data of another type", { certificationType: 4 }, "UnsupportedQuoteCertificationData"],
+    ["an unsupported quote version", { header: { version: 4 } }, "Version"],
+    ["an unknown certification data type", { certificationType: 8 }, "CertificationDataType"],
+    ["an unsupported certification data type", { certificationType: 4 }, "UnsupportedQuoteCertificationData"],
     ["no certificates", { certificationText: () => "" }, "Der"],
-    ["a certificate that is no base64", { certificationText: (pem) => pem.replace("\nMII", "\n=II") }, "Der"],
+    [
+      "a certificate that is not base64",
+      { certificationText: (pem) => pem.replace("\nMII", "\n=II") },
+      "Der",
+    ],
     ["no FMSPC", { pckExtension: sgxExtension({ leaveOut: "4" }) }, "MissingSgxExtension"],
     ["no PCE version", { pckExtension: sgxExtension({ leaveOut: "2.17" }) }, "MissingSgxExtension"],
     ["a short FMSPC", { pckExtension: sgxExtension({ fmspc: new Uint8Array(5) }) }, "FmspcSize"],
-    ["an extension that does not read", { pckExtension: Uint8Array.of(5, 0, 0) }, "Der"],
+    ["a malformed extension", { pckExtension: Uint8Array.of(5, 0, 0) }, "Der"],
     ["another platform", { tcbInfo: { fmspc: "000000000000" } }, "FmspcMismatch"],
-    ["a component too old", { tcbLevels: [{ svn: 201, status: "UpToDate" }] }, "UnsupportedTcbLevel"],
-    ["a PCE too old", { tcbLevels: [{ pceSvn: 8, status: "UpToDate" }] }, "UnsupportedTcbLevel"],
+    ["an outdated component", { tcbLevels: [{ svn: 201, status: "UpToDate" }] }, "UnsupportedTcbLevel"],
+    ["an outdated PCE", { tcbLevels: [{ pceSvn: 8, status: "UpToDate" }] }, "UnsupportedTcbLevel"],
     ["an unknown status", { tcbLevels: [{ status: "Fine" }] }, "Serde"],
-    ["a version of TCB info", { tcbInfo: { version: 2 } }, "TcbInfoVersion"],
+    ["an unsupported TCB info version", { tcbInfo: { version: 2 } }, "TcbInfoVersion"],
     ["a forged TCB info", { tcbSigner: "stranger" }, "SignatureVerification"],
-    ["a TCB info of tomorrow", { tcbInfo: { issueDate: "2026-06-01T00:00:01Z" } }, "TcbInfoNotYetValid"],
-    ["a TCB info of yesterday", { tcbInfo: { nextUpdate: "2026-06-01T00:00:00Z" } }, "TcbInfoExpired"],
-    ["a date that is none", { tcbInfo: { issueDate: "2026-02-30T00:00:00Z" } }, "Serde"],
-    ["a version of QE identity", { qeIdentity: { version: 1 } }, "QeIdentityVersion"],
+    [
+      "TCB info that is not yet valid",
+      { tcbInfo: { issueDate: "2026-06-01T00:00:01Z" } },
+      "TcbInfoNotYetValid",
+    ],
+    ["expired TCB info", { tcbInfo: { nextUpdate: "2026-06-01T00:00:00Z" } }, "TcbInfoExpired"],
+    ["an invalid date", { tcbInfo: { issueDate: "2026-02-30T00:00:00Z" } }, "Serde"],
+    ["an unsupported QE identity version", { qeIdentity: { version: 1 } }, "QeIdentityVersion"],
     ["a forged QE identity", { qeSigner: "stranger" }, "SignatureVerification"],
     [
-      "a QE identity of tomorrow",
+      "a QE identity that is not yet valid",
       { qeIdentity: { issueDate: "2026-06-01T00:00:01Z" } },
       "QeIdentityNotYetValid",
     ],
-    [
-      "a QE identity of yesterday",
-      { qeIdentity: { nextUpdate: "2026-06-01T00:00:00Z" } },
-      "QeIdentityExpired",
-    ],
-    ["a number with a fraction", { qeIdentity: { isvprodid: 1.5 } }, "Serde"],
-    ["another signer of the QE", { qeBody: { mrSigner: LAB_SIGNER } }, "QeReport"],
-    ["another product as QE", { qeBody: { isvProdId: 2 } }, "QeReport"],
+    ["an expired QE identity", { qeIdentity: { nextUpdate: "2026-06-01T00:00:00Z" } }, "QeIdentityExpired"],
+    ["a fractional number", { qeIdentity: { isvprodid: 1.5 } }, "Serde"],
+    ["the wrong QE signer", { qeBody: { mrSigner: LAB_SIGNER } }, "QeReport"],
+    ["the wrong QE product id", { qeBody: { isvProdId: 2 } }, "QeReport"],
     ["a QE with MISCSELECT", { qeBody: { miscSelect: 1 } }, "QeReport"],
     ["a QE in debug mode", { qeBody: { attributesFlags: 0x17n } }, "QeReport"],
     ["an old QE", { qeBody: { isvSvn: 4 } }, "QeReport"],
-    ["a QE older than any", { qeBody: { isvSvn: 1 } }, "QeReport"],
-    ["a QE that another key signed", { qeReportSigner: "stranger" }, "SignatureVerification"],
-    ["a QE that speaks for another key", { qeBody: { reportData: new Uint8Array(64) } }, "QeReportData"],
-    ["a report that another key signed", { bodySigner: "stranger" }, "SignatureVerification"],
+    ["a QE below every level", { qeBody: { isvSvn: 1 } }, "QeReport"],
+    ["a QE report signed by the wrong key", { qeReportSigner: "stranger" }, "SignatureVerification"],
+    [
+      "a QE report for a different attestation key",
+      { qeBody: { reportData: new Uint8Array(64) } },
+      "QeReportData",
+    ],
+    ["a report signed by the wrong key", { bodySigner: "stranger" }, "SignatureVerification"],
     ["another program", { body: { mrEnclave: LAB_SIGNER } }, "Identity"],
     ["an enclave in debug mode", { body: { attributesFlags: 7n } }, "DebugEnclave"],
-    ["other report data", { body: { reportData: new Uint8Array(64) } }, "ReportData"],
+    ["mismatched report data", { body: { reportData: new Uint8Array(64) } }, "ReportData"],
     ["a revoked platform", { revoked: ["pck"] }, "CertificateRevoked"],
     ["a revoked platform authority", { revoked: ["pckCa"] }, "CertificateRevoked"],
-    ["a revoked signer of statements", { revoked: ["signer"] }, "CertificateRevoked"],
+    ["a revoked TCB signing certificate", { revoked: ["signer"] }, "CertificateRevoked"],
     ["a forged revocation list", { rootCrlSigner: "stranger" }, "SignatureVerification"],
-    ["an issuer that is no authority", { pckCaIsLeaf: true }, "SignatureVerification"],
-    ["a chain without its middle", { pckChain: ([pck, , root]) => [pck!, root!] }, "SignatureVerification"],
-  ])("is refused with %s", (_name, changes, code) => {
+    ["an issuer that is not an authority", { pckCaIsLeaf: true }, "SignatureVerification"],
+    [
+      "a chain without its intermediate",
+      { pckChain: ([pck, , root]) => [pck!, root!] },
+      "SignatureVerification",
+    ],
+  ])("is rejected with %s", (_name, changes, code) => {
     expect(verdict(changes)).toBe(code);
     expect(verdict(changes, reference)).toBe(code);
   });
 
-  // What only the strict mode refuses.
+  // Cases that only strict mode rejects.
   test.each<[string, LabChanges, AttestationErrorCode]>([
     ["another key type", { header: { keyType: 3 } }, "AttestationKeyType"],
     ["another vendor", { header: { vendor: new Uint8Array(16) } }, "QeVendorId"],
-    ["another length", { signatureDataLength: 7 }, "NotCanonical"],
+    ["an incorrect declared length", { signatureDataLength: 7 }, "NotCanonical"],
     ["two NUL bytes", { certificationText: (pem) => `${pem}\0\0` }, "NotCanonical"],
     ["text before the certificates", { certificationText: (pem) => `hello\n${pem}` }, "NotCanonical"],
-    ["a certificate too many", { pckChain: (chain) => [...chain, chain[0]!] }, "NotCanonical"],
-    ["statements about TDX", { tcbInfo: { id: "TDX" } }, "TcbInfoId"],
-    ["an identity of another enclave", { qeIdentity: { id: "TD_QE" } }, "QeIdentityId"],
+    ["an extra certificate", { pckChain: (chain) => [...chain, chain[0]!] }, "NotCanonical"],
+    ["TCB info for TDX", { tcbInfo: { id: "TDX" } }, "TcbInfoId"],
+    ["the identity of a different enclave", { qeIdentity: { id: "TD_QE" } }, "QeIdentityId"],
     ["another PCE", { tcbInfo: { pceId: "0002" } }, "PceIdMismatch"],
-    ["a PCE that does not say", { pckExtension: sgxExtension({ leaveOut: "3" }) }, "PceIdMismatch"],
-    ["a platform that is an authority", { pckPathLength: 0 }, "CertificatePurpose"],
-    ["a platform that signs statements", { signerIsPlatform: true }, "CertificatePurpose"],
-    ["statements signed below another authority", { signerIssuer: "pckCa" }, "CrlMissing"],
-    ["no revocation list of platforms", { pckCrlOf: "pck" }, "CrlMissing"],
-    ["certificates of tomorrow", { dates: { notBefore: anyTime } }, "CertificateNotYetValid"],
-    ["certificates of yesterday", { dates: { notAfter: new Date("2026-05-02") } }, "CertificateExpired"],
-  ])("is refused strictly with %s", (_name, changes, code) => {
+    ["a missing PCE id", { pckExtension: sgxExtension({ leaveOut: "3" }) }, "PceIdMismatch"],
+    ["a platform certificate that is an authority", { pckPathLength: 0 }, "CertificatePurpose"],
+    ["collateral signed by a platform certificate", { signerIsPlatform: true }, "CertificatePurpose"],
+    ["collateral signed under an intermediate authority", { signerIssuer: "pckCa" }, "CrlMissing"],
+    ["no PCK revocation list", { pckCrlOf: "pck" }, "CrlMissing"],
+    ["certificates that are not yet valid", { dates: { notBefore: anyTime } }, "CertificateNotYetValid"],
+    ["expired certificates", { dates: { notAfter: new Date("2026-05-02") } }, "CertificateExpired"],
+  ])("is rejected in strict mode with %s", (_name, changes, code) => {
     expect(verdict(changes)).toBe(code);
     expect(verdict(changes, reference)).toBe("UpToDate");
   });
 
-  test("with bytes after the quote is refused strictly", () => {
+  test("is rejected in strict mode if the quote has trailing bytes", () => {
     const { evidence, root } = labEvidence();
     const longer = { ...evidence, quote: concat(evidence.quote, Uint8Array.of(0)) };
     const options = { identities: [program], root, time: LAB_TIME };
-    expect(() => verifyDcapEvidence(longer, options)).toThrow("1 bytes after the end, wanted none");
+    expect(() => verifyDcapEvidence(longer, options)).toThrow("1 trailing bytes, expected none");
     expect(verifyDcapEvidence(longer, { ...options, strict: false }).tcbStatus).toBe("UpToDate");
   });
 
@@ -176,7 +190,7 @@ describe("DCAP evidence", () => {
     expect(verdict({ certificationText: (pem) => `${pem}\0` })).toBe("UpToDate");
   });
 
-  test("is not judged by dates where there is no clock", () => {
+  test("skips date checks if no time is given", () => {
     const { evidence, root } = labEvidence({
       tcbInfo: { nextUpdate: "2020-01-01T00:00:00Z" },
       qeIdentity: { nextUpdate: "2020-01-01T00:00:00Z" },
@@ -185,7 +199,7 @@ describe("DCAP evidence", () => {
     expect(verifyDcapEvidence(evidence, { identities: [program], root }).tcbStatus).toBe("UpToDate");
   });
 
-  test("with old revocation lists counts for a while, or as the policy says", () => {
+  test("with expired revocation lists is accepted during the grace period or if the policy allows it", () => {
     const stale = { crlDates: { nextUpdate: new Date("2026-05-26T00:00:00Z") } };
     expect(verdict(stale)).toBe("UpToDate");
     expect(verdict(stale, { crlGrace: 0 })).toBe("CrlExpired");
@@ -194,11 +208,11 @@ describe("DCAP evidence", () => {
     expect(verdict({ crlDates: { thisUpdate: anyTime } })).toBe("CrlNotYetValid");
   });
 
-  test("of a debug enclave is accepted when asked for", () => {
+  test("from a debug enclave is accepted if allowed", () => {
     expect(verdict({ body: { attributesFlags: 7n } }, { allowDebug: true })).toBe("UpToDate");
   });
 
-  test("takes the first level that the platform reaches, in the order of the statement", () => {
+  test("uses the first TCB level that the platform meets, in document order", () => {
     const tcbLevels = [
       { svn: 201, status: "UpToDate" },
       { svn: 200, status: "SWHardeningNeeded", ids: ["INTEL-SA-00334"] },
@@ -214,11 +228,11 @@ describe("DCAP evidence", () => {
     expect(verdict({ tcbLevels: tcbLevels.toReversed() }, { identities: [hardened] })).toBe("Advisories");
   });
 
-  test("names the advisory rather than the measurement when one identity has that", () => {
+  test("reports the advisory instead of the measurement if an identity matches the measurement", () => {
     const other = { ...program, mrEnclave: LAB_SIGNER };
     const tcbLevels = [{ status: "ConfigurationNeeded", ids: ["INTEL-SA-1"] }];
     expect(() => judge({ tcbLevels }, { identities: [other, program] })).toThrow(
-      "identity: found a platform that is ConfigurationNeeded (INTEL-SA-1), wanted at worst UpToDate",
+      "identity: found a platform that is ConfigurationNeeded (INTEL-SA-1), expected at worst UpToDate",
     );
   });
 });

@@ -20,45 +20,51 @@ import { matchIdentity, type TrustedIdentity } from "./trusted-identity.ts";
 import { reportDataHash, type VerifiedEvidence, type VerifiedQuote } from "./verified-evidence.ts";
 
 export interface DcapVerificationOptions {
-  /** Whom to believe, the first match counting. None fails. */
+  /** The trusted identities. The first match is used. Verification fails if the list is empty. */
   readonly identities: readonly TrustedIdentity[];
-  /** The one root that is believed. */
+  /** The only trusted root. */
   readonly root: AttestationRoot;
-  /** The time to judge by. Without it no date is looked at: enclaves have no clock. */
+  /** The time at which to check validity periods. If omitted, dates are not checked, because enclaves have no clock. */
   readonly time?: Date;
-  /** Accepts enclaves that their host may look into. */
+  /** Whether to accept debug enclaves, whose memory the host can read. */
   readonly allowDebug?: boolean;
-  /** What a stale revocation list does, given a time: refused (default), or let pass as the reference does. */
+  /**
+   * The policy for expired revocation lists if `time` is set. `enforceDates` (the default) rejects them, and
+   * `reference` accepts them as the reference does.
+   */
   readonly crlPolicy?: "enforceDates" | "reference";
-  /** How long after its date a revocation list still counts, in milliseconds; 7 days unless given. */
+  /** The grace period for an expired revocation list, in milliseconds. Defaults to 7 days. */
   readonly crlGrace?: number;
   /**
-   * Also checks what the reference leaves out (05 section 2.11, end) and refuses every byte that could be another:
-   * default, but under the root of the reference's simulation, whose own evidence holds to none of it.
+   * Whether to also perform the checks that the reference omits (end of 05 section 2.11) and reject non-canonical
+   * encodings. Defaults to true, except under the reference's simulation root, whose evidence fails these checks.
    */
   readonly strict?: boolean;
 }
 
 /**
- * Name of the root that the reference's simulation makes its evidence under (05 section 2.14). Its key is public: who
- * trusts it trusts everybody, also enclaves that can be looked into.
+ * The name of the root that the reference's simulation uses (05 section 2.14). Its key is public, so trusting it means
+ * trusting anyone, including debug enclaves.
  */
 const REFERENCE_SIMULATION =
   "C=US, ST=CA, L=Santa Clara, O=Intel Corporation, CN=Simulation Intel SGX Attestation Report Signing CA";
 
-/** Servers renew collateral every 18 hours, Intel its lists every month: a week covers a holiday, not an attack. */
+/**
+ * Servers renew collateral every 18 hours, and Intel renews its lists monthly. One week tolerates a holiday outage
+ * while limiting an attacker's window.
+ */
 const DEFAULT_CRL_GRACE = 7 * 24 * 3600 * 1000;
 
 const TCB_INFO_VERSION = 3;
 const QE_IDENTITY_VERSION = 2;
-/** Statements of other technologies are signed by the same key. */
+/** The expected id, which must be checked because the same key signs collateral for other technologies. */
 const TCB_INFO_ID = "SGX";
 const QE_IDENTITY_ID = "QE";
 
 /**
- * Verifies DCAP evidence: that a processor with a genuine key, in an acceptable state, runs one of the trusted programs,
- * and that this program stands by `reportData` (05 section 2.11). Throws `AttestationError` for the first step that
- * fails.
+ * Verifies DCAP evidence (05 section 2.11). Checks that a CPU with a genuine key and an acceptable TCB status runs one
+ * of the trusted programs, and that the program committed to `reportData`. Throws `AttestationError` for the first step
+ * that fails.
  */
 export function verifyDcapEvidence(
   evidence: DcapEvidence,
@@ -79,7 +85,9 @@ export function verifyDcapEvidence(
   return { ...verified, reportData };
 }
 
-/** All of `verifyDcapEvidence` but the contents of the report data, which the caller has to bind to something. */
+/**
+ * Performs every check of `verifyDcapEvidence` except for the contents of the report data, which the caller must check.
+ */
 export function verifyDcapQuote(
   quoteBytes: Uint8Array,
   collateral: Collateral,
@@ -120,7 +128,7 @@ export function verifyDcapQuote(
   };
 }
 
-/** Throws `DebugEnclave` for an enclave its host may look into, unless that is allowed. */
+/** Throws `DebugEnclave` for a debug enclave, unless `allowDebug` is true. */
 export function requireProduction(body: ReportBody, allowDebug: boolean): void {
   if (!allowDebug && isDebug(body)) {
     throw refusal("DebugEnclave", "attributes", "an enclave in debug mode", "one in production mode");
@@ -134,7 +142,7 @@ interface Statements {
   readonly qeIdentity: QeIdentity;
 }
 
-/** Texts that were read: the same statements come with every quote of a network. */
+/** The size of the cache of parsed collateral. Every quote in a network comes with the same documents. */
 const READ_LIMIT = 16;
 const read = new LruMap<Statements>(READ_LIMIT);
 
@@ -151,7 +159,7 @@ function statementsOf({ tcbInfo: tcbText, qeIdentity: qeText }: Collateral): Sta
   return statements;
 }
 
-/** The three chains of one piece of evidence, under one root and its revocation list. */
+/** Verifies the three certificate chains in the evidence against one root and its revocation list. */
 class ChainChecks {
   readonly #anchor: Certificate;
   readonly #rootCrl: RevocationList;
@@ -166,7 +174,10 @@ class ChainChecks {
     for (const der of collateral.pckCrlIssuerChain) parseCertificate(der, "PCK CRL issuer chain");
   }
 
-  /** Who signed a statement. Strictly, a signer stands directly under the root and is no platform. */
+  /**
+   * Verifies the chain of a collateral signer and returns its certificate. In strict mode, it must be issued directly
+   * by the root and must not be a platform certificate.
+   */
   signer(step: string, ders: readonly Uint8Array[]): Certificate {
     const chain = ders.map((der) => parseCertificate(der, step));
     const { path } = this.#verify(step, chain, [this.#rootCrl]);
@@ -176,7 +187,7 @@ class ChainChecks {
         "CertificatePurpose",
         step,
         `signer "${signer.subjectText}"`,
-        "a signer of statements, directly under the root",
+        "a TCB signing certificate issued directly by the root",
       );
     }
     return signer;
@@ -213,9 +224,14 @@ function requireTcbInfo(
   const from = parseStatementTime(info.issueDate, step);
   const until = parseStatementTime(info.nextUpdate, step);
   if (time < from)
-    throw refusal("TcbInfoNotYetValid", step, `a time before ${info.issueDate}`, "a later one");
+    throw refusal(
+      "TcbInfoNotYetValid",
+      step,
+      `an issue date in the future (${info.issueDate})`,
+      "a current document",
+    );
   if (time >= until)
-    throw refusal("TcbInfoExpired", step, `a time from ${info.nextUpdate} on`, "an earlier one");
+    throw refusal("TcbInfoExpired", step, `a document that expired at ${info.nextUpdate}`, "a current one");
 }
 
 function requireQeIdentity(
@@ -235,10 +251,20 @@ function requireQeIdentity(
   if (time === undefined) return;
   const { issueDate: from, nextUpdate: until } = identity;
   if (time < from) {
-    throw refusal("QeIdentityNotYetValid", step, `a time before ${from.toISOString()}`, "a later one");
+    throw refusal(
+      "QeIdentityNotYetValid",
+      step,
+      `an issue date in the future (${from.toISOString()})`,
+      "a current document",
+    );
   }
   if (time >= until) {
-    throw refusal("QeIdentityExpired", step, `a time from ${until.toISOString()} on`, "an earlier one");
+    throw refusal(
+      "QeIdentityExpired",
+      step,
+      `a document that expired at ${until.toISOString()}`,
+      "a current one",
+    );
   }
 }
 
@@ -248,12 +274,7 @@ function requirePlatform(leaf: Certificate, platform: PlatformTcb, info: TcbInfo
   }
   const pceId = platform.pceId === undefined ? "none" : bytesToHex(platform.pceId);
   if (pceId !== info.pceId.toLowerCase()) {
-    throw refusal(
-      "PceIdMismatch",
-      "TCB info",
-      `one about PCE ${info.pceId}`,
-      `${pceId}, as the PCK certificate says`,
-    );
+    throw refusal("PceIdMismatch", "TCB info", `PCE id ${info.pceId}`, `${pceId} from the PCK certificate`);
   }
 }
 
@@ -263,8 +284,8 @@ function requireQuoteSignatures(quote: Quote, leaf: Certificate): void {
     throw refusal(
       "SignatureVerification",
       "quoting enclave's report",
-      "a signature that does not hold",
-      "that of the platform's key (PCK)",
+      "an invalid signature",
+      "a signature by the platform's key (PCK)",
     );
   }
   const found = quote.qeReportBody.reportData;
@@ -281,8 +302,8 @@ function requireQuoteSignatures(quote: Quote, leaf: Certificate): void {
     throw refusal(
       "SignatureVerification",
       "quote",
-      "a signature of the report that does not hold",
-      "that of the attestation key",
+      "an invalid report signature",
+      "a signature by the attestation key",
     );
   }
 }

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { refusal } from "../error.ts";
 
-/** One DER element: its content, and its whole encoding with tag and length. */
+/** A DER element: its content, and its full encoding including the tag and length. */
 export interface DerElement {
   readonly tag: number;
   readonly content: Uint8Array;
@@ -17,8 +17,8 @@ export const DER_TAG = {
 } as const;
 
 /**
- * Reads elements one after the other, accepting the one encoding that DER allows for each length: signatures are over
- * exact bytes, so where a part begins and ends must not depend on the reader's goodwill. Throws `Der`.
+ * Reads DER elements sequentially. It accepts only the canonical encoding of each length, because signatures cover
+ * exact bytes and element boundaries must be unambiguous. Throws `Der`.
  */
 export class DerReader {
   readonly #bytes: Uint8Array;
@@ -30,22 +30,22 @@ export class DerReader {
     this.#what = what;
   }
 
-  /** Whether everything was read. */
+  /** Whether all input has been read. */
   get done(): boolean {
     return this.#offset === this.#bytes.length;
   }
 
-  /** Tag of the next element; undefined at the end. */
+  /** The tag of the next element, or undefined at the end of the input. */
   get tag(): number | undefined {
     return this.#bytes[this.#offset];
   }
 
-  /** The next element, which must have this tag if one is given. */
+  /** Reads the next element. If `tag` is given, the element must have that tag. */
   next(tag?: number): DerElement {
     const start = this.#offset;
     const found = this.#octet();
     if (tag !== undefined && found !== tag) throw this.#malformed(`tag ${found}`, `tag ${tag}`);
-    if ((found & 0x1f) === 0x1f) throw this.#malformed("a tag of several octets", "one octet");
+    if ((found & 0x1f) === 0x1f) throw this.#malformed("a multi-octet tag", "a single-octet tag");
     const length = this.#length();
     const end = this.#offset + length;
     if (end > this.#bytes.length) {
@@ -56,19 +56,20 @@ export class DerReader {
     return { tag: found, content, encoded: this.#bytes.subarray(start, end) };
   }
 
-  /** A reader of the next element's members, which is a SEQUENCE. */
+  /** Reads the next element, which must be a SEQUENCE, and returns a reader for its members. */
   sequence(): DerReader {
     return new DerReader(this.next(DER_TAG.sequence).content, this.#what);
   }
 
-  /** Throws unless everything was read. */
+  /** Throws if any input remains. */
   end(): void {
-    if (!this.done) throw this.#malformed(`${this.#bytes.length - this.#offset} bytes more`, "the end");
+    if (!this.done)
+      throw this.#malformed(`${this.#bytes.length - this.#offset} trailing bytes`, "the end of the input");
   }
 
   #octet(): number {
     const octet = this.#bytes[this.#offset];
-    if (octet === undefined) throw this.#malformed("the end", "another element");
+    if (octet === undefined) throw this.#malformed("the end of the input", "another element");
     this.#offset += 1;
     return octet;
   }
@@ -81,7 +82,7 @@ export class DerReader {
     let length = 0;
     for (let i = 0; i < octets; i++) length = length * 256 + this.#octet();
     if (length < 0x80 || length < 256 ** (octets - 1)) {
-      throw this.#malformed("a length with octets to spare", "the shortest form");
+      throw this.#malformed("a non-minimal length", "the shortest form");
     }
     return length;
   }
@@ -91,7 +92,7 @@ export class DerReader {
   }
 }
 
-/** The members of the one SEQUENCE that `bytes` are. */
+/** Returns a reader for the members of `bytes`, which must be exactly one SEQUENCE. */
 export function readDerSequence(bytes: Uint8Array, what: string): DerReader {
   const reader = new DerReader(bytes, what);
   const members = reader.sequence();
@@ -99,31 +100,31 @@ export function readDerSequence(bytes: Uint8Array, what: string): DerReader {
   return members;
 }
 
-/** Content of a BIT STRING of whole octets. */
+/** Returns the content of a BIT STRING, which must consist of whole octets. */
 export function wholeBits(element: DerElement, what: string): Uint8Array {
   if (element.content[0] !== 0) throw refusal("Der", what, "a bit string with unused bits", "whole octets");
   return element.content.subarray(1);
 }
 
-/** A non-negative INTEGER below 2^32. */
+/** Parses a non-negative INTEGER below 2^32. */
 export function smallInteger(element: DerElement, what: string): number {
   const { content } = element;
   const shortest = content.length > 0 && (content[0] !== 0 || content.length === 1 || content[1]! >= 0x80);
   const magnitude = content[0] === 0 ? content.subarray(1) : content;
   if (!shortest || content[0]! >= 0x80 || magnitude.length > 4) {
-    throw refusal("Der", what, `integer ${bytesToHex(content.subarray(0, 8))}`, "one of 0..2^32-1");
+    throw refusal("Der", what, `integer ${bytesToHex(content.subarray(0, 8))}`, "a value from 0 to 2^32-1");
   }
   return magnitude.reduce((sum, octet) => sum * 256 + octet, 0);
 }
 
-/** Dotted text of an OBJECT IDENTIFIER. */
+/** Returns an OBJECT IDENTIFIER in dotted notation. */
 export function dottedOid(element: DerElement, what: string): string {
   const arcs: number[] = [];
   let arc = 0;
   for (const octet of element.content) {
     arc = arc * 128 + (octet & 0x7f);
     if (arc > 0xffff_ffff)
-      throw refusal("Der", what, "an object identifier with a huge arc", "arcs of 32 bits");
+      throw refusal("Der", what, "an object identifier with an oversized arc", "arcs of at most 32 bits");
     if (octet < 0x80) {
       arcs.push(arc);
       arc = 0;
@@ -131,7 +132,7 @@ export function dottedOid(element: DerElement, what: string): string {
   }
   const [first, ...rest] = arcs;
   if (first === undefined || (element.content.at(-1) ?? 0x80) >= 0x80) {
-    throw refusal("Der", what, "a cut object identifier", "a whole one");
+    throw refusal("Der", what, "a truncated object identifier", "a complete one");
   }
   const top = Math.min(2, Math.floor(first / 40));
   return [top, first - top * 40, ...rest].join(".");

@@ -14,7 +14,7 @@ import { type JsonNode, JsonObjectReader, parseStrictJson, stringOf } from "./st
 import { matchIdentity, type TrustedIdentity } from "./trusted-identity.ts";
 import type { VerifiedEvidence } from "./verified-evidence.ts";
 
-/** What the attestation service found of a quote (05 section 2.12). */
+/** The statuses that the Intel Attestation Service (IAS) can assign to a quote (05 section 2.12). */
 const IAS_QUOTE_STATUSES = [
   "OK",
   "SIGNATURE_INVALID",
@@ -30,7 +30,7 @@ const IAS_QUOTE_STATUSES = [
 
 export type IasQuoteStatus = (typeof IAS_QUOTE_STATUSES)[number];
 
-/** Statuses that can be accepted, as states of a platform. */
+/** The acceptable quote statuses, mapped to TCB statuses. */
 const ACCEPTABLE: Partial<Record<IasQuoteStatus, TcbStatus>> = {
   OK: "UpToDate",
   SW_HARDENING_NEEDED: "SWHardeningNeeded",
@@ -51,10 +51,13 @@ const NEEDS_ADVISORY_URL: readonly IasQuoteStatus[] = [
   "CONFIGURATION_AND_SW_HARDENING_NEEDED",
 ];
 
-/** The first 432 bytes of an EPID quote (05 section 2.12 step 5), with what follows where it is there. */
+/**
+ * The first 432 bytes of an EPID quote (05 section 2.12 step 5), and the signature length that follows them if it is
+ * present.
+ */
 export interface EpidQuote {
   readonly version: number;
-  /** 0 unlinkable, 1 linkable. */
+  /** The signature type: 0 for unlinkable or 1 for linkable. */
   readonly signType: number;
   /** 4 bytes. */
   readonly gid: Uint8Array;
@@ -64,16 +67,16 @@ export interface EpidQuote {
   /** 32 bytes. */
   readonly basename: Uint8Array;
   readonly reportBody: ReportBody;
-  /** As the quote says it; undefined in the service's reports, which leave the signature away. */
+  /** The declared signature length. Undefined in IAS reports, which omit the signature. */
   readonly signatureLength: number | undefined;
 }
 
-/** The body of a report. */
+/** The body of an IAS report. */
 export interface IasReportBody {
   readonly id: string;
-  /** UTC, without a zone. */
+  /** The report's time in UTC, without a time zone suffix. */
   readonly timestamp: string;
-  /** As written. */
+  /** The version number, exactly as it appears in the JSON. */
   readonly version: string;
   readonly quoteStatus: IasQuoteStatus;
   readonly quote: EpidQuote;
@@ -85,13 +88,16 @@ export interface IasReportBody {
 }
 
 export interface IasVerificationOptions {
-  /** Whom to believe, the first match counting. None fails. */
+  /** The trusted identities. The first match is used. Verification fails if the list is empty. */
   readonly identities: readonly TrustedIdentity[];
-  /** The one root that is believed, in DER; Intel's unless given. */
+  /** The only trusted root, in DER. Defaults to Intel's. */
   readonly rootDer?: Uint8Array;
-  /** Accepts enclaves that their host may look into. */
+  /** Whether to accept debug enclaves, whose memory the host can read. */
   readonly allowDebug?: boolean;
-  /** Wants the root itself in the chain, where Intel's service always put it: default. The reference does without. */
+  /**
+   * Whether the chain must include the root, as chains from IAS always did. Defaults to true. The reference does not
+   * require it.
+   */
   readonly strict?: boolean;
 }
 
@@ -102,8 +108,8 @@ const MAX_CHAIN_DEPTH = 5;
 const MAX_CERTIFICATES = 16;
 
 /**
- * Verifies a report of Intel's attestation service, which old servers and old blocks show (05 section 2.12). Throws
- * `NoChain`, `BadSignature`, `Parse`, `QuoteStatus`, and the codes of identities and debug mode.
+ * Verifies an Intel Attestation Service report, the evidence that legacy servers and old blocks use (05 section 2.12).
+ * Throws `NoChain`, `BadSignature`, `Parse`, `QuoteStatus`, `DebugEnclave` or an identity error.
  */
 export function verifyIasReport(
   report: VerificationReport,
@@ -132,7 +138,7 @@ export function verifyIasReport(
   };
 }
 
-/** The state that a quote's status stands for. Throws `QuoteStatus` for one that is never accepted. */
+/** Returns the TCB status and advisories for a report. Throws `QuoteStatus` if its quote status is never acceptable. */
 export function iasAdvisories({ quoteStatus, advisoryIds }: IasReportBody): Advisories {
   const status = ACCEPTABLE[quoteStatus];
   if (status === undefined) {
@@ -147,7 +153,7 @@ function requireIasSignature(report: VerificationReport, anchor: Certificate, st
     try {
       return [parseCertificate(der, "report's certificate")];
     } catch (cause) {
-      // The reference passes over what it cannot read.
+      // The reference skips certificates that it cannot parse.
       if (cause instanceof AttestationError) return [];
       throw cause;
     }
@@ -169,13 +175,13 @@ function requireIasSignature(report: VerificationReport, anchor: Certificate, st
     throw refusal(
       "BadSignature",
       STEP,
-      "no certificate that signed it and leads to the root",
+      "no signing certificate that chains to the root",
       `a signature and a chain to "${anchor.subjectText}"`,
     );
   }
 }
 
-/** Whether certificates of the chain, each signing the one before, lead from a signer to the anchor. */
+/** Returns whether the certificates in `chain` form a path of signatures from `signer` to the anchor. */
 function leadsTo(
   anchor: Certificate,
   signer: Certificate,
@@ -199,7 +205,7 @@ function leadsTo(
   return isAnchor(path.at(-1)!) || (!strict && isSignedBy(path.at(-1)!, anchor));
 }
 
-/** Reads the JSON body of a report. Throws `Parse`. */
+/** Parses the JSON body of an IAS report. Throws `Parse`. */
 export function parseIasReportBody(text: string): IasReportBody {
   try {
     return readBody(parseStrictJson(text, STEP));
@@ -223,7 +229,7 @@ function readBody(node: JsonNode): IasReportBody {
     statuses.includes(quoteStatus) ? body.string(name) : optionalText(name);
   const platformInfoBlob = needed("platformInfoBlob", NEEDS_PLATFORM_INFO);
   if (platformInfoBlob !== undefined && !/^(?:[0-9a-fA-F]{2})*$/.test(platformInfoBlob)) {
-    throw refusal("Parse", `${STEP}, platformInfoBlob`, "a text that is no hex", "hex");
+    throw refusal("Parse", `${STEP}, platformInfoBlob`, "an invalid string", "hex");
   }
   return {
     id: body.string("id"),
@@ -244,7 +250,7 @@ function quoteBytes(text: string): Uint8Array {
   try {
     bytes = base64.decode(text);
   } catch (cause) {
-    throw refusal("Parse", `${STEP}, isvEnclaveQuoteBody`, "a text that is no base64", "base64", cause);
+    throw refusal("Parse", `${STEP}, isvEnclaveQuoteBody`, "an invalid string", "base64", cause);
   }
   if (bytes.length !== EPID_QUOTE_LENGTH) {
     throw refusal("Parse", `${STEP}, isvEnclaveQuoteBody`, `${bytes.length} bytes`, `${EPID_QUOTE_LENGTH}`);
@@ -252,7 +258,7 @@ function quoteBytes(text: string): Uint8Array {
   return bytes;
 }
 
-/** Reads an EPID quote, with its signature or (from a report) without. Throws `InputLength`. */
+/** Parses an EPID quote, with or without its signature (IAS reports omit it). Throws `InputLength`. */
 export function parseEpidQuote(bytes: Uint8Array): EpidQuote {
   if (bytes.length < EPID_QUOTE_LENGTH) {
     throw refusal("InputLength", "EPID quote", `${bytes.length} bytes`, `${EPID_QUOTE_LENGTH} or more`);

@@ -9,7 +9,7 @@ const refused = (code: string) => expect.objectContaining({ code });
 describe("the advisory rule", () => {
   const actual = (status: Advisories["status"], ...ids: string[]): Advisories => ({ status, ids });
 
-  test("makes a status of which lists are empty", () => {
+  test("derives the status from which lists are empty", () => {
     const of = (config: string[], hardening: string[]) => allowedAdvisories(config, hardening).status;
     expect([of([], []), of([], ["a"]), of(["a"], []), of(["a"], ["b"])]).toEqual([
       "UpToDate",
@@ -19,13 +19,13 @@ describe("the advisory rule", () => {
     ]);
   });
 
-  test("never allows what is out of date or revoked, whatever the lists", () => {
+  test("never allows an out-of-date or revoked platform, regardless of the lists", () => {
     const all = allowedAdvisories(["a"], ["b"]);
     const allowed = TCB_STATUSES.filter((status) => areAdvisoriesAllowed(actual(status), all));
     expect(allowed).toEqual(TCB_STATUSES.slice(3));
   });
 
-  test("wants every id allowed, of an up-to-date platform too", () => {
+  test("requires every advisory id to be allowed, even on an up-to-date platform", () => {
     const hardening = allowedAdvisories([], ["a"]);
     expect(areAdvisoriesAllowed(actual("SWHardeningNeeded", "a"), hardening)).toBe(true);
     expect(areAdvisoriesAllowed(actual("SWHardeningNeeded", "a", "b"), hardening)).toBe(false);
@@ -37,7 +37,7 @@ describe("the advisory rule", () => {
 describe("trusted identities", () => {
   const hex = "ab".repeat(32);
 
-  test("of all releases form the list of an enclave", () => {
+  test("are collected from all releases for an enclave", () => {
     const one = { MRENCLAVE: hex };
     const two = { MRSIGNER: hex, product_id: 1, minimum_svn: 2, mitigated_config_advisories: ["x"] };
     const identities = parseTrustedIdentities(
@@ -56,12 +56,12 @@ describe("trusted identities", () => {
     `{"v1": {"a": {"MRSIGNER": "${hex}", "product_id": 65536, "minimum_svn": 0}}}`,
     `{"v1": {}, "v1": {}}`,
     '{"v1": {"a": {"MRENCLAVE": "x"}}',
-  ])("are not %s", (json) => {
+  ])("are not parsed from %s", (json) => {
     expect(() => parseTrustedIdentities(json)).toThrow(refused("InvalidIdentities"));
   });
 });
 
-describe("reports of the attestation service", () => {
+describe("IAS reports", () => {
   const body = (changes: object) =>
     JSON.stringify({
       id: "1",
@@ -74,19 +74,19 @@ describe("reports of the attestation service", () => {
 
   test.each<[string, object]>([
     ["no id", { id: undefined }],
-    ["a version as text", { version: "4" }],
+    ["a string as the version", { version: "4" }],
     ["an unknown status", { isvEnclaveQuoteStatus: "FINE" }],
     ["a hardening status without an advisory URL", { isvEnclaveQuoteStatus: "SW_HARDENING_NEEDED" }],
     ["a revoked group without platform info", { isvEnclaveQuoteStatus: "GROUP_REVOKED" }],
-    ["platform info that is no hex", { platformInfoBlob: "xyz" }],
-    ["a quote that is no base64", { isvEnclaveQuoteBody: "!" }],
+    ["platform info that is not hex", { platformInfoBlob: "xyz" }],
+    ["a quote that is not base64", { isvEnclaveQuoteBody: "!" }],
     ["a short quote", { isvEnclaveQuoteBody: btoa("\0".repeat(431)) }],
-    ["advisories that are no list", { advisoryIDs: "a" }],
-  ])("do not read with %s", (_name, changes) => {
+    ["advisories that are not a list", { advisoryIDs: "a" }],
+  ])("fail to parse with %s", (_name, changes) => {
     expect(() => parseIasReportBody(body(changes))).toThrow(refused("Parse"));
   });
 
-  test("of a status that nobody accepts are refused", () => {
+  test("are rejected if their status is never acceptable", () => {
     for (const isvEnclaveQuoteStatus of ["SIGNATURE_INVALID", "KEY_REVOKED", "SIGRL_VERSION_MISMATCH"]) {
       const read = parseIasReportBody(body({ isvEnclaveQuoteStatus }));
       expect(() => iasAdvisories(read)).toThrow(refused("QuoteStatus"));
@@ -94,7 +94,7 @@ describe("reports of the attestation service", () => {
     expect(iasAdvisories(parseIasReportBody(body({})))).toEqual({ status: "UpToDate", ids: [] });
   });
 
-  test("without a signature that leads to the root are refused, whatever they say", () => {
+  test("are rejected without a signature that chains to the root, regardless of their contents", () => {
     const report = { signature: new Uint8Array(256), httpBody: body({}) };
     const judge = (chain: Uint8Array[]) => () => verifyIasReport({ ...report, chain }, { identities: [] });
     expect(judge([])).toThrow(refused("NoChain"));
@@ -109,7 +109,7 @@ describe("SIGSTRUCT", () => {
   sample.set(Buffer.from("01010000600000006000000001000000", "hex"), 24);
   const patched = (offset: number, value: number) => sample.with(offset, value);
 
-  test("reads, and is not signed by being read", () => {
+  test("parses even if its signature is invalid", () => {
     const read = parseSigStruct(sample);
     expect(read.date).toBe("20200128");
     const numbered = parseSigStruct(patched(1024, 2).with(1026, 3).with(900, 4).with(928, 5).with(936, 6));
@@ -120,14 +120,14 @@ describe("SIGSTRUCT", () => {
   });
 
   test.each<[string, Uint8Array, string]>([
-    ["another length", sample.subarray(1), "InputLength"],
-    ["another header", patched(0, 7), "BadHeader1"],
-    ["another second header", patched(24, 7), "BadHeader2"],
-    ["another vendor", patched(16, 1), "UnknownVendor"],
-    ["a day that is none", patched(20, 0x32), "BadDate"],
-    ["digits that are none", patched(20, 0x0a), "BadDate"],
-    ["something reserved", patched(1030, 1), "NonZeroReserved"],
-  ])("does not read with %s", (_name, bytes, code) => {
+    ["the wrong length", sample.subarray(1), "InputLength"],
+    ["the wrong header", patched(0, 7), "BadHeader1"],
+    ["the wrong second header", patched(24, 7), "BadHeader2"],
+    ["an unknown vendor", patched(16, 1), "UnknownVendor"],
+    ["an invalid day", patched(20, 0x32), "BadDate"],
+    ["invalid digits", patched(20, 0x0a), "BadDate"],
+    ["a nonzero reserved byte", patched(1030, 1), "NonZeroReserved"],
+  ])("fails to parse with %s", (_name, bytes, code) => {
     expect(() => parseSigStruct(bytes)).toThrow(refused(code));
   });
 });

@@ -10,7 +10,7 @@ const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: 
 const scalar = (value: bigint): Uint8Array =>
   Uint8Array.from(value.toString(16).padStart(64, "0").match(/../g)!, (byte) => Number.parseInt(byte, 16));
 
-test("OpenSSL and the portable form take the same signatures, of high and low s, and refuse the same", () => {
+test("OpenSSL and the portable verifier accept and reject the same signatures, with high or low s", () => {
   fc.assert(
     fc.property(bytes(48), fc.uint8Array({ maxLength: 100 }), fc.nat(), (seed, message, position) => {
       const { secretKey } = p256.keygen(seed);

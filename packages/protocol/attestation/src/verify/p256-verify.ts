@@ -3,10 +3,13 @@ import { LruMap } from "@mobilecoin-ts/runtime";
 import { p256 } from "@noble/curves/nist.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 
-/** Whether `r ‖ s` (64 bytes) holds over the SHA-256 of a message under a point of P-256, 65 bytes, uncompressed. */
+/**
+ * Returns whether `r ‖ s` (64 bytes) is a valid signature of a message's SHA-256 hash for an uncompressed P-256 point
+ * (65 bytes).
+ */
 export type VerifyP256 = (point: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean;
 
-/** Runs everywhere. */
+/** A pure JavaScript verifier that runs on every platform. */
 export const portableP256: VerifyP256 = (point, message, signature) => {
   try {
     return p256.verify(signature, sha256(message), point, { prehash: false, lowS: false, format: "compact" });
@@ -15,13 +18,13 @@ export const portableP256: VerifyP256 = (point, message, signature) => {
   }
 };
 
-/** What comes before the point in a SubjectPublicKeyInfo (RFC 5480). */
+/** The bytes that precede the point in a SubjectPublicKeyInfo (RFC 5480). */
 const SPKI_PREFIX = hexToBytes("3059301306072a8648ce3d020106082a8648ce3d030107034200");
 
-/** Keys that are kept read: most sign again and again. */
+/** The size of the cache of parsed keys. Most keys are used repeatedly. */
 const MAX_READ_KEYS = 256;
 
-/** OpenSSL's where the program runs in Node.js, which is faster; undefined in browsers. */
+/** Returns a faster verifier based on OpenSSL in Node.js, or undefined in browsers. */
 export function nativeP256(): VerifyP256 | undefined {
   const native = globalThis.process?.getBuiltinModule?.("node:crypto");
   if (native === undefined) return undefined;
@@ -44,5 +47,5 @@ export function nativeP256(): VerifyP256 | undefined {
   };
 }
 
-/** The best this platform has. */
+/** The fastest verifier available on this platform. */
 export const verifyP256Signature: VerifyP256 = nativeP256() ?? portableP256;

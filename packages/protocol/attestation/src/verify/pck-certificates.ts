@@ -4,32 +4,32 @@ import { type Certificate, parseCertificate } from "./certificate.ts";
 import { DER_TAG, DerReader, dottedOid, readDerSequence, smallInteger } from "./der.ts";
 import type { Quote } from "./quote.ts";
 
-/** Certification data that is a chain of certificates in PEM, the only kind in use. */
+/** The certification data type for a PEM certificate chain, which is the only type in use. */
 const PEM_CHAIN = 5;
 const MAX_CERTIFICATES = 10;
 const PEM_BLOCK = /-----BEGIN CERTIFICATE-----\n([A-Za-z0-9+/=\s]*?)-----END CERTIFICATE-----/g;
 const LINE = /.{1,64}/g;
 
-/** Object identifier of the extension that tells a platform's state. */
+/** The object identifier of the extension that describes a platform's TCB. */
 export const SGX_EXTENSION = "1.2.840.113741.1.13.1";
 const STEP = "PCK certificate";
 const TCB_COMPONENTS = 16;
 const FMSPC_LENGTH = 6;
 
-/** What the certificate of a platform's certification key says of the platform (05 section 2.10). */
+/** The platform data in a Provisioning Certification Key (PCK) certificate (05 section 2.10). */
 export interface PlatformTcb {
-  /** Security versions of the 16 components. */
+  /** The security versions of the 16 components. */
   readonly componentSvns: readonly number[];
   readonly pceSvn: number;
   /** 6 bytes. */
   readonly fmspc: Uint8Array;
-  /** 2 bytes; undefined where the certificate does not say. */
+  /** The 2-byte PCE id, or undefined if the certificate has none. */
   readonly pceId: Uint8Array | undefined;
 }
 
 /**
- * The certificates in a quote, leaf first. Strictly, the text must be the one way to write them: lines of 64, LF, at
- * most one NUL behind. Throws `UnsupportedQuoteCertificationData`, `Der`, `NotCanonical`.
+ * Returns the certificates in a quote, leaf first. In strict mode, the PEM must be canonical: 64-character lines, LF
+ * line endings and at most one trailing NUL. Throws `UnsupportedQuoteCertificationData`, `Der` or `NotCanonical`.
  */
 export function pckChainOf(quote: Quote, strict: boolean): Certificate[] {
   const step = "quote's certificates";
@@ -38,7 +38,7 @@ export function pckChainOf(quote: Quote, strict: boolean): Certificate[] {
       "UnsupportedQuoteCertificationData",
       step,
       `certification data of type ${quote.certificationDataType}`,
-      `type ${PEM_CHAIN}, a chain in PEM`,
+      `type ${PEM_CHAIN} (a PEM chain)`,
     );
   }
   const raw = new TextDecoder("latin1").decode(quote.certificationData);
@@ -51,16 +51,11 @@ export function pckChainOf(quote: Quote, strict: boolean): Certificate[] {
     try {
       return base64.decode(block);
     } catch (cause) {
-      throw refusal("Der", step, "a PEM block that is no base64", "base64", cause);
+      throw refusal("Der", step, "an invalid PEM block", "base64", cause);
     }
   });
   if (strict && (ders.map(pem).join("") !== text || raw.length > text.length + 1)) {
-    throw refusal(
-      "NotCanonical",
-      step,
-      "PEM with other bytes than it needs",
-      "lines of 64 and nothing between",
-    );
+    throw refusal("NotCanonical", step, "non-canonical PEM", "64-character lines and no extra bytes");
   }
   return ders.map((der) => parseCertificate(der, step));
 }
@@ -70,26 +65,27 @@ function pem(der: Uint8Array): string {
   return `-----BEGIN CERTIFICATE-----\n${lines.join("\n")}\n-----END CERTIFICATE-----\n`;
 }
 
-/** Reads the SGX extension of a leaf. Throws `MissingSgxExtension`, `Der`, `FmspcSize`. */
+/** Parses the SGX extension of a leaf certificate. Throws `MissingSgxExtension`, `Der` or `FmspcSize`. */
 export function platformTcbOf(leaf: Certificate): PlatformTcb {
   const extension = leaf.extensions.get(SGX_EXTENSION);
   if (extension === undefined) throw missing(SGX_EXTENSION);
   const values = valuesOf(readDerSequence(extension, STEP));
   const fmspc = values.get(`${SGX_EXTENSION}.4`);
   if (fmspc === undefined) throw missing(`${SGX_EXTENSION}.4`);
-  if (fmspc.tag !== DER_TAG.octetString) throw refusal("Der", STEP, "an FMSPC of another type", "octets");
+  if (fmspc.tag !== DER_TAG.octetString)
+    throw refusal("Der", STEP, "an FMSPC of the wrong type", "an octet string");
   if (fmspc.content.length !== FMSPC_LENGTH) {
     throw refusal("FmspcSize", STEP, `an FMSPC of ${fmspc.content.length} bytes`, `${FMSPC_LENGTH}`);
   }
   const tcb = values.get(`${SGX_EXTENSION}.2`);
   if (tcb === undefined) throw missing(`${SGX_EXTENSION}.2`);
-  if (tcb.tag !== DER_TAG.sequence) throw refusal("Der", STEP, "a TCB of another type", "a sequence");
+  if (tcb.tag !== DER_TAG.sequence) throw refusal("Der", STEP, "a TCB of the wrong type", "a sequence");
   const versions = valuesOf(new DerReader(tcb.content, STEP));
   const version = (index: number) => {
     const oid = `${SGX_EXTENSION}.2.${index}`;
     const value = versions.get(oid);
     if (value === undefined) throw missing(oid);
-    if (value.tag !== DER_TAG.integer) throw refusal("Der", STEP, `${oid} of another type`, "an integer");
+    if (value.tag !== DER_TAG.integer) throw refusal("Der", STEP, `${oid} with the wrong type`, "an integer");
     return smallInteger(value, STEP);
   };
   const pceSvn = version(TCB_COMPONENTS + 1);
@@ -102,7 +98,7 @@ export function platformTcbOf(leaf: Certificate): PlatformTcb {
   };
 }
 
-/** Values by object identifier; the first of an identifier counts. */
+/** Returns the values keyed by object identifier. If an identifier is repeated, the first value is used. */
 function valuesOf(pairs: DerReader): Map<string, ReturnType<DerReader["next"]>> {
   const values = new Map<string, ReturnType<DerReader["next"]>>();
   while (!pairs.done) {
@@ -116,5 +112,5 @@ function valuesOf(pairs: DerReader): Map<string, ReturnType<DerReader["next"]>> 
 }
 
 function missing(oid: string) {
-  return refusal("MissingSgxExtension", STEP, `no value ${oid}`, "one");
+  return refusal("MissingSgxExtension", STEP, `no value for ${oid}`, "a complete SGX extension");
 }

@@ -8,7 +8,7 @@ import { publicKeyInfoOf, verifyPinnedChain } from "./pinning.ts";
 
 const roots = rootCertificates.map((pem) => new Uint8Array(new X509Certificate(pem).raw));
 
-/** The same certificate, saying that its RSA signature is over a SHA-1 hash. */
+/** Returns a copy of the certificate that declares an RSA signature with SHA-1. */
 const SHA256_WITH_RSA = "06092a864886f70d01010b";
 const SHA1_WITH_RSA = "06092a864886f70d010105";
 const ofOld = roots
@@ -16,7 +16,7 @@ const ofOld = roots
   .filter((der) => der.includes(SHA256_WITH_RSA))
   .map((der) => hexToBytes(der.replaceAll(SHA256_WITH_RSA, SHA1_WITH_RSA)));
 
-test("every public root can be pinned, also one that signed itself with SHA-1: its key is the trust", () => {
+test("any public root can be pinned, even one self-signed with SHA-1, because only its key is trusted", () => {
   expect(ofOld.length).toBeGreaterThan(0);
   for (const der of [...roots, ...ofOld]) {
     const key = new Uint8Array(new X509Certificate(der).publicKey.export({ format: "der", type: "spki" }));
@@ -25,7 +25,7 @@ test("every public root can be pinned, also one that signed itself with SHA-1: i
   }
 });
 
-test("a signature with SHA-1 vouches for nothing", () => {
+test("a SHA-1 signature is never accepted", () => {
   for (const der of ofOld) {
     const root = parseCertificate(der);
     expect(root.algorithm).toBeUndefined();

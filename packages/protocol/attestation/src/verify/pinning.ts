@@ -7,21 +7,25 @@ const STEP = "server's certificates";
 const MAX_CERTIFICATES = 16;
 
 export interface PinnedChainOptions {
-  /** Keys that are trusted, each a SubjectPublicKeyInfo in DER. */
+  /** The trusted keys, each a DER-encoded SubjectPublicKeyInfo. */
   readonly pinnedKeys: readonly Uint8Array[];
-  /** Also wants every certificate below the pinned one valid at this time. */
+  /** If set, every certificate below the pinned one must be valid at this time. */
   readonly time?: Date;
 }
 
-/** SubjectPublicKeyInfo of a certificate: what is pinned, as certificates are renewed. Throws `Der`. */
+/**
+ * Returns a certificate's SubjectPublicKeyInfo. Pinning the key instead of the certificate allows for renewals. Throws
+ * `Der`.
+ */
 export function publicKeyInfoOf(der: Uint8Array): Uint8Array {
   return parseCertificate(der).spki.slice();
 }
 
 /**
- * Verifies that a server's chain (DER, leaf first) rests on a pinned key: some certificate has it, and each below is
- * signed by the next. Returns the certificates up to the pinned one. The pinned certificate's own dates and issuer do
- * not matter: its key is the trust. Throws `NotPinned`, `SignatureVerification`, `Der`, or the codes of dates.
+ * Verifies that a server's chain (DER, leaf first) leads to a pinned key: one certificate must have the key, and each
+ * certificate below it must be signed by the next. Returns the certificates up to and including the pinned one. Only
+ * the pinned certificate's key is trusted, so its dates and issuer are ignored. Throws `NotPinned`,
+ * `SignatureVerification`, `Der`, `CertificateNotYetValid` or `CertificateExpired`.
  */
 export function verifyPinnedChain(
   chain: readonly Uint8Array[],
@@ -33,7 +37,12 @@ export function verifyPinnedChain(
   const certificates = chain.map((der) => parseCertificate(der, STEP));
   const pinned = certificates.findIndex(({ spki }) => pinnedKeys.some((key) => equalBytes(key, spki)));
   if (pinned < 0) {
-    throw refusal("NotPinned", STEP, `${chain.length} certificates without a pinned key`, "one with it");
+    throw refusal(
+      "NotPinned",
+      STEP,
+      `${chain.length} certificates without a pinned key`,
+      "at least one pinned key",
+    );
   }
   for (let i = 0; i < pinned; i++) {
     const issuer = certificates[i + 1]!;
@@ -44,7 +53,7 @@ export function verifyPinnedChain(
         "SignatureVerification",
         STEP,
         `certificate "${certificates[i]!.subjectText}" not signed by "${issuer.subjectText}"`,
-        "each signed by the next",
+        "each certificate to be signed by the next",
       );
     }
   }

@@ -10,7 +10,7 @@ import { bigEndian, type RsaHash, type RsaPublicKey, verifyRsaPkcs1 } from "./rs
 
 const HASHES = { "SHA-256": sha256, "SHA-384": sha384, "SHA-512": sha512 } as const;
 
-/** Curves of certificate keys (05 section 2.11, chain rules). */
+/** The curves that are supported for certificate keys (05 section 2.11, chain rules). */
 const CURVES: ReadonlyMap<string, ECDSA> = new Map([
   ["1.2.840.10045.3.1.7", p256],
   ["1.3.132.0.34", p384],
@@ -35,18 +35,18 @@ const SIGNATURE_ALGORITHMS: ReadonlyMap<string, SignatureAlgorithm> = new Map([
   ["1.2.840.10045.4.3.4", { scheme: "ecdsa", hash: "SHA-512" }],
 ]);
 
-/** What a certificate's key is, as far as signatures can be checked with it. */
+/** A certificate's public key, parsed for signature verification. */
 export type PublicKey =
   | { readonly kind: "ec"; readonly curve: ECDSA; readonly point: Uint8Array }
   | ({ readonly kind: "rsa" } & RsaPublicKey)
   | { readonly kind: "unsupported" };
 
-/** The algorithm of an AlgorithmIdentifier's OID; undefined for one that no signature here may have. */
+/** Returns the signature algorithm for an AlgorithmIdentifier's OID, or undefined if it is not supported. */
 export function signatureAlgorithm(oid: string): SignatureAlgorithm | undefined {
   return SIGNATURE_ALGORITHMS.get(oid);
 }
 
-/** Reads a SubjectPublicKeyInfo. Throws `Der`. */
+/** Parses a SubjectPublicKeyInfo. Throws `Der`. */
 export function parsePublicKey(spki: Uint8Array, what: string): PublicKey {
   const info = readDerSequence(spki, what);
   const algorithm = info.sequence();
@@ -67,7 +67,10 @@ export function parsePublicKey(spki: Uint8Array, what: string): PublicKey {
   return { kind: "unsupported" };
 }
 
-/** Signatures that held, by digest of all that went into them: chains and statements come again and again. */
+/**
+ * The size of the cache of verified signatures, which is keyed by a hash of all inputs. The same chains and collateral
+ * are verified repeatedly.
+ */
 const HELD_LIMIT = 1024;
 const held = new LruMap<true>(HELD_LIMIT);
 
@@ -83,7 +86,10 @@ function holdsAgain(
   return holds;
 }
 
-/** Whether a signature of a certificate or revocation list holds: for ECDSA in DER, of high or low `s`. */
+/**
+ * Returns whether the signature of a certificate or revocation list is valid. ECDSA signatures are DER-encoded and may
+ * have a high or low `s`.
+ */
 export function verifySignature(
   spki: Uint8Array,
   key: PublicKey,
@@ -98,7 +104,7 @@ export function verifySignature(
   });
 }
 
-/** Whether `r ‖ s` (64 bytes) holds over the SHA-256 of the message under a P-256 key. */
+/** Returns whether `r ‖ s` (64 bytes) is a valid P-256 signature of the message's SHA-256 hash. */
 export function verifyP256(point: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   return holdsAgain(["P-256", point, message, signature], () =>
     verifyP256Signature(point, message, signature),
@@ -130,7 +136,7 @@ function verifyEcdsa(
   }
 }
 
-/** Uncompressed form of `x ‖ y` (64 bytes), or undefined where that is no point of P-256. */
+/** Returns the uncompressed encoding of `x ‖ y` (64 bytes), or undefined if it is not a P-256 point. */
 export function p256Point(xy: Uint8Array): Uint8Array | undefined {
   const point = concat(Uint8Array.of(4), xy);
   try {
@@ -141,7 +147,7 @@ export function p256Point(xy: Uint8Array): Uint8Array | undefined {
   }
 }
 
-/** Whether `r ‖ s` are both of 1..n-1 of P-256. */
+/** Returns whether both halves of `r ‖ s` are valid P-256 scalars (1 to n-1). */
 export function areP256Scalars(signature: Uint8Array): boolean {
   const order = p256.Point.CURVE().n;
   if (signature.length !== 64) return false;

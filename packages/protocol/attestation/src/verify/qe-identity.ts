@@ -14,7 +14,7 @@ interface QeLevel extends Advisories {
   readonly tcbDate: string;
 }
 
-/** Intel's statement about its quoting enclave (05 section 2.11 B.2). Byte strings are in the order of memory. */
+/** Intel's signed description of its quoting enclave (05 section 2.11 B.2). Byte strings are in memory order. */
 export interface QeIdentity {
   readonly id: string;
   readonly version: number;
@@ -32,7 +32,7 @@ export interface QeIdentity {
   readonly tcbLevels: readonly QeLevel[];
 }
 
-/** Reads the value of `enclaveIdentity`. Throws `Serde`. */
+/** Parses the value of `enclaveIdentity`. Throws `Serde`. */
 export function parseQeIdentity(node: JsonNode): QeIdentity {
   const what = "QE identity";
   const identity = new JsonObjectReader(node, what);
@@ -54,12 +54,12 @@ export function parseQeIdentity(node: JsonNode): QeIdentity {
   };
 }
 
-/** The newest level that a version reaches. */
+/** Returns the highest level that a security version meets, or undefined if it meets none. */
 export function qeLevelOf(identity: QeIdentity, isvSvn: number): QeLevel | undefined {
   return [...identity.tcbLevels].sort((a, b) => b.isvSvn - a.isvSvn).find((level) => level.isvSvn <= isvSvn);
 }
 
-/** Throws `QeReport` unless the quote's quoting enclave is the one of the identity, and up to date. */
+/** Throws `QeReport` unless the quote's quoting enclave matches the identity and is up to date. */
 export function requireQeReport(quote: Quote, identity: QeIdentity): void {
   const step = "quoting enclave's report";
   const { qeReportBody: body, qeReportBytes: bytes } = quote;
@@ -88,7 +88,7 @@ export function requireQeReport(quote: Quote, identity: QeIdentity): void {
   demand(
     level !== undefined && level.status === "UpToDate" && level.ids.length === 0,
     `version ${body.isvSvn}, ${level === undefined ? "below every level" : describeAdvisories(level)}`,
-    "one that is UpToDate without advisories",
+    "an UpToDate version with no advisories",
   );
 }
 

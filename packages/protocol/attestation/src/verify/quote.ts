@@ -3,10 +3,10 @@ import { refusal } from "../error.ts";
 import { areP256Scalars, p256Point } from "./public-key.ts";
 import { parseReportBody, REPORT_BODY_LENGTH, type ReportBody } from "./report-body.ts";
 
-/** A DCAP quote of version 3 (05 section 2.9). */
+/** A version 3 DCAP quote (05 section 2.9). */
 export interface Quote {
   readonly version: number;
-  /** 2 for ECDSA P-256. */
+  /** The key type, which is 2 for ECDSA P-256. */
   readonly attestationKeyType: number;
   readonly qeSvn: number;
   readonly pceSvn: number;
@@ -15,15 +15,15 @@ export interface Quote {
   /** 20 bytes. */
   readonly userData: Uint8Array;
   readonly reportBody: ReportBody;
-  /** What the attestation key signed: header and body, 432 bytes. */
+  /** The 432 bytes that the attestation key signed: the header and the report body. */
   readonly signedBytes: Uint8Array;
-  /** As the quote says it, whatever is true. */
+  /** The declared length of the signature data, which may differ from its actual length. */
   readonly signatureDataLength: number;
   /** `r ‖ s`, 64 bytes. */
   readonly signature: Uint8Array;
   /** `x ‖ y`, 64 bytes. */
   readonly attestationKey: Uint8Array;
-  /** Report of the quoting enclave, 384 bytes. */
+  /** The quoting enclave's report (384 bytes). */
   readonly qeReportBytes: Uint8Array;
   readonly qeReportBody: ReportBody;
   /** `r ‖ s`, 64 bytes. */
@@ -31,7 +31,7 @@ export interface Quote {
   readonly authData: Uint8Array;
   readonly certificationDataType: number;
   readonly certificationData: Uint8Array;
-  /** Bytes after everything declared. */
+  /** The number of bytes after the declared end of the quote. */
   readonly trailingBytes: number;
 }
 
@@ -40,7 +40,7 @@ const SIGNED_LENGTH = 432;
 const SIGNATURE_DATA = 436;
 const QE_REPORT = 564;
 const AUTH_DATA = 1014;
-/** A quote without authentication and certification data. */
+/** The length of a quote with no authentication data or certification data. */
 const MIN_LENGTH = 1020;
 const MAX_LENGTH = 1 << 20;
 
@@ -50,8 +50,8 @@ const LAST_CERTIFICATION_TYPE = 7;
 const INTEL_VENDOR_ID = hexToBytes("939a7233f79c4ca9940a0db3957f0607");
 
 /**
- * Reads a quote. Throws `InputLength`, `Version`, `Ecdsa` (a signature or key that is none of P-256) or
- * `CertificationDataType`.
+ * Parses a quote. Throws `InputLength`, `Version`, `CertificationDataType`, or `Ecdsa` if a signature or key is not
+ * valid for P-256.
  */
 export function parseQuote(bytes: Uint8Array): Quote {
   if (bytes.length < MIN_LENGTH || bytes.length > MAX_LENGTH) {
@@ -65,7 +65,7 @@ export function parseQuote(bytes: Uint8Array): Quote {
   const dataLength = certification + 6 <= bytes.length ? view.getUint32(certification + 2, true) : 0;
   const end = certification + 6 + dataLength;
   if (end > bytes.length) {
-    throw refusal("InputLength", STEP, `${bytes.length} bytes`, `${end}, as its lengths say`);
+    throw refusal("InputLength", STEP, `${bytes.length} bytes`, `${end} according to its length fields`);
   }
   const signature = bytes.slice(SIGNATURE_DATA, SIGNATURE_DATA + 64);
   const attestationKey = bytes.slice(SIGNATURE_DATA + 64, QE_REPORT);
@@ -73,7 +73,7 @@ export function parseQuote(bytes: Uint8Array): Quote {
   const qeReportSignature = bytes.slice(QE_REPORT + REPORT_BODY_LENGTH, AUTH_DATA - 2);
   requireScalars(signature, "the report's signature");
   if (p256Point(attestationKey) === undefined) {
-    throw refusal("Ecdsa", STEP, "an attestation key off the curve", "a point of P-256");
+    throw refusal("Ecdsa", STEP, "an attestation key that is not on the curve", "a P-256 point");
   }
   requireScalars(qeReportSignature, "the quoting enclave's signature");
   const certificationDataType = view.getUint16(certification, true);
@@ -108,8 +108,8 @@ export function parseQuote(bytes: Uint8Array): Quote {
 }
 
 /**
- * What the reference lets pass and no genuine quote has: another key type or vendor, a length that is not the length,
- * bytes after the end. Throws `AttestationKeyType`, `QeVendorId` or `NotCanonical`.
+ * Rejects irregularities that the reference accepts but no genuine quote has: an unexpected key type or vendor, an
+ * incorrect declared length, or trailing bytes. Throws `AttestationKeyType`, `QeVendorId` or `NotCanonical`.
  */
 export function requireCanonicalQuote(quote: Quote): void {
   if (quote.attestationKeyType !== ECDSA_P256) {
@@ -122,24 +122,19 @@ export function requireCanonicalQuote(quote: Quote): void {
   }
   const vendor = bytesToHex(quote.qeVendorId);
   if (vendor !== bytesToHex(INTEL_VENDOR_ID)) {
-    throw refusal("QeVendorId", STEP, `quoting enclave of vendor ${vendor}`, bytesToHex(INTEL_VENDOR_ID));
+    throw refusal("QeVendorId", STEP, `quoting enclave vendor ${vendor}`, bytesToHex(INTEL_VENDOR_ID));
   }
   const length = MIN_LENGTH - SIGNATURE_DATA + quote.authData.length + quote.certificationData.length;
   if (quote.signatureDataLength !== length) {
-    throw refusal(
-      "NotCanonical",
-      STEP,
-      `a length of signature data of ${quote.signatureDataLength}`,
-      `${length}`,
-    );
+    throw refusal("NotCanonical", STEP, `signature data length ${quote.signatureDataLength}`, `${length}`);
   }
   if (quote.trailingBytes !== 0) {
-    throw refusal("NotCanonical", STEP, `${quote.trailingBytes} bytes after the end`, "none");
+    throw refusal("NotCanonical", STEP, `${quote.trailingBytes} trailing bytes`, "none");
   }
 }
 
 function requireScalars(signature: Uint8Array, what: string): void {
   if (!areP256Scalars(signature)) {
-    throw refusal("Ecdsa", STEP, `${what} with a number out of range`, "r and s of 1..n-1");
+    throw refusal("Ecdsa", STEP, `an out-of-range value in ${what}`, "r and s from 1 to n-1");
   }
 }

@@ -1,12 +1,12 @@
 import { refusal } from "../error.ts";
 
-/** Length of an SGX report body. */
+/** The length of an SGX report body, in bytes. */
 export const REPORT_BODY_LENGTH = 384;
 
-/** ATTRIBUTES.FLAGS.DEBUG: the host may look into the enclave. */
+/** The ATTRIBUTES.FLAGS.DEBUG bit, which lets the host read the enclave's memory. */
 const FLAG_DEBUG = 0x2n;
 
-/** What the processor says of an enclave (05 section 2.8). */
+/** The CPU's description of an enclave (05 section 2.8). */
 export interface ReportBody {
   /** 16 bytes. */
   readonly cpuSvn: Uint8Array;
@@ -46,7 +46,7 @@ const OFFSET = {
   reportData: 320,
 } as const;
 
-/** Reads 384 bytes; what is reserved is not looked at. Throws `InputLength`. */
+/** Parses a 384-byte report body, ignoring its reserved fields. Throws `InputLength`. */
 export function parseReportBody(bytes: Uint8Array): ReportBody {
   if (bytes.length !== REPORT_BODY_LENGTH) {
     throw refusal("InputLength", "report body", `${bytes.length} bytes`, `${REPORT_BODY_LENGTH}`);
@@ -70,7 +70,10 @@ export function parseReportBody(bytes: Uint8Array): ReportBody {
   };
 }
 
-/** 384 bytes of a body; what is left out, and what is reserved, is zero. Throws `InputLength` for a longer field. */
+/**
+ * Encodes a 384-byte report body. Omitted and reserved fields are zero. Throws `InputLength` if a field has the wrong
+ * length.
+ */
 export function encodeReportBody(fields: Partial<ReportBody>): Uint8Array {
   const out = new Uint8Array(REPORT_BODY_LENGTH);
   const view = new DataView(out.buffer);
@@ -97,7 +100,7 @@ export function encodeReportBody(fields: Partial<ReportBody>): Uint8Array {
   return out;
 }
 
-/** Whether the host may look into the enclave. */
+/** Returns whether the report comes from a debug enclave, whose memory the host can read. */
 export function isDebug(body: ReportBody): boolean {
   return (body.attributesFlags & FLAG_DEBUG) !== 0n;
 }

@@ -1,9 +1,9 @@
 import { base64 } from "@scure/base";
 
-/** The one certificate that chains of evidence have to end in. */
+/** The root certificate that the chains in the evidence must lead to. */
 export interface AttestationRoot {
   readonly der: Uint8Array;
-  /** A development root vouches for nothing but simulations (05 section 5.2). */
+  /** The kind of root. A development root is valid only for simulation (05 section 5.2). */
   readonly kind: "intel" | "development";
 }
 
@@ -39,8 +39,8 @@ const IAS_REPORT_SIGNING_CA =
   "VARzTA5+xmBc388v9Dm21HGfcC8ODD+gT9sSpssq0ascmvH49MOgjt1yoysLtdCtJW/9FZpoOypaHx0R+mJTLwPXVMrvDaVzWh5a" +
   "iEx+idkSGMnX";
 
-/** Intel's SGX Root CA; SHA-256 `44a0196b…fab674d3` (05 section 2.11). */
+/** Intel's SGX Root CA, with the SHA-256 fingerprint `44a0196b…fab674d3` (05 section 2.11). */
 export const INTEL_SGX_ROOT: AttestationRoot = { der: base64.decode(SGX_ROOT_CA), kind: "intel" };
 
-/** The CA that signed reports of Intel's attestation service; SHA-256 `7b42e41e…e40735d` (05 section 2.12). */
+/** The CA for Intel Attestation Service reports, with the SHA-256 fingerprint `7b42e41e…e40735d` (05 section 2.12). */
 export const INTEL_IAS_ROOT: AttestationRoot = { der: base64.decode(IAS_REPORT_SIGNING_CA), kind: "intel" };

@@ -22,20 +22,20 @@ describe("RSA PKCS#1 v1.5", () => {
     ["SHA-256", "sha256"],
     ["SHA-384", "sha384"],
     ["SHA-512", "sha512"],
-  ])("agrees with OpenSSL on %s, and on nothing else", (hash, name) => {
+  ])("accepts OpenSSL's %s signature and rejects modified inputs", (hash, name) => {
     expect(verifyRsaPkcs1(key, hash, message, signature(name))).toBe(true);
     expect(verifyRsaPkcs1(key, hash, message, signature("sha1"))).toBe(false);
     expect(verifyRsaPkcs1(key, hash, new Uint8Array(1), signature(name))).toBe(false);
   });
 
-  test("takes exponent 3, with the whole padding", () => {
+  test("accepts exponent 3 and checks all of the padding", () => {
     const small = keyPair(2048, 3);
     const good = Uint8Array.from(sign("sha256", message, small.privateKey));
     expect(verifyRsaPkcs1(small.key, "SHA-256", message, good)).toBe(true);
     expect(verifyRsaPkcs1(small.key, "SHA-256", message, good.with(255, good[255]! ^ 1))).toBe(false);
   });
 
-  test("refuses other lengths, numbers beyond the modulus and unfit keys", () => {
+  test("rejects wrong lengths, values above the modulus and unsuitable keys", () => {
     const good = signature("sha256");
     expect(verifyRsaPkcs1(key, "SHA-256", message, good.subarray(1))).toBe(false);
     expect(verifyRsaPkcs1(key, "SHA-256", message, Uint8Array.of(0, ...good))).toBe(false);

@@ -9,7 +9,7 @@ export interface RsaPublicKey {
 
 export type RsaHash = "SHA-256" | "SHA-384" | "SHA-512";
 
-/** Keys outside are not computed with: too weak, or costly by intent. */
+/** The limits on keys. Smaller keys are too weak, and larger ones could be used to waste CPU time. */
 const MIN_BITS = 2048;
 const MAX_BITS = 8192;
 const MAX_EXPONENT = 0xffff_ffffn;
@@ -20,14 +20,14 @@ const HASHES = {
   "SHA-512": { hash: sha512, prefix: hexToBytes("3051300d060960864801650304020305000440") },
 } as const;
 
-/** Unsigned number of big-endian bytes. */
+/** Parses big-endian bytes as an unsigned integer. */
 export function bigEndian(bytes: Uint8Array): bigint {
   return bytes.length === 0 ? 0n : BigInt(`0x${bytesToHex(bytes)}`);
 }
 
 /**
- * Whether a signature of RSASSA-PKCS1-v1_5 (RFC 8017 section 8.2.2) holds. The encoded message is built and compared
- * whole, so no part of a padding is ever parsed. Everything here is public; nothing is constant-time.
+ * Returns whether an RSASSA-PKCS1-v1_5 signature is valid (RFC 8017 section 8.2.2). It builds the expected encoded
+ * message and compares it in full, so it never parses padding. It is not constant-time, because all inputs are public.
  */
 export function verifyRsaPkcs1(
   key: RsaPublicKey,
@@ -44,17 +44,20 @@ export function verifyRsaPkcs1(
   return powerModulo(representative, key.exponent, key.modulus) === encodedMessage(hash, message, length);
 }
 
-/** The factors of an RSA key that everybody knows, with exponent 3. Both are 2 modulo 3. */
+/** The factors of a publicly known RSA key with exponent 3. Both are congruent to 2 modulo 3. */
 export interface PublicFactors {
   readonly p: bigint;
   readonly q: bigint;
 }
 
-/** A signature of RSASSA-PKCS1-v1_5 as a number. The factors show in the time this takes. */
+/**
+ * Returns an RSASSA-PKCS1-v1_5 signature as an integer. Its timing leaks the factors, so use it only with publicly
+ * known keys.
+ */
 export function signRsaPkcs1({ p, q }: PublicFactors, hash: RsaHash, message: Uint8Array): bigint {
   const length = Math.ceil((p * q).toString(2).length / 8);
   const encoded = encodedMessage(hash, message, length);
-  // Modulo each factor by itself, with numbers half as long, and joined by the Chinese remainder theorem.
+  // Compute the root modulo each half-size factor, then combine the results with the Chinese remainder theorem.
   const cubeRoot = (prime: bigint): bigint =>
     powerModulo(encoded % prime, (2n * (prime - 1n) + 1n) / 3n, prime);
   const modQ = cubeRoot(q);
@@ -62,7 +65,7 @@ export function signRsaPkcs1({ p, q }: PublicFactors, hash: RsaHash, message: Ui
   return modQ + q * ((distance * powerModulo(q % p, p - 2n, p)) % p);
 }
 
-/** What is signed in place of a message (RFC 8017 section 9.2), as a number of so many bytes. */
+/** Returns the padded message encoding of `length` bytes as an integer (RFC 8017 section 9.2). */
 function encodedMessage(hash: RsaHash, message: Uint8Array, length: number): bigint {
   const { hash: digest, prefix } = HASHES[hash];
   const tail = concat(prefix, digest(message));

@@ -3,7 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { refusal } from "../error.ts";
 import { bigEndian, verifyRsaPkcs1 } from "./rsa.ts";
 
-/** Length of a SIGSTRUCT (`.css` file). */
+/** The length of a SIGSTRUCT (`.css` file), in bytes. */
 export const SIGSTRUCT_LENGTH = 1808;
 
 export const SIGSTRUCT_HEADER_1 = hexToBytes("06000000e10000000000010000000000");
@@ -16,20 +16,20 @@ const RESERVED: readonly (readonly [offset: number, length: number])[] = [
   [1028, 12],
 ];
 
-/** What a signer of enclaves states about one (05 section 2.13). */
+/** A signer's signed description of an enclave (05 section 2.13). */
 export interface SigStruct {
   /** 16 bytes. */
   readonly header: Uint8Array;
-  /** 4 bytes: zeros, or Intel's. */
+  /** The 4-byte vendor id, which is zero or Intel's. */
   readonly vendor: Uint8Array;
-  /** `yyyymmdd`. */
+  /** The date, as `yyyymmdd`. */
   readonly date: string;
-  /** As stored, little-endian, 384 bytes. */
+  /** The modulus as stored (384 bytes, little-endian). */
   readonly modulus: Uint8Array;
   readonly exponent: number;
-  /** As stored, little-endian, 384 bytes. */
+  /** The signature as stored (384 bytes, little-endian). */
   readonly signature: Uint8Array;
-  /** SHA-256 of the modulus: what reports of the enclave call MRSIGNER. */
+  /** The SHA-256 hash of the modulus, which appears as MRSIGNER in the enclave's reports. */
   readonly mrSigner: Uint8Array;
   readonly miscSelect: number;
   readonly attributesFlags: bigint;
@@ -37,13 +37,13 @@ export interface SigStruct {
   readonly mrEnclave: Uint8Array;
   readonly isvProdId: number;
   readonly isvSvn: number;
-  /** What the signature is over, 256 bytes. */
+  /** The 256 bytes that the signature covers. */
   readonly signedBytes: Uint8Array;
 }
 
 /**
- * Reads a SIGSTRUCT; its signature is `isSigStructSigned`. Throws `InputLength`, `BadHeader1`, `BadHeader2`,
- * `UnknownVendor`, `BadDate` or `NonZeroReserved`.
+ * Parses a SIGSTRUCT. Use `isSigStructSigned` to verify its signature. Throws `InputLength`, `BadHeader1`,
+ * `BadHeader2`, `UnknownVendor`, `BadDate` or `NonZeroReserved`.
  */
 export function parseSigStruct(bytes: Uint8Array): SigStruct {
   const step = "SIGSTRUCT";
@@ -68,7 +68,7 @@ export function parseSigStruct(bytes: Uint8Array): SigStruct {
   }
   for (const [offset, length] of RESERVED) {
     if (cut(offset, length).some((octet) => octet !== 0)) {
-      throw refusal("NonZeroReserved", step, `a reserved field at ${offset} that is not zero`, "zeros");
+      throw refusal("NonZeroReserved", step, `a nonzero reserved field at offset ${offset}`, "zeros");
     }
   }
   const modulus = cut(128, 384);
@@ -90,7 +90,10 @@ export function parseSigStruct(bytes: Uint8Array): SigStruct {
   };
 }
 
-/** Whether the signer's key signed it: RSA-3072 with exponent 3, PKCS#1 v1.5, SHA-256. */
+/**
+ * Returns whether the SIGSTRUCT has a valid signature from its signer's key (RSA-3072 with exponent 3, PKCS#1 v1.5,
+ * SHA-256).
+ */
 export function isSigStructSigned(structure: SigStruct): boolean {
   const { modulus, exponent, signature, signedBytes } = structure;
   if (exponent !== 3) return false;

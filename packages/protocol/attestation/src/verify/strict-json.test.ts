@@ -19,8 +19,8 @@ function plainOf(node: JsonNode): unknown {
 const serde = expect.objectContaining({ code: "Serde" });
 const objectOf = (text: string) => new JsonObjectReader(parseStrictJson(text, "test"), "test");
 
-describe("JSON that keeps its text", () => {
-  test("says the same as JSON.parse, and refuses what that refuses", () => {
+describe("strict JSON parsing", () => {
+  test("accepts and rejects the same input as JSON.parse", () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, undefined, indent);
@@ -47,16 +47,16 @@ describe("JSON that keeps its text", () => {
     );
   });
 
-  test("keeps the exact text of a member, without the space around it", () => {
+  test("keeps the exact text of a member, without surrounding whitespace", () => {
     expect(objectOf('{ "a" :\t{ "b": 1.0 } \n, "c": 2 }').required("a").raw).toBe('{ "b": 1.0 }');
   });
 
-  test("has limits", () => {
+  test("enforces size and depth limits", () => {
     expect(() => parseStrictJson("[".repeat(40) + "]".repeat(40), "test")).toThrow(serde);
     expect(() => parseStrictJson(`${" ".repeat(1 << 20)}1`, "test")).toThrow(serde);
   });
 
-  test("minds repeated members of the names that are asked for", () => {
+  test("rejects a duplicate member if it is requested", () => {
     const object = objectOf('{"a": 1, "b": 2, "\\u0061": 3}');
     expect(object.unsigned("b", 5)).toBe(2);
     expect(() => object.required("a")).toThrow(serde);
@@ -65,11 +65,11 @@ describe("JSON that keeps its text", () => {
     expect(object.optional("c")).toBeUndefined();
   });
 
-  test.each(["-1", "1.0", "1e0", "6", '"1"', "null"])("takes no %s for an integer of 0..5", (text) => {
+  test.each(["-1", "1.0", "1e0", "6", '"1"', "null"])("rejects %s as an integer from 0 to 5", (text) => {
     expect(() => objectOf(`{"a": ${text}}`).unsigned("a", 5)).toThrow(serde);
   });
 
-  test.each(['"abc"', '"abcg"', '"ab"', "1"])("takes no %s for two bytes in hex", (text) => {
+  test.each(['"abc"', '"abcg"', '"ab"', "1"])("rejects %s as two hex bytes", (text) => {
     expect(() => objectOf(`{"a": ${text}}`).hex("a", 2)).toThrow(serde);
     expect(objectOf('{"a": "aBCd"}').hex("a", 2)).toEqual(Uint8Array.of(0xab, 0xcd));
   });

@@ -1,6 +1,6 @@
 import { refusal } from "../error.ts";
 
-/** A JSON value that keeps where it stood and how its numbers were written. */
+/** A parsed JSON value that retains its source text, including the notation of its numbers. */
 export type JsonNode =
   | {
       readonly kind: "object";
@@ -21,8 +21,8 @@ const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
 const LITERAL = /true|false|null/y;
 
 /**
- * Parses JSON (RFC 8259) without losing what `JSON.parse` loses: repeated members, the exact text of each value
- * (signatures are over that), and how a number was written. Throws `Serde`.
+ * Parses JSON (RFC 8259) and preserves the details that `JSON.parse` discards: duplicate members, the exact text of
+ * each value (which signatures cover), and the notation of numbers. Throws `Serde`.
  */
 export function parseStrictJson(text: string, what: string): JsonNode {
   if (text.length > MAX_CHARACTERS) {
@@ -93,7 +93,7 @@ export function parseStrictJson(text: string, what: string): JsonNode {
   return root;
 }
 
-/** Reads the members of an object by name: each must stand there once; other members are not looked at. */
+/** Reads an object's members by name. A requested member must not be duplicated. Other members are ignored. */
 export class JsonObjectReader {
   readonly #node: JsonNode & { readonly kind: "object" };
   readonly #what: string;
@@ -105,14 +105,14 @@ export class JsonObjectReader {
     this.#what = what;
   }
 
-  /** Throws `Serde` if the member is there twice. */
+  /** Returns a member, or undefined if it is missing. Throws `Serde` if it is duplicated. */
   optional(name: string): JsonNode | undefined {
     const found = this.#node.members.filter(([member]) => member === name);
-    if (found.length > 1) throw refusal("Serde", this.#what, `member ${name} twice`, "it once");
+    if (found.length > 1) throw refusal("Serde", this.#what, `member ${name} twice`, "one occurrence");
     return found[0]?.[1];
   }
 
-  /** Throws `Serde` unless the member is there once. */
+  /** Returns a member. Throws `Serde` if it is missing or duplicated. */
   required(name: string): JsonNode {
     const node = this.optional(name);
     if (node === undefined) throw refusal("Serde", this.#what, `no member ${name}`, "one");
@@ -127,7 +127,7 @@ export class JsonObjectReader {
     return stringOf(this.required(name), `${this.#what}, ${name}`);
   }
 
-  /** Bytes of a hex string of the given length, either case. */
+  /** Decodes a hex string member of `length` bytes. Uppercase and lowercase are both accepted. */
   hex(name: string, length: number): Uint8Array {
     const text = this.string(name);
     if (text.length !== 2 * length || !/^[0-9a-fA-F]*$/.test(text)) {
@@ -136,12 +136,12 @@ export class JsonObjectReader {
     return Uint8Array.from({ length }, (_, i) => Number.parseInt(text.slice(2 * i, 2 * i + 2), 16));
   }
 
-  /** A number that is written as a plain integer of 0..max. */
+  /** Returns a member that is written as a plain integer from 0 to `max`. */
   unsigned(name: string, max: number): number {
     const node = this.required(name);
     const value = node.kind === "number" && /^\d+$/.test(node.raw) ? Number(node.raw) : -1;
     if (value < 0 || value > max) {
-      throw refusal("Serde", `${this.#what}, ${name}`, node.raw.slice(0, 40), `an integer of 0..${max}`);
+      throw refusal("Serde", `${this.#what}, ${name}`, node.raw.slice(0, 40), `an integer from 0 to ${max}`);
     }
     return value;
   }

@@ -7,14 +7,14 @@ import { type JsonNode, JsonObjectReader, stringOf } from "./strict-json.ts";
 const U32 = 0xffff_ffff;
 const COMPONENTS = 16;
 
-/** A state that platforms at or above certain versions are in. */
+/** The status of platforms that are at or above a set of security versions. */
 export interface TcbLevel extends Advisories {
   readonly componentSvns: readonly number[];
   readonly pceSvn: number;
   readonly tcbDate: string;
 }
 
-/** Intel's statement about a family of platforms (05 section 2.11 B.2). */
+/** Intel's signed TCB information for a platform family (05 section 2.11 B.2). */
 export interface TcbInfo {
   readonly id: string;
   readonly version: number;
@@ -23,11 +23,11 @@ export interface TcbInfo {
   /** 6 bytes. */
   readonly fmspc: Uint8Array;
   readonly pceId: string;
-  /** In the order of the statement, which is the order they are tried in. */
+  /** The levels in document order, which is the order in which they are matched. */
   readonly tcbLevels: readonly TcbLevel[];
 }
 
-/** Reads the value of `tcbInfo`. Throws `Serde`. */
+/** Parses the value of `tcbInfo`. Throws `Serde`. */
 export function parseTcbInfo(node: JsonNode): TcbInfo {
   const info = new JsonObjectReader(node, "TCB info");
   const read = {
@@ -55,7 +55,7 @@ function readLevel(node: JsonNode, what: string): TcbLevel {
   return { componentSvns, pceSvn: tcb.unsigned("pcesvn", U32), ...readLevelState(level, what) };
 }
 
-/** Date, status and advisories of a level, of platforms and quoting enclaves alike. Throws `Serde`. */
+/** Parses the date, status and advisories of a platform or quoting enclave level. Throws `Serde`. */
 export function readLevelState(
   level: JsonObjectReader,
   what: string,
@@ -69,16 +69,16 @@ export function readLevelState(
 }
 
 /**
- * The first level, in the statement's order, that the platform reaches in every component. Throws `FmspcMismatch` for
- * another family of platforms, `UnsupportedTcbLevel` where it reaches none.
+ * Returns the first level, in document order, that the platform meets in every component. Throws `FmspcMismatch` if the
+ * TCB info is for a different platform family, and `UnsupportedTcbLevel` if the platform meets no level.
  */
 export function tcbLevelOf(info: TcbInfo, platform: PlatformTcb): TcbLevel {
   if (!equalBytes(info.fmspc, platform.fmspc)) {
     throw refusal(
       "FmspcMismatch",
       "TCB info",
-      `one about platforms ${bytesToHex(info.fmspc)}`,
-      `${bytesToHex(platform.fmspc)}, as the PCK certificate says`,
+      `FMSPC ${bytesToHex(info.fmspc)}`,
+      `${bytesToHex(platform.fmspc)} from the PCK certificate`,
     );
   }
   const level = info.tcbLevels.find(
@@ -89,8 +89,8 @@ export function tcbLevelOf(info: TcbInfo, platform: PlatformTcb): TcbLevel {
     throw refusal(
       "UnsupportedTcbLevel",
       "TCB info",
-      `a platform of versions ${platform.componentSvns.join(",")} and PCE ${platform.pceSvn}`,
-      "one that reaches some level",
+      `a platform with component versions ${platform.componentSvns.join(",")} and PCE version ${platform.pceSvn}`,
+      "one that meets a listed TCB level",
     );
   }
   return level;

@@ -22,7 +22,7 @@ const U16_MAX = 0xffff;
 const u16: Shape<number> = mapped(
   u32,
   (value) => {
-    if (value > U16_MAX) throw refuseValue(`is not of 0..${U16_MAX}`);
+    if (value > U16_MAX) throw refuseValue(`must be from 0 to ${U16_MAX}`);
     return value;
   },
   (value) => value,
@@ -44,7 +44,7 @@ const mrSignerShape = struct<Omit<MrSignerIdentity, "kind">>({
   hardeningAdvisories: ["mitigated_hardening_advisories", advisories],
 });
 
-/** How an identity stands in a file (05 section 2.13). */
+/** The schema of an identity in a trusted identities file (05 section 2.13). */
 export const trustedIdentityShape: Shape<TrustedIdentity> = {
   read(value) {
     const names = value instanceof Map ? value : undefined;
@@ -58,10 +58,10 @@ export const trustedIdentityShape: Shape<TrustedIdentity> = {
 
 const releasesShape = record(record(trustedIdentityShape));
 
-/** Enclave names of a network. */
+/** The names of a network's enclaves. */
 export type EnclaveName = "consensus" | "fog-ingest" | "fog-ledger" | "fog-view";
 
-/** Identities of releases: release → enclave name → identity, in the order of the file (05 section 2.13). */
+/** The trusted identities, keyed by release and then by enclave name, in file order (05 section 2.13). */
 export class TrustedIdentities {
   readonly releases: ReadonlyMap<string, ReadonlyMap<string, TrustedIdentity>>;
 
@@ -69,7 +69,7 @@ export class TrustedIdentities {
     this.releases = releases;
   }
 
-  /** The identities of an enclave in all releases. Throws `NoIdentitiesFound`. */
+  /** Returns an enclave's identities from all releases. Throws `NoIdentitiesFound` if there are none. */
   forEnclave(name: EnclaveName | (string & {})): TrustedIdentity[] {
     const found = [...this.releases.values()].flatMap((enclaves) => enclaves.get(name) ?? []);
     if (found.length === 0) {
@@ -77,19 +77,22 @@ export class TrustedIdentities {
         "NoIdentitiesFound",
         "trusted identities",
         `none for enclave ${name}`,
-        "one in some release",
+        "an entry in at least one release",
       );
     }
     return found;
   }
 }
 
-/** Writes a file of trusted identities, in JSON. */
+/** Serializes trusted identities as JSON. */
 export function formatTrustedIdentities({ releases }: Pick<TrustedIdentities, "releases">): string {
   return formatJson(releasesShape.write(releases));
 }
 
-/** Reads a file of trusted identities. Unknown names are an error. Throws `InvalidIdentities`, with the place. */
+/**
+ * Parses a trusted identities file. Unknown fields are rejected. Throws `InvalidIdentities`, with the location of the
+ * error.
+ */
 export function parseTrustedIdentities(
   json: string,
   { name }: Pick<ParseOptions, "name"> = {},

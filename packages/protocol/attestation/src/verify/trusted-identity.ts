@@ -8,19 +8,19 @@ import {
 } from "./advisories.ts";
 import type { ReportBody } from "./report-body.ts";
 
-/** Advisories about the platform that the identity's program or operators have dealt with. */
+/** The platform advisories that the identity's program or operators have mitigated. */
 interface MitigatedAdvisories {
   readonly configAdvisories: readonly string[];
   readonly hardeningAdvisories: readonly string[];
 }
 
-/** One program, by measurement (32 bytes). */
+/** An identity that trusts one program by its 32-byte measurement. */
 export interface MrEnclaveIdentity extends MitigatedAdvisories {
   readonly kind: "mrEnclave";
   readonly mrEnclave: Uint8Array;
 }
 
-/** Every program of a signer (32 bytes) for a product from some version on. */
+/** An identity that trusts every program with a given 32-byte signer, product id and minimum security version. */
 export interface MrSignerIdentity extends MitigatedAdvisories {
   readonly kind: "mrSigner";
   readonly mrSigner: Uint8Array;
@@ -28,12 +28,13 @@ export interface MrSignerIdentity extends MitigatedAdvisories {
   readonly minimumSvn: number;
 }
 
-/** Whom a verifier believes (05 section 2.13). */
+/** An enclave identity that a verifier trusts (05 section 2.13). */
 export type TrustedIdentity = MrEnclaveIdentity | MrSignerIdentity;
 
 /**
- * The first identity that has the body's measurement and allows the platform's state. Throws `NoIdentities` for an
- * empty list, which must never mean "anyone"; `Identity` where no measurement fits; `Advisories` where one does.
+ * Returns the first identity that matches the report's measurement and allows the platform's status. Throws
+ * `NoIdentities` for an empty list, which must never mean "trust anyone". Throws `Identity` if no measurement matches,
+ * and `Advisories` if one matches but does not allow the platform's status.
  */
 export function matchIdentity(
   body: ReportBody,
@@ -41,7 +42,7 @@ export function matchIdentity(
   identities: readonly TrustedIdentity[],
 ): TrustedIdentity {
   if (identities.length === 0) {
-    throw refusal("NoIdentities", "identity", "no identity to compare with", "at least one");
+    throw refusal("NoIdentities", "identity", "no trusted identities", "at least one");
   }
   let closest: AttestationError | undefined;
   for (const identity of identities) {

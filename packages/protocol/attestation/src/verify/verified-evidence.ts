@@ -6,25 +6,31 @@ import type { ReportBody } from "./report-body.ts";
 import type { AttestationRoot } from "./roots.ts";
 import type { TrustedIdentity } from "./trusted-identity.ts";
 
-/** A quote that holds. */
+/** The result of verifying a quote. */
 export interface VerifiedQuote {
   readonly reportBody: ReportBody;
-  /** The first of the trusted identities that matched. */
+  /** The first trusted identity that matched. */
   readonly identity: TrustedIdentity;
-  /** Ids of the advisories that the platform is subject to; the identity allows all. */
+  /** The ids of the advisories that affect the platform. The identity allows all of them. */
   readonly advisories: readonly string[];
   readonly tcbStatus: TcbStatus;
-  /** What kind of root vouched. */
+  /** The kind of root that the quote chains to. */
   readonly trust: AttestationRoot["kind"];
 }
 
-/** Evidence that holds: a quote, and what its report data commits to. */
+/** The result of verifying evidence: the verified quote and the contents that its report data commits to. */
 export interface VerifiedEvidence extends VerifiedQuote {
-  /** Of a report of Intel's attestation service: both halves of the report data, without a nonce. */
+  /**
+   * The contents of the report data. For an IAS report, these are the two halves of the report data, and the nonce is
+   * empty.
+   */
   readonly reportData: EnclaveReportDataContents;
 }
 
-/** What report data begins with (05 section 2.8), 32 bytes. An empty custom identity adds nothing, zeros do. */
+/**
+ * Returns the hash that forms the first 32 bytes of the report data (05 section 2.8). An empty custom identity hashes
+ * differently from an all-zero one.
+ */
 export function reportDataHash({ nonce, key, customIdentity }: EnclaveReportDataContents): Uint8Array {
   return sha256(concat(nonce, key, customIdentity));
 }

@@ -1,4 +1,4 @@
-/** What certificates and revocation lists have in common (RFC 5280). */
+/** Parsers for the fields that certificates and revocation lists share (RFC 5280). */
 import { refusal } from "../error.ts";
 import { DER_TAG, type DerElement, DerReader, dottedOid, readDerSequence } from "./der.ts";
 
@@ -7,31 +7,31 @@ const UTC_TIME = 0x17;
 const GENERALIZED_TIME = 0x18;
 const TIME = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/;
 
-/** Whether the next element is a time. */
+/** Returns whether the next element is a time. */
 export function isTime({ tag }: DerReader): boolean {
   return tag === UTC_TIME || tag === GENERALIZED_TIME;
 }
 
-/** A time to the second, in the one form that RFC 5280 section 4.1.2.5 allows. Throws `Der`. */
+/** Parses a time with one-second precision, in the format that RFC 5280 section 4.1.2.5 requires. Throws `Der`. */
 export function readTime({ tag, content }: DerElement, what: string): Date {
   const written = new TextDecoder().decode(content);
-  // Two digits of a year are of 1950 to 2049.
+  // Two-digit years range from 1950 to 2049.
   const text = tag === UTC_TIME ? `${written < "50" ? "20" : "19"}${written}` : written;
   const parts = TIME.exec(text)?.slice(1) ?? [];
   const [year, month, day, hours, minutes, seconds] = parts;
   const time = new Date(`${year}-${month}-${day}T${hours}:${minutes}:${seconds}Z`);
   const isKind = tag === UTC_TIME || tag === GENERALIZED_TIME;
   if (!isKind || Number.isNaN(time.getTime())) {
-    throw refusal("Der", what, "a time that does not read", "one such as 20491231235959Z");
+    throw refusal("Der", what, "a malformed time", "a value such as 20491231235959Z");
   }
   return time;
 }
 
-/** Reads a BOOLEAN that may be left out where it is false. Throws `Der`. */
+/** Reads an optional BOOLEAN that defaults to false. Throws `Der`. */
 export function readFlag(members: DerReader, what: string): boolean {
   if (members.tag !== BOOLEAN) return false;
   const { content } = members.next();
-  if (content.length !== 1) throw refusal("Der", what, "a truth value of another length", "one octet");
+  if (content.length !== 1) throw refusal("Der", what, "a boolean of the wrong length", "one octet");
   return content[0] !== 0;
 }
 
@@ -65,7 +65,7 @@ const NAME_PARTS: ReadonlyMap<string, string> = new Map([
   ["2.5.4.11", "OU"],
 ]);
 
-/** A name in DER, for people: `CN=…, O=…`. Throws `Der`. */
+/** Formats a DER-encoded name for display, such as `CN=…, O=…`. Throws `Der`. */
 export function nameText(name: Uint8Array, what: string): string {
   const texts: string[] = [];
   const sets = readDerSequence(name, what);
