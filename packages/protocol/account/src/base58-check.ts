@@ -24,7 +24,7 @@ export function decodeBase58Check(code: string): Uint8Array {
   try {
     bytes = base58.decode(code);
   } catch {
-    throw new AccountError("B58", describeForeignCharacter(code));
+    throw new AccountError("B58", describeInvalidCharacter(code));
   }
   if (bytes.length <= CHECKSUM_LENGTH) {
     throw new AccountError(
@@ -47,7 +47,7 @@ export function decodeBase58Check(code: string): Uint8Array {
 }
 
 /** Describes the first invalid character in a code. Codes can be secret, so the message quotes only that character. */
-function describeForeignCharacter(code: string): string {
+function describeInvalidCharacter(code: string): string {
   if (/\u2026|\.\.\./.test(code)) return "the code is truncated with an ellipsis; copy the full code";
   const at = code.search(/[^1-9A-HJ-NP-Za-km-z]/);
   const [character = ""] = code.slice(at);

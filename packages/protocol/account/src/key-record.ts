@@ -142,7 +142,7 @@ export const keyRecordShape: Shape<KeyRecord> = {
   read(value) {
     if (!(value instanceof Map)) return fields.read(value);
     const record = new Map([...value].map(([name, item]) => [NAMES.get(lettersOf(name)) ?? name, item]));
-    if (!record.has(ACCOUNT_INDEX)) refuseMisspeltIndex(record.keys());
+    if (!record.has(ACCOUNT_INDEX)) rejectMisspelledIndex(record.keys());
     return fields.read(record);
   },
   write: fields.write,
@@ -156,7 +156,7 @@ function lettersOf(name: string): string {
  * Throws if a field looks like a misspelled `account_index`. Ignoring it would silently load a different account from
  * the phrase.
  */
-function refuseMisspeltIndex(names: Iterable<string>): void {
+function rejectMisspelledIndex(names: Iterable<string>): void {
   // Exports also contain the account's id and name, which must not count as misspellings.
   const misspelt = [...names].find(
     (name) => /x$/i.test(name) && nearestNames(name, [ACCOUNT_INDEX]).length > 0,

@@ -53,8 +53,8 @@ export function mnemonicSeed(mnemonic: string): Uint8Array {
  */
 export async function deriveMnemonicSeed(mnemonic: string): Promise<Uint8Array> {
   const phrase = normalizeMnemonic(mnemonic);
-  const isOffered = globalThis.crypto?.subtle !== undefined;
-  return isOffered ? mnemonicToSeedWebcrypto(phrase) : mnemonicToSeedSync(phrase);
+  const hasWebCrypto = globalThis.crypto?.subtle !== undefined;
+  return hasWebCrypto ? mnemonicToSeedWebcrypto(phrase) : mnemonicToSeedSync(phrase);
 }
 
 /**

@@ -5,7 +5,7 @@ import { AccountError } from "./error.ts";
 import { accountKeyOfKeyFile, fogOf, type KeyFile, mnemonicKeyFile } from "./key-file.ts";
 import { fieldOf, type KeyRecord, keyRecordShape } from "./key-record.ts";
 import { mnemonicFromEntropy } from "./mnemonic.ts";
-import { isNoPhrase } from "./phrase.ts";
+import { isNotAPhrase } from "./phrase.ts";
 import type { AccountPrivateKeys } from "./slip10.ts";
 
 export interface KeyFileOptions {
@@ -27,10 +27,10 @@ export interface KeyFileOptions {
  * @throws AccountError `Key` if the keys are invalid or do not match the phrase in the same file.
  */
 export function parseKeyFile(text: string, options: KeyFileOptions = {}): KeyFile {
-  const file = text.includes("{") ? readRecord(text, options) : readSecretAlone(text, options);
+  const file = text.includes("{") ? readRecord(text, options) : readPlainSecret(text, options);
   const { accountIndex } = options;
   if (accountIndex !== undefined && file.kind !== "mnemonic") {
-    throw otherAccount(
+    throw accountIndexError(
       "the file has no recovery phrase to derive other accounts from; omit the account index",
     );
   }
@@ -40,15 +40,15 @@ export function parseKeyFile(text: string, options: KeyFileOptions = {}): KeyFil
 /** Matches an account index written next to a phrase, as in YAML or TOML. */
 const ACCOUNT_INDEX = /account[ _-]?index["']?\s*[:=]\s*["']?(\d{1,9})(?!\d)/i;
 
-function readSecretAlone(text: string, { accountIndex: wanted }: KeyFileOptions): KeyFile {
+function readPlainSecret(text: string, { accountIndex: wanted }: KeyFileOptions): KeyFile {
   const hex = withoutBlanks(text);
   if (hex === "") throw new AccountError("Json", "the file is empty");
   if (/^[0-9a-fA-F]{64}$/.test(hex)) return { kind: "rootEntropy", rootEntropy: hexToBytes(hex) };
-  const told = ACCOUNT_INDEX.exec(text)?.[1];
+  const fromFile = ACCOUNT_INDEX.exec(text)?.[1];
   try {
-    return ofPhrase(text, told === undefined ? undefined : Number(told), wanted);
+    return keyFileFromPhrase(text, fromFile === undefined ? undefined : Number(fromFile), wanted);
   } catch (error) {
-    if (!isNoPhrase(error)) throw error;
+    if (!isNotAPhrase(error)) throw error;
     throw new AccountError("Json", "the file is neither a JSON key file nor a recovery phrase");
   }
 }
@@ -73,11 +73,17 @@ function readRecord(text: string, options: KeyFileOptions): KeyFile {
 }
 
 /** Returns the key file for a phrase, using the stored account index or else the requested one. */
-function ofPhrase(mnemonic: string, told: number | undefined, wanted: number | undefined): KeyFile {
-  if (told !== undefined && wanted !== undefined && told !== wanted) {
-    throw otherAccount(`the file is for account ${told} of its phrase, but account ${wanted} was requested`);
+function keyFileFromPhrase(
+  mnemonic: string,
+  fromFile: number | undefined,
+  wanted: number | undefined,
+): KeyFile {
+  if (fromFile !== undefined && wanted !== undefined && fromFile !== wanted) {
+    throw accountIndexError(
+      `the file is for account ${fromFile} of its phrase, but account ${wanted} was requested`,
+    );
   }
-  return mnemonicKeyFile({ mnemonic, accountIndex: told ?? wanted ?? 0 });
+  return mnemonicKeyFile({ mnemonic, accountIndex: fromFile ?? wanted ?? 0 });
 }
 
 /**
@@ -92,7 +98,7 @@ function secretOf(record: KeyRecord, { accountIndex: wanted }: KeyFileOptions): 
   const mnemonic =
     fieldOf(record, "mnemonic") ??
     (entropy !== undefined && version === 2 ? mnemonicFromEntropy(entropy) : undefined);
-  if (mnemonic !== undefined) return ofPhrase(mnemonic, fieldOf(record, "accountIndex"), wanted);
+  if (mnemonic !== undefined) return keyFileFromPhrase(mnemonic, fieldOf(record, "accountIndex"), wanted);
   const rootEntropy = fieldOf(record, "rootEntropy") ?? entropy;
   if (rootEntropy !== undefined) return { kind: "rootEntropy", rootEntropy };
   const keys = privateKeysOf(record);
@@ -121,14 +127,15 @@ function privateKeysOf(record: KeyRecord): AccountPrivateKeys | undefined {
   }
 }
 
-function requireSameKeys(file: KeyFile, told: AccountPrivateKeys | undefined): void {
-  if (told === undefined || file.kind === "privateKeys") return;
-  const made = accountKeyOfKeyFile(file);
-  const isSame = (name: keyof AccountPrivateKeys) => equalBytes(made[name].toBytes(), told[name].toBytes());
+function requireSameKeys(file: KeyFile, fromFile: AccountPrivateKeys | undefined): void {
+  if (fromFile === undefined || file.kind === "privateKeys") return;
+  const derivedKeys = accountKeyOfKeyFile(file);
+  const isSame = (name: keyof AccountPrivateKeys) =>
+    equalBytes(derivedKeys[name].toBytes(), fromFile[name].toBytes());
   if (isSame("viewPrivateKey") && isSame("spendPrivateKey")) return;
   throw new AccountError("Key", "the private keys in the file do not match its recovery phrase or entropy");
 }
 
-function otherAccount(reason: string): AccountError {
+function accountIndexError(reason: string): AccountError {
   return new AccountError("AccountIndex", reason);
 }

@@ -17,7 +17,7 @@ const ABBREVIATION_LENGTH = 4;
 const WORDS: ReadonlySet<string> = new Set(wordlist);
 const PHRASE_LENGTHS: readonly number[] = [12, 15, 18, 21, 24];
 
-const NO_PHRASE =
+const NOT_A_PHRASE =
   "not a recovery phrase: expected 12, 15, 18, 21 or 24 English BIP-39 words with a valid checksum";
 
 export interface Phrase {
@@ -37,7 +37,7 @@ export interface Phrase {
  * @throws AccountError `InvalidMnemonic`
  */
 export function readPhrase(text: string): Phrase {
-  if (text.length > MAX_PHRASE_LENGTH) throw refusal(NO_PHRASE);
+  if (text.length > MAX_PHRASE_LENGTH) throw invalidMnemonic(NOT_A_PHRASE);
   const readings = readingsOf(text).map(expanded);
   for (const words of readings) {
     const entropy = entropyOf(words);
@@ -49,8 +49,8 @@ export function readPhrase(text: string): Phrase {
 }
 
 /** Returns whether `readPhrase` rejected the input as unrelated text, as opposed to a phrase with mistakes. */
-export function isNoPhrase(error: unknown): boolean {
-  return error instanceof AccountError && error.message === NO_PHRASE;
+export function isNotAPhrase(error: unknown): boolean {
+  return error instanceof AccountError && error.message === NOT_A_PHRASE;
 }
 
 function entropyOf(words: readonly string[]): Uint8Array | undefined {
@@ -93,11 +93,11 @@ function withoutLabels(text: string): string {
  */
 function withoutNotes(text: string): string {
   const lines = text.split("\n");
-  const isOfPhrase = (line: string) => {
+  const isPhraseLine = (line: string) => {
     const words = line.match(/\p{L}+/gu) ?? [];
     return words.length === 1 || countUnknown(words) < words.length / 2;
   };
-  return lines.slice(lines.findIndex(isOfPhrase), lines.findLastIndex(isOfPhrase) + 1).join("\n");
+  return lines.slice(lines.findIndex(isPhraseLine), lines.findLastIndex(isPhraseLine) + 1).join("\n");
 }
 
 /** Returns the words in numbered order if every word has a number, and otherwise in the order in which they appear. */
@@ -133,21 +133,23 @@ function countUnknown(words: readonly string[]): number {
 function explain(words: readonly string[]): AccountError {
   const unknown = countUnknown(words);
   // Text with many unknown words is unrelated text, not a phrase with typos.
-  if (words.length < 6 || unknown > words.length / 4) return refusal(NO_PHRASE);
+  if (words.length < 6 || unknown > words.length / 4) return invalidMnemonic(NOT_A_PHRASE);
   if (unknown > 0) {
     const at = words.findIndex((word) => !WORDS.has(word));
     const word = words[at]!;
     const near = likelyWords(words, at);
     const advice = near.length === 0 ? "check it against your backup" : `try ${near.join(" or ")}`;
     const others = unknown === 1 ? "" : `; more unknown words follow (${unknown - 1})`;
-    return refusal(`word ${at + 1} of the phrase, "${word}", is not in the BIP-39 list: ${advice}${others}`);
+    return invalidMnemonic(
+      `word ${at + 1} of the phrase, "${word}", is not in the BIP-39 list: ${advice}${others}`,
+    );
   }
   if (!PHRASE_LENGTHS.includes(words.length)) {
-    return refusal(
+    return invalidMnemonic(
       `the phrase has ${words.length} words, expected 12, 15, 18, 21 or 24: check it against your backup`,
     );
   }
-  return refusal(
+  return invalidMnemonic(
     "all words are in the BIP-39 list, but the phrase's checksum does not match: check for an incorrect word or two swapped words",
   );
 }
@@ -159,6 +161,6 @@ function likelyWords(words: readonly string[], at: number): readonly string[] {
   return (matching.length > 0 ? matching : near).slice(0, 3);
 }
 
-function refusal(message: string): AccountError {
+function invalidMnemonic(message: string): AccountError {
   return new AccountError("InvalidMnemonic", message);
 }

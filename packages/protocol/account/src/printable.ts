@@ -62,7 +62,7 @@ export function decodePrintable(code: string): Printable {
  */
 export function readPrintable(text: string): Printable {
   // Email clients prefix quoted lines with >.
-  const bare = withoutSignsAround(withoutBlanks(text).replaceAll(">", ""));
+  const bare = trimPunctuation(withoutBlanks(text).replaceAll(">", ""));
   if (bare === "") throw new AccountError("InsufficientBytes", "the code is empty");
   if (!/^mob:/i.test(bare)) return decodePrintable(bare);
   let code: string;
@@ -85,7 +85,7 @@ export function addressOfPrintable(text: string): PublicAddress | undefined {
   return content.kind === "paymentRequest" ? content.request.address : undefined;
 }
 
-function withoutSignsAround(text: string): string {
+function trimPunctuation(text: string): string {
   const isSign = (character: string | undefined) =>
     character !== undefined && /[^\p{L}\p{N}]/u.test(character);
   let start = 0;

@@ -135,7 +135,7 @@ export class AttestationError extends CodedError<AttestationErrorCode> {
 }
 
 /** Creates an error whose one-line message states the failed step, the actual value and the expected value. */
-export function refusal(
+export function verificationError(
   code: AttestationErrorCode,
   step: string,
   found: string,

@@ -53,7 +53,7 @@ export function isSessionLost(error: unknown): boolean {
 }
 
 /** Returns whether a response failed to decrypt, which happens if it comes from a different server. */
-function isOfAnotherSession(error: unknown): boolean {
+function isDecryptionFailure(error: unknown): boolean {
   return error instanceof AttestationError && error.code === "Aead";
 }
 
@@ -180,7 +180,7 @@ export class AttestedConnection {
       try {
         return await attempt();
       } catch (error) {
-        if (!isSessionLost(error) && !isOfAnotherSession(error)) throw error;
+        if (!isSessionLost(error) && !isDecryptionFailure(error)) throw error;
         return attempt();
       }
     });

@@ -2,7 +2,7 @@ import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 
 /** The directory of pseudo-files through which Gramine exposes SGX attestation to an enclave (05 section 5.1). */
-export const ATTESTATION_FOLDER = "/dev/attestation";
+export const ATTESTATION_DIRECTORY = "/dev/attestation";
 
 /**
  * Access to Gramine's attestation files by name. Reads and writes are synchronous because the whole process shares one

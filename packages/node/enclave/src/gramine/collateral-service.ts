@@ -9,7 +9,7 @@ const API = "/sgx/certification/v4";
 const ENDS_WITH_API = /\/sgx\/certification\/v\d+$/;
 const TIMEOUT_MS = 20_000;
 /** The maximum response size, in bytes. Intel's revocation lists are a few kilobytes. */
-const MAX_ANSWER = 1 << 20;
+const MAX_RESPONSE_BYTES = 1 << 20;
 
 /** The HTTP statuses of an overloaded or failing service, or of a PCCS that cannot reach Intel's service. */
 const TEMPORARY = new Set([408, 425, 429, 500, 502, 503, 504]);
@@ -65,16 +65,16 @@ export class CollateralService {
    * @throws EnclaveError `Collateral`, with `retryAfterMs` set if a retry may succeed.
    */
   async get(path: string, signal?: AbortSignal): Promise<CollateralAnswer> {
-    const isElsewhere = /^https?:/.test(path);
-    const url = isElsewhere ? path : `${this.#base}/${path}`;
+    const isAbsoluteUrl = /^https?:/.test(path);
+    const url = isAbsoluteUrl ? path : `${this.#base}/${path}`;
     const limit = AbortSignal.timeout(TIMEOUT_MS);
     const ending = signal === undefined ? limit : AbortSignal.any([signal, limit]);
     try {
       const reply: Reply =
-        this.#ca === undefined || isElsewhere || !url.startsWith("https:")
+        this.#ca === undefined || isAbsoluteUrl || !url.startsWith("https:")
           ? await this.#fetch(url, { signal: ending })
-          : await getTrusting(this.#ca, url, ending);
-      if (reply.status !== 200) throw refusal(url, reply);
+          : await getWithCa(this.#ca, url, ending);
+      if (reply.status !== 200) throw statusError(url, reply);
       return { url, headers: reply.headers, body: await limitedBody(url, reply) };
     } catch (cause) {
       if (cause instanceof EnclaveError) throw cause;
@@ -85,7 +85,7 @@ export class CollateralService {
 }
 
 /** Sends a GET request with `node:https`, because `fetch` does not accept custom certificate authorities. */
-function getTrusting(ca: string, url: string, signal: AbortSignal): Promise<Reply> {
+function getWithCa(ca: string, url: string, signal: AbortSignal): Promise<Reply> {
   return new Promise((resolve, reject) => {
     request(url, { ca, signal }, (message) => {
       const get = (name: string): string | null => message.headers[name.toLowerCase()]?.toString() ?? null;
@@ -96,7 +96,7 @@ function getTrusting(ca: string, url: string, signal: AbortSignal): Promise<Repl
   });
 }
 
-function refusal(url: string, { status, headers }: Reply): EnclaveError {
+function statusError(url: string, { status, headers }: Reply): EnclaveError {
   const advice = NOT_REGISTERED.has(status)
     ? "; the service has no data for this platform, so check that the platform is registered with it"
     : "";
@@ -117,7 +117,7 @@ function retryAfter(headers: Reply["headers"]): number {
 }
 
 function unreachable(url: string, cause: unknown): EnclaveError {
-  const { code, text } = innermost(cause);
+  const { code, text } = rootCause(cause);
   if (UNTRUSTED.test(code)) {
     const message = `${url} is not trusted: ${text}; specify the certificate authority that signed its certificate`;
     return new EnclaveError("Collateral", message, { cause });
@@ -131,9 +131,9 @@ function unreachable(url: string, cause: unknown): EnclaveError {
 /**
  * Returns the code and message of the root cause. `fetch` throws a generic error and puts the real reason in `cause`.
  */
-function innermost(error: unknown): { readonly code: string; readonly text: string } {
+function rootCause(error: unknown): { readonly code: string; readonly text: string } {
   if (!(error instanceof Error)) return { code: "", text: "unknown" };
-  if (error.cause instanceof Error) return innermost(error.cause);
+  if (error.cause instanceof Error) return rootCause(error.cause);
   const code = "code" in error ? String(error.code) : "";
   return { code, text: error.message === "" ? code : error.message };
 }
@@ -143,10 +143,10 @@ async function limitedBody(url: string, { body }: Reply): Promise<Uint8Array> {
   let length = 0;
   for await (const chunk of body ?? []) {
     length += chunk.length;
-    if (length > MAX_ANSWER) {
+    if (length > MAX_RESPONSE_BYTES) {
       throw new EnclaveError(
         "Collateral",
-        `cannot fetch collateral from ${url}: the response is longer than ${MAX_ANSWER} bytes`,
+        `cannot fetch collateral from ${url}: the response is longer than ${MAX_RESPONSE_BYTES} bytes`,
       );
     }
     chunks.push(chunk);

@@ -6,7 +6,7 @@ import { HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 /** The path of the bundle inside the enclave. */
 const BUNDLE_PATH = "/enclave/enclave.mjs";
 const NODE_PATH = "/usr/bin/node";
-const LIBRARY_FOLDERS = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu"];
+const LIBRARY_DIRECTORIES = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu"];
 
 /**
  * Without this flag, V8 reserves at least 8 GiB of address space for each WebAssembly memory. Node.js skips the
@@ -16,7 +16,7 @@ const LIBRARY_FOLDERS = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu"];
 const SMALL_WASM_MEMORIES = "--disable-wasm-trap-handler";
 
 /** The minimum enclave size. Node requests about 1.7 GB at startup. */
-const LEAST_SIZE = 2n ** 31n;
+const MIN_SIZE = 2n ** 31n;
 const DEFAULT_SIZE = 2n ** 32n;
 /** The thread slots for the main thread and for the threads of libuv, V8 and Gramine. */
 const BASE_THREADS = 32;
@@ -60,7 +60,7 @@ export interface GramineManifestOptions {
  */
 export function gramineManifest(options: GramineManifestOptions): string {
   const { bundleFile, bundleSha256, productId, securityVersion, nodeFlags = [], workers = 0 } = options;
-  const { node = NODE_PATH, libraryFolders = LIBRARY_FOLDERS, size = DEFAULT_SIZE } = options;
+  const { node = NODE_PATH, libraryFolders = LIBRARY_DIRECTORIES, size = DEFAULT_SIZE } = options;
   const { debug = false, dynamicMemory = false, encryptedFolder } = options;
   requireOptions(options, size);
 
@@ -123,17 +123,17 @@ export function gramineManifest(options: GramineManifestOptions): string {
 function requireOptions(options: GramineManifestOptions, size: bigint): void {
   const { bundleFile, bundleSha256, productId, securityVersion, workers = 0 } = options;
   const isU16 = (value: number) => Number.isInteger(value) && value >= 0 && value <= 0xffff;
-  const refusal =
+  const problem =
     bundleSha256.length !== 32
       ? "the bundle's SHA-256 hash must be 32 bytes"
       : !bundleFile.startsWith("/")
         ? "the bundle path must be absolute"
         : !isU16(productId) || !isU16(securityVersion)
           ? "the product id and security version must be integers from 0 to 65535"
-          : size < LEAST_SIZE || (size & (size - 1n)) !== 0n
+          : size < MIN_SIZE || (size & (size - 1n)) !== 0n
             ? "the enclave size must be a power of two and at least 2 GiB"
             : !Number.isInteger(workers) || workers < 0
               ? "the number of workers must be a non-negative integer"
               : undefined;
-  if (refusal !== undefined) throw new EnclaveError("Bundle", `cannot generate the manifest: ${refusal}`);
+  if (problem !== undefined) throw new EnclaveError("Bundle", `cannot generate the manifest: ${problem}`);
 }

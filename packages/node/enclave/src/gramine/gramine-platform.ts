@@ -2,14 +2,14 @@ import { INTEL_SGX_ROOT, REPORT_BODY_LENGTH } from "@mobilecoin-ts/attestation";
 import { EnclaveError } from "../error.ts";
 import type { EnclavePlatform } from "../trusted/environment.ts";
 import { deriveSealKey } from "../trusted/simulated-enclave-platform.ts";
-import { ATTESTATION_FOLDER, type AttestationFiles, attestationFilesIn } from "./attestation-files.ts";
+import { ATTESTATION_DIRECTORY, type AttestationFiles, attestationFilesIn } from "./attestation-files.ts";
 
 const MR_ENCLAVE_OFFSET = 64;
 const TARGET_INFO_LENGTH = 512;
 const REPORT_DATA_LENGTH = 64;
 const SEAL_KEY_LENGTH = 16;
 /** The minimum length of a quote: its header and report body. */
-const QUOTE_AT_LEAST = 48 + REPORT_BODY_LENGTH;
+const MIN_QUOTE_LENGTH = 48 + REPORT_BODY_LENGTH;
 
 /**
  * Returns the platform for a program that runs under Gramine on SGX, backed by Gramine's attestation files. The whole
@@ -22,7 +22,7 @@ const QUOTE_AT_LEAST = 48 + REPORT_BODY_LENGTH;
  * @throws EnclaveError `StartFailed` if the files do not belong to a DCAP enclave.
  */
 export function gramineEnclavePlatform(
-  files: AttestationFiles = attestationFilesIn(ATTESTATION_FOLDER),
+  files: AttestationFiles = attestationFilesIn(ATTESTATION_DIRECTORY),
 ): EnclavePlatform {
   const kind = attestationType(files);
   if (kind !== "dcap") {
@@ -48,7 +48,7 @@ export function gramineEnclavePlatform(
   return {
     createReport: (reportData) => {
       const body = report(reportData);
-      lastQuote = read(files, "quote", QUOTE_AT_LEAST);
+      lastQuote = read(files, "quote", MIN_QUOTE_LENGTH);
       return body;
     },
     lastQuote: () => lastQuote,
@@ -61,7 +61,7 @@ export function gramineEnclavePlatform(
 }
 
 /** Returns whether this process is a Gramine enclave with DCAP attestation. */
-export function isUnderSgx(files: AttestationFiles = attestationFilesIn(ATTESTATION_FOLDER)): boolean {
+export function isUnderSgx(files: AttestationFiles = attestationFilesIn(ATTESTATION_DIRECTORY)): boolean {
   return attestationType(files) === "dcap";
 }
 
@@ -78,7 +78,7 @@ function read(files: AttestationFiles, name: string, atLeast: number): Uint8Arra
   if (bytes.length < atLeast) {
     throw new EnclaveError(
       "StartFailed",
-      `${ATTESTATION_FOLDER}/${name} has ${bytes.length} bytes, expected at least ${atLeast}: Gramine is not running on SGX`,
+      `${ATTESTATION_DIRECTORY}/${name} has ${bytes.length} bytes, expected at least ${atLeast}: Gramine is not running on SGX`,
     );
   }
   return bytes;

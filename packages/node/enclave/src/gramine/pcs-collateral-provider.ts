@@ -68,13 +68,13 @@ export class PcsCollateralProvider {
 }
 
 /**
- * Returns the certificates in a header that holds URL-encoded PEM. `formerName` is the header's name in API version 3,
+ * Returns the certificates in a header that holds URL-encoded PEM. `legacyName` is the header's name in API version 3,
  * which some caches still use.
  */
-function chainIn({ url, headers }: CollateralAnswer, name: string, formerName = name): Uint8Array[] {
+function chainIn({ url, headers }: CollateralAnswer, name: string, legacyName = name): Uint8Array[] {
   let pem: string;
   try {
-    pem = decodeURIComponent(headers.get(name) ?? headers.get(formerName) ?? "");
+    pem = decodeURIComponent(headers.get(name) ?? headers.get(legacyName) ?? "");
   } catch (cause) {
     throw new EnclaveError("Collateral", `${url} returned a malformed ${name} header`, { cause });
   }

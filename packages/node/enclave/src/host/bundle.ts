@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { build, version } from "esbuild";
 import { EnclaveError } from "../error.ts";
-import { ownFolder } from "./own-folder.ts";
+import { ensurePrivateDirectory } from "./own-folder.ts";
 
 /** A trusted program bundled into one file. A simulated enclave's measurement is derived from the file's hash. */
 export interface EnclaveBundle {
@@ -52,7 +52,7 @@ interface BundleRecord {
 export async function bundleEnclave(entry: string, options: BundleOptions = {}): Promise<EnclaveBundle> {
   const main = resolve(entry);
   const folder = options.folder ?? join(tmpdir(), `mobilecoin-enclaves-${process.getuid?.() ?? 0}`);
-  ownFolder(folder);
+  ensurePrivateDirectory(folder);
   const record = join(folder, `${hashOf(new TextEncoder().encode(main))}.json`);
   const known = bundleOfRecord(folder, readRecord(record));
   if (known !== undefined) return known;
@@ -60,9 +60,9 @@ export async function bundleEnclave(entry: string, options: BundleOptions = {}):
   const { code, sources } = await bundled(main);
   const bundle = hashOf(code);
   const file = fileOf(folder, bundle);
-  writeWhole(file, code);
+  writeAtomically(file, code);
   const inputs = Object.fromEntries(inputFiles(sources).map((path) => [path, hashOfFile(path)]));
-  writeWhole(record, new TextEncoder().encode(JSON.stringify({ key: recordKey(), bundle, inputs })));
+  writeAtomically(record, new TextEncoder().encode(JSON.stringify({ key: recordKey(), bundle, inputs })));
   return { file, sha256: bytesOf(bundle) };
 }
 
@@ -118,7 +118,7 @@ function inputFiles(sources: readonly string[]): string[] {
 }
 
 /** Writes a file atomically. */
-function writeWhole(file: string, bytes: Uint8Array): void {
+function writeAtomically(file: string, bytes: Uint8Array): void {
   const next = `${file}.${randomUUID()}`;
   writeFileSync(next, bytes, { mode: 0o600 });
   renameSync(next, file);

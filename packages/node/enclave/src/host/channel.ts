@@ -10,7 +10,7 @@ import { HOST_CHANNEL_FD, HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts"
 import { PROCESS_LIMITS, THREAD_LIMITS } from "../young-generation.ts";
 
 /** The connection timeout. A multi-gigabyte enclave is slow to load on SGX. */
-const CONNECT_WITHIN_MS = 300_000;
+const CONNECT_TIMEOUT_MS = 300_000;
 
 /** The transport that carries frames to a running enclave. */
 export interface EnclaveChannel {
@@ -72,7 +72,7 @@ export function processChannel(file: string, events: ChannelEvents): EnclaveChan
 export async function loopbackChannel(
   command: readonly [string, ...string[]],
   events: ChannelEvents,
-  connectWithinMs: number = CONNECT_WITHIN_MS,
+  connectWithinMs: number = CONNECT_TIMEOUT_MS,
 ): Promise<EnclaveChannel> {
   const server = createServer();
   await new Promise<void>((resolve, reject) => {

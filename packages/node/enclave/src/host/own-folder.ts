@@ -8,22 +8,22 @@ const OTHERS_MAY_WRITE = 0o022;
  *
  * @throws EnclaveError `Bundle` if the directory is unsafe.
  */
-export function ownFolder(folder: string): void {
+export function ensurePrivateDirectory(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   // Do not follow symbolic links, because any user could have created one in a shared system directory.
   const found = lstatSync(folder);
   const uid = process.getuid?.();
-  const refusal = !found.isDirectory()
+  const problem = !found.isDirectory()
     ? "it is not a directory"
     : uid !== undefined && found.uid !== uid
       ? "it belongs to another user"
       : uid !== undefined && (found.mode & OTHERS_MAY_WRITE) !== 0
         ? "other users can write to it"
         : undefined;
-  if (refusal !== undefined) {
+  if (problem !== undefined) {
     throw new EnclaveError(
       "Bundle",
-      `cannot store bundles in ${folder} because ${refusal}; remove it or specify another directory`,
+      `cannot store bundles in ${folder} because ${problem}; remove it or specify another directory`,
     );
   }
 }

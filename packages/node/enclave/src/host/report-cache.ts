@@ -6,14 +6,14 @@ import { EnclaveError } from "../error.ts";
 const RENEW_AFTER_MS = 18 * 3_600_000;
 
 /** The interval between checks for whether the evidence is due for renewal. */
-const CHECK_EVERY_MS = 1_000;
+const CHECK_INTERVAL_MS = 1_000;
 
 /** The initial retry delay. It doubles after each failure, up to the maximum below. */
-const FIRST_PAUSE_MS = 1_000;
-const LONGEST_PAUSE_MS = 5 * 60_000;
+const INITIAL_BACKOFF_MS = 1_000;
+const MAX_BACKOFF_MS = 5 * 60_000;
 
 /** The longest `Retry-After` delay that is honored. Evidence remains valid for days after it is due for renewal. */
-const LONGEST_RETRY_AFTER_MS = 6 * 3_600_000;
+const MAX_RETRY_AFTER_MS = 6 * 3_600_000;
 
 /** Converts an enclave's report into a quote and the collateral needed to verify it. */
 export interface QuotingProvider {
@@ -60,7 +60,7 @@ export class ReportCache implements AsyncDisposable {
   private constructor(options: ReportCacheOptions) {
     this.#options = options;
     this.#renewedAt = this.#now;
-    this.#timer = setInterval(() => this.check(), CHECK_EVERY_MS);
+    this.#timer = setInterval(() => this.check(), CHECK_INTERVAL_MS);
     this.#timer.unref();
   }
 
@@ -84,7 +84,7 @@ export class ReportCache implements AsyncDisposable {
             cause,
           });
         }
-        const pause = pauseAfter(cause, failures);
+        const pause = retryDelay(cause, failures);
         onFailure?.(cause, pause);
         await sleep(pause, signal);
       }
@@ -109,7 +109,7 @@ export class ReportCache implements AsyncDisposable {
         (error: unknown) => {
           if (this.#closing.signal.aborted) return;
           this.#failures += 1;
-          const pause = pauseAfter(error, this.#failures);
+          const pause = retryDelay(error, this.#failures);
           this.#retryAt = this.#now + pause;
           this.#options.onFailure?.(error, pause);
         },
@@ -154,10 +154,10 @@ export class ReportCache implements AsyncDisposable {
   }
 }
 
-function pauseAfter(error: unknown, failures: number): number {
-  const pause = growingPause(failures, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
-  const asked = error instanceof EnclaveError ? (error.retryAfterMs ?? 0) : 0;
-  return Math.max(pause, Math.min(asked, LONGEST_RETRY_AFTER_MS));
+function retryDelay(error: unknown, failures: number): number {
+  const pause = growingPause(failures, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+  const requestedDelay = error instanceof EnclaveError ? (error.retryAfterMs ?? 0) : 0;
+  return Math.max(pause, Math.min(requestedDelay, MAX_RETRY_AFTER_MS));
 }
 
 async function renew(

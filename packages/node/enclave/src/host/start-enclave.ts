@@ -74,7 +74,7 @@ export interface RunningEnclave<Declaration> extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-interface Waiting {
+interface PendingCall {
   readonly name: string;
   readonly resolve: (payload: Uint8Array) => void;
   readonly reject: (error: EnclaveError) => void;
@@ -114,7 +114,7 @@ function simulationOf(
 class EnclaveHost<Calls extends AnyCalls> {
   readonly #declaration: EnclaveDeclaration<Calls>;
   readonly #options: StartEnclaveOptions;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingCall>();
   #channel: EnclaveChannel | undefined;
   #ready: { readonly resolve: () => void; readonly reject: (error: EnclaveError) => void } | undefined;
   #ended: string | undefined;

@@ -5,7 +5,7 @@ import { type DemoMessage, demoEnclave } from "./demo-declaration.ts";
 const MEASUREMENT_LENGTH = 32;
 const NO_BYTES = new Uint8Array(0);
 
-class Refusal extends Error {
+class DemoError extends Error {
   readonly code = "NotToday";
   readonly data = { day: "Monday", secret: 7 };
 }
@@ -34,7 +34,7 @@ enclaveMain({
       },
       flood: () => withBytes(new Uint8Array(8192)),
       refuse: () => {
-        throw new Refusal("not on this day");
+        throw new DemoError("not on this day");
       },
       stumble: ({ bytes }) => {
         if (bytes.length > 0) Buffer.alloc("1234" as unknown as number);

@@ -39,7 +39,7 @@ function ownCodeOf(error: Error): string | undefined {
 }
 
 /** Handles a call and returns exactly one frame, which holds the result or the failure. */
-export async function answerCall<Calls extends AnyCalls>(
+export async function handleCall<Calls extends AnyCalls>(
   declaration: EnclaveDeclaration<Calls>,
   handlers: EnclaveHandlers<EnclaveDeclaration<Calls>>,
   { id, name, payload }: Frame,
@@ -68,7 +68,7 @@ export async function answerCall<Calls extends AnyCalls>(
 }
 
 /** Handles the host's request for the quote of the latest report. */
-export function answerQuote(platform: EnclavePlatform | undefined, { id }: Frame): Uint8Array {
+export function handleQuoteRequest(platform: EnclavePlatform | undefined, { id }: Frame): Uint8Array {
   const quote = platform?.lastQuote?.();
   if (quote !== undefined) return encodeFrame({ kind: "result", id, name: "", payload: quote });
   const error = new EnclaveError("Evidence", "the enclave has no quote available");

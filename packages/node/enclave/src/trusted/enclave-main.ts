@@ -6,7 +6,7 @@ import { encodeFrame, type Frame } from "../frame.ts";
 import { FrameStream } from "../frame-stream.ts";
 import { gramineEnclavePlatform, isUnderSgx } from "../gramine/gramine-platform.ts";
 import { startSettingsCodec } from "../settings.ts";
-import { answerCall, answerQuote, readFrame, type Send } from "./answer-calls.ts";
+import { handleCall, handleQuoteRequest, readFrame, type Send } from "./answer-calls.ts";
 import type { EnclaveEnvironment, EnclavePlatform, EnclaveTask } from "./environment.ts";
 import { simulatedEnclavePlatform } from "./simulated-enclave-platform.ts";
 import {
@@ -123,9 +123,9 @@ function serveCalls<Calls extends AnyCalls>(
         send(encodeFrame({ kind: "failure", id: 0, name: "", payload: new TextEncoder().encode(text) }));
       });
     }
-    if (frame?.kind === "quote") send(answerQuote(platform, frame));
+    if (frame?.kind === "quote") send(handleQuoteRequest(platform, frame));
     if (frame?.kind === "call" && handlers !== undefined) {
-      void answerCall(declaration, handlers, frame).then(send);
+      void handleCall(declaration, handlers, frame).then(send);
     }
   };
 }

@@ -17,7 +17,7 @@ export type TaskReply =
   | { readonly id: number; readonly output: Uint8Array }
   | { readonly id: number; readonly error: string };
 
-interface Waiting {
+interface PendingTask {
   readonly resolve: (output: Uint8Array) => void;
   readonly reject: (error: EnclaveError) => void;
 }
@@ -44,7 +44,7 @@ export function inlinePool(tasks: ReadonlyMap<string, EnclaveTask>): TaskPool {
 
 interface PoolWorker {
   readonly worker: Worker;
-  readonly waiting: Map<number, Waiting>;
+  readonly waiting: Map<number, PendingTask>;
 }
 
 /**
@@ -62,14 +62,14 @@ export class WorkerPool implements TaskPool {
     this.size = size;
     this.#bundle = bundle;
     this.#workers = Array.from({ length: size }, () => undefined);
-    for (let place = 0; place < size; place++) this.#start(place);
+    for (let slot = 0; slot < size; slot++) this.#start(slot);
   }
 
   run(task: string, input: Uint8Array): Promise<Uint8Array> {
-    const place = this.#leastBusy();
+    const slot = this.#leastBusy();
     // Replace a worker only when there is a task for it. Otherwise, workers that exit immediately would be restarted
     // forever.
-    const { worker, waiting } = this.#workers[place] ?? this.#start(place);
+    const { worker, waiting } = this.#workers[slot] ?? this.#start(slot);
     const request: TaskRequest = { id: this.#next++, task, input };
     return new Promise((resolve, reject) => {
       waiting.set(request.id, { resolve, reject });
@@ -82,23 +82,23 @@ export class WorkerPool implements TaskPool {
     return busy.indexOf(Math.min(...busy));
   }
 
-  #start(place: number): PoolWorker {
+  #start(slot: number): PoolWorker {
     const worker = new Worker(this.#bundle, {
       workerData: TASK_WORKER,
       env: {},
       execArgv: [],
       resourceLimits: THREAD_LIMITS,
     });
-    const waiting = new Map<number, Waiting>();
+    const waiting = new Map<number, PendingTask>();
     const started: PoolWorker = { worker, waiting };
     worker.on("message", (reply: TaskReply) => {
-      const asked = waiting.get(reply.id);
+      const pendingTask = waiting.get(reply.id);
       waiting.delete(reply.id);
-      if ("output" in reply) asked?.resolve(reply.output);
-      else asked?.reject(new EnclaveError("CallFailed", reply.error));
+      if ("output" in reply) pendingTask?.resolve(reply.output);
+      else pendingTask?.reject(new EnclaveError("CallFailed", reply.error));
     });
     const fail = (): void => {
-      if (this.#workers[place] === started) this.#workers[place] = undefined;
+      if (this.#workers[slot] === started) this.#workers[slot] = undefined;
       for (const { reject } of waiting.values()) {
         reject(new EnclaveError("Ended", "an enclave worker thread exited"));
       }
@@ -107,7 +107,7 @@ export class WorkerPool implements TaskPool {
     worker.once("error", fail);
     worker.once("exit", fail);
     worker.unref();
-    this.#workers[place] = started;
+    this.#workers[slot] = started;
     return started;
   }
 }

@@ -39,17 +39,17 @@ export interface LoadDevelopmentAuthorityOptions {
  * (mode 0600). Throws `InvalidTrust` if the file is corrupt or accessible to other users.
  */
 export async function loadOrCreateDevelopmentAuthority(
-  folder: string,
+  directory: string,
   options: LoadDevelopmentAuthorityOptions = {},
 ): Promise<DevelopmentAuthority> {
   const { now = () => new Date(), random } = options;
-  const path = join(folder, DEVELOPMENT_KEY_FILE);
-  await mkdir(folder, { recursive: true });
-  let text = await readIfThere(path);
+  const path = join(directory, DEVELOPMENT_KEY_FILE);
+  await mkdir(directory, { recursive: true });
+  let text = await readIfExists(path);
   if (text === undefined) {
     const made = await createDevelopmentRoot({ now: now(), ...(random === undefined ? {} : { random }) });
     await createOnce(path, formatSecrets(made));
-    text = (await readIfThere(path)) ?? "";
+    text = (await readIfExists(path)) ?? "";
   }
   await requirePrivate(path);
   const secrets = parseSecrets(text);
@@ -61,8 +61,8 @@ export async function loadOrCreateDevelopmentAuthority(
   }
   const authority = new DevelopmentAuthority(secrets);
   const certificate = new X509Certificate(authority.root.der).toString();
-  const certificatePath = join(folder, DEVELOPMENT_CERTIFICATE_FILE);
-  if ((await readIfThere(certificatePath)) !== certificate) await replace(certificatePath, certificate);
+  const certificatePath = join(directory, DEVELOPMENT_CERTIFICATE_FILE);
+  if ((await readIfExists(certificatePath)) !== certificate) await replace(certificatePath, certificate);
   return authority;
 }
 
@@ -140,13 +140,13 @@ export function readDevelopmentAuthority(file: string, now = new Date()): Develo
 
 /** Saves an authority to a directory, replacing any existing one. */
 export async function saveDevelopmentAuthority(
-  folder: string,
+  directory: string,
   authority: DevelopmentAuthority,
 ): Promise<void> {
-  await mkdir(folder, { recursive: true });
-  const path = join(folder, DEVELOPMENT_KEY_FILE);
+  await mkdir(directory, { recursive: true });
+  const path = join(directory, DEVELOPMENT_KEY_FILE);
   await replace(path, formatSecrets(authority), 0o600);
-  await loadOrCreateDevelopmentAuthority(folder);
+  await loadOrCreateDevelopmentAuthority(directory);
 }
 
 /**
@@ -180,7 +180,7 @@ async function requirePrivate(path: string): Promise<void> {
   }
 }
 
-async function readIfThere(path: string): Promise<string | undefined> {
+async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return textOf(await readFile(path)) ?? "";
   } catch (error) {

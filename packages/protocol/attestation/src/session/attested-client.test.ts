@@ -20,7 +20,7 @@ import {
 } from "./evidence-verifier.ts";
 
 const NONE = new Uint8Array(0);
-const refusal = (act: () => unknown, code: string, cause?: object) =>
+const verificationError = (act: () => unknown, code: string, cause?: object) =>
   expect(act).toThrow(
     expect.objectContaining({
       name: "AttestationError",
@@ -78,9 +78,12 @@ test("rejects a handshake with any flipped byte, after which a new handshake suc
       };
       const request = client.authRequest();
       const { response } = server.clientAccept(inRequest ? alter(request) : request);
-      refusal(() => client.processAuthResponse(inRequest ? response : alter(response)), "HandshakeRead");
+      verificationError(
+        () => client.processAuthResponse(inRequest ? response : alter(response)),
+        "HandshakeRead",
+      );
       expect(client.isAttested).toBe(false);
-      refusal(() => client.processAuthResponse(response), "InvalidState");
+      verificationError(() => client.processAuthResponse(response), "InvalidState");
       client.processAuthResponse(server.clientAccept(client.authRequest()).response);
       expect(client.isAttested).toBe(true);
     }),
@@ -91,11 +94,11 @@ test("rejects a handshake with any flipped byte, after which a new handshake suc
 test("rejects messages of the wrong length", () => {
   const client = clientOf();
   const { response } = server.clientAccept(client.authRequest());
-  refusal(() => client.processAuthResponse(response.subarray(0, 31)), "HandshakeRead");
+  verificationError(() => client.processAuthResponse(response.subarray(0, 31)), "HandshakeRead");
   client.authRequest();
-  refusal(() => client.processAuthResponse(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
-  refusal(() => server.clientAccept(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
-  refusal(() => server.clientAccept(new Uint8Array(31)), "HandshakeWrite");
+  verificationError(() => client.processAuthResponse(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
+  verificationError(() => server.clientAccept(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
+  verificationError(() => server.clientAccept(new Uint8Array(31)), "HandshakeWrite");
 });
 
 test("a payload in the request is hashed and otherwise ignored", () => {
@@ -109,19 +112,19 @@ test("a mismatched responder id fails authentication, and the error includes the
   const client = clientOf({}, "node.test:444");
   const { response } = server.clientAccept(client.authRequest());
   const read = () => client.processAuthResponse(response);
-  refusal(read, "HandshakeRead", { code: "Aead" });
+  verificationError(read, "HandshakeRead", { code: "Aead" });
 });
 
 test("session methods require a session", () => {
   const client = clientOf();
-  refusal(() => client.channelId, "InvalidState");
-  refusal(() => client.encrypt(NONE, NONE), "InvalidState");
-  refusal(() => client.processAuthResponse(NONE), "InvalidState");
+  verificationError(() => client.channelId, "InvalidState");
+  verificationError(() => client.encrypt(NONE, NONE), "InvalidState");
+  verificationError(() => client.processAuthResponse(NONE), "InvalidState");
   client.processAuthResponse(server.clientAccept(client.authRequest()).response);
   client.authRequest();
-  refusal(() => client.encrypt(NONE, NONE), "InvalidState");
+  verificationError(() => client.encrypt(NONE, NONE), "InvalidState");
   client.drop();
-  refusal(() => client.processAuthResponse(NONE), "InvalidState");
+  verificationError(() => client.processAuthResponse(NONE), "InvalidState");
   expect(() => new AttestedClient({ responderId: "node.test", verify })).toThrow(
     expect.objectContaining({ code: "InvalidResponderId" }),
   );
@@ -135,7 +138,7 @@ describe("a client rejects", () => {
   ) => {
     const client = clientOf(change);
     const { response } = peer.clientAccept(client.authRequest());
-    refusal(() => client.processAuthResponse(response), "AttestationEvidenceVerification", {
+    verificationError(() => client.processAuthResponse(response), "AttestationEvidenceVerification", {
       name: "AttestationError",
       ...cause,
     });
@@ -178,9 +181,9 @@ describe("a client rejects", () => {
     answer(Uint8Array.of(0x22, 9), "AttestationEvidenceDeserialization"));
 
   test("an empty identity list, and a development root on a production chain", () => {
-    refusal(() => evidenceVerifier({ ...options, identities: [] }), "InvalidTrust");
+    verificationError(() => evidenceVerifier({ ...options, identities: [] }), "InvalidTrust");
     for (const chainId of ["main", "test"]) {
-      refusal(() => evidenceVerifier({ ...options, chainId }), "InvalidTrust");
+      verificationError(() => evidenceVerifier({ ...options, chainId }), "InvalidTrust");
       expect(evidenceVerifier({ ...options, root: INTEL_SGX_ROOT, chainId })).toBeTypeOf("function");
     }
     expect(evidenceVerifier({ ...options, chainId: "local" })).toBeTypeOf("function");
@@ -200,7 +203,7 @@ function answer(payload: Uint8Array, code: string): void {
   });
   impostor.read(client.authRequest());
   const response = impostor.write(payload);
-  refusal(() => client.processAuthResponse(response), code);
+  verificationError(() => client.processAuthResponse(response), code);
   expect(client.isAttested).toBe(false);
-  refusal(() => client.processAuthResponse(response), "InvalidState");
+  verificationError(() => client.processAuthResponse(response), "InvalidState");
 }

@@ -15,7 +15,7 @@ import { AttestedEndpoint, SESSION_LIMITS } from "./attested-endpoint.ts";
 import { encodeInitiatorPayload, encodeResponderPayload } from "./evidence-payload.ts";
 
 const NONE = new Uint8Array(0);
-const refusal = (act: () => unknown, code: string, cause?: object) =>
+const verificationError = (act: () => unknown, code: string, cause?: object) =>
   expect(act).toThrow(
     expect.objectContaining({
       name: "AttestationError",
@@ -44,9 +44,9 @@ describe("an endpoint's own evidence", () => {
   test("is required for a handshake", async () => {
     const endpoint = await bare();
     const code = "NoAttestationEvidenceAvailable";
-    refusal(() => endpoint.evidence(), code);
-    refusal(() => endpoint.clientAccept(clientHandshake().write(NONE)), code);
-    refusal(() => endpoint.peerInit(PEER_ID), code);
+    verificationError(() => endpoint.evidence(), code);
+    verificationError(() => endpoint.clientAccept(clientHandshake().write(NONE)), code);
+    verificationError(() => endpoint.peerInit(PEER_ID), code);
   });
 
   test("is cached once if it is valid and matches a pending report", async () => {
@@ -56,8 +56,8 @@ describe("an endpoint's own evidence", () => {
     endpoint.cacheEvidence(evidence);
     expect(endpoint.evidence()).toEqual(evidence);
     expect(evidence.reportData!.key).toEqual(endpoint.identityKey);
-    refusal(() => endpoint.cacheEvidence(evidence), "InvalidState");
-    refusal(() => endpoint.cacheEvidence({ ...evidence, quote: undefined }), "MissingField");
+    verificationError(() => endpoint.cacheEvidence(evidence), "InvalidState");
+    verificationError(() => endpoint.cacheEvidence({ ...evidence, quote: undefined }), "MissingField");
   });
 
   test("is rejected if it covers a different report, and the old evidence is kept", async () => {
@@ -65,8 +65,8 @@ describe("an endpoint's own evidence", () => {
     const endpoint = await attestedEndpoint();
     const before = endpoint.evidence();
     const [one, two] = [await quoted(endpoint, authority), await quoted(endpoint, authority)];
-    refusal(() => endpoint.cacheEvidence({ ...one, quote: two.quote }), "ReportMismatch");
-    refusal(() => endpoint.cacheEvidence(one), "InvalidState");
+    verificationError(() => endpoint.cacheEvidence({ ...one, quote: two.quote }), "ReportMismatch");
+    verificationError(() => endpoint.cacheEvidence(one), "InvalidState");
     const other = await createDevelopmentRoot({ now: NOW });
     const foreign = await quoted(endpoint, other);
     expect(() => endpoint.cacheEvidence(foreign)).toThrow(
@@ -92,7 +92,7 @@ describe("an endpoint's own evidence", () => {
     const endpoint = await bare();
     const [first, second] = [await quoted(endpoint, authority), await quoted(endpoint, authority)];
     for (let i = 0; i < 63; i++) endpoint.newReport();
-    refusal(() => endpoint.cacheEvidence(first), "InvalidState");
+    verificationError(() => endpoint.cacheEvidence(first), "InvalidState");
     endpoint.cacheEvidence(second);
   });
 
@@ -118,14 +118,17 @@ describe("an endpoint's own evidence", () => {
     expect(endpoint.evidence().reportData!.customIdentity).toEqual(customIdentity);
     expect(endpoint.newReport().contents.customIdentity).toEqual(other);
     const platform = platformOf(await developmentAuthority);
-    refusal(
+    verificationError(
       () =>
         new AttestedEndpoint({ platform, clientResponderId: CLIENT_ID, customIdentity: new Uint8Array(31) }),
       "LengthMismatch",
     );
-    refusal(() => endpoint.setCustomIdentity(new Uint8Array(0)), "LengthMismatch");
-    refusal(() => new AttestedEndpoint({ platform, clientResponderId: "node" }), "InvalidResponderId");
-    refusal(
+    verificationError(() => endpoint.setCustomIdentity(new Uint8Array(0)), "LengthMismatch");
+    verificationError(
+      () => new AttestedEndpoint({ platform, clientResponderId: "node" }),
+      "InvalidResponderId",
+    );
+    verificationError(
       () => new AttestedEndpoint({ platform, clientResponderId: CLIENT_ID, peerResponderId: "node" }),
       "InvalidResponderId",
     );
@@ -146,22 +149,22 @@ describe("clients", () => {
     const { channelId, message } = session();
     const good = message("one");
     const altered = { ...good, data: good.data.map((byte, i) => (i === 0 ? byte ^ 1 : byte)) };
-    refusal(() => a.clientDecrypt(altered), "Aead");
+    verificationError(() => a.clientDecrypt(altered), "Aead");
     expect(a.clientDecrypt(good)).toEqual(utf8("one"));
-    refusal(() => a.clientDecrypt(good), "Aead");
+    verificationError(() => a.clientDecrypt(good), "Aead");
     a.clientDiscard(message("two"));
     expect(a.clientDecrypt(message("three"))).toEqual(utf8("three"));
     a.clientClose(channelId);
-    refusal(() => a.clientDecrypt(message("four")), "NotFound");
-    refusal(() => a.clientEncrypt(channelId, NONE, NONE), "NotFound");
-    refusal(() => a.clientDecrypt({ aad: NONE, channelId: NONE, data: NONE }), "NotFound");
+    verificationError(() => a.clientDecrypt(message("four")), "NotFound");
+    verificationError(() => a.clientEncrypt(channelId, NONE, NONE), "NotFound");
+    verificationError(() => a.clientDecrypt({ aad: NONE, channelId: NONE, data: NONE }), "NotFound");
   });
 
   test("a client session cannot be used as a peer session", () => {
     const { channelId, message } = session();
-    refusal(() => a.peerEncrypt(channelId, NONE, NONE), "NotFound");
-    refusal(() => a.peerDecrypt(message("one")), "NotFound");
-    refusal(() => a.frontendEncrypt(channelId, NONE, NONE), "NotFound");
+    verificationError(() => a.peerEncrypt(channelId, NONE, NONE), "NotFound");
+    verificationError(() => a.peerDecrypt(message("one")), "NotFound");
+    verificationError(() => a.frontendEncrypt(channelId, NONE, NONE), "NotFound");
   });
 });
 
@@ -177,14 +180,14 @@ describe("peers", () => {
       [b, a],
     ] as const) {
       const message = from.peerEncrypt(channelId, utf8("aad"), utf8("hello"));
-      refusal(() => to.peerDecrypt({ ...message, aad: NONE }), "Aead");
+      verificationError(() => to.peerDecrypt({ ...message, aad: NONE }), "Aead");
       expect(to.peerDecrypt(message)).toEqual(utf8("hello"));
-      refusal(() => to.peerDecrypt(message), "Aead");
+      verificationError(() => to.peerDecrypt(message), "Aead");
     }
     a.peerClose(channelId);
     b.peerClose(channelId);
-    refusal(() => a.peerEncrypt(channelId, NONE, NONE), "NotFound");
-    refusal(() => b.peerEncrypt(channelId, NONE, NONE), "NotFound");
+    verificationError(() => a.peerEncrypt(channelId, NONE, NONE), "NotFound");
+    verificationError(() => b.peerEncrypt(channelId, NONE, NONE), "NotFound");
   });
 
   test("rejects a handshake with any flipped byte", () => {
@@ -209,8 +212,11 @@ describe("peers", () => {
             expect(error).toMatchObject({ name: "AttestationError" });
             return;
           }
-          refusal(() => a.peerConnect(PEER_ID, inRequest ? response : alter(response)), "HandshakeRead");
-          refusal(() => a.peerConnect(PEER_ID, response), "InvalidState");
+          verificationError(
+            () => a.peerConnect(PEER_ID, inRequest ? response : alter(response)),
+            "HandshakeRead",
+          );
+          verificationError(() => a.peerConnect(PEER_ID, response), "InvalidState");
         },
       ),
       { numRuns: 40 },
@@ -220,27 +226,27 @@ describe("peers", () => {
   test("a second handshake with the same peer replaces the first", () => {
     const first = b.peerAccept(a.peerInit(PEER_ID));
     const second = b.peerAccept(a.peerInit(PEER_ID));
-    refusal(() => a.peerConnect(PEER_ID, first.response), "HandshakeRead");
-    refusal(() => a.peerConnect(PEER_ID, second.response), "InvalidState");
+    verificationError(() => a.peerConnect(PEER_ID, first.response), "HandshakeRead");
+    verificationError(() => a.peerConnect(PEER_ID, second.response), "InvalidState");
   });
 
   test("responder ids must match, including the configuration digest", () => {
     const { response } = b.peerAccept(a.peerInit("node.test:8443-d2"));
-    refusal(() => a.peerConnect("node.test:8443-d2", response), "HandshakeRead", { code: "Aead" });
-    refusal(() => a.peerInit("node.test"), "InvalidResponderId");
-    refusal(() => a.peerConnect("node.test:1", response), "InvalidState");
+    verificationError(() => a.peerConnect("node.test:8443-d2", response), "HandshakeRead", { code: "Aead" });
+    verificationError(() => a.peerInit("node.test"), "InvalidResponderId");
+    verificationError(() => a.peerConnect("node.test:1", response), "InvalidState");
   });
 
   test("a different program is rejected, regardless of which side initiates", async () => {
     const other = await attestedEndpoint({ platform: platformOf(await developmentAuthority, 2) });
-    refusal(() => other.peerAccept(a.peerInit(PEER_ID)), "AttestationEvidenceVerification");
-    refusal(() => a.peerAccept(other.peerInit(PEER_ID)), "AttestationEvidenceVerification");
+    verificationError(() => other.peerAccept(a.peerInit(PEER_ID)), "AttestationEvidenceVerification");
+    verificationError(() => a.peerAccept(other.peerInit(PEER_ID)), "AttestationEvidenceVerification");
   });
 
   test("the same program under a different root is rejected", async () => {
     const authority = await createDevelopmentRoot({ now: NOW });
     const other = await attestedEndpoint({ authority });
-    refusal(() => other.peerAccept(a.peerInit(PEER_ID)), "AttestationEvidenceVerification");
+    verificationError(() => other.peerAccept(a.peerInit(PEER_ID)), "AttestationEvidenceVerification");
   });
 
   function impostor(role: "initiator" | "responder"): NoiseHandshake {
@@ -249,30 +255,33 @@ describe("peers", () => {
   }
 
   test("a replayed copy of a peer's evidence is rejected", () => {
-    refusal(
+    verificationError(
       () => a.peerAccept(impostor("initiator").write(encodeInitiatorPayload(b.evidence()))),
       "BadRemoteIdentity",
     );
     const responder = impostor("responder");
     responder.read(a.peerInit(PEER_ID));
     const response = responder.write(encodeResponderPayload(b.evidence()));
-    refusal(() => a.peerConnect(PEER_ID, response), "BadRemoteIdentity");
+    verificationError(() => a.peerConnect(PEER_ID, response), "BadRemoteIdentity");
   });
 
   test("payloads in the other side's format are rejected", () => {
     const code = "AttestationEvidenceDeserialization";
-    refusal(() => a.peerAccept(impostor("initiator").write(encodeResponderPayload(b.evidence()))), code);
+    verificationError(
+      () => a.peerAccept(impostor("initiator").write(encodeResponderPayload(b.evidence()))),
+      code,
+    );
     const responder = impostor("responder");
     responder.read(a.peerInit(PEER_ID));
     const response = responder.write(new Uint8Array(0));
-    refusal(() => a.peerConnect(PEER_ID, response), code);
+    verificationError(() => a.peerConnect(PEER_ID, response), code);
   });
 
   test("an endpoint without a peer responder id accepts no peers", async () => {
     const endpoint = await bare();
-    refusal(() => endpoint.peerAccept(a.peerInit(PEER_ID)), "InvalidState");
-    refusal(() => a.peerAccept(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
-    refusal(() => a.peerAccept(new Uint8Array(63)), "HandshakeWrite");
+    verificationError(() => endpoint.peerAccept(a.peerInit(PEER_ID)), "InvalidState");
+    verificationError(() => a.peerAccept(new Uint8Array(64 * 1024 + 1)), "MessageTooLong");
+    verificationError(() => a.peerAccept(new Uint8Array(63)), "HandshakeWrite");
   });
 
   test("the least recently used sessions and handshakes are evicted", () => {
@@ -283,14 +292,14 @@ describe("peers", () => {
     a.peerEncrypt(first, NONE, NONE);
     connect();
     expect(a.peerEncrypt(first, NONE, NONE).channelId).toEqual(first);
-    refusal(() => a.peerEncrypt(second, NONE, NONE), "NotFound");
+    verificationError(() => a.peerEncrypt(second, NONE, NONE), "NotFound");
     // The other side never used the first session.
-    refusal(() => b.peerEncrypt(first, NONE, NONE), "NotFound");
+    verificationError(() => b.peerEncrypt(first, NONE, NONE), "NotFound");
 
     a.peerInit("first:1");
     for (let i = 0; i < SESSION_LIMITS.pendingPeers; i++) a.peerInit(`peer${i}:1`);
-    refusal(() => a.peerConnect("first:1", NONE), "InvalidState");
-    refusal(() => a.peerConnect("peer0:1", NONE), "HandshakeRead");
+    verificationError(() => a.peerConnect("first:1", NONE), "InvalidState");
+    verificationError(() => a.peerConnect("peer0:1", NONE), "HandshakeRead");
   });
 });
 
@@ -307,16 +316,16 @@ describe("routers and stores", () => {
     expect(reply.nonce).toBe(0n);
     expect(router.backendDecrypt(CLIENT_ID, { ...reply, channelId: NONE })).toEqual(utf8("reply"));
     store.frontendClose(channelId);
-    refusal(() => store.frontendDecrypt(query!), "NotFound");
+    verificationError(() => store.frontendDecrypt(query!), "NotFound");
     router.backendClose(CLIENT_ID);
-    refusal(() => router.backendEncrypt(CLIENT_ID, NONE, NONE), "NotFound");
-    refusal(() => router.backendDecrypt(CLIENT_ID, reply), "NotFound");
-    refusal(() => router.backendConnect(CLIENT_ID, response), "InvalidState");
+    verificationError(() => router.backendEncrypt(CLIENT_ID, NONE, NONE), "NotFound");
+    verificationError(() => router.backendDecrypt(CLIENT_ID, reply), "NotFound");
+    verificationError(() => router.backendConnect(CLIENT_ID, response), "InvalidState");
   });
 
   test("a store that runs a different program is rejected", async () => {
     const store = await attestedEndpoint({ platform: platformOf(await developmentAuthority, 2) });
     const { response } = store.frontendAccept(a.backendInit(CLIENT_ID));
-    refusal(() => a.backendConnect(CLIENT_ID, response), "AttestationEvidenceVerification");
+    verificationError(() => a.backendConnect(CLIENT_ID, response), "AttestationEvidenceVerification");
   });
 });

@@ -256,7 +256,7 @@ export class AttestedEndpoint {
       handshake.remoteStaticKey!,
       "the calling peer",
     );
-    return this.#answer(handshake, this.#inboundPeers);
+    return this.#respond(handshake, this.#inboundPeers);
   }
 
   /** Encrypts a message for a peer on an inbound or outbound session. Throws `NotFound` or `ReKeyNeeded`. */
@@ -355,10 +355,10 @@ export class AttestedEndpoint {
   #acceptInto(table: SessionTable, authMessage: Uint8Array): AcceptedHandshake {
     const handshake = this.#responder("NX", this.#clientResponderId);
     readHandshake("HandshakeWrite", authMessage, this.#clientResponderId, () => handshake.read(authMessage));
-    return this.#answer(handshake, table);
+    return this.#respond(handshake, table);
   }
 
-  #answer(handshake: NoiseHandshake, table: SessionTable): AcceptedHandshake {
+  #respond(handshake: NoiseHandshake, table: SessionTable): AcceptedHandshake {
     const response = handshake.write(this.#evidence.current.responderPayload);
     const session = new AttestedSession(handshake.finish());
     table.add(session);

@@ -5,7 +5,7 @@ import { AttestedSession } from "./attested-session.ts";
 import { nonceMessageCodec } from "./messages.ts";
 
 const NONE = new Uint8Array(0);
-const refusal = (act: () => unknown, code: string) =>
+const verificationError = (act: () => unknown, code: string) =>
   expect(act).toThrow(expect.objectContaining({ name: "AttestationError", code }));
 
 function sides(counter = 0n) {
@@ -32,9 +32,9 @@ test("rejects a flipped byte in the ciphertext or aad, and the session remains u
         whole[at % whole.length]! ^= flip;
         const data = Uint8Array.from(whole.slice(0, message.data.length));
         const altered = { ...message, data, aad: Uint8Array.from(whole.slice(message.data.length)) };
-        refusal(() => server.decrypt(altered), "Aead");
+        verificationError(() => server.decrypt(altered), "Aead");
         expect(server.decrypt(message)).toEqual(plaintext);
-        refusal(() => server.decrypt(message), "Aead");
+        verificationError(() => server.decrypt(message), "Aead");
         expect(client.decrypt(server.encrypt(NONE, aad))).toEqual(aad);
       },
     ),
@@ -44,12 +44,12 @@ test("rejects a flipped byte in the ciphertext or aad, and the session remains u
 test("messages must be decrypted in order, without gaps", () => {
   const { client, server } = sides();
   const [one, two] = [client.encrypt(NONE, utf8("1")), client.encrypt(NONE, utf8("2"))];
-  refusal(() => server.decrypt(two), "Aead");
-  refusal(() => server.decrypt({ ...one, data: one.data.subarray(0, 15) }), "Aead");
+  verificationError(() => server.decrypt(two), "Aead");
+  verificationError(() => server.decrypt({ ...one, data: one.data.subarray(0, 15) }), "Aead");
   expect(server.decrypt(one)).toEqual(utf8("1"));
   expect(server.decrypt(two)).toEqual(utf8("2"));
   // A side cannot decrypt its own messages.
-  refusal(() => client.decrypt(one), "Aead");
+  verificationError(() => client.decrypt(one), "Aead");
 });
 
 test("messages with a nonce can be decrypted repeatedly and in any order, and each direction has its own counter", () => {
@@ -66,18 +66,21 @@ test("adopts a message's nonce even if the message is rejected", () => {
   const { client, server } = sides();
   const first = client.encryptWithNonce(NONE, utf8("0"));
   const second = client.encryptWithNonce(NONE, utf8("1"));
-  refusal(() => server.decryptWithNonce({ ...first, nonce: 1n }), "Aead");
+  verificationError(() => server.decryptWithNonce({ ...first, nonce: 1n }), "Aead");
   // The counter is now 1, which is the second message's nonce.
   expect(server.decrypt(second)).toEqual(utf8("1"));
 });
 
 test("never uses the maximum counter value", () => {
   const { client, server } = sides(0xffff_ffff_ffff_ffffn);
-  refusal(() => client.encrypt(NONE, NONE), "ReKeyNeeded");
-  refusal(() => server.decrypt({ aad: NONE, data: new Uint8Array(16) }), "ReKeyNeeded");
+  verificationError(() => client.encrypt(NONE, NONE), "ReKeyNeeded");
+  verificationError(() => server.decrypt({ aad: NONE, data: new Uint8Array(16) }), "ReKeyNeeded");
   const fresh = sides();
   const message = fresh.client.encryptWithNonce(NONE, NONE);
-  refusal(() => fresh.server.decryptWithNonce({ ...message, nonce: 0xffff_ffff_ffff_ffffn }), "ReKeyNeeded");
+  verificationError(
+    () => fresh.server.decryptWithNonce({ ...message, nonce: 0xffff_ffff_ffff_ffffn }),
+    "ReKeyNeeded",
+  );
   expect(fresh.server.decryptWithNonce(message)).toEqual(NONE);
 });
 

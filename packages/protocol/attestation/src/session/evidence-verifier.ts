@@ -14,7 +14,7 @@ import type { VerifiedEvidence } from "../verify/verified-evidence.ts";
 export type EvidenceVerifier = (evidence: AttestationEvidence, staticKey: Uint8Array) => VerifiedEvidence;
 
 /** The chains that hold real funds or mirror one that does. They never accept simulated evidence (05 section 5.2). */
-const CHAINS_OF_HARDWARE: readonly string[] = ["main", "test"];
+const HARDWARE_ONLY_CHAINS: readonly string[] = ["main", "test"];
 
 export interface EvidenceVerifierOptions
   extends Pick<DcapVerificationOptions, "allowDebug" | "crlPolicy" | "strict"> {
@@ -35,7 +35,7 @@ export interface EvidenceVerifierOptions
 
 /** Throws `InvalidTrust` if `root` is a development root and the chain is `main` or `test`. */
 export function requireRootForChain(root: AttestationRoot, chainId: string): void {
-  if (root.kind === "development" && CHAINS_OF_HARDWARE.includes(chainId)) {
+  if (root.kind === "development" && HARDWARE_ONLY_CHAINS.includes(chainId)) {
     throw new AttestationError(
       "InvalidTrust",
       `trust: chain ${chainId} requires Intel's root, but a development root is configured; remove the development root or specify another chain`,

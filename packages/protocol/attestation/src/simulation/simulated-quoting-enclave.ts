@@ -117,7 +117,7 @@ export class SimulatedQuotingEnclave {
       subject: TCB_SIGNER_NAME,
       publicKey: this.#tcbSigner.publicKey,
     });
-    const platforms = this.#issuerOfPlatforms(dates);
+    const platforms = this.#platformIssuer(dates);
     const pckSerial = newSerial(this.#random);
     const pck = platforms.issue({
       ...dates,
@@ -144,7 +144,7 @@ export class SimulatedQuotingEnclave {
    * Returns the issuer of platform certificates. This is an intermediate authority, as in Intel's hierarchy, if the
    * root allows one, and otherwise the root.
    */
-  #issuerOfPlatforms(dates: Pick<CertificateContents, "notBefore" | "notAfter">): PlatformIssuer {
+  #platformIssuer(dates: Pick<CertificateContents, "notBefore" | "notAfter">): PlatformIssuer {
     const authority = this.#authority;
     const { der: root } = authority.root;
     if (!authority.admitsAuthorities) {

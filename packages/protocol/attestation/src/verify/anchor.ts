@@ -1,5 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { type Certificate, parseCertificate } from "./certificate.ts";
 import type { AttestationRoot } from "./roots.ts";
 
@@ -10,7 +10,7 @@ import type { AttestationRoot } from "./roots.ts";
 export function anchorOf(root: AttestationRoot, genuine: AttestationRoot): Certificate {
   const isGenuine = equalBytes(root.der, genuine.der);
   if (isGenuine !== (root.kind === "intel")) {
-    throw refusal(
+    throw verificationError(
       "InvalidTrustAnchor",
       "root",
       isGenuine ? "Intel's root labeled as a development root" : "a different root labeled as Intel's",
@@ -21,10 +21,10 @@ export function anchorOf(root: AttestationRoot, genuine: AttestationRoot): Certi
   try {
     anchor = parseCertificate(root.der, "root");
   } catch (cause) {
-    throw refusal("InvalidTrustAnchor", "root", "no valid certificate", "a DER certificate", cause);
+    throw verificationError("InvalidTrustAnchor", "root", "no valid certificate", "a DER certificate", cause);
   }
   if (!isGenuine && equalBytes(anchor.subject, parseCertificate(genuine.der, "root").subject)) {
-    throw refusal(
+    throw verificationError(
       "InvalidTrustAnchor",
       "root",
       "a development root that uses Intel's name",

@@ -1,7 +1,7 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { DER_TAG, DerReader, dottedOid, readDerSequence, smallInteger, wholeBits } from "./der.ts";
 import { type PublicKey, parsePublicKey, type SignatureAlgorithm, signatureAlgorithm } from "./public-key.ts";
 import { nameText, readExtensions, readFlag, readTime } from "./x509-fields.ts";
@@ -100,9 +100,14 @@ function readCertificate(der: Uint8Array, what: string): Certificate {
   const listed = members.done ? [] : readExtensions(members.next(EXTENSIONS).content, what);
   members.end();
   for (const { oid, isCritical, content } of listed) {
-    if (extensions.has(oid)) throw refusal("Der", what, `extension ${oid} twice`, "one occurrence");
+    if (extensions.has(oid)) throw verificationError("Der", what, `extension ${oid} twice`, "one occurrence");
     if (isCritical && !KNOWN_CRITICAL.has(oid)) {
-      throw refusal("Der", what, `unknown critical extension ${oid}`, "only supported critical extensions");
+      throw verificationError(
+        "Der",
+        what,
+        `unknown critical extension ${oid}`,
+        "only supported critical extensions",
+      );
     }
     extensions.set(oid, content);
   }
@@ -148,7 +153,7 @@ function keyUsageOf(extension: Uint8Array | undefined, what: string): Certificat
 /** Splits the outer SEQUENCE into the signed data, the algorithm and the signature. Throws `Der`. */
 export function openSigned(der: Uint8Array, what: string): Omit<SignedObject, "der" | "issuer"> {
   if (der.length > MAX_DER_BYTES) {
-    throw refusal("Der", what, `${der.length} bytes`, `at most ${MAX_DER_BYTES}`);
+    throw verificationError("Der", what, `${der.length} bytes`, `at most ${MAX_DER_BYTES}`);
   }
   const outer = readDerSequence(der, what);
   const { encoded: signed } = outer.next(DER_TAG.sequence);
@@ -166,6 +171,11 @@ export function requireSameAlgorithm(inside: Uint8Array, der: Uint8Array, what: 
   const outer = readDerSequence(der, what);
   outer.next();
   if (!equalBytes(outer.next().encoded, inside)) {
-    throw refusal("Der", what, "two different signature algorithms", "identical inner and outer algorithms");
+    throw verificationError(
+      "Der",
+      what,
+      "two different signature algorithms",
+      "identical inner and outer algorithms",
+    );
   }
 }

@@ -1,5 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import type { Certificate, SignedObject } from "./certificate.ts";
 import type { RevocationList } from "./crl.ts";
 import { verifySignature } from "./public-key.ts";
@@ -36,7 +36,8 @@ export interface VerifiedChain {
  */
 export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions): VerifiedChain {
   const leaf = chain[0];
-  if (leaf === undefined) throw refusal("GeneralCertificateError", step, "no certificate", "a chain");
+  if (leaf === undefined)
+    throw verificationError("GeneralCertificateError", step, "no certificate", "a chain");
   const path = [leaf];
   const used: RevocationList[] = [];
   let index = 0;
@@ -50,7 +51,7 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
             i > index && mayIssue(candidate, path.length - 1) && isSignedBy(subject, candidate),
         );
     if (!toAnchor && above < 0) {
-      throw refusal(
+      throw verificationError(
         "SignatureVerification",
         step,
         `certificate "${subject.subjectText}" that is not signed by any authority in its chain`,
@@ -61,7 +62,7 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
     used.push(...requireNotRevoked(step, subject, issuer, crls, strict));
     if (toAnchor) break;
     if (path.length > MAX_INTERMEDIATES) {
-      throw refusal(
+      throw verificationError(
         "GeneralCertificateError",
         step,
         `more than ${MAX_INTERMEDIATES} intermediate authorities`,
@@ -79,7 +80,7 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
 export function requireChainDates(step: string, certificates: readonly Certificate[], time: Date): void {
   for (const { subjectText, notBefore, notAfter } of certificates) {
     if (time < notBefore) {
-      throw refusal(
+      throw verificationError(
         "CertificateNotYetValid",
         step,
         `certificate "${subjectText}" valid from ${notBefore.toISOString()}`,
@@ -87,7 +88,7 @@ export function requireChainDates(step: string, certificates: readonly Certifica
       );
     }
     if (time > notAfter) {
-      throw refusal(
+      throw verificationError(
         "CertificateExpired",
         step,
         `certificate "${subjectText}" valid until ${notAfter.toISOString()}`,
@@ -104,7 +105,7 @@ export function requireChainDates(step: string, certificates: readonly Certifica
 export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Date, grace: number): void {
   for (const { thisUpdate, nextUpdate } of crls) {
     if (time < thisUpdate) {
-      throw refusal(
+      throw verificationError(
         "CrlNotYetValid",
         step,
         `a revocation list issued at ${thisUpdate.toISOString()}`,
@@ -112,7 +113,7 @@ export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Dat
       );
     }
     if (nextUpdate !== undefined && time.getTime() >= nextUpdate.getTime() + grace) {
-      throw refusal(
+      throw verificationError(
         "CrlExpired",
         step,
         `a revocation list that expired at ${nextUpdate.toISOString()}`,
@@ -153,7 +154,7 @@ function requireNotRevoked(
   const lists = crls.filter((crl) => equalBytes(crl.issuer, subject.issuer));
   for (const crl of lists) {
     if (issuer.keyUsage?.signsCrls === false || !isSignedBy(crl, issuer)) {
-      throw refusal(
+      throw verificationError(
         "SignatureVerification",
         step,
         `a revocation list from "${issuer.subjectText}" with an invalid signature`,
@@ -161,7 +162,7 @@ function requireNotRevoked(
       );
     }
     if (crl.revoked.has(subject.serial)) {
-      throw refusal(
+      throw verificationError(
         "CertificateRevoked",
         step,
         `revoked certificate "${subject.subjectText}" (serial ${subject.serial})`,
@@ -170,7 +171,7 @@ function requireNotRevoked(
     }
   }
   if (strict && lists.length === 0) {
-    throw refusal(
+    throw verificationError(
       "CrlMissing",
       step,
       `no revocation list from "${issuer.subjectText}"`,
@@ -192,7 +193,7 @@ function requireWholeChain(
     return wanted !== undefined && equalBytes(certificate.der, wanted.der);
   });
   if (!isPrefix) {
-    throw refusal(
+    throw verificationError(
       "NotCanonical",
       step,
       `${chain.length} certificates, some of which are not part of the path`,

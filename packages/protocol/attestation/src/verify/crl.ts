@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { openSigned, requireSameAlgorithm, type SignedObject } from "./certificate.ts";
 import { DER_TAG, readDerSequence } from "./der.ts";
 import { type Extension, isTime, readExtensions, readTime } from "./x509-fields.ts";
@@ -55,7 +55,7 @@ function readRevocationList(der: Uint8Array, what: string): RevocationList {
   // as complete.
   const critical = extensions.find(({ isCritical }) => isCritical);
   if (critical !== undefined)
-    throw refusal("Der", what, `unknown critical extension ${critical.oid}`, "none");
+    throw verificationError("Der", what, `unknown critical extension ${critical.oid}`, "none");
   return {
     der,
     signed,

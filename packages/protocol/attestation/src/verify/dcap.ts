@@ -1,7 +1,7 @@
 import { bytesToHex, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import type { Collateral, DcapEvidence } from "../evidence.ts";
 import { completeDcapEvidence } from "../session/evidence-payload.ts";
 import { anchorOf } from "./anchor.ts";
@@ -75,7 +75,7 @@ export function verifyDcapEvidence(
   const found = verified.reportBody.reportData.subarray(0, 32);
   const wanted = reportDataHash(reportData);
   if (!equalBytes(found, wanted)) {
-    throw refusal(
+    throw verificationError(
       "ReportData",
       "report data",
       bytesToHex(found),
@@ -131,7 +131,12 @@ export function verifyDcapQuote(
 /** Throws `DebugEnclave` for a debug enclave, unless `allowDebug` is true. */
 export function requireProduction(body: ReportBody, allowDebug: boolean): void {
   if (!allowDebug && isDebug(body)) {
-    throw refusal("DebugEnclave", "attributes", "an enclave in debug mode", "one in production mode");
+    throw verificationError(
+      "DebugEnclave",
+      "attributes",
+      "an enclave in debug mode",
+      "one in production mode",
+    );
   }
 }
 
@@ -143,8 +148,8 @@ interface Statements {
 }
 
 /** The size of the cache of parsed collateral. Every quote in a network comes with the same documents. */
-const READ_LIMIT = 16;
-const read = new LruMap<Statements>(READ_LIMIT);
+const COLLATERAL_CACHE_SIZE = 16;
+const read = new LruMap<Statements>(COLLATERAL_CACHE_SIZE);
 
 function statementsOf({ tcbInfo: tcbText, qeIdentity: qeText }: Collateral): Statements {
   const key = `${qeText.length}:${qeText}${tcbText}`;
@@ -183,7 +188,7 @@ class ChainChecks {
     const { path } = this.#verify(step, chain, [this.#rootCrl]);
     const signer = path[0]!;
     if (this.#options.strict !== false && (path.length !== 1 || signer.extensions.has(SGX_EXTENSION))) {
-      throw refusal(
+      throw verificationError(
         "CertificatePurpose",
         step,
         `signer "${signer.subjectText}"`,
@@ -215,23 +220,28 @@ function requireTcbInfo(
   const step = "TCB info";
   requireSignedJson(signed, signer, step);
   if (info.version !== TCB_INFO_VERSION) {
-    throw refusal("TcbInfoVersion", step, `version ${info.version}`, `${TCB_INFO_VERSION}`);
+    throw verificationError("TcbInfoVersion", step, `version ${info.version}`, `${TCB_INFO_VERSION}`);
   }
   if (strict && info.id !== TCB_INFO_ID) {
-    throw refusal("TcbInfoId", step, `id "${info.id}"`, `"${TCB_INFO_ID}"`);
+    throw verificationError("TcbInfoId", step, `id "${info.id}"`, `"${TCB_INFO_ID}"`);
   }
   if (time === undefined) return;
   const from = parseStatementTime(info.issueDate, step);
   const until = parseStatementTime(info.nextUpdate, step);
   if (time < from)
-    throw refusal(
+    throw verificationError(
       "TcbInfoNotYetValid",
       step,
       `an issue date in the future (${info.issueDate})`,
       "a current document",
     );
   if (time >= until)
-    throw refusal("TcbInfoExpired", step, `a document that expired at ${info.nextUpdate}`, "a current one");
+    throw verificationError(
+      "TcbInfoExpired",
+      step,
+      `a document that expired at ${info.nextUpdate}`,
+      "a current one",
+    );
 }
 
 function requireQeIdentity(
@@ -243,15 +253,20 @@ function requireQeIdentity(
   const step = "QE identity";
   requireSignedJson(signed, signer, step);
   if (identity.version !== QE_IDENTITY_VERSION) {
-    throw refusal("QeIdentityVersion", step, `version ${identity.version}`, `${QE_IDENTITY_VERSION}`);
+    throw verificationError(
+      "QeIdentityVersion",
+      step,
+      `version ${identity.version}`,
+      `${QE_IDENTITY_VERSION}`,
+    );
   }
   if (strict && identity.id !== QE_IDENTITY_ID) {
-    throw refusal("QeIdentityId", step, `id "${identity.id}"`, `"${QE_IDENTITY_ID}"`);
+    throw verificationError("QeIdentityId", step, `id "${identity.id}"`, `"${QE_IDENTITY_ID}"`);
   }
   if (time === undefined) return;
   const { issueDate: from, nextUpdate: until } = identity;
   if (time < from) {
-    throw refusal(
+    throw verificationError(
       "QeIdentityNotYetValid",
       step,
       `an issue date in the future (${from.toISOString()})`,
@@ -259,7 +274,7 @@ function requireQeIdentity(
     );
   }
   if (time >= until) {
-    throw refusal(
+    throw verificationError(
       "QeIdentityExpired",
       step,
       `a document that expired at ${until.toISOString()}`,
@@ -270,18 +285,28 @@ function requireQeIdentity(
 
 function requirePlatform(leaf: Certificate, platform: PlatformTcb, info: TcbInfo): void {
   if (leaf.isAuthority) {
-    throw refusal("CertificatePurpose", "PCK chain", "a PCK certificate that is an authority", "a leaf");
+    throw verificationError(
+      "CertificatePurpose",
+      "PCK chain",
+      "a PCK certificate that is an authority",
+      "a leaf",
+    );
   }
   const pceId = platform.pceId === undefined ? "none" : bytesToHex(platform.pceId);
   if (pceId !== info.pceId.toLowerCase()) {
-    throw refusal("PceIdMismatch", "TCB info", `PCE id ${info.pceId}`, `${pceId} from the PCK certificate`);
+    throw verificationError(
+      "PceIdMismatch",
+      "TCB info",
+      `PCE id ${info.pceId}`,
+      `${pceId} from the PCK certificate`,
+    );
   }
 }
 
 function requireQuoteSignatures(quote: Quote, leaf: Certificate): void {
   const { publicKey } = leaf;
   if (publicKey.kind !== "ec" || !verifyP256(publicKey.point, quote.qeReportBytes, quote.qeReportSignature)) {
-    throw refusal(
+    throw verificationError(
       "SignatureVerification",
       "quoting enclave's report",
       "an invalid signature",
@@ -291,7 +316,7 @@ function requireQuoteSignatures(quote: Quote, leaf: Certificate): void {
   const found = quote.qeReportBody.reportData;
   const wanted = concat(sha256(concat(quote.attestationKey, quote.authData)), new Uint8Array(32));
   if (!equalBytes(found, wanted)) {
-    throw refusal(
+    throw verificationError(
       "QeReportData",
       "quoting enclave's report",
       `report data ${bytesToHex(found)}`,
@@ -299,7 +324,7 @@ function requireQuoteSignatures(quote: Quote, leaf: Certificate): void {
     );
   }
   if (!verifyP256(p256Point(quote.attestationKey)!, quote.signedBytes, quote.signature)) {
-    throw refusal(
+    throw verificationError(
       "SignatureVerification",
       "quote",
       "an invalid report signature",

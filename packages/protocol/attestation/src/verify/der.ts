@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 
 /** A DER element: its content, and its full encoding including the tag and length. */
 export interface DerElement {
@@ -88,7 +88,7 @@ export class DerReader {
   }
 
   #malformed(found: string, wanted: string) {
-    return refusal("Der", this.#what, `${found} at byte ${this.#offset}`, wanted);
+    return verificationError("Der", this.#what, `${found} at byte ${this.#offset}`, wanted);
   }
 }
 
@@ -102,7 +102,8 @@ export function readDerSequence(bytes: Uint8Array, what: string): DerReader {
 
 /** Returns the content of a BIT STRING, which must consist of whole octets. */
 export function wholeBits(element: DerElement, what: string): Uint8Array {
-  if (element.content[0] !== 0) throw refusal("Der", what, "a bit string with unused bits", "whole octets");
+  if (element.content[0] !== 0)
+    throw verificationError("Der", what, "a bit string with unused bits", "whole octets");
   return element.content.subarray(1);
 }
 
@@ -112,7 +113,12 @@ export function smallInteger(element: DerElement, what: string): number {
   const shortest = content.length > 0 && (content[0] !== 0 || content.length === 1 || content[1]! >= 0x80);
   const magnitude = content[0] === 0 ? content.subarray(1) : content;
   if (!shortest || content[0]! >= 0x80 || magnitude.length > 4) {
-    throw refusal("Der", what, `integer ${bytesToHex(content.subarray(0, 8))}`, "a value from 0 to 2^32-1");
+    throw verificationError(
+      "Der",
+      what,
+      `integer ${bytesToHex(content.subarray(0, 8))}`,
+      "a value from 0 to 2^32-1",
+    );
   }
   return magnitude.reduce((sum, octet) => sum * 256 + octet, 0);
 }
@@ -124,7 +130,12 @@ export function dottedOid(element: DerElement, what: string): string {
   for (const octet of element.content) {
     arc = arc * 128 + (octet & 0x7f);
     if (arc > 0xffff_ffff)
-      throw refusal("Der", what, "an object identifier with an oversized arc", "arcs of at most 32 bits");
+      throw verificationError(
+        "Der",
+        what,
+        "an object identifier with an oversized arc",
+        "arcs of at most 32 bits",
+      );
     if (octet < 0x80) {
       arcs.push(arc);
       arc = 0;
@@ -132,7 +143,7 @@ export function dottedOid(element: DerElement, what: string): string {
   }
   const [first, ...rest] = arcs;
   if (first === undefined || (element.content.at(-1) ?? 0x80) >= 0x80) {
-    throw refusal("Der", what, "a truncated object identifier", "a complete one");
+    throw verificationError("Der", what, "a truncated object identifier", "a complete one");
   }
   const top = Math.min(2, Math.floor(first / 40));
   return [top, first - top * 40, ...rest].join(".");

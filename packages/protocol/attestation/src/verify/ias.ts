@@ -1,6 +1,6 @@
 import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { base64 } from "@scure/base";
-import { AttestationError, refusal } from "../error.ts";
+import { AttestationError, verificationError } from "../error.ts";
 import type { VerificationReport } from "../evidence.ts";
 import type { Advisories, TcbStatus } from "./advisories.ts";
 import { anchorOf } from "./anchor.ts";
@@ -142,13 +142,18 @@ export function verifyIasReport(
 export function iasAdvisories({ quoteStatus, advisoryIds }: IasReportBody): Advisories {
   const status = ACCEPTABLE[quoteStatus];
   if (status === undefined) {
-    throw refusal("QuoteStatus", STEP, `quote status ${quoteStatus}`, Object.keys(ACCEPTABLE).join(" or "));
+    throw verificationError(
+      "QuoteStatus",
+      STEP,
+      `quote status ${quoteStatus}`,
+      Object.keys(ACCEPTABLE).join(" or "),
+    );
   }
   return { ids: advisoryIds, status };
 }
 
 function requireIasSignature(report: VerificationReport, anchor: Certificate, strict: boolean): void {
-  if (report.chain.length === 0) throw refusal("NoChain", STEP, "no certificates", "a chain");
+  if (report.chain.length === 0) throw verificationError("NoChain", STEP, "no certificates", "a chain");
   const chain = report.chain.slice(0, MAX_CERTIFICATES).flatMap((der) => {
     try {
       return [parseCertificate(der, "report's certificate")];
@@ -172,7 +177,7 @@ function requireIasSignature(report: VerificationReport, anchor: Certificate, st
       leadsTo(anchor, certificate, chain, strict),
   );
   if (!isTrusted) {
-    throw refusal(
+    throw verificationError(
       "BadSignature",
       STEP,
       "no signing certificate that chains to the root",
@@ -220,16 +225,17 @@ function readBody(node: JsonNode): IasReportBody {
   const status = body.string("isvEnclaveQuoteStatus");
   const quoteStatus = IAS_QUOTE_STATUSES.find((known) => known === status);
   if (quoteStatus === undefined) {
-    throw refusal("Parse", STEP, `quote status "${status.slice(0, 40)}"`, "a known one");
+    throw verificationError("Parse", STEP, `quote status "${status.slice(0, 40)}"`, "a known one");
   }
   const version = body.required("version");
-  if (version.kind !== "number") throw refusal("Parse", `${STEP}, version`, version.kind, "a number");
+  if (version.kind !== "number")
+    throw verificationError("Parse", `${STEP}, version`, version.kind, "a number");
   const optionalText = (name: string) => (body.optional(name) === undefined ? undefined : body.string(name));
   const needed = (name: string, statuses: readonly IasQuoteStatus[]) =>
     statuses.includes(quoteStatus) ? body.string(name) : optionalText(name);
   const platformInfoBlob = needed("platformInfoBlob", NEEDS_PLATFORM_INFO);
   if (platformInfoBlob !== undefined && !/^(?:[0-9a-fA-F]{2})*$/.test(platformInfoBlob)) {
-    throw refusal("Parse", `${STEP}, platformInfoBlob`, "an invalid string", "hex");
+    throw verificationError("Parse", `${STEP}, platformInfoBlob`, "an invalid string", "hex");
   }
   return {
     id: body.string("id"),
@@ -250,10 +256,15 @@ function quoteBytes(text: string): Uint8Array {
   try {
     bytes = base64.decode(text);
   } catch (cause) {
-    throw refusal("Parse", `${STEP}, isvEnclaveQuoteBody`, "an invalid string", "base64", cause);
+    throw verificationError("Parse", `${STEP}, isvEnclaveQuoteBody`, "an invalid string", "base64", cause);
   }
   if (bytes.length !== EPID_QUOTE_LENGTH) {
-    throw refusal("Parse", `${STEP}, isvEnclaveQuoteBody`, `${bytes.length} bytes`, `${EPID_QUOTE_LENGTH}`);
+    throw verificationError(
+      "Parse",
+      `${STEP}, isvEnclaveQuoteBody`,
+      `${bytes.length} bytes`,
+      `${EPID_QUOTE_LENGTH}`,
+    );
   }
   return bytes;
 }
@@ -261,7 +272,12 @@ function quoteBytes(text: string): Uint8Array {
 /** Parses an EPID quote, with or without its signature (IAS reports omit it). Throws `InputLength`. */
 export function parseEpidQuote(bytes: Uint8Array): EpidQuote {
   if (bytes.length < EPID_QUOTE_LENGTH) {
-    throw refusal("InputLength", "EPID quote", `${bytes.length} bytes`, `${EPID_QUOTE_LENGTH} or more`);
+    throw verificationError(
+      "InputLength",
+      "EPID quote",
+      `${bytes.length} bytes`,
+      `${EPID_QUOTE_LENGTH} or more`,
+    );
   }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   return {

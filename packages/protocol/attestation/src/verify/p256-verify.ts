@@ -22,20 +22,20 @@ export const portableP256: VerifyP256 = (point, message, signature) => {
 const SPKI_PREFIX = hexToBytes("3059301306072a8648ce3d020106082a8648ce3d030107034200");
 
 /** The size of the cache of parsed keys. Most keys are used repeatedly. */
-const MAX_READ_KEYS = 256;
+const KEY_CACHE_SIZE = 256;
 
 /** Returns a faster verifier based on OpenSSL in Node.js, or undefined in browsers. */
 export function nativeP256(): VerifyP256 | undefined {
   const native = globalThis.process?.getBuiltinModule?.("node:crypto");
   if (native === undefined) return undefined;
-  const readKeys = new LruMap<ReturnType<typeof native.createPublicKey>>(MAX_READ_KEYS);
+  const keyCache = new LruMap<ReturnType<typeof native.createPublicKey>>(KEY_CACHE_SIZE);
   const keyOf = (point: Uint8Array) => {
     const label = bytesToHex(point);
-    const known = readKeys.get(label);
+    const known = keyCache.get(label);
     if (known !== undefined) return known;
     const der = globalThis.Buffer.from(concat(SPKI_PREFIX, point));
     const key = native.createPublicKey({ key: der, format: "der", type: "spki" });
-    readKeys.set(label, key);
+    keyCache.set(label, key);
     return key;
   };
   return (point, message, signature) => {

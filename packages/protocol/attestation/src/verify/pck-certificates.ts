@@ -1,5 +1,5 @@
 import { base64 } from "@scure/base";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { type Certificate, parseCertificate } from "./certificate.ts";
 import { DER_TAG, DerReader, dottedOid, readDerSequence, smallInteger } from "./der.ts";
 import type { Quote } from "./quote.ts";
@@ -34,7 +34,7 @@ export interface PlatformTcb {
 export function pckChainOf(quote: Quote, strict: boolean): Certificate[] {
   const step = "quote's certificates";
   if (quote.certificationDataType !== PEM_CHAIN) {
-    throw refusal(
+    throw verificationError(
       "UnsupportedQuoteCertificationData",
       step,
       `certification data of type ${quote.certificationDataType}`,
@@ -45,17 +45,22 @@ export function pckChainOf(quote: Quote, strict: boolean): Certificate[] {
   const text = raw.replace(/\0+$/, "");
   const blocks = [...text.matchAll(PEM_BLOCK)].map((match) => match[1]!.replace(/\s+/g, ""));
   if (blocks.length === 0 || blocks.length > MAX_CERTIFICATES) {
-    throw refusal("Der", step, `${blocks.length} certificates`, `1 to ${MAX_CERTIFICATES}`);
+    throw verificationError("Der", step, `${blocks.length} certificates`, `1 to ${MAX_CERTIFICATES}`);
   }
   const ders = blocks.map((block) => {
     try {
       return base64.decode(block);
     } catch (cause) {
-      throw refusal("Der", step, "an invalid PEM block", "base64", cause);
+      throw verificationError("Der", step, "an invalid PEM block", "base64", cause);
     }
   });
   if (strict && (ders.map(pem).join("") !== text || raw.length > text.length + 1)) {
-    throw refusal("NotCanonical", step, "non-canonical PEM", "64-character lines and no extra bytes");
+    throw verificationError(
+      "NotCanonical",
+      step,
+      "non-canonical PEM",
+      "64-character lines and no extra bytes",
+    );
   }
   return ders.map((der) => parseCertificate(der, step));
 }
@@ -73,19 +78,26 @@ export function platformTcbOf(leaf: Certificate): PlatformTcb {
   const fmspc = values.get(`${SGX_EXTENSION}.4`);
   if (fmspc === undefined) throw missing(`${SGX_EXTENSION}.4`);
   if (fmspc.tag !== DER_TAG.octetString)
-    throw refusal("Der", STEP, "an FMSPC of the wrong type", "an octet string");
+    throw verificationError("Der", STEP, "an FMSPC of the wrong type", "an octet string");
   if (fmspc.content.length !== FMSPC_LENGTH) {
-    throw refusal("FmspcSize", STEP, `an FMSPC of ${fmspc.content.length} bytes`, `${FMSPC_LENGTH}`);
+    throw verificationError(
+      "FmspcSize",
+      STEP,
+      `an FMSPC of ${fmspc.content.length} bytes`,
+      `${FMSPC_LENGTH}`,
+    );
   }
   const tcb = values.get(`${SGX_EXTENSION}.2`);
   if (tcb === undefined) throw missing(`${SGX_EXTENSION}.2`);
-  if (tcb.tag !== DER_TAG.sequence) throw refusal("Der", STEP, "a TCB of the wrong type", "a sequence");
+  if (tcb.tag !== DER_TAG.sequence)
+    throw verificationError("Der", STEP, "a TCB of the wrong type", "a sequence");
   const versions = valuesOf(new DerReader(tcb.content, STEP));
   const version = (index: number) => {
     const oid = `${SGX_EXTENSION}.2.${index}`;
     const value = versions.get(oid);
     if (value === undefined) throw missing(oid);
-    if (value.tag !== DER_TAG.integer) throw refusal("Der", STEP, `${oid} with the wrong type`, "an integer");
+    if (value.tag !== DER_TAG.integer)
+      throw verificationError("Der", STEP, `${oid} with the wrong type`, "an integer");
     return smallInteger(value, STEP);
   };
   const pceSvn = version(TCB_COMPONENTS + 1);
@@ -112,5 +124,5 @@ function valuesOf(pairs: DerReader): Map<string, ReturnType<DerReader["next"]>> 
 }
 
 function missing(oid: string) {
-  return refusal("MissingSgxExtension", STEP, `no value for ${oid}`, "a complete SGX extension");
+  return verificationError("MissingSgxExtension", STEP, `no value for ${oid}`, "a complete SGX extension");
 }

@@ -1,5 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { type Certificate, parseCertificate } from "./certificate.ts";
 import { isSignedBy, requireChainDates } from "./chain.ts";
 
@@ -32,12 +32,12 @@ export function verifyPinnedChain(
   { pinnedKeys, time }: PinnedChainOptions,
 ): Certificate[] {
   if (chain.length > MAX_CERTIFICATES) {
-    throw refusal("NotPinned", STEP, `${chain.length} certificates`, `at most ${MAX_CERTIFICATES}`);
+    throw verificationError("NotPinned", STEP, `${chain.length} certificates`, `at most ${MAX_CERTIFICATES}`);
   }
   const certificates = chain.map((der) => parseCertificate(der, STEP));
   const pinned = certificates.findIndex(({ spki }) => pinnedKeys.some((key) => equalBytes(key, spki)));
   if (pinned < 0) {
-    throw refusal(
+    throw verificationError(
       "NotPinned",
       STEP,
       `${chain.length} certificates without a pinned key`,
@@ -49,7 +49,7 @@ export function verifyPinnedChain(
     const mayIssue = issuer.isAuthority && issuer.keyUsage?.signsCertificates !== false;
     const hasRoom = issuer.pathLength === undefined || issuer.pathLength >= i;
     if (!mayIssue || !hasRoom || !isSignedBy(certificates[i]!, issuer)) {
-      throw refusal(
+      throw verificationError(
         "SignatureVerification",
         STEP,
         `certificate "${certificates[i]!.subjectText}" not signed by "${issuer.subjectText}"`,

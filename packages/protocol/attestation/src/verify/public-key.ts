@@ -71,19 +71,19 @@ export function parsePublicKey(spki: Uint8Array, what: string): PublicKey {
  * The size of the cache of verified signatures, which is keyed by a hash of all inputs. The same chains and collateral
  * are verified repeatedly.
  */
-const HELD_LIMIT = 1024;
-const held = new LruMap<true>(HELD_LIMIT);
+const VERIFIED_CACHE_SIZE = 1024;
+const verifiedSignatures = new LruMap<true>(VERIFIED_CACHE_SIZE);
 
-function holdsAgain(
+function verifyCached(
   parts: readonly [scheme: string, key: Uint8Array, message: Uint8Array, signature: Uint8Array],
   check: () => boolean,
 ): boolean {
   const [scheme, key, message, signature] = parts;
   const label = bytesToHex(sha256(concat(sha256(utf8(scheme)), sha256(key), sha256(message), signature)));
-  if (held.get(label) === true) return true;
-  const holds = check();
-  if (holds) held.set(label, true);
-  return holds;
+  if (verifiedSignatures.get(label) === true) return true;
+  const isValid = check();
+  if (isValid) verifiedSignatures.set(label, true);
+  return isValid;
 }
 
 /**
@@ -97,7 +97,7 @@ export function verifySignature(
   message: Uint8Array,
   signature: Uint8Array,
 ): boolean {
-  return holdsAgain([`${scheme} ${hash}`, spki, message, signature], () => {
+  return verifyCached([`${scheme} ${hash}`, spki, message, signature], () => {
     if (key.kind === "rsa" && scheme === "rsa") return verifyRsaPkcs1(key, hash, message, signature);
     if (key.kind !== "ec" || scheme !== "ecdsa") return false;
     return verifyEcdsa(key, hash, message, signature);
@@ -106,7 +106,7 @@ export function verifySignature(
 
 /** Returns whether `r ‖ s` (64 bytes) is a valid P-256 signature of the message's SHA-256 hash. */
 export function verifyP256(point: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
-  return holdsAgain(["P-256", point, message, signature], () =>
+  return verifyCached(["P-256", point, message, signature], () =>
     verifyP256Signature(point, message, signature),
   );
 }

@@ -1,5 +1,5 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { type Advisories, describeAdvisories } from "./advisories.ts";
 import type { Quote } from "./quote.ts";
 import { parseStatementTime } from "./signed-json.ts";
@@ -63,8 +63,8 @@ export function qeLevelOf(identity: QeIdentity, isvSvn: number): QeLevel | undef
 export function requireQeReport(quote: Quote, identity: QeIdentity): void {
   const step = "quoting enclave's report";
   const { qeReportBody: body, qeReportBytes: bytes } = quote;
-  const demand = (holds: boolean, found: string, wanted: string) => {
-    if (!holds) throw refusal("QeReport", step, found, wanted);
+  const demand = (isValid: boolean, found: string, wanted: string) => {
+    if (!isValid) throw verificationError("QeReport", step, found, wanted);
   };
   demand(
     equalBytes(body.mrSigner, identity.mrSigner),

@@ -1,5 +1,5 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { areP256Scalars, p256Point } from "./public-key.ts";
 import { parseReportBody, REPORT_BODY_LENGTH, type ReportBody } from "./report-body.ts";
 
@@ -55,17 +55,23 @@ const INTEL_VENDOR_ID = hexToBytes("939a7233f79c4ca9940a0db3957f0607");
  */
 export function parseQuote(bytes: Uint8Array): Quote {
   if (bytes.length < MIN_LENGTH || bytes.length > MAX_LENGTH) {
-    throw refusal("InputLength", STEP, `${bytes.length} bytes`, `${MIN_LENGTH} to ${MAX_LENGTH}`);
+    throw verificationError("InputLength", STEP, `${bytes.length} bytes`, `${MIN_LENGTH} to ${MAX_LENGTH}`);
   }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const version = view.getUint16(0, true);
-  if (version !== QUOTE_VERSION) throw refusal("Version", STEP, `version ${version}`, `${QUOTE_VERSION}`);
+  if (version !== QUOTE_VERSION)
+    throw verificationError("Version", STEP, `version ${version}`, `${QUOTE_VERSION}`);
   const authLength = view.getUint16(AUTH_DATA - 2, true);
   const certification = AUTH_DATA + authLength;
   const dataLength = certification + 6 <= bytes.length ? view.getUint32(certification + 2, true) : 0;
   const end = certification + 6 + dataLength;
   if (end > bytes.length) {
-    throw refusal("InputLength", STEP, `${bytes.length} bytes`, `${end} according to its length fields`);
+    throw verificationError(
+      "InputLength",
+      STEP,
+      `${bytes.length} bytes`,
+      `${end} according to its length fields`,
+    );
   }
   const signature = bytes.slice(SIGNATURE_DATA, SIGNATURE_DATA + 64);
   const attestationKey = bytes.slice(SIGNATURE_DATA + 64, QE_REPORT);
@@ -73,12 +79,12 @@ export function parseQuote(bytes: Uint8Array): Quote {
   const qeReportSignature = bytes.slice(QE_REPORT + REPORT_BODY_LENGTH, AUTH_DATA - 2);
   requireScalars(signature, "the report's signature");
   if (p256Point(attestationKey) === undefined) {
-    throw refusal("Ecdsa", STEP, "an attestation key that is not on the curve", "a P-256 point");
+    throw verificationError("Ecdsa", STEP, "an attestation key that is not on the curve", "a P-256 point");
   }
   requireScalars(qeReportSignature, "the quoting enclave's signature");
   const certificationDataType = view.getUint16(certification, true);
   if (certificationDataType < 1 || certificationDataType > LAST_CERTIFICATION_TYPE) {
-    throw refusal(
+    throw verificationError(
       "CertificationDataType",
       STEP,
       `certification data of type ${certificationDataType}`,
@@ -113,7 +119,7 @@ export function parseQuote(bytes: Uint8Array): Quote {
  */
 export function requireCanonicalQuote(quote: Quote): void {
   if (quote.attestationKeyType !== ECDSA_P256) {
-    throw refusal(
+    throw verificationError(
       "AttestationKeyType",
       STEP,
       `attestation key type ${quote.attestationKeyType}`,
@@ -122,19 +128,29 @@ export function requireCanonicalQuote(quote: Quote): void {
   }
   const vendor = bytesToHex(quote.qeVendorId);
   if (vendor !== bytesToHex(INTEL_VENDOR_ID)) {
-    throw refusal("QeVendorId", STEP, `quoting enclave vendor ${vendor}`, bytesToHex(INTEL_VENDOR_ID));
+    throw verificationError(
+      "QeVendorId",
+      STEP,
+      `quoting enclave vendor ${vendor}`,
+      bytesToHex(INTEL_VENDOR_ID),
+    );
   }
   const length = MIN_LENGTH - SIGNATURE_DATA + quote.authData.length + quote.certificationData.length;
   if (quote.signatureDataLength !== length) {
-    throw refusal("NotCanonical", STEP, `signature data length ${quote.signatureDataLength}`, `${length}`);
+    throw verificationError(
+      "NotCanonical",
+      STEP,
+      `signature data length ${quote.signatureDataLength}`,
+      `${length}`,
+    );
   }
   if (quote.trailingBytes !== 0) {
-    throw refusal("NotCanonical", STEP, `${quote.trailingBytes} trailing bytes`, "none");
+    throw verificationError("NotCanonical", STEP, `${quote.trailingBytes} trailing bytes`, "none");
   }
 }
 
 function requireScalars(signature: Uint8Array, what: string): void {
   if (!areP256Scalars(signature)) {
-    throw refusal("Ecdsa", STEP, `an out-of-range value in ${what}`, "r and s from 1 to n-1");
+    throw verificationError("Ecdsa", STEP, `an out-of-range value in ${what}`, "r and s from 1 to n-1");
   }
 }

@@ -1,4 +1,4 @@
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 
 /** The length of an SGX report body, in bytes. */
 export const REPORT_BODY_LENGTH = 384;
@@ -49,7 +49,7 @@ const OFFSET = {
 /** Parses a 384-byte report body, ignoring its reserved fields. Throws `InputLength`. */
 export function parseReportBody(bytes: Uint8Array): ReportBody {
   if (bytes.length !== REPORT_BODY_LENGTH) {
-    throw refusal("InputLength", "report body", `${bytes.length} bytes`, `${REPORT_BODY_LENGTH}`);
+    throw verificationError("InputLength", "report body", `${bytes.length} bytes`, `${REPORT_BODY_LENGTH}`);
   }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const cut = (offset: number, length: number) => bytes.slice(offset, offset + length);
@@ -80,7 +80,7 @@ export function encodeReportBody(fields: Partial<ReportBody>): Uint8Array {
   const put = (name: keyof typeof OFFSET, bytes: Uint8Array | undefined, length: number) => {
     if (bytes === undefined) return;
     if (bytes.length !== length) {
-      throw refusal("InputLength", `report body, ${name}`, `${bytes.length} bytes`, `${length}`);
+      throw verificationError("InputLength", `report body, ${name}`, `${bytes.length} bytes`, `${length}`);
     }
     out.set(bytes, OFFSET[name]);
   };

@@ -1,5 +1,5 @@
 import { hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import type { Certificate } from "./certificate.ts";
 import { areP256Scalars, verifyP256 } from "./public-key.ts";
 import { type JsonNode, JsonObjectReader, parseStrictJson } from "./strict-json.ts";
@@ -28,7 +28,7 @@ export function requireSignedJson(statement: SignedJson, signer: Certificate, st
   const { signature, rawMember } = statement;
   const bytes = /^(?:[0-9a-fA-F]{2})*$/.test(signature) ? hexToBytes(signature) : undefined;
   if (bytes === undefined || !areP256Scalars(bytes)) {
-    throw refusal(
+    throw verificationError(
       "SignatureDecodeError",
       step,
       "a malformed signature",
@@ -37,7 +37,7 @@ export function requireSignedJson(statement: SignedJson, signer: Certificate, st
   }
   const { publicKey } = signer;
   if (publicKey.kind !== "ec" || !verifyP256(publicKey.point, utf8(rawMember), bytes)) {
-    throw refusal(
+    throw verificationError(
       "SignatureVerification",
       step,
       "an invalid signature",
@@ -54,6 +54,7 @@ export function parseStatementTime(text: string, what: string): Date {
   // `Date` rolls a nonexistent day over into the next month, so check that the value round-trips.
   const isReal =
     TIME.test(text) && !Number.isNaN(time.getTime()) && time.toISOString().startsWith(text.slice(0, 19));
-  if (!isReal) throw refusal("Serde", what, `"${text.slice(0, 40)}"`, "a time as YYYY-MM-DDTHH:MM:SSZ");
+  if (!isReal)
+    throw verificationError("Serde", what, `"${text.slice(0, 40)}"`, "a time as YYYY-MM-DDTHH:MM:SSZ");
   return time;
 }

@@ -1,6 +1,6 @@
 import { bytesToHex, concat, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { bigEndian, verifyRsaPkcs1 } from "./rsa.ts";
 
 /** The length of a SIGSTRUCT (`.css` file), in bytes. */
@@ -48,27 +48,32 @@ export interface SigStruct {
 export function parseSigStruct(bytes: Uint8Array): SigStruct {
   const step = "SIGSTRUCT";
   if (bytes.length !== SIGSTRUCT_LENGTH) {
-    throw refusal("InputLength", step, `${bytes.length} bytes`, `${SIGSTRUCT_LENGTH}`);
+    throw verificationError("InputLength", step, `${bytes.length} bytes`, `${SIGSTRUCT_LENGTH}`);
   }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const cut = (offset: number, length: number) => bytes.slice(offset, offset + length);
   const header = cut(0, 16);
   if (!equalBytes(header, SIGSTRUCT_HEADER_1)) {
-    throw refusal("BadHeader1", step, bytesToHex(header), bytesToHex(SIGSTRUCT_HEADER_1));
+    throw verificationError("BadHeader1", step, bytesToHex(header), bytesToHex(SIGSTRUCT_HEADER_1));
   }
   const vendor = view.getUint32(16, true);
   if (vendor !== 0 && vendor !== INTEL_VENDOR) {
-    throw refusal("UnknownVendor", step, `vendor ${vendor}`, `0 or ${INTEL_VENDOR}`);
+    throw verificationError("UnknownVendor", step, `vendor ${vendor}`, `0 or ${INTEL_VENDOR}`);
   }
   const date = bytesToHex(cut(20, 4).reverse());
-  if (!isCalendarDate(date)) throw refusal("BadDate", step, `date ${date}`, "yyyymmdd");
+  if (!isCalendarDate(date)) throw verificationError("BadDate", step, `date ${date}`, "yyyymmdd");
   const header2 = cut(24, 16);
   if (!equalBytes(header2, SIGSTRUCT_HEADER_2)) {
-    throw refusal("BadHeader2", step, bytesToHex(header2), bytesToHex(SIGSTRUCT_HEADER_2));
+    throw verificationError("BadHeader2", step, bytesToHex(header2), bytesToHex(SIGSTRUCT_HEADER_2));
   }
   for (const [offset, length] of RESERVED) {
     if (cut(offset, length).some((octet) => octet !== 0)) {
-      throw refusal("NonZeroReserved", step, `a nonzero reserved field at offset ${offset}`, "zeros");
+      throw verificationError(
+        "NonZeroReserved",
+        step,
+        `a nonzero reserved field at offset ${offset}`,
+        "zeros",
+      );
     }
   }
   const modulus = cut(128, 384);

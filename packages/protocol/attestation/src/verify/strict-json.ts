@@ -1,4 +1,4 @@
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 
 /** A parsed JSON value that retains its source text, including the notation of its numbers. */
 export type JsonNode =
@@ -26,13 +26,13 @@ const LITERAL = /true|false|null/y;
  */
 export function parseStrictJson(text: string, what: string): JsonNode {
   if (text.length > MAX_CHARACTERS) {
-    throw refusal("Serde", what, `${text.length} characters`, `at most ${MAX_CHARACTERS}`);
+    throw verificationError("Serde", what, `${text.length} characters`, `at most ${MAX_CHARACTERS}`);
   }
   let offset = 0;
 
   function malformed(wanted: string) {
     const found = offset < text.length ? JSON.stringify(text.slice(offset, offset + 12)) : "the end";
-    return refusal("Serde", what, `${found} at character ${offset}`, wanted);
+    return verificationError("Serde", what, `${found} at character ${offset}`, wanted);
   }
   function match(pattern: RegExp): string | undefined {
     pattern.lastIndex = offset;
@@ -100,7 +100,7 @@ export class JsonObjectReader {
 
   /** Throws `Serde` unless the node is an object. */
   constructor(node: JsonNode, what: string) {
-    if (node.kind !== "object") throw refusal("Serde", what, node.kind, "an object");
+    if (node.kind !== "object") throw verificationError("Serde", what, node.kind, "an object");
     this.#node = node;
     this.#what = what;
   }
@@ -108,14 +108,15 @@ export class JsonObjectReader {
   /** Returns a member, or undefined if it is missing. Throws `Serde` if it is duplicated. */
   optional(name: string): JsonNode | undefined {
     const found = this.#node.members.filter(([member]) => member === name);
-    if (found.length > 1) throw refusal("Serde", this.#what, `member ${name} twice`, "one occurrence");
+    if (found.length > 1)
+      throw verificationError("Serde", this.#what, `member ${name} twice`, "one occurrence");
     return found[0]?.[1];
   }
 
   /** Returns a member. Throws `Serde` if it is missing or duplicated. */
   required(name: string): JsonNode {
     const node = this.optional(name);
-    if (node === undefined) throw refusal("Serde", this.#what, `no member ${name}`, "one");
+    if (node === undefined) throw verificationError("Serde", this.#what, `no member ${name}`, "one");
     return node;
   }
 
@@ -131,7 +132,12 @@ export class JsonObjectReader {
   hex(name: string, length: number): Uint8Array {
     const text = this.string(name);
     if (text.length !== 2 * length || !/^[0-9a-fA-F]*$/.test(text)) {
-      throw refusal("Serde", `${this.#what}, ${name}`, `"${text.slice(0, 80)}"`, `${length} bytes in hex`);
+      throw verificationError(
+        "Serde",
+        `${this.#what}, ${name}`,
+        `"${text.slice(0, 80)}"`,
+        `${length} bytes in hex`,
+      );
     }
     return Uint8Array.from({ length }, (_, i) => Number.parseInt(text.slice(2 * i, 2 * i + 2), 16));
   }
@@ -141,7 +147,12 @@ export class JsonObjectReader {
     const node = this.required(name);
     const value = node.kind === "number" && /^\d+$/.test(node.raw) ? Number(node.raw) : -1;
     if (value < 0 || value > max) {
-      throw refusal("Serde", `${this.#what}, ${name}`, node.raw.slice(0, 40), `an integer from 0 to ${max}`);
+      throw verificationError(
+        "Serde",
+        `${this.#what}, ${name}`,
+        node.raw.slice(0, 40),
+        `an integer from 0 to ${max}`,
+      );
     }
     return value;
   }
@@ -149,13 +160,13 @@ export class JsonObjectReader {
   list<T>(name: string, read: (element: JsonNode, what: string) => T): T[] {
     const node = this.required(name);
     const what = `${this.#what}, ${name}`;
-    if (node.kind !== "array") throw refusal("Serde", what, node.kind, "an array");
+    if (node.kind !== "array") throw verificationError("Serde", what, node.kind, "an array");
     return node.elements.map((element, i) => read(element, `${what}[${i}]`));
   }
 }
 
 /** Throws `Serde` unless the node is a string. */
 export function stringOf(node: JsonNode, what: string): string {
-  if (node.kind !== "string") throw refusal("Serde", what, node.kind, "a string");
+  if (node.kind !== "string") throw verificationError("Serde", what, node.kind, "a string");
   return node.value;
 }

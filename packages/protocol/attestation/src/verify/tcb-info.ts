@@ -1,5 +1,5 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { type Advisories, isTcbStatus } from "./advisories.ts";
 import type { PlatformTcb } from "./pck-certificates.ts";
 import { type JsonNode, JsonObjectReader, stringOf } from "./strict-json.ts";
@@ -50,7 +50,7 @@ function readLevel(node: JsonNode, what: string): TcbLevel {
     new JsonObjectReader(component, at).unsigned("svn", U32),
   );
   if (componentSvns.length !== COMPONENTS) {
-    throw refusal("Serde", what, `${componentSvns.length} components`, `${COMPONENTS}`);
+    throw verificationError("Serde", what, `${componentSvns.length} components`, `${COMPONENTS}`);
   }
   return { componentSvns, pceSvn: tcb.unsigned("pcesvn", U32), ...readLevelState(level, what) };
 }
@@ -62,7 +62,7 @@ export function readLevelState(
 ): Advisories & { readonly tcbDate: string } {
   const status = level.string("tcbStatus");
   if (!isTcbStatus(status)) {
-    throw refusal("Serde", what, `status "${status.slice(0, 40)}"`, "a known status");
+    throw verificationError("Serde", what, `status "${status.slice(0, 40)}"`, "a known status");
   }
   const ids = level.optional("advisoryIDs") === undefined ? [] : level.list("advisoryIDs", stringOf);
   return { tcbDate: level.string("tcbDate"), status, ids: [...new Set(ids)] };
@@ -74,7 +74,7 @@ export function readLevelState(
  */
 export function tcbLevelOf(info: TcbInfo, platform: PlatformTcb): TcbLevel {
   if (!equalBytes(info.fmspc, platform.fmspc)) {
-    throw refusal(
+    throw verificationError(
       "FmspcMismatch",
       "TCB info",
       `FMSPC ${bytesToHex(info.fmspc)}`,
@@ -86,7 +86,7 @@ export function tcbLevelOf(info: TcbInfo, platform: PlatformTcb): TcbLevel {
       pceSvn <= platform.pceSvn && componentSvns.every((svn, i) => svn <= platform.componentSvns[i]!),
   );
   if (level === undefined) {
-    throw refusal(
+    throw verificationError(
       "UnsupportedTcbLevel",
       "TCB info",
       `a platform with component versions ${platform.componentSvns.join(",")} and PCE version ${platform.pceSvn}`,

@@ -14,7 +14,7 @@ import {
   u32,
   withDefault,
 } from "@mobilecoin-ts/documents";
-import { AttestationError, refusal } from "../error.ts";
+import { AttestationError, verificationError } from "../error.ts";
 import type { MrEnclaveIdentity, MrSignerIdentity, TrustedIdentity } from "./trusted-identity.ts";
 
 const U16_MAX = 0xffff;
@@ -73,7 +73,7 @@ export class TrustedIdentities {
   forEnclave(name: EnclaveName | (string & {})): TrustedIdentity[] {
     const found = [...this.releases.values()].flatMap((enclaves) => enclaves.get(name) ?? []);
     if (found.length === 0) {
-      throw refusal(
+      throw verificationError(
         "NoIdentitiesFound",
         "trusted identities",
         `none for enclave ${name}`,

@@ -1,5 +1,5 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import { type AttestationError, refusal } from "../error.ts";
+import { type AttestationError, verificationError } from "../error.ts";
 import {
   type Advisories,
   allowedAdvisories,
@@ -42,11 +42,11 @@ export function matchIdentity(
   identities: readonly TrustedIdentity[],
 ): TrustedIdentity {
   if (identities.length === 0) {
-    throw refusal("NoIdentities", "identity", "no trusted identities", "at least one");
+    throw verificationError("NoIdentities", "identity", "no trusted identities", "at least one");
   }
   let closest: AttestationError | undefined;
   for (const identity of identities) {
-    const refused = measurementRefusal(body, identity) ?? advisoriesRefusal(actual, identity);
+    const refused = measurementError(body, identity) ?? advisoriesError(actual, identity);
     if (refused === undefined) return identity;
     if (closest === undefined || (refused.code === "Advisories" && closest.code !== "Advisories")) {
       closest = refused;
@@ -55,9 +55,9 @@ export function matchIdentity(
   throw closest!;
 }
 
-function measurementRefusal(body: ReportBody, identity: TrustedIdentity): AttestationError | undefined {
+function measurementError(body: ReportBody, identity: TrustedIdentity): AttestationError | undefined {
   const found = (what: string, value: string | number, wanted: string | number) =>
-    refusal("Identity", "identity", `${what} ${value}`, `${wanted}`);
+    verificationError("Identity", "identity", `${what} ${value}`, `${wanted}`);
   if (identity.kind === "mrEnclave") {
     if (equalBytes(body.mrEnclave, identity.mrEnclave)) return undefined;
     return found("MRENCLAVE", bytesToHex(body.mrEnclave), bytesToHex(identity.mrEnclave));
@@ -72,10 +72,10 @@ function measurementRefusal(body: ReportBody, identity: TrustedIdentity): Attest
   return undefined;
 }
 
-function advisoriesRefusal(actual: Advisories, identity: TrustedIdentity): AttestationError | undefined {
+function advisoriesError(actual: Advisories, identity: TrustedIdentity): AttestationError | undefined {
   const allowed = allowedAdvisories(identity.configAdvisories, identity.hardeningAdvisories);
   if (areAdvisoriesAllowed(actual, allowed)) return undefined;
-  return refusal(
+  return verificationError(
     "Advisories",
     "identity",
     `a platform that is ${describeAdvisories(actual)}`,

@@ -1,5 +1,5 @@
 /** Parsers for the fields that certificates and revocation lists share (RFC 5280). */
-import { refusal } from "../error.ts";
+import { verificationError } from "../error.ts";
 import { DER_TAG, type DerElement, DerReader, dottedOid, readDerSequence } from "./der.ts";
 
 const BOOLEAN = 0x01;
@@ -22,7 +22,7 @@ export function readTime({ tag, content }: DerElement, what: string): Date {
   const time = new Date(`${year}-${month}-${day}T${hours}:${minutes}:${seconds}Z`);
   const isKind = tag === UTC_TIME || tag === GENERALIZED_TIME;
   if (!isKind || Number.isNaN(time.getTime())) {
-    throw refusal("Der", what, "a malformed time", "a value such as 20491231235959Z");
+    throw verificationError("Der", what, "a malformed time", "a value such as 20491231235959Z");
   }
   return time;
 }
@@ -31,7 +31,8 @@ export function readTime({ tag, content }: DerElement, what: string): Date {
 export function readFlag(members: DerReader, what: string): boolean {
   if (members.tag !== BOOLEAN) return false;
   const { content } = members.next();
-  if (content.length !== 1) throw refusal("Der", what, "a boolean of the wrong length", "one octet");
+  if (content.length !== 1)
+    throw verificationError("Der", what, "a boolean of the wrong length", "one octet");
   return content[0] !== 0;
 }
 
