@@ -65,7 +65,7 @@ test.each<[string, Changes, RegExp]>([
   ["a missing network file", { network: "/nowhere/network.toml" }, /cannot be read/],
   ["an invalid key, without echoing it", { "msg-signer-key": "SECRETVALUE" }, /private Ed25519 key/],
   ["an invalid secret, without echoing it", { "client-auth-token-secret": "SECRETVALUE" }, /64 hex/],
-  ["a missing origin ledger", { "origin-block-path": "/nowhere" }, /no folder/],
+  ["a missing origin ledger", { "origin-block-path": "/nowhere" }, /does not exist/],
   [
     "an invalid CORS origin",
     { "cors-origins": "https://a.example, b.example" },
@@ -95,7 +95,7 @@ test("warns about unknown keys in its configuration files and continues", async 
   writeFileSync(tokens, '\uFEFF{ "tokens": [{ "token_id": 0, "minimum_fees": 1000000 }] }');
   const said = await refusalOf({ tokens, "origin-block-path": "/nowhere" });
   expect(said).toMatch(
-    /^warning: .*tokens\.json, line 1, column 31: .*minimum_fees .* is minimum_fee meant\?$/m,
+    /^warning: .*tokens\.json, line 1, column 31: .*minimum_fees .* did you mean minimum_fee\?$/m,
   );
-  expect(said).toMatch(/no folder/);
+  expect(said).toMatch(/does not exist/);
 });

@@ -72,7 +72,7 @@ test("stops an import at a gap, and fills the gap from a second archive", async 
 
 test("rejects an import from a missing or empty archive without creating a ledger", async () => {
   expect(await run("import", join(folder, "none"), join(folder, "typo"))).toMatch(
-    /there is no folder .*typo/,
+    /directory .*typo.* does not exist/,
   );
   expect(await run("import", join(folder, "none"), join(folder, "empty"))).toMatch(
     /there are no blocks at .*empty/,

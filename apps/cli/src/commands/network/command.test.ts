@@ -48,5 +48,5 @@ it("replaces an app's network with one that was shown, edited and signed", async
   expect(shown.err).toMatch(/^Signed by [0-9a-f]{64}; apps accept it until 2099-12-31\.$/m);
 
   writeFileSync(input!, out.replace('"fog_view"', '"fog_veiw"'));
-  await expect(run(...sign, "--expires", "2099-12-31")).rejects.toThrow("is fog_veiw meant for it?");
+  await expect(run(...sign, "--expires", "2099-12-31")).rejects.toThrow("is fog_veiw a misspelling of it?");
 });

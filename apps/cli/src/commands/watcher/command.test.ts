@@ -66,5 +66,5 @@ test("exits with a distinct status if an archive cannot be read completely", asy
   );
   expect(process.exitCode).toBe(1);
   process.exitCode = 0;
-  expect(said).toMatch(/^0 blocks read[\s\S]*error: .* there is no folder .*nowhere/);
+  expect(said).toMatch(/^0 blocks read[\s\S]*error: .* directory .*nowhere.* does not exist/);
 });
