@@ -17,7 +17,10 @@ export type Content = Uint8Array | bigint;
 interface Slot {
   /** The primitive's messages, with the last one's content left empty. */
   readonly head: Uint8Array;
-  /** The messages with zeroed content of the usual length, or undefined if there is no usual length. */
+  /**
+   * The primitive's messages with the content zero-filled to its typical length, or undefined if it has no typical
+   * length.
+   */
   readonly filled: Uint8Array | undefined;
   /** Whether the primitive is omitted if it is empty. */
   readonly isOmissible: boolean;

@@ -48,8 +48,9 @@ function encodingOf(bytes: Uint8Array): Encoding {
 }
 
 /**
- * Detects UTF-16 without a BOM. Every ASCII character has a zero byte, always on the same side, whereas UTF-8 text has
- * none. A few characters in other scripts have a zero on the other side, and binary files have zeros anywhere.
+ * Detects UTF-16 without a BOM from the positions of zero bytes. In UTF-16, each ASCII character has a zero byte, so
+ * zeros fall mostly at even offsets or mostly at odd offsets (a few non-ASCII characters have a zero in the other
+ * position). UTF-8 text has no zero bytes, and binary files have them at arbitrary offsets.
  */
 function detectUtf16WithoutBom(bytes: Uint8Array): Encoding | undefined {
   let first = 0;

@@ -240,7 +240,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
     );
     if (network.broadcastPeers.length > 0) compileEarly();
     print(
-      `Consensus node ${peerResponderId}: clients at ${options.clientListenUri.href}, peers at ${options.peerListenUri.href} (Ctrl-C to stop)`,
+      `Consensus node ${peerResponderId}: client API at ${options.clientListenUri.href}, peer API at ${options.peerListenUri.href} (Ctrl-C to stop)`,
     );
   };
   // Ignore startup errors if the operator has already asked the node to stop.

@@ -208,7 +208,7 @@ async function run(options: IngestServerOptions, print: (line: string) => void):
           signal: stop,
         }),
       );
-      print(`Fog ingest server ${localNodeId}: operators at ${server.clientUri.href} (Ctrl-C to stop)`);
+      print(`Fog ingest server ${localNodeId}: operator API at ${server.clientUri.href} (Ctrl-C to stop)`);
       return undefined;
     },
   });

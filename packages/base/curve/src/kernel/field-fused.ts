@@ -47,9 +47,11 @@ function sum(a: v128, b: v128): v128 {
 }
 
 /**
- * Returns the offset that cancels the constants in the terms of column k, and 19 times those of column k + 5, which is
- * folded into it. The offset also adds limb k of 2^9 p, which makes the column positive for any sum below 2^59, and
- * 2^50, which `balanced` subtracts again to center the limbs on 0.
+ * Returns the offset for column k, which has three parts:
+ * - A correction that cancels the constants in the terms of column k, plus 19 times the constants in column k + 5
+ * (which is folded into column k).
+ * - Limb k of 2^9 p, which makes the column positive for any sum below 2^59.
+ * - 2^50, which `balanced` later subtracts to center the limbs on 0.
  */
 function columnOffset(k: i32, lows: u64, highs: u64, lowsAbove: u64, highsAbove: u64): u64 {
   const p: u64 = k == 0 ? 0x7ffffffffffed : 0x7ffffffffffff;

@@ -62,8 +62,8 @@ export function multiply(out: usize, a: usize, b: usize): void {
 }
 
 /**
- * out = a b in both lanes, in column form, which skips the carry if that is faster. Only `spread` and `fromColumns`
- * accept the result.
+ * out = a b in both lanes, in column form. The carry is skipped on backends where that is faster, so the result may be
+ * passed only to `spread` or `fromColumns`.
  */
 // @ts-ignore: decorator
 @inline

@@ -20,8 +20,8 @@ const LOG_LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error"];
 const MAX_CALLS = 4096;
 
 /**
- * The startup timeout, which allows for a multi-gigabyte SGX enclave or a busy machine. An enclave that fails exits,
- * and the host detects that immediately.
+ * The startup timeout. It is long enough for a multi-gigabyte SGX enclave or a busy machine. A failed enclave exits, so
+ * the host detects the failure without waiting for the timeout.
  */
 const START_TIMEOUT_MS = 300_000;
 

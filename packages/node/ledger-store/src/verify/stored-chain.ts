@@ -97,7 +97,7 @@ export class StoredChain {
     const store = this.#store;
     for (const keyImage of contents.keyImages) {
       if (store.keyImageBlockIndex(keyImage) !== block.index)
-        throw corrupt(block.index, "a key image is not stored as spent");
+        throw corrupt(block.index, "a key image is not recorded as spent in this block");
     }
     const first = store.firstTxOutIndexOfBlock(block.index);
     for (const [i, { publicKey }] of contents.outputs.entries()) {

@@ -70,7 +70,11 @@ describe("parallel verification", () => {
   });
 
   test.each<[TableName, Uint8Array, string]>([
-    ["keyImages", chain[7]!.contents.keyImages[0]!, "block 7: a key image is not stored as spent"],
+    [
+      "keyImages",
+      chain[7]!.contents.keyImages[0]!,
+      "block 7: a key image is not recorded as spent in this block",
+    ],
     ["txOutIndexByPublicKey", chain[8]!.contents.outputs[1]!.publicKey, "block 8: an output cannot be found"],
     ["blockNumberByTxOutIndex", integerKey(29n), "block 9: an output cannot be found"],
     [

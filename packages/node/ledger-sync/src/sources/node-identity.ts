@@ -7,7 +7,7 @@ import { LedgerSyncError } from "../error.ts";
 
 /** A node's responder id and the key that it signs block metadata with. */
 export interface NodeIdentity {
-  /** The `host:port` by which its peers identify it. */
+  /** The `host:port` that identifies the node to its peers. */
   readonly responderId: string;
   /** The Ed25519 message-signing key (32 bytes). */
   readonly publicKey: Uint8Array;

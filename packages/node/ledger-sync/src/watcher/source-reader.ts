@@ -24,7 +24,8 @@ export class SourceReader {
   /**
    * Returns the block at an index, or undefined at the end of the source.
    *
-   * @param endCheckedAfterMs how long a block may be missing before checking that it really is the end of the source.
+   * @param endCheckedAfterMs How long to wait for a missing block before checking whether the source has ended or
+   * has a gap.
    * @throws the source's error, including when the missing block is a gap or the source is empty.
    */
   async read(

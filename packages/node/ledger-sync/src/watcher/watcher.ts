@@ -105,8 +105,10 @@ export class Watcher {
   }
 
   /**
-   * @param endCheckedAfterMs how long the next block may be missing before checking that it really is the end of the
-   * source.
+   * Syncs new blocks from one source, and returns the number of blocks read.
+   *
+   * @param endCheckedAfterMs How long to wait for a missing block before checking whether the source has ended or has a
+   * gap.
    */
   async #syncSource(
     source: ContentsSource,

@@ -24,7 +24,7 @@ interface StreamTimes {
   readonly receiptAfterMs: number;
   /** The timeout for a receipt, and for the final status after ending the stream. */
   readonly answerMs: number;
-  /** How long a stream is used. Servers apply their one-minute request timeout to it. */
+  /** The maximum lifetime of a stream. It must be shorter than the server's one-minute request timeout. */
   readonly lifeMs: number;
   /** The delay before reopening after a failure, and after the server has returned UNIMPLEMENTED. */
   readonly afterFailureMs: number;

@@ -80,7 +80,10 @@ export function listenerRoute(listener: NodeHandler): Handler<HttpEnv> {
   );
 }
 
-/** Adapts a route to a `node:http` listener for any method and path. `listenerRoute` reverses this at no cost per request. */
+/**
+ * Adapts a route to a `node:http` listener for any method and path. `listenerRoute` recovers the original route, so
+ * converting it back adds no per-request overhead.
+ */
 export function routeListener(handler: Handler<HttpEnv>, logger?: Logger): RequestListener {
   const listener = nodeListener(httpApp().all("*", handler), logger);
   routeHandlers.set(listener, handler);

@@ -59,8 +59,11 @@ export function requestPolicy(options: RequestPolicyOptions): RequestPolicy {
 }
 
 /**
- * Both desktop apps and sandboxed web pages send `Origin: null`. A browser sends a page's JSON only after a preflight request, which is
- * rejected, and hides the response to a GET. That leaves form posts and WebSockets to be rejected here.
+ * Returns whether a web page could send this request without a CORS preflight, as with form posts and WebSockets.
+ *
+ * Desktop apps and sandboxed web pages both send `Origin: null`, so the origin cannot distinguish them. A page's JSON
+ * requests already fail at the preflight, and the browser does not let it read GET responses, so only the remaining
+ * requests need to be rejected.
  */
 function needsNoPreflight({ method, headers }: RequestHead): boolean {
   if (method === "OPTIONS" || /websocket/i.test(headers.upgrade ?? "")) return true;

@@ -13,7 +13,10 @@ import type { VerifiedEvidence } from "../verify/verified-evidence.ts";
  */
 export type EvidenceVerifier = (evidence: AttestationEvidence, staticKey: Uint8Array) => VerifiedEvidence;
 
-/** The chains that hold real funds or mirror one that does. They never accept simulated evidence (05 section 5.2). */
+/**
+ * The chain ids of mainnet, which holds real funds, and testnet, which mirrors it. Simulated evidence is never accepted
+ * on these chains (05 section 5.2).
+ */
 const HARDWARE_ONLY_CHAINS: readonly string[] = ["main", "test"];
 
 export interface EvidenceVerifierOptions

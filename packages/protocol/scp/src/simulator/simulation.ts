@@ -34,7 +34,7 @@ export interface SimulationOptions {
 const FAULT_INJECTION_MS = 20_000;
 /** The virtual time after fault injection within which every live node must reach the last slot. */
 const LIVENESS_TIMEOUT_MS = 600_000;
-/** The time to keep checking safety after fault injection in a network that has no live nodes. */
+/** How long safety checks continue after fault injection ends, if the network has no live nodes. */
 const WATCH_MS = 30_000;
 const SLOTS = 4;
 const MAX_VALUES = 100;

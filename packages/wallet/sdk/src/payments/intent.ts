@@ -35,7 +35,7 @@ export interface Intent extends NamedTerms {
   readonly authorize?:
     | ((built: UnsignedPayment, outputs: readonly PaymentOutput[]) => Promise<void> | undefined)
     | undefined;
-  /** The offer that a swap takes. */
+  /** The offer being accepted, if the payment is a swap. */
   readonly taken?: TakenOffer | undefined;
 }
 

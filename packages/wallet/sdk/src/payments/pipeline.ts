@@ -36,7 +36,7 @@ export interface PipelineOptions extends BuildContext {
 }
 
 /**
- * The one path by which an account's money moves:
+ * The payment pipeline. Every payment from an account passes through these stages:
  *
  *     intent → Planner → build and sign (Drafter) → Journal → Submission (Tracker) → Settler → Journal
  */

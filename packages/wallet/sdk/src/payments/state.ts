@@ -87,9 +87,9 @@ export type PaymentEvent =
   | { readonly type: "exported" }
   /** A caller requested that the stored transaction be proposed. */
   | { readonly type: "submitted"; readonly sender: string; readonly terms?: PaymentTerms }
-  /** A submission is about to propose a payment that another one started. */
+  /** A submission is about to propose a payment that was started by another submission. */
   | { readonly type: "joined"; readonly sender: string }
-  /** None of this submission's proposals was taken. `result` is the node's rejection, if a node was reached. */
+  /** None of this submission's proposals was accepted. `result` is the node's rejection, if a node was reached. */
   | {
       readonly type: "withdrawn";
       readonly sender: string;

@@ -229,7 +229,7 @@ export class StateEncoder {
   );
   readonly #recovery = new WeakMap<ContentPiece, ContentPiece>();
 
-  /** @param loaded the state that is in the store, so that its unspent outputs stay in the same pieces */
+  /** @param loaded The state loaded from the store. Its unspent outputs stay in the pieces they were stored in. */
   constructor(account: ViewAccountKey, loaded = EMPTY_STATE) {
     this.#addressHash = addressHashOf(account);
     this.#outputs.piecesOf(loaded.outputs);

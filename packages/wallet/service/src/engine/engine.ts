@@ -92,8 +92,8 @@ export interface WalletEngine extends AsyncDisposable {
   readonly records: Pick<SealedStore, "get" | "update">;
 
   /**
-   * Returns the deposits that the reader of a cursor has not received. docs/wallet-service/deposits.md defines a deposit.
-   * They are in ledger order, except that deposits that are found late are appended.
+   * Returns the deposits that were not yet delivered as of the cursor `after`. They are in ledger order, except that
+   * deposits found late are appended. See docs/wallet-service/deposits.md for the definition of a deposit.
    *
    * @param after The cursor of the last deposit that was processed. Defaults to the start of the feed.
    * @throws WalletServiceError `UnknownCursor` if deposits would be skipped or repeated. `data.recovery` is `wait` while the

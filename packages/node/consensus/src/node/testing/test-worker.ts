@@ -19,7 +19,7 @@ import { findAllWellFormed } from "./tx-context.ts";
 /** The size reported for every test message, in bytes. */
 const LENGTH = 300;
 
-/** The worker of node `a`, with its surroundings mocked. Its quorum set defaults to node `b`. */
+/** The worker of node `a`, with its dependencies mocked. Its quorum set defaults to node `b`. */
 export class TestWorker implements AsyncDisposable {
   readonly clock = new TestClock();
   readonly ledger: TestStore;

@@ -58,7 +58,11 @@ export class FeedOrder {
     if (this.length % CHECKPOINT_INTERVAL === 0) this.#checkpoints.push(this.#digest);
   }
 
-  /** Returns deposits that the reader of a cursor has not received. @throws WalletServiceError `UnknownCursor` */
+  /**
+   * Returns up to `limit` deposits that were not yet delivered as of the cursor `after`.
+   *
+   * @throws WalletServiceError `UnknownCursor`
+   */
   read(after: DepositCursor | undefined, limit: number): readonly FeedEntry[] {
     const start = after === undefined ? { count: 0, digest: 0n } : this.#placeOf(after);
     const { detour }: Place = start;

@@ -73,7 +73,12 @@ export function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<H
   return startServiceServer(options, { app, acceptsAnyHost: () => true });
 }
 
-/** Accepts a host name that is not allowed only from a caller whose API key is really checked. @throws HttpError `Forbidden` */
+/**
+ * Checks the request's host name against the allowlist. Other host names are accepted only if the caller sends an API
+ * key and the service enforces API keys.
+ *
+ * @throws HttpError `Forbidden`
+ */
 async function checkHost(request: IncomingMessage, options: MobilecoindJsonOptions): Promise<void> {
   try {
     requireAllowedHost(request);
