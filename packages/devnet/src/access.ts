@@ -1,4 +1,4 @@
-// What wallets need of a network. It loads in half the time of all that runs one.
+// The client side of a network, for wallets. It loads in half the time of the code that runs a network.
 export { connectDevnet, type DevnetConnection, newestLedgerFolder } from "./connect-devnet.ts";
 export {
   DEVNET_ACCOUNT_COUNT,

@@ -7,22 +7,26 @@ import type { NetworkPlan, NodePlan } from "./network-plan.ts";
 import type { NodeFaults } from "./node-faults.ts";
 import type { NodeHost, NodeReply, NodeRequest, NodeStatus } from "./node-host.ts";
 
-/** How long a node may take to begin, milliseconds: one that fails says so, and the machine may be busy. */
+/**
+ * The node startup timeout, in milliseconds. It is generous because a failing node reports its error and the machine
+ * may be busy.
+ */
 const START_TIMEOUT_MS = 180_000;
 
 const CALL_TIMEOUT_MS = 30_000;
 
 /**
- * V8 lets new objects, and then garbage, take the more memory the more there could be: with less of it a node under load has half
- * the size, and is as fast. Several nodes on a machine are less busy each, and need less still.
+ * Returns V8 flags that limit the heap. V8 uses more memory for new objects and garbage when more is available; with
+ * these limits a node under load is half the size and just as fast. When several nodes share a machine, each is less
+ * busy and needs even less.
  */
 function nodeFlags(nodes: number): string[] {
   return [`--max-semi-space-size=${nodes === 1 ? 8 : 4}`, "--max-old-space-size=1024"];
 }
 
 /**
- * The same of the C library: few threads have memory of their own to keep, and what is longer than 128 KiB goes back to the system at
- * once, however much of that there has been.
+ * Memory limits for the C allocator: threads share a few arenas, and allocations above 128 KiB always go back to the
+ * system as soon as they are freed.
  */
 const NODE_ENVIRONMENT = {
   MALLOC_ARENA_MAX: "2",
@@ -32,21 +36,21 @@ const NODE_ENVIRONMENT = {
 
 type WithoutId<T> = T extends unknown ? Omit<T, "id"> : never;
 
-/** A node in a process of its own; its log goes to `node.log` in its folder. */
+/** A node that runs in a child process and logs to `node.log` in its directory. */
 export class ChildNode implements NodeHost {
   readonly #name: string;
   readonly #child: ChildProcess;
   readonly #waiting = new Map<number, (status: NodeStatus | undefined) => void>();
-  /** Why it ended. */
+  /** Resolves to the reason the process exited. */
   readonly #ended: Promise<string>;
   #next = 1;
 
   private constructor(name: string, child: ChildProcess, log: WriteStream) {
     this.#name = name;
     this.#child = child;
-    // Nothing depends on the log, and its folder may be deleted under it.
+    // Ignore log errors: nothing depends on the log, and its directory may be deleted while it is open.
     log.on("error", () => undefined);
-    // After "exit" there may still be output.
+    // Output can still arrive after "exit".
     child.once("close", () => log.end());
     this.#ended = new Promise((resolve) => {
       const end = (reason: string): void => {
@@ -54,7 +58,7 @@ export class ChildNode implements NodeHost {
         this.#waiting.clear();
         resolve(reason);
       };
-      child.once("exit", (code, signal) => end(`its process ended (${signal ?? code})`));
+      child.once("exit", (code, signal) => end(`its process exited (${signal ?? code})`));
       child.on("error", (error) => {
         if (child.pid === undefined) end(error.message);
       });
@@ -66,17 +70,21 @@ export class ChildNode implements NodeHost {
     });
   }
 
-  /** @throws DevnetError `PortTaken`, `NodeFailed`: with the reason the node gave, once its process is gone. */
+  /**
+   * Starts a node in a child process and waits until it is ready.
+   *
+   * @throws DevnetError `PortTaken` or `NodeFailed` with the reason the node reported, after its process has exited.
+   */
   static async start(
     { dataDir, nodes }: NetworkPlan,
     node: NodePlan,
     onExit: () => void,
   ): Promise<ChildNode> {
     const entry = fileURLToPath(new URL("./node-process.ts", import.meta.url));
-    // Its own process group: Ctrl-C at the terminal is the network's to handle, in order.
+    // Use a separate process group, so that the network handles Ctrl-C and shuts the nodes down in order.
     const child = fork(entry, [dataDir, node.name], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
-      // Has big integers.
+      // Messages contain bigints.
       serialization: "advanced",
       detached: true,
       execArgv: [...process.execArgv, ...nodeFlags(nodes.length)],
@@ -89,7 +97,7 @@ export class ChildNode implements NodeHost {
     try {
       await host.#ready(node);
     } catch (error) {
-      // Not killed at once: it may be writing down why.
+      // Stop gracefully, because the node may still be logging the cause.
       await host.stop();
       throw error;
     }
@@ -103,7 +111,10 @@ export class ChildNode implements NodeHost {
         const log = join(node.folder, "node.log");
         reject(new DevnetError(code, `${node.name} did not start: ${reason}; see ${log}`));
       };
-      const timer = setTimeout(() => fail(`no answer within ${START_TIMEOUT_MS / 1000} s`), START_TIMEOUT_MS);
+      const timer = setTimeout(
+        () => fail(`no response within ${START_TIMEOUT_MS / 1000} s`),
+        START_TIMEOUT_MS,
+      );
       this.#ended.then((reason) => {
         clearTimeout(timer);
         fail(reason);
@@ -124,7 +135,7 @@ export class ChildNode implements NodeHost {
 
   async status(): Promise<NodeStatus> {
     const status = await this.#ask({ kind: "status" });
-    if (status === undefined) throw new DevnetError("NodeUnreachable", `${this.#name} does not answer`);
+    if (status === undefined) throw new DevnetError("NodeUnreachable", `${this.#name} is not responding`);
     return status;
   }
 

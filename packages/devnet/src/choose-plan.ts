@@ -3,22 +3,23 @@ import { DevnetError } from "./error.ts";
 import { hasNetworkPlan, readNetworkPlan } from "./network-file.ts";
 import { makeNetworkPlan, type NetworkPlan, withBlockVersion } from "./network-plan.ts";
 
-/** What a network is made with where nobody says. */
+/** The default topology of a new network. */
 export const DEFAULT_TOPOLOGY = "dense3";
 
-/** Version of the blocks of a new network where nobody says. */
+/** The default block version of a new network. */
 export const DEVNET_BLOCK_VERSION = blockVersion(4);
 
-/** What is asked for of a network that may be there already. */
+/** The settings requested for a network that may already exist. */
 export interface PlanWishes {
   readonly topology?: string;
   readonly blockVersion?: BlockVersion;
 }
 
 /**
- * The network of a data folder, with blocks of the version asked for from now on; made the first time.
+ * Returns the plan of the network in a data directory, creating it on first use and applying the requested block
+ * version.
  *
- * @throws DevnetError `UnknownTopology`, `TopologyDiffers`, `BlockVersionLowered`
+ * @throws DevnetError `UnknownTopology`, `TopologyDiffers` or `BlockVersionLowered`.
  */
 export function choosePlan(dataDir: string, { topology, blockVersion: version }: PlanWishes): NetworkPlan {
   if (!hasNetworkPlan(dataDir)) {
@@ -28,14 +29,14 @@ export function choosePlan(dataDir: string, { topology, blockVersion: version }:
   if (topology !== undefined && topology !== plan.topology) {
     throw new DevnetError(
       "TopologyDiffers",
-      `the network in ${dataDir} has the topology ${plan.topology}, not ${topology}; start over with --fresh, or name another folder with --data-dir`,
+      `the network in ${dataDir} has the topology ${plan.topology}, not ${topology}; start over with --fresh, or choose another directory with --data-dir`,
     );
   }
   if (version === undefined || version === plan.blockVersion) return plan;
   if (version < plan.blockVersion) {
     throw new DevnetError(
       "BlockVersionLowered",
-      `the network in ${dataDir} has block version ${plan.blockVersion} and cannot go back to ${version}; start over with --fresh, or name another folder with --data-dir`,
+      `the network in ${dataDir} has block version ${plan.blockVersion} and cannot go back to ${version}; start over with --fresh, or choose another directory with --data-dir`,
     );
   }
   return withBlockVersion(plan, version);

@@ -4,9 +4,9 @@ import type { NetworkCommand } from "./network-command.ts";
 import { findNode, type NodeFile } from "./node-file.ts";
 
 /**
- * Tells a running network what to do; gives the index of the block that came of it, where one did.
+ * Sends a command to a running network. Returns the index of the resulting block, if there is one.
  *
- * @throws DevnetError `NotRunning`, `NodeRefused`
+ * @throws DevnetError `NotRunning` or `NodeRefused`.
  */
 export async function commandDevnet(dataDir: string, command: NetworkCommand): Promise<bigint | undefined> {
   const body = JSON.stringify(command, (_, value) => (typeof value === "bigint" ? `${value}` : value));
@@ -14,10 +14,15 @@ export async function commandDevnet(dataDir: string, command: NetworkCommand): P
   return typeof blockIndex === "string" ? BigInt(blockIndex) : undefined;
 }
 
-/** How the nodes of a running network are. @throws DevnetError `NotRunning`, `NodeRefused` */
+/**
+ * Returns the status of each node in a running network.
+ *
+ * @throws DevnetError `NotRunning` or `NodeRefused`.
+ */
 export async function devnetStatus(dataDir: string): Promise<DevnetNodeStatus[]> {
   const { nodes } = await ask(await runningNetwork(dataDir), "/status", {});
-  if (!Array.isArray(nodes)) throw new DevnetError("NodeRefused", "the network's answer holds no nodes");
+  if (!Array.isArray(nodes))
+    throw new DevnetError("NodeRefused", "the network's status response has no node list");
   const integer = (text: string | undefined) => (text === undefined ? undefined : BigInt(text));
   return nodes.map((node) => ({
     ...node,
@@ -49,13 +54,16 @@ async function ask(
   } catch (cause) {
     throw new DevnetError(
       "NodeUnreachable",
-      "the network does not answer; start it again with: mobilecoin devnet",
+      "the network is not responding; restart it with: mobilecoin devnet",
       cause,
     );
   }
   const body: unknown = await response.json();
   const fields = typeof body === "object" && body !== null ? Object.fromEntries(Object.entries(body)) : {};
   if (!response.ok)
-    throw new DevnetError("NodeRefused", String(fields.error ?? `the network answered ${response.status}`));
+    throw new DevnetError(
+      "NodeRefused",
+      String(fields.error ?? `the network returned HTTP ${response.status}`),
+    );
   return fields;
 }

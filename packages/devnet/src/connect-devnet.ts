@@ -8,17 +8,17 @@ import { readNetworkPlan } from "./network-file.ts";
 import { nodeLedgerFolder } from "./network-plan.ts";
 import { OnDemandNetwork } from "./on-demand-network.ts";
 
-/** A ledger to read and propose to, and how to let go of it. */
+/** A connection for reading the ledger and proposing transactions. Close it when finished. */
 export interface DevnetConnection extends AsyncDisposable {
   readonly ledger: LedgerAccess;
   readonly close: () => Promise<void>;
 }
 
 /**
- * Connects to the network of a data folder: to the one that runs. Where none does, ledgers are read as they are, and the
- * network is started when there is something to propose, by one process for all that propose meanwhile.
+ * Connects to the network in a data directory. If the network is not running, reads go directly to the ledgers on disk,
+ * and the first proposal starts it. One process then hosts it for every process that proposes in the meantime.
  *
- * @throws DevnetError `NotADevnet` where the folder holds none.
+ * @throws DevnetError `NotADevnet` if the directory does not contain a network.
  */
 export async function connectDevnet(dataDir: string): Promise<DevnetConnection> {
   const ledger = await OnDemandNetwork.open(dataDir);
@@ -26,7 +26,11 @@ export async function connectDevnet(dataDir: string): Promise<DevnetConnection> 
   return { ledger, close, [Symbol.asyncDispose]: close };
 }
 
-/** The ledger folder of the node that has the most blocks, running or not. @throws DevnetError `NotADevnet` */
+/**
+ * Returns the ledger directory of the node with the most blocks, whether or not it is running.
+ *
+ * @throws DevnetError `NotADevnet`.
+ */
 export async function newestLedgerFolder(dataDir: string): Promise<string> {
   let newest: { readonly folder: string; readonly blockCount: BlockCount } | undefined;
   for (const node of readNetworkPlan(dataDir).nodes) {

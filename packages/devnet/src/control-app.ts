@@ -33,7 +33,7 @@ export function controlApp(controlled: Controlled, token: string): HttpApp {
   app.use(async (c, next) =>
     equalBytes(utf8(c.env.incoming.headers.authorization ?? ""), utf8(`Bearer ${token}`))
       ? next()
-      : reply(c, 401, { error: "the token of this network is missing or wrong" }),
+      : reply(c, 401, { error: "missing or invalid control token for this network" }),
   );
   app.get("/", (c) => reply(c, 200, { network: true }));
   app.get("/status", async (c) => reply(c, 200, { nodes: await controlled.status() }));

@@ -3,11 +3,11 @@ import { systemRandom } from "@mobilecoin-ts/curve";
 import type { HttpServer } from "@mobilecoin-ts/service/http";
 import type { NetworkCommand } from "./network-command.ts";
 
-/** What carries the commands out. */
+/** The network that the control server acts on. */
 export interface Controlled {
-  /** Of each node; JSON, where big integers are decimal strings. */
+  /** Returns the status of each node. It is sent as JSON, with bigints as decimal strings. */
   status(): Promise<readonly object[]>;
-  /** Gives the index of the block that came of it, where one did. @throws DevnetError */
+  /** Runs a command and returns the index of the resulting block, if there is one. @throws DevnetError */
   run(command: NetworkCommand): Promise<bigint | undefined>;
 }
 

@@ -38,7 +38,7 @@ const filesIn = (path: string) =>
     .map((entry) => join(entry.parentPath, entry.name).slice(path.length + 1))
     .sort();
 
-/** All that a network has before its nodes run. */
+/** Creates all the files that a network has before its nodes start. */
 async function makeNetwork(): Promise<void> {
   takeFolder(folder);
   const plan = await settleNetworkPlan(makeNetworkPlan(folder, "single", blockVersion(4)), true);
@@ -46,14 +46,17 @@ async function makeNetwork(): Promise<void> {
   await writeOriginBlocks(plan);
 }
 
-describe("a data folder", () => {
+describe("a data directory", () => {
   test.each<[string, Record<string, string>]>([
     ["is empty", {}],
-    ["is empty but for what systems leave", { ".DS_Store": "", "desktop.ini": "[.ShellClassInfo]" }],
-    ["holds accounts that were made before the network", { "accounts/alice.json": "{}" }],
-    ["holds what a network left that was killed at once", { "node.json": '{"pid":1,"port":1,"token":"00"}' }],
-    ["holds what a power cut left", { "node.json": "" }],
-  ])("is taken where it %s", (_, files) => {
+    ["contains only operating system files", { ".DS_Store": "", "desktop.ini": "[.ShellClassInfo]" }],
+    ["contains accounts created before the network", { "accounts/alice.json": "{}" }],
+    [
+      "contains the node file of a network killed at startup",
+      { "node.json": '{"pid":1,"port":1,"token":"00"}' },
+    ],
+    ["contains a file truncated by a power failure", { "node.json": "" }],
+  ])("is accepted if it %s", (_, files) => {
     for (const [name, content] of Object.entries(files)) put(name, content);
     requireDevnetFolder(folder);
   });
@@ -62,10 +65,16 @@ describe("a data folder", () => {
     ["notes", { "notes.txt": "mine" }],
     ["a network of another program", { "network.json": '{"quorum_set":{"threshold":1,"members":[]}}' }],
     ["another program's node", { "node.json": '{"name":"mine"}', "tokens.json": "[]" }],
-    ["a node of its own", { "attestation/development-root-with-key.pem": "mine", "tokens.json": "mine" }],
+    [
+      "a manually configured node",
+      { "attestation/development-root-with-key.pem": "mine", "tokens.json": "mine" },
+    ],
     ["accounts of another kind", { "accounts/2026.xlsx": "mine" }],
-    ["a project with folders of the same names", { "nodes/a.ts": "mine", "governors/token-1.pem": "mine" }],
-  ])("with %s is refused and left as it is, also by --fresh", async (_, files) => {
+    [
+      "a project that uses the same directory names",
+      { "nodes/a.ts": "mine", "governors/token-1.pem": "mine" },
+    ],
+  ])("with %s is rejected and left unchanged, even with --fresh", async (_, files) => {
     for (const [name, content] of Object.entries(files)) put(name, content);
     for (const attempt of [Devnet.start(folder), removeNetwork(folder)]) {
       await expect(attempt).rejects.toMatchObject({
@@ -78,14 +87,14 @@ describe("a data folder", () => {
     );
   });
 
-  test("is cleared of the network and of nothing else", async () => {
+  test("loses only the network's files when the network is removed", async () => {
     await makeNetwork();
     const mine = ["accounts/alice.json", "nodes/node0/archive/list.txt", "nodes/notes.txt", "notes.txt"];
     for (const name of mine) put(name);
     expect(await removeNetwork(folder)).toEqual([at("nodes/node0/archive/list.txt"), at("nodes/notes.txt")]);
     const left = filesIn(folder).filter((name) => !name.startsWith("attestation/"));
     expect(left).toEqual([".mobilecoin-devnet", ...mine]);
-    // It is still known for what it is.
+    // It is still recognized as a devnet directory.
     requireDevnetFolder(folder);
     rmSync(at("nodes"), { recursive: true });
     await makeNetwork();
@@ -93,7 +102,7 @@ describe("a data folder", () => {
     expect(existsSync(at("nodes"))).toBe(false);
   });
 
-  test("opens whatever its description was saved as, and says what else is wrong", async () => {
+  test("opens a network file in any text encoding, and explains other problems", async () => {
     await makeNetwork();
     const plan = readNetworkPlan(folder);
     const text = readFileSync(at("network.json"), "utf8");
@@ -110,36 +119,36 @@ describe("a data folder", () => {
     expect(() => readNetworkPlan(folder)).toThrow("later version of this program");
     writeFileSync(at("network.json"), text.slice(0, 99));
     expect(() => readNetworkPlan(folder)).toThrow("start over with: mobilecoin devnet --fresh");
-    // Damaged as it is, it was made here.
+    // The file is damaged, but the devnet created this directory.
     await removeNetwork(folder);
     expect(existsSync(at("network.json"))).toBe(false);
   });
 
   test.skipIf(process.platform === "win32")(
-    "that its user may not write to ends the program with the reason",
+    "without write permission makes the process exit with the reason",
     () => {
       mkdirSync(at("net"));
       chmodSync(at("net"), 0o555);
       chmodSync(folder, 0o755);
-      // Root may write everywhere, until it is somebody else.
+      // Root can write anywhere, so switch to another user.
       const program = `
       import { Devnet } from ${JSON.stringify(new URL("./devnet.ts", import.meta.url).href)};
       if (process.getuid() === 0) process.seteuid(65534);
       Devnet.start(${JSON.stringify(at("net"))}).catch(({ code, message }) => console.log(code, message));`;
       const words = ["--input-type=module", "--eval", program];
       const { stdout, status } = spawnSync(process.execPath, words, { encoding: "utf8" });
-      expect(stdout).toMatch(/^FolderUnusable .*you have no permission to use it/);
+      expect(stdout).toMatch(/^FolderUnusable .*you do not have permission to access it/);
       expect(stdout).not.toContain("--fresh");
       expect(status).toBe(0);
     },
   );
 
-  test("that stands where a file does is refused with the reason", async () => {
+  test("whose path is a file is rejected with the reason", async () => {
     put("file");
     const below = at("file/net");
     await expect(Devnet.start(below)).rejects.toMatchObject({
       code: "FolderUnusable",
-      message: expect.stringContaining("a file stands where a folder is wanted"),
+      message: expect.stringContaining("expected a directory but found a file"),
     });
     await expect(Devnet.start(at("file"))).rejects.toMatchObject({ code: "FolderUnusable" });
   });

@@ -5,39 +5,39 @@ import { DevnetError } from "./error.ts";
 import { isNetworkFile } from "./network-file.ts";
 import { isNodeFile } from "./node-file.ts";
 
-/** Folder of the development root that all evidence of a local network ends in. */
+/** Returns the directory of the development root, which anchors all attestation evidence of a local network. */
 export function authorityFolder(dataDir: string): string {
   return join(dataDir, "attestation");
 }
 
-/** Folder of the key that stands in for the processor's sealing key. */
+/** Returns the directory of the key that simulates the CPU's sealing key. */
 export function sealFolder(dataDir: string): string {
   return join(dataDir, "seal");
 }
 
-/** Folder of what a network's Fog keeps. */
+/** Returns the directory that stores Fog's data. */
 export function fogFolder(dataDir: string): string {
   return join(dataDir, "fog");
 }
 
-/** Folder of what a network's wallet service keeps. */
+/** Returns the directory that stores the wallet service's data. */
 export function walletServiceFolder(dataDir: string): string {
   return join(dataDir, "wallet-service");
 }
 
-/** Folder of the explorer's index. */
+/** Returns the directory that stores the explorer's index. */
 export function explorerFolder(dataDir: string): string {
   return join(dataDir, "explorer");
 }
 
-/** Says whose folder it is, whatever becomes of the files that describe the network. */
+/** The marker file that identifies a devnet directory even if its other files are damaged or missing. */
 const MARK_FILE = ".mobilecoin-devnet";
 
-const MARK = `This folder belongs to a local MobileCoin network, made by: mobilecoin devnet
+const MARK = `This directory belongs to a local MobileCoin network, created by: mobilecoin devnet
 With --fresh, that command deletes the network here, and nothing else.
 `;
 
-/** What systems and their users leave in folders that they call empty. */
+/** Entries that operating systems and users leave in otherwise empty directories. */
 const CLUTTER: ReadonlySet<string> = new Set([
   ".DS_Store",
   ".gitkeep",
@@ -46,37 +46,40 @@ const CLUTTER: ReadonlySet<string> = new Set([
   "lost+found",
 ]);
 
-/** What stands in a data folder without a network: accounts made before it, and what `removeNetwork` leaves. */
+/**
+ * Files allowed in a data directory without a network: accounts created earlier, and files that `removeNetwork` keeps.
+ */
 const BESIDE_A_NETWORK: ReadonlyMap<string, RegExp> = new Map([
   ["accounts", /\.(?:json|subaddresses)$/i],
   ["attestation", new RegExp(`^(?:${DEVELOPMENT_KEY_FILE}|${DEVELOPMENT_CERTIFICATE_FILE})`)],
   ["seal", /^seal-root/],
 ]);
 
-/** How many names of files a refusal tells. */
+/** The maximum number of file names listed in an error. */
 const MAX_NAMES = 3;
 
 /**
- * Refuses a folder that is neither empty nor a local network's: nothing of anybody else is written over or deleted.
+ * Checks that a directory is empty or belongs to a local network, so that unrelated files are never overwritten or
+ * deleted.
  *
- * @throws DevnetError `ForeignFolder`; `FolderUnusable` where it cannot be looked into
+ * @throws DevnetError `ForeignFolder`, or `FolderUnusable` if the directory cannot be read.
  */
 export function requireDevnetFolder(dataDir: string): void {
   if (!existsSync(dataDir) || existsSync(join(dataDir, MARK_FILE))) return;
-  // Networks of the first release have no mark. One that was killed at once left its `node.json` alone.
+  // Networks from the first release have no marker file. If one was killed at startup, it left only `node.json`.
   if (isNodeFile(dataDir) || isNetworkFile(dataDir)) return;
   const foreign = namesIn(dataDir).filter((name) => !isOurs(dataDir, name));
   if (foreign.length === 0) return;
   const more = foreign.length - MAX_NAMES;
   throw new DevnetError(
     "ForeignFolder",
-    `${dataDir} holds files that no local network made (${foreign.slice(0, MAX_NAMES).join(", ")}${
+    `${dataDir} contains files that do not belong to a local network (${foreign.slice(0, MAX_NAMES).join(", ")}${
       more > 0 ? ` and ${more} more` : ""
-    }); nothing was changed: name another folder, or a new one in it, with --data-dir`,
+    }); nothing was changed: choose another directory, or a new subdirectory, with --data-dir`,
   );
 }
 
-/** Makes the folder, where it is not there, and a local network's. */
+/** Creates the directory if necessary and marks it as belonging to a local network. */
 export function takeFolder(dataDir: string): void {
   requireDevnetFolder(dataDir);
   mkdirSync(dataDir, { recursive: true });
@@ -97,21 +100,21 @@ function namesIn(folder: string): string[] {
   return readdirSync(folder).sort();
 }
 
-/** What the system's refusals mean for a person. */
+/** Readable explanations of file system error codes. */
 const REASONS: Readonly<Record<string, string>> = {
-  EACCES: "you have no permission to use it",
-  EPERM: "you have no permission to use it",
-  EROFS: "it lies on a file system that is read-only",
+  EACCES: "you do not have permission to access it",
+  EPERM: "you do not have permission to access it",
+  EROFS: "the file system is read-only",
   ENOSPC: "the disk is full",
-  EDQUOT: "your share of the disk is full",
-  ENOTDIR: "a file stands where a folder is wanted",
-  EEXIST: "a file stands where a folder is wanted",
+  EDQUOT: "your disk quota is exceeded",
+  ENOTDIR: "expected a directory but found a file",
+  EEXIST: "expected a directory but found a file",
 };
 
 /**
- * Runs what works on a data folder.
+ * Runs `use`, which works on a data directory, and returns its result.
  *
- * @throws DevnetError `FolderUnusable` with the reason where the system refuses it; what `use` throws otherwise
+ * @throws DevnetError `FolderUnusable` with the reason if a file system operation fails. Other errors are rethrown.
  */
 export async function usingFolder<T>(dataDir: string, use: () => Promise<T>): Promise<T> {
   try {
@@ -119,11 +122,11 @@ export async function usingFolder<T>(dataDir: string, use: () => Promise<T>): Pr
   } catch (cause) {
     const code = cause instanceof Error && "code" in cause ? String(cause.code) : "";
     const reason = REASONS[code];
-    // Ports and processes are refused by the same codes, without a path.
+    // Port and process errors use the same codes but have no path.
     if (reason === undefined || !(cause instanceof Error && "path" in cause)) throw cause;
     throw new DevnetError(
       "FolderUnusable",
-      `${cause.path} cannot be used: ${reason}; mend that, or name another folder than ${dataDir} with --data-dir`,
+      `${cause.path} cannot be used: ${reason}; fix this, or use --data-dir to choose a directory other than ${dataDir}`,
       cause,
     );
   }

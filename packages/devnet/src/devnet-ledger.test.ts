@@ -10,7 +10,7 @@ import { devnetAccount } from "./devnet-accounts.ts";
 import { levelLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
 import { makeNetworkPlan, nodeLedgerFolder } from "./network-plan.ts";
 
-test("nodes that were stopped at different blocks all begin with the longest ledger; another chain stays", async () => {
+test("nodes stopped at different heights restart with the longest ledger, and a forked ledger is left unchanged", async () => {
   const folder = mkdtempSync(join(tmpdir(), "devnet-ledger-"));
   try {
     const plan = makeNetworkPlan(folder, "dense4", DEVNET_BLOCK_VERSION);

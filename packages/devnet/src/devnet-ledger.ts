@@ -6,10 +6,10 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "./devnet-accounts.ts";
 import { type NetworkPlan, nodeLedgerFolder } from "./network-plan.ts";
 
-/** Outputs that each funded account holds in the origin block: enough for rings, and for payments side by side. */
+/** The number of outputs per funded account in the origin block, enough for rings and concurrent payments. */
 export const OUTPUTS_PER_ACCOUNT = 16;
 
-/** Gives every node a ledger that begins with the same origin block: all MOB, spread over the funded accounts. */
+/** Creates each missing node ledger with the same origin block, which distributes all MOB among the funded accounts. */
 export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
   const missing = plan.nodes.filter((node) => !existsSync(join(nodeLedgerFolder(node), "data.mdb")));
   if (missing.length === 0) return;
@@ -23,9 +23,9 @@ export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
 }
 
 /**
- * Gives every node the blocks that any of them has. A network may be stopped, or die, when the quickest node has a block
- * and the others not yet; what they had agreed on about it is gone then, and they do not believe a single node, so they
- * would wait for each other for ever. A ledger that parts from the longest one stays as it is.
+ * Copies missing blocks from the longest ledger to every other node. A network can stop or crash when only the fastest
+ * node has a block. The consensus state for that block is then lost, and the other nodes do not trust a single peer, so
+ * the network would deadlock. A ledger that has forked from the longest one is left unchanged.
  */
 export async function levelLedgers(plan: NetworkPlan): Promise<void> {
   const stores = plan.nodes.map((node) => LedgerStore.open(nodeLedgerFolder(node)));
@@ -43,7 +43,7 @@ export async function levelLedgers(plan: NetworkPlan): Promise<void> {
   }
 }
 
-/** The origin block that the other nodes of the network have. */
+/** Returns the origin block from an existing node ledger, or a new one if no node has it. */
 async function storedOriginBlock(plan: NetworkPlan) {
   for (const node of plan.nodes) {
     if (!existsSync(join(nodeLedgerFolder(node), "data.mdb"))) continue;

@@ -26,7 +26,7 @@ afterEach(() => {
   rmSync(dataDir, { recursive: true, force: true });
 });
 
-/** A process with a wallet of one and the same account, and its answers. */
+/** Starts a process with a wallet for the shared account and exposes its responses. */
 function startPayer() {
   const payer = spawn(process.execPath, [PAYER, dataDir], { stdio: ["pipe", "pipe", "inherit"] });
   payers.push(payer);
@@ -36,7 +36,7 @@ function startPayer() {
   return { payer, answer, ended };
 }
 
-test("processes that pay from one account at the same time all pay, whoever of them runs the network", async () => {
+test("concurrent processes can all pay from one account, whichever one hosts the network", async () => {
   await (await Devnet.start(dataDir, { topology: "single" })).close();
   const all = [startPayer(), startPayer(), startPayer()];
   const blocks = await Promise.all(
@@ -54,7 +54,7 @@ test("processes that pay from one account at the same time all pay, whoever of t
   expect(received).toEqual(all.map(() => UNITS_PER_MOB));
 });
 
-test("a wallet learns of a new fee and block version when it is refused", async () => {
+test("a wallet picks up a new fee and block version after a rejection", async () => {
   const before = await Devnet.start(dataDir, { topology: "single", blockVersion: blockVersion(3) });
   const { payer, answer } = startPayer();
   payer.stdin.write("\n");
@@ -67,7 +67,7 @@ test("a wallet learns of a new fee and block version when it is refused", async 
   expect(await answer()).toEqual([2n, 512_000_000n]);
 });
 
-test("a payment that its node cannot pass on is proposed to another", async () => {
+test("a payment that its node cannot relay is proposed to another node", async () => {
   await using network = await Devnet.start(dataDir, { topology: "dense3" });
   await network.partition(["node0"]);
   const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
@@ -76,10 +76,10 @@ test("a payment that its node cannot pass on is proposed to another", async () =
   expect(network.ledger.stores.map((store) => store.blockCount())[0]).toBe(1n);
 });
 
-test("nodes come to agree on payments by messages on streams", async () => {
+test("nodes reach consensus on payments over message streams", async () => {
   await using network = await Devnet.start(dataDir, { topology: "dense3" });
   const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
-  // Only a message opens a stream, and the first slot may be over before one is open.
+  // Streams open on the first message, so the first slot may finish before one is open.
   const payAndLook = async (): Promise<boolean[]> => {
     const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
     await payment.confirmed();

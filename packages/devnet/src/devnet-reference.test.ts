@@ -15,7 +15,9 @@ import { Devnet } from "./devnet.ts";
 import { devnetAccount } from "./devnet-accounts.ts";
 import { clientResponderId } from "./network-plan.ts";
 
-/** Of an enclave that programs of the reference were built with: another program, by another signer. */
+/**
+ * The SIGSTRUCT of an enclave that reference binaries were built with. Both its code and its signer differ from ours.
+ */
 const css = simulatedSigStruct({
   mrEnclave: new Uint8Array(32).fill(0xab),
   productId: 1,
@@ -23,7 +25,7 @@ const css = simulatedSigStruct({
 });
 css.fill(0xcd, 128, 512);
 
-/** A session with a node, for a client that trusts what such programs have built in, and nothing else. */
+/** Opens a session with a node as a client that trusts only what those binaries have built in. */
 async function attestAsReference({ plan }: Devnet): Promise<void> {
   const { mrSigner, isvProdId, isvSvn } = parseSigStruct(css);
   const build = new Date(Date.now() - 24 * 3_600_000);
@@ -51,7 +53,7 @@ async function attestAsReference({ plan }: Devnet): Promise<void> {
   }
 }
 
-test("programs that trust the reference's simulation, and an enclave of it, connect as they are", async () => {
+test("clients that trust the reference's simulation root and enclave connect unmodified", async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "devnet-reference-"));
   try {
     {
@@ -62,7 +64,7 @@ test("programs that trust the reference's simulation, and an enclave of it, conn
       const simulationRoot = referenceSimulationAuthority({ now: new Date() });
       await using _ = await Devnet.start(dataDir, { simulationRoot, enclaveSigStruct: css });
     }
-    // It stays so.
+    // The setting persists across restarts.
     await using devnet = await Devnet.start(dataDir);
     await attestAsReference(devnet);
     const wallet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });

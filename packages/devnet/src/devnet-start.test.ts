@@ -11,7 +11,7 @@ import type * as networkPlan from "./network-plan.ts";
 import { makeNetworkPlan, settleNetworkPlan } from "./network-plan.ts";
 import { isFree } from "./ports.ts";
 
-/** What happens between looking for free ports and listening on them. */
+/** A hook that runs between finding free ports and listening on them. */
 let afterLooking: ((plan: networkPlan.NetworkPlan) => Promise<void>) | undefined;
 
 vi.mock("./network-plan.ts", async (importOriginal) => {
@@ -38,7 +38,7 @@ async function expectNobodyListens(nodes: readonly networkPlan.NodePlan[]): Prom
 
 describe.each([
   { where: "this process", processes: false, topology: "dense2", failing: "node1" },
-  { where: "processes of their own", processes: true, topology: "single", failing: "node0" },
+  { where: "separate processes", processes: true, topology: "single", failing: "node0" },
 ])("a network of nodes in $where", ({ processes, topology, failing }) => {
   let dataDir: string;
   beforeAll(() => {
@@ -46,8 +46,8 @@ describe.each([
   });
   afterAll(() => rmSync(dataDir, { recursive: true, force: true }));
 
-  test("says why a node does not start, leaves none running, and starts when that is mended", async () => {
-    // Away from the ports where all networks begin.
+  test("reports why a node fails to start, leaves none running, and starts once the cause is fixed", async () => {
+    // Avoid the default ports, which every network tries first.
     const { nodes } = await settleNetworkPlan(makeNetworkPlan(dataDir, topology, DEVNET_BLOCK_VERSION), true);
     const obstacle = join(dataDir, "nodes", failing, "sealed-block-signing-key");
     mkdirSync(obstacle, { recursive: true });
@@ -60,7 +60,7 @@ describe.each([
     rmSync(obstacle, { recursive: true });
     const devnet = await Devnet.start(dataDir, { processes });
     const status = await devnet.status();
-    // One that is starting again when the network stops is not left behind.
+    // A node that is restarting when the network stops is stopped too.
     await devnet.stopNode(failing);
     const started = devnet.startNode(failing);
     await devnet.close();
@@ -69,7 +69,7 @@ describe.each([
     expect(status.every(({ running }) => running)).toBe(true);
   });
 
-  test("moves where a port is taken between looking and listening", async () => {
+  test("moves to other ports if one is taken between probing and listening", async () => {
     let taken: Server | undefined;
     let port = 0;
     afterLooking = async ({ nodes }) => {
@@ -83,7 +83,7 @@ describe.each([
     expect((await devnet.status()).every(({ running }) => running)).toBe(true);
   });
 
-  test.runIf(processes)("whose process dies while they start leaves none behind", async () => {
+  test.runIf(processes)("leaves no nodes running if its process dies during startup", async () => {
     const entry = fileURLToPath(new URL("./node-process.ts", import.meta.url));
     const node = fork(entry, [dataDir, "node0"], { stdio: ["ignore", "ignore", "ignore", "ipc"] });
     const ended = new Promise((resolve) => node.once("exit", resolve));

@@ -42,7 +42,7 @@ const walletOf = (account: AccountKey, ledger: Devnet["ledger"] = devnet.ledger)
 const mobOf = (wallet: Wallet) => wallet.balances().get(0n) ?? 0n;
 
 describe("devnet", () => {
-  test("funds its accounts, and pays between wallets that then tell the same story", async () => {
+  test("funds its accounts, and both wallets of a payment report matching histories", async () => {
     const payer = walletOf(devnetAccount(1));
     const bob = AccountKey.random();
     const payee = walletOf(bob);
@@ -84,7 +84,7 @@ describe("devnet", () => {
     expect(logged.filter(({ kind }) => kind === "issued").length).toBeGreaterThan(0);
   });
 
-  test("pays fees to whom nodes of the reference pay them", async () => {
+  test("pays fees to the same recipient as reference nodes", async () => {
     const to = AccountKey.random().defaultSubaddress;
     await (await walletOf(devnetAccount(1)).send({ to, amount: 1n })).confirmed();
     const found = devnet.store
@@ -94,7 +94,7 @@ describe("devnet", () => {
     expect(found).toMatchObject([{ amount: { value: DEFAULT_MINIMUM_FEE } }]);
   });
 
-  test("takes payments of many wallets into blocks together", async () => {
+  test("batches payments from many wallets into blocks", async () => {
     const to = AccountKey.random();
     const payers = Array.from({ length: DEVNET_ACCOUNT_COUNT }, (_, i) => walletOf(devnetAccount(i)));
     const payments = await Promise.all(
@@ -114,7 +114,7 @@ describe("devnet", () => {
     expect(await second.confirmed()).toBeGreaterThanOrEqual(await first.confirmed());
   });
 
-  test("rejects a double spend once the first payment is in the ledger, and takes only one of two before", async () => {
+  test("rejects a double spend of a confirmed payment, and accepts only one of two conflicting pending payments", async () => {
     const one = walletOf(devnetAccount(1));
     const other = walletOf(devnetAccount(1));
     const to = AccountKey.random().defaultSubaddress;
@@ -129,7 +129,7 @@ describe("devnet", () => {
     }
   });
 
-  test("takes a payment at another node where the first is left behind", async () => {
+  test("accepts a payment at another node if the first node is behind", async () => {
     await using network = await Devnet.start(join(dataDir, "three"), { topology: "dense3" });
     await network.partition(["node0"]);
     await using others = await NetworkAccess.open(network.plan, 1);
@@ -139,7 +139,7 @@ describe("devnet", () => {
     expect(network.ledger.stores[0]?.blockCount()).toBe(1n);
   });
 
-  test("says what a wallet cannot pay", async () => {
+  test("reports why a wallet cannot make a payment", async () => {
     const payer = walletOf(devnetAccount(1));
     const to = devnetAccount(0).defaultSubaddress;
     await expect(payer.prepare({ to, amount: SHARE })).rejects.toMatchObject({ code: "InsufficientFunds" });
@@ -148,7 +148,7 @@ describe("devnet", () => {
     });
   });
 
-  test("is found by other processes, and by nobody once it stopped", async () => {
+  test("is discoverable by other processes until it stops", async () => {
     await expect(Devnet.start(dataDir)).rejects.toMatchObject({ code: "LedgerInUse" });
     const file = join(dataDir, "node.json");
     expect(statSync(file).mode & 0o077).toBe(0);
@@ -173,7 +173,7 @@ describe("devnet", () => {
     devnet = await Devnet.start(dataDir);
   });
 
-  test("goes on where it stopped, also after a death that left its file, and with an enclave that cannot open its old key", async () => {
+  test("resumes after a restart, even after a crash that left its node file and with an enclave that cannot unseal its old key", async () => {
     const payer = walletOf(devnetAccount(1));
     const sent = await payer.send({ to: devnetAccount(2).defaultSubaddress, amount: MOB });
     await sent.confirmed();
@@ -190,12 +190,12 @@ describe("devnet", () => {
     expect(readFileSync(sealed)).not.toEqual(bytes);
   });
 
-  test("takes over from a dead node whose process id is another program's by now", async () => {
+  test("replaces a dead node whose process id has been reused", async () => {
     await devnet.close();
     const file = join(dataDir, "node.json");
     writeFileSync(file, JSON.stringify({ pid: process.ppid, port: 1, token: "00" }));
     devnet = await Devnet.start(dataDir, { topology: "single" });
-    // The port may be another's as well: this node, which does not know the token.
+    // The port may have been reused too. Here it belongs to this node, which does not know the token.
     const { port } = JSON.parse(readFileSync(file, "utf8"));
     const other = mkdtempSync(join(tmpdir(), "devnet-"));
     writeFileSync(join(other, "node.json"), JSON.stringify({ pid: process.pid, port, token: "00" }));
@@ -226,14 +226,14 @@ describe("devnet", () => {
     await restart();
     expect(await pay()).toBe(3);
     await devnet.close();
-    // Whatever its configuration says by mistake, a node does not begin what ends with the next block.
+    // Even if misconfigured, a node does not start with a block version that would fail at the next block.
     const file = join(old, "network.json");
     writeFileSync(file, readFileSync(file, "utf8").replace('"block_version": 3', '"block_version": 2'));
     await expect(Devnet.start(old)).rejects.toThrow("configure block version 3");
     rmSync(old, { recursive: true });
   });
 
-  test("is not made by asking for one", async () => {
+  test("is not created by connecting to it", async () => {
     await expect(connectDevnet(join(dataDir, "elsewhere"))).rejects.toMatchObject({ code: "NotADevnet" });
   });
 });

@@ -40,58 +40,73 @@ import { openWalletService } from "./wallet-service.ts";
 const START_ATTEMPTS = 3;
 
 export interface DevnetOptions {
-  /** Of a network that is made now; one that exists keeps its own. */
+  /** The topology of a new network. An existing network keeps its topology. */
   readonly topology?: string;
-  /** Version of its blocks from now on; a network that exists goes on with its own unless told a higher one. */
+  /** The block version for new blocks. An existing network keeps its version unless a higher one is specified. */
   readonly blockVersion?: BlockVersion;
-  /** Under whose root its enclaves make their evidence from now on; one of the folder's own unless told otherwise. */
+  /** The root that anchors the enclaves' evidence from now on. Defaults to the root stored in the data directory. */
   readonly simulationRoot?: DevelopmentAuthority;
   /**
-   * SIGSTRUCT (`.css`) of the enclave that its own say they are from now on, for programs of the reference that are built
-   * already and trust that one; what they are measured as unless told otherwise.
+   * The SIGSTRUCT (`.css`) whose identity the consensus enclaves report from now on, for prebuilt reference binaries
+   * that trust that enclave. By default, the enclaves report their own measurement.
    */
   readonly enclaveSigStruct?: Uint8Array;
-  /** Whether each node has a process of its own; by default all run in this one, each enclave in a thread. */
+  /**
+   * Whether each node runs in its own process. By default, all nodes run in this process, with one thread per enclave.
+   */
   readonly processes?: boolean;
   /**
-   * Whether Fog runs too: report server, ingest, view and ledger services in this process, and accounts with Fog that have
-   * money. As the folder's network had it unless given.
+   * Whether to run Fog (the report, ingest, view and ledger services) in this process and fund Fog accounts. Defaults
+   * to the network's previous setting.
    */
   readonly fog?: boolean;
   /**
-   * Whether a network with Fog runs a wallet service too, with the money of an account. As the folder's network had it unless given.
+   * Whether a network with Fog also runs a wallet service with a funded account. Defaults to the network's previous
+   * setting.
    */
   readonly walletService?: boolean;
   /**
-   * Folder of the web apps, `wallet` and `explorer`, as `npm run apps` builds them, which a network with Fog serves; none unless given.
+   * The directory containing the `wallet` and `explorer` web apps, as built by `npm run apps`. A network with Fog
+   * serves them. By default, no web apps are served.
    */
   readonly webApps?: string;
-  /** PostgreSQL server for Fog's recovery database (`postgres://…`); it is kept in the data folder unless given. */
+  /**
+   * The PostgreSQL URL (`postgres://…`) of Fog's recovery database. Defaults to an embedded database in the data
+   * directory.
+   */
   readonly databaseUrl?: string;
-  /** Whether a new network takes any free ports, and not the usual ones, so that many can start at the same time. */
+  /**
+   * Whether a new network uses arbitrary free ports instead of the default ones, so that many can start concurrently.
+   */
   readonly anyPorts?: boolean;
-  /** Told of what in the folder's files is probably not as it was meant, and of a Fog that is not ready at the start. */
+  /** Called for likely mistakes in the configuration files, and if Fog is not ready at startup. */
   readonly onWarning?: (warning: string) => void;
-  /** Told when a node or a service of Fog ends by itself. */
+  /** Called when a node or a Fog service stops unexpectedly. */
   readonly onNodeFailure?: (node: string, error: unknown) => void;
 }
 
-/** How a node is, and where it stands in its network. */
+/** A node's status and its quorum standing in the network. */
 export type DevnetNodeStatus = NodeStatus & Standing;
 
-/** A local network: validators with simulated enclaves, a ledger each, and a door for other processes of this machine. */
+/**
+ * A local network: validators with simulated enclaves and one ledger each, plus a control server for other local
+ * processes.
+ */
 export class Devnet implements AsyncDisposable {
   readonly ledger: NetworkAccess;
-  /** Undefined where it has none. */
+  /** The Fog services, or undefined if the network has no Fog. */
   readonly fog: DevnetFog | undefined;
-  /** Gives money away; undefined where the network has no Fog. */
+  /** The faucet for test funds, or undefined if the network has no Fog. */
   readonly faucet: Faucet | undefined;
   readonly #nodes: RunningNodes;
-  /** Nodes, hold on the folder, door; the door closes last: as long as it answers, nobody else takes the folder. */
+  /**
+   * The nodes, the directory lock and the control server. The server closes last, because no other process takes over
+   * the directory while it responds.
+   */
   readonly #parts: AsyncDisposableStack;
   #plan: NetworkPlan;
   #nodeFaults: NodeFaults = {};
-  /** Names of the nodes that are cut off from the others. */
+  /** The names of the nodes that are partitioned from the others. */
   #cutOff: ReadonlySet<string> = new Set();
 
   private constructor(
@@ -108,11 +123,12 @@ export class Devnet implements AsyncDisposable {
   }
 
   /**
-   * Starts the network of a data folder, making it with funded accounts the first time.
+   * Starts the network in a data directory, creating it with funded accounts on first use. If startup fails, nothing is
+   * left running and the directory is unlocked.
    *
-   * @throws DevnetError `ForeignFolder` for a folder with other people's files, `FolderUnusable` with the reason, `LedgerInUse`
-   * while another process runs it, `UnknownTopology`, `TopologyDiffers`, `BlockVersionLowered`, `PortTaken`; `NodeFailed`
-   * with the reason of a node that does not start. Nothing runs then, and the folder is free.
+   * @throws DevnetError `ForeignFolder` if the directory contains unrelated files, `FolderUnusable` if it is
+   * inaccessible, `LedgerInUse` if another process is running the network, `NodeFailed` if a node does not start, or
+   * `UnknownTopology`, `TopologyDiffers`, `BlockVersionLowered` or `PortTaken`.
    */
   static start(dataDir: string, options: DevnetOptions = {}): Promise<Devnet> {
     return usingFolder(dataDir, async () => {
@@ -162,7 +178,7 @@ export class Devnet implements AsyncDisposable {
     await writeOriginBlocks(settled);
     await levelLedgers(settled);
     const withFog = options.fog ?? settled.services !== undefined;
-    // It takes as long to open as the nodes to start.
+    // Opening the database takes as long as starting the nodes, so do both concurrently.
     const database = withFog ? openDatabase(dataDir, options.databaseUrl) : undefined;
     parts.defer(async () => (await database?.catch(() => undefined))?.[Symbol.asyncDispose]());
     let plan = await startNodes(nodes, settled);
@@ -203,7 +219,9 @@ export class Devnet implements AsyncDisposable {
     return this.ledger.store;
   }
 
-  /** How each node is, in the order of the plan. One that runs and does not answer tells nothing else. */
+  /**
+   * Returns the status of each node, in plan order. An unresponsive node is reported as running, with no other details.
+   */
   async status(): Promise<DevnetNodeStatus[]> {
     const { nodes } = this.plan;
     const standings = standingsOf(
@@ -228,20 +246,20 @@ export class Devnet implements AsyncDisposable {
   }
 
   /**
-   * Does something to the network; gives the index of the block that came of it, where one did.
+   * Runs a command on the network. Returns the index of the resulting block, if there is one.
    *
-   * @throws DevnetError `NoNode`, `NodeFailed`, `NoFog`; as `Faucet.pay`
+   * @throws DevnetError `NoNode`, `NodeFailed` or `NoFog`, or any error from `Faucet.pay`.
    */
   run(command: NetworkCommand): Promise<bigint | undefined> {
     return runCommand(this, command);
   }
 
-  /** Stops a node in good order. */
+  /** Stops a node gracefully. */
   async stopNode(name: string): Promise<void> {
     await this.#end(name, "stop");
   }
 
-  /** Ends a node without warning. */
+  /** Kills a node without a graceful shutdown. */
   async killNode(name: string): Promise<void> {
     await this.#end(name, "kill");
   }
@@ -260,14 +278,14 @@ export class Devnet implements AsyncDisposable {
     await Promise.all([this.#applyCutOff(), this.#nodes.get(name)?.fail(this.#nodeFaults)]);
   }
 
-  /** Cuts nodes off from all others; among themselves they stay connected. */
+  /** Disconnects the named nodes from all others. They stay connected to each other. */
   async partition(names: readonly string[]): Promise<void> {
     for (const name of names) this.#planOf(name);
     this.#cutOff = new Set(names);
     await this.#applyCutOff();
   }
 
-  /** Has all nodes answer with these faults as well until `heal`, those that start later too. */
+  /** Adds faults to all nodes, including those started later, until `heal` is called. */
   failNodes(faults: NodeFaults): Promise<void> {
     return this.#putNodeFaults({ ...this.#nodeFaults, ...faults });
   }
@@ -277,7 +295,11 @@ export class Devnet implements AsyncDisposable {
     await Promise.all(this.plan.nodes.map(({ name }) => this.#nodes.get(name)?.fail(faults)));
   }
 
-  /** Restarts the nodes that run under other rules, as operators do all together. @throws DevnetError `BlockVersionLowered` */
+  /**
+   * Restarts the running nodes together under new rules, as operators do in a coordinated upgrade.
+   *
+   * @throws DevnetError `BlockVersionLowered`.
+   */
   async changeRules({ blockVersion: version, minimumFee }: NetworkRules): Promise<void> {
     const running = this.plan.nodes.filter(({ name }) => this.#nodes.get(name) !== undefined);
     const { dataDir } = this;
@@ -287,12 +309,16 @@ export class Devnet implements AsyncDisposable {
     await Promise.all(running.map(({ name }) => this.startNode(name)));
   }
 
-  /** Connects all nodes again, and mends what was broken about them and Fog. */
+  /** Reconnects all nodes and clears every node and Fog fault. */
   async heal(): Promise<void> {
     await Promise.all([this.partition([]), this.#putNodeFaults({}), this.fog?.heal()]);
   }
 
-  /** The network as phones see it, for wallets of accounts with Fog. @throws DevnetError `NoFog` */
+  /**
+   * Connects to the network through Fog, as a mobile wallet does.
+   *
+   * @throws DevnetError `NoFog`.
+   */
   async connectFog(): Promise<FogAccess & AsyncDisposable> {
     const { dataDir, services } = this.plan;
     if (services === undefined) throw noFog();
@@ -318,7 +344,7 @@ export class Devnet implements AsyncDisposable {
     throw new DevnetError("NoNode", `there is no node ${name}; the nodes of this network are ${names}`);
   }
 
-  /** Stops all nodes and leaves the data folder to the next. */
+  /** Stops all nodes and unlocks the data directory. */
   async close(): Promise<void> {
     await this.#parts.disposeAsync();
   }

@@ -1,13 +1,13 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 export type DevnetErrorCode =
   | "BlockVersionLowered"
-  /** The system refuses a file of the data folder. */
+  /** A file in the data directory cannot be accessed. */
   | "FolderUnusable"
-  /** Files of somebody else stand where a network would write or delete. */
+  /** The data directory contains unrelated files that the network could overwrite or delete. */
   | "ForeignFolder"
   | "LaterFormat"
   | "LedgerInUse"
-  /** A test network has ended and not all of it is gone. */
+  /** A test network was closed but could not be fully cleaned up. */
   | "LeftBehind"
   | "NodeUnreachable"
   | "NodeRefused"
@@ -23,7 +23,7 @@ export type DevnetErrorCode =
   | "TopologyDiffers"
   | "UnknownTopology";
 
-/** A failure of the local network: what happened, and, in the message, what to do about it. */
+/** An error from the local network. The message states the problem and how to fix it. */
 export class DevnetError extends CodedError<DevnetErrorCode> {
   constructor(code: DevnetErrorCode, message: string, cause?: unknown) {
     super("DevnetError", code, message, { cause });

@@ -24,7 +24,7 @@ import { clientResponderId, type NetworkPlan, nodeLedgerFolder } from "./network
 import { devnetConfig } from "./tokens-file.ts";
 import { readTrustedEnclave } from "./trusted-enclave.ts";
 
-/** Between looks at ledgers that are to hold a block, milliseconds. */
+/** The polling interval while waiting for ledgers to contain a block, in milliseconds. */
 const POLL_INTERVAL_MS = 10;
 
 interface Node {
@@ -34,17 +34,17 @@ interface Node {
 }
 
 /**
- * A local network as a wallet sees it: ledgers are read from the nodes' folders, whichever is furthest, and transactions
- * go to a node's enclave through an attested channel.
+ * A wallet's access to a local network. It reads from the longest ledger in the nodes' directories and sends
+ * transactions to a node's enclave over an attested channel.
  */
 export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   readonly #nodes: readonly Node[];
   readonly #dataDir: string;
   readonly #root: AttestationRoot;
-  /** Keys of Fogs, from when an address with Fog is paid. */
+  /** The source of Fog public keys, created when a Fog address is first paid. */
   #reports: ReportSource | undefined;
   readonly #consensus: ConsensusNodes;
-  /** As the network was last heard to have them. */
+  /** The rules that the network last reported. */
   #rules: Pick<NetworkState, "blockVersion" | "minimumFees">;
   #isClosed = false;
 
@@ -60,8 +60,10 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   }
 
   /**
-   * @param preferred position of the node to propose to as long as it answers.
-   * @param interceptors around each call to a node.
+   * Opens the nodes' ledgers and prepares a connection to each node.
+   *
+   * @param preferred The index of the node to propose to while it responds.
+   * @param interceptors Interceptors applied to every call to a node.
    */
   static async open(
     plan: NetworkPlan,
@@ -110,8 +112,8 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   }
 
   /**
-   * Waits until every node has a block: what is confirmed is in the ledger of the quickest, and the others may take a
-   * moment. In vain while a node is stopped; the signal ends it.
+   * Waits until every node has a block. A confirmed block is in the fastest node's ledger, but the others may lag. If a
+   * node is stopped, this waits until the signal aborts.
    */
   async heldByAll(blockIndex: bigint, signal: AbortSignal): Promise<void> {
     while (this.stores.some((store) => store.blockCount() <= blockIndex)) {
@@ -120,19 +122,26 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
     }
   }
 
-  /** Makes sure of an attested channel to the preferred node. Throws as `propose`. */
+  /** Establishes an attested channel to the preferred node. Throws the same errors as `propose`. */
   attest(): Promise<void> {
     return this.#consensus.attest();
   }
 
-  /** As `ConsensusNodes.propose`. After a refusal `networkState` tells the rules of the node that refused. */
+  /**
+   * Proposes a transaction using `ConsensusNodes.propose`. After a rejection, `networkState` returns the rejecting
+   * node's rules.
+   */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     const outcome = await this.#consensus.propose(tx, options);
     if (!outcome.accepted) await this.#learnRules();
     return outcome;
   }
 
-  /** Trusts the ingest enclaves of this network. @throws DevnetError `NotADevnet` where it has no Fog; FogError */
+  /**
+   * Returns a Fog resolver that trusts this network's ingest enclaves.
+   *
+   * @throws DevnetError `NotADevnet` if the network has no Fog, or FogError.
+   */
   async fogResolver(addresses: readonly PublicAddress[], tombstoneBlock: bigint): Promise<FogResolver> {
     this.#reports ??= new ReportSource({
       identities: [readTrustedEnclave(this.#dataDir, "fog-ingest")],
@@ -142,12 +151,12 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
     return this.#reports.resolverFor(addresses, tombstoneBlock);
   }
 
-  /** Fees and block version may be other ones than when this access was opened. */
+  /** Refreshes the fees and block version, which may have changed since this access was opened. */
   async #learnRules(): Promise<void> {
     try {
       this.#rules = await this.#consensus.lastBlockInfo();
     } catch {
-      // The refusal is told all the same, and the rules stay as they were last heard.
+      // Keep the last known rules. The caller still gets the rejection.
     }
   }
 

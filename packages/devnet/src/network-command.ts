@@ -1,30 +1,30 @@
 import type { FogFault } from "./fog/fog-fault.ts";
 import type { NodeFaults } from "./node-faults.ts";
 
-/** What all nodes of a network go by. */
+/** The rules shared by all nodes of a network. */
 export interface NetworkRules {
-  /** Not lower than it was. */
+  /** The block version, which cannot decrease. */
   readonly blockVersion?: number;
-  /** Of MOB, in picoMOB. */
+  /** The minimum fee for MOB, in picoMOB. */
   readonly minimumFee?: bigint;
 }
 
-/** What can be done to a running network. */
+/** A command for a running network. */
 export type NetworkCommand =
   | { readonly command: "stop-node" | "kill-node" | "start-node"; readonly node: string }
-  /** Cuts these nodes off from all others; among themselves they stay connected. */
+  /** Disconnects these nodes from all others. They stay connected to each other. */
   | { readonly command: "partition"; readonly nodes: readonly string[] }
-  /** Breaks something about the answers of all nodes. */
+  /** Injects faults into all nodes. */
   | { readonly command: "fail-nodes"; readonly faults: NodeFaults }
-  /** Breaks something about Fog. */
+  /** Injects a fault into Fog. */
   | { readonly command: "fail-fog"; readonly fault: FogFault }
-  /** Has hints encrypted to another key from now on. */
+  /** Rotates the ingress key that Fog hints are encrypted to. */
   | { readonly command: "rotate-fog-key" }
-  /** Restarts the nodes under other rules. */
+  /** Restarts the nodes with new rules. */
   | { readonly command: "change-rules"; readonly rules: NetworkRules }
-  /** Pays an address, a printable code, from the faucet; in smallest units. */
+  /** Pays from the faucet. `to` is a printable code, and `amount` is in the token's smallest unit. */
   | { readonly command: "pay"; readonly to: string; readonly amount: bigint; readonly tokenId: bigint }
-  /** Makes a block that concerns nobody. */
+  /** Creates a block that affects no other account. */
   | { readonly command: "make-block" }
-  /** Connects all nodes again, and mends what was broken about them and Fog. */
+  /** Reconnects all nodes and clears every node and Fog fault. */
   | { readonly command: "heal" };

@@ -23,15 +23,15 @@ import type { NetworkPlan, NodePlan } from "./network-plan.ts";
 import { replaceFile } from "./replace-file.ts";
 import { topologyOf } from "./topology.ts";
 
-/** The name that a local network has; clients of `main` and `test` will not take it for theirs. */
+/** The chain id of a local network, so that `main` and `test` clients do not mistake it for theirs. */
 export const DEVNET_CHAIN_ID = "local";
 
-/** Version of the data folder's layout. Folders that name none have version 1 (docs/stored-data.md). */
+/** The version of the data directory's layout. Directories that specify none have version 1 (docs/stored-data.md). */
 const FORMAT_VERSION = 1;
 
 const formatVersionField = ["format_version", withDefault(u32, () => 1)] as const;
 
-/** What of a node is kept; all else follows from the topology. */
+/** The stored fields of a node. Everything else is derived from the topology. */
 export type StoredNode = Pick<
   NodePlan,
   "name" | "clientPort" | "peerPort" | "adminPort" | "messageSigningSeed"
@@ -46,7 +46,7 @@ interface StoredNetwork extends Pick<NetworkPlan, "topology" | "blockVersion" | 
 const port: Shape<number> = mapped(
   u32,
   (value) => {
-    if (value === 0 || value > 65_535) throw refuseValue("is no port");
+    if (value === 0 || value > 65_535) throw refuseValue("is not a valid port");
     return value;
   },
   (value) => value,
@@ -55,7 +55,7 @@ const port: Shape<number> = mapped(
 const version: Shape<BlockVersion> = mapped(
   u32,
   (value) => {
-    if (value > MAX_BLOCK_VERSION) throw refuseValue(`is not of 0..${MAX_BLOCK_VERSION}`);
+    if (value > MAX_BLOCK_VERSION) throw refuseValue(`must be between 0 and ${MAX_BLOCK_VERSION}`);
     return blockVersion(value);
   },
   (value) => value,
@@ -97,12 +97,16 @@ function path(dataDir: string): string {
   return join(dataDir, "network.json");
 }
 
-/** Whether a data folder describes a network. */
+/** Returns whether a data directory has a `network.json`. */
 export function hasNetworkPlan(dataDir: string): boolean {
   return existsSync(path(dataDir));
 }
 
-/** Whether the folder's `network.json` is a local network's; false where there is none. @throws DevnetError `FolderUnusable` */
+/**
+ * Returns whether the directory has a `network.json` that belongs to a local network.
+ *
+ * @throws DevnetError `FolderUnusable`.
+ */
 export function isNetworkFile(dataDir: string): boolean {
   if (!hasNetworkPlan(dataDir)) return false;
   try {
@@ -114,7 +118,7 @@ export function isNetworkFile(dataDir: string): boolean {
   }
 }
 
-/** Writes down a network, at once or not at all; for the owner only, as it holds keys. */
+/** Writes a network plan atomically and returns it. Only the owner can read the file, because it contains keys. */
 export function storeNetworkPlan(
   { dataDir, topology, blockVersion, services }: Omit<NetworkPlan, "nodes">,
   nodes: readonly StoredNode[],
@@ -131,18 +135,22 @@ export function storeNetworkPlan(
   return readNetworkPlan(dataDir);
 }
 
-/** The network that a data folder describes. @throws DevnetError `NotADevnet`, `LaterFormat`, `FolderUnusable` */
+/**
+ * Reads the network plan from a data directory.
+ *
+ * @throws DevnetError `NotADevnet`, `LaterFormat` or `FolderUnusable`.
+ */
 export function readNetworkPlan(dataDir: string): NetworkPlan {
   if (!hasNetworkPlan(dataDir)) {
     throw new DevnetError(
       "NotADevnet",
-      `there is no local network in ${dataDir}; make one with: mobilecoin devnet`,
+      `there is no local network in ${dataDir}; create one with: mobilecoin devnet`,
     );
   }
   const { topology, blockVersion, services, nodes } = readNetwork(dataDir);
   const planned = topologyOf(topology);
   const isWhole = planned.length === nodes.length && planned.every(({ name }, i) => name === nodes[i]?.name);
-  if (!isWhole) throw damaged(dataDir, `its nodes are not those of the topology ${topology}`);
+  if (!isWhole) throw damaged(dataDir, `its nodes do not match the topology ${topology}`);
   return {
     dataDir,
     topology,
@@ -166,7 +174,7 @@ function readNetwork(dataDir: string): StoredNetwork {
     if (format > FORMAT_VERSION) {
       throw new DevnetError(
         "LaterFormat",
-        `the network in ${dataDir} was made by a later version of this program (format ${format}, this one knows ${FORMAT_VERSION}); use that version, or name another folder with --data-dir`,
+        `the network in ${dataDir} was created by a later version of this program (format ${format}; this version supports ${FORMAT_VERSION}); use that version, or choose another directory with --data-dir`,
       );
     }
     return readJson(json, networkShape, { name });
@@ -182,7 +190,7 @@ function readNetwork(dataDir: string): StoredNetwork {
 function damaged(dataDir: string, reason: string, cause?: Error): DevnetError {
   return new DevnetError(
     "NotADevnet",
-    `${path(dataDir)} does not describe a local network (${reason}); correct it, or, where this is a local network's folder, start over with: mobilecoin devnet --fresh`,
+    `${path(dataDir)} does not describe a local network (${reason}); fix the file or, if this is a local network's directory, start over with: mobilecoin devnet --fresh`,
     cause,
   );
 }

@@ -13,58 +13,58 @@ import { replaceFile } from "./replace-file.ts";
 import { settleTokens } from "./tokens-file.ts";
 import { type PlannedNode, topologyOf } from "./topology.ts";
 
-/** Ports of node 0, as the reference's local network has them; node `i` has those `i` further on. */
+/** The ports of node 0, matching the reference's local network. Node `i` adds `i` to each. */
 const FIRST_PORTS = { client: 3200, peer: 3300, admin: 3400 } as const;
 
-/** A node of a local network: where it listens, and the folder with all that is its own. */
+/** The configuration of one local node: its ports, key and directory. */
 export interface NodePlan {
   readonly name: string;
   readonly folder: string;
   readonly clientPort: number;
   readonly peerPort: number;
   readonly adminPort: number;
-  /** Ed25519 seed of 32 bytes that signs its consensus messages. */
+  /** The 32-byte Ed25519 seed that signs the node's consensus messages. */
   readonly messageSigningSeed: Uint8Array;
   readonly planned: PlannedNode;
 }
 
-/** A local network as its data folder describes it. */
+/** The configuration of a local network, as stored in its data directory. */
 export interface NetworkPlan {
   readonly dataDir: string;
   readonly topology: string;
-  /** Version of the blocks that the network makes now. */
+  /** The block version for new blocks. */
   readonly blockVersion: BlockVersion;
-  /** Where its services are, where it has Fog. */
+  /** The service URLs, or undefined if the network has no Fog. */
   readonly services: ServiceUrls | undefined;
   readonly nodes: readonly NodePlan[];
 }
 
-/** Where the ledger of a node lies. */
+/** Returns a node's ledger directory. */
 export function nodeLedgerFolder(node: Pick<NodePlan, "folder">): string {
   return join(node.folder, "ledger");
 }
 
-/** Where a node publishes its blocks. */
+/** Returns the directory to which a node publishes its blocks. */
 export function nodeArchiveFolder(node: Pick<NodePlan, "folder">): string {
   return join(node.folder, "archive");
 }
 
-/** `host:port` that a node is dialled at by its peers, and known by. */
+/** Returns the `host:port` that peers use to identify and connect to a node. */
 export function peerResponderId(node: Pick<NodePlan, "peerPort">): string {
   return `localhost:${node.peerPort}`;
 }
 
-/** `host:port` that wallets dial. */
+/** Returns the `host:port` that wallets connect to. */
 export function clientResponderId(node: Pick<NodePlan, "clientPort">): string {
   return `localhost:${node.clientPort}`;
 }
 
-/** A node's peers and quorum set, in the reference's format. */
+/** Returns the path of the file with a node's peers and quorum set, in the reference's format. */
 export function networkFile(node: Pick<NodePlan, "folder">): string {
   return join(node.folder, "network.toml");
 }
 
-/** Describes a new network in a data folder: ports, keys, tokens. `settleNetworkPlan` completes it. */
+/** Creates and stores the plan of a new network, with ports and keys. Call `settleNetworkPlan` to complete it. */
 export function makeNetworkPlan(dataDir: string, topology: string, blockVersion: BlockVersion): NetworkPlan {
   const nodes = topologyOf(topology).map(
     ({ name }, i): StoredNode => ({
@@ -78,20 +78,20 @@ export function makeNetworkPlan(dataDir: string, topology: string, blockVersion:
   return storeNetworkPlan({ dataDir, topology, blockVersion, services: undefined }, nodes);
 }
 
-/** The same network, with Fog from now on. */
+/** Stores and returns the plan with Fog enabled at the given URLs. */
 export function withServices(plan: NetworkPlan, services: ServiceUrls): NetworkPlan {
   return storeNetworkPlan({ ...plan, services }, plan.nodes);
 }
 
-/** The same network, from now on with blocks of another version. */
+/** Stores and returns the plan with a new block version. */
 export function withBlockVersion(plan: NetworkPlan, blockVersion: BlockVersion): NetworkPlan {
   settleTokens(plan.dataDir, plan.blockVersion, blockVersion);
   return storeNetworkPlan({ ...plan, blockVersion }, plan.nodes);
 }
 
 /**
- * Makes sure that the ports of a network are free, moving the whole network to others where they are not, and writes the
- * files that its nodes read.
+ * Writes the nodes' configuration files and returns the final plan. If any port is in use, the whole network moves to
+ * free ports first.
  */
 export async function settleNetworkPlan(plan: NetworkPlan, mustMove = false): Promise<NetworkPlan> {
   settleTokens(plan.dataDir, plan.blockVersion, plan.blockVersion);

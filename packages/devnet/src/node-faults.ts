@@ -3,18 +3,18 @@ import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { ProposeTxResponseSchema, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 
-/** Names of the answers by which nodes refuse a transaction (04 section 2.9). */
+/** The result codes with which nodes reject a transaction (04 section 2.9). */
 export type ProposalRefusal = Exclude<keyof typeof ProposeTxResult, "Ok">;
 
-/** What is wrong with the answers of consensus nodes. */
+/** The faults that can be injected into consensus nodes. */
 export interface NodeFaults {
-  /** Transactions are taken, and no block is made of any until this is over. */
+  /** Transactions are accepted, but no blocks form until the fault is cleared. */
   readonly stalled?: boolean;
-  /** Transactions are taken and forgotten, as by a node that crashes; blocks of others go on. */
+  /** Transactions are accepted and then dropped, as when a node crashes. Other blocks still form. */
   readonly txsLost?: boolean;
-  /** Transactions are taken, and who proposed them hears of a lost connection. */
+  /** Transactions are accepted, but the sender gets a connection error. */
   readonly answersLost?: boolean;
-  /** What every transaction is refused with. */
+  /** The result code with which every transaction is rejected. */
   readonly refusal?: ProposalRefusal;
 }
 
@@ -22,7 +22,7 @@ export const PROPOSAL_REFUSALS = (Object.keys(ProposeTxResult) as (keyof typeof 
   (name): name is ProposalRefusal => name !== "Ok",
 );
 
-/** On calls of the network's own, which its faults are not for. */
+/** The header that marks the devnet's internal calls, which are exempt from faults. */
 const OWN_CALL = "devnet-own-call";
 
 export const markOwnCall: Interceptor = (next) => (request) => {
@@ -30,10 +30,10 @@ export const markOwnCall: Interceptor = (next) => (request) => {
   return next(request);
 };
 
-/** Puts faults into a node's answers to proposals, as they are when a call comes. */
+/** Returns an interceptor that applies the currently active faults to a node's proposal responses. */
 export function faultyAnswers(faults: () => NodeFaults, blockCount: () => bigint): Interceptor {
   return (next) => async (request) => {
-    // Servers describe their methods anew.
+    // Compare by name, because servers create their own method descriptors.
     const isProposal = request.method.name === ConsensusClientAPI.method.clientTxPropose.name;
     if (!isProposal || request.stream || request.header.has(OWN_CALL)) return next(request);
     const { answersLost, txsLost, refusal } = faults();
@@ -41,14 +41,14 @@ export function faultyAnswers(faults: () => NodeFaults, blockCount: () => bigint
       const { service, method } = request;
       const message = create(ProposeTxResponseSchema, {
         result: ProposeTxResult[refusal ?? "Ok"],
-        errMsg: refusal === undefined ? "" : "the local network was told to refuse this",
+        errMsg: refusal === undefined ? "" : "rejected by a fault injected into the local network",
         blockCount: blockCount(),
       });
-      // The enclave never sees the message: the next one finds its session out of step, and begins another.
+      // The enclave never sees this message, so the next call finds the session out of sync and opens a new one.
       return { stream: false, service, method, header: new Headers(), trailer: new Headers(), message };
     }
     const answer = await next(request);
-    if (answersLost === true) throw new ConnectError("the answer was lost", Code.Unavailable);
+    if (answersLost === true) throw new ConnectError("the response was lost", Code.Unavailable);
     return answer;
   };
 }

@@ -2,13 +2,15 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DevnetError } from "./error.ts";
 
-/** How commands find the node that runs on a data folder, and prove that they may use it. */
+/**
+ * The contents of `node.json`, which commands use to find and authenticate to the network running in a data directory.
+ */
 export interface NodeFile {
-  /** Process that runs the node. */
+  /** The id of the process that runs the node. */
   readonly pid: number;
-  /** Port on the loopback interface. */
+  /** The control port on the loopback interface. */
   readonly port: number;
-  /** 64 hex digits. */
+  /** The bearer token, 64 hex digits. */
   readonly token: string;
 }
 
@@ -16,10 +18,10 @@ function path(dataDir: string): string {
   return join(dataDir, "node.json");
 }
 
-/** How long a node may take to answer, in milliseconds, before it counts as busy. */
+/** How long a node may take to respond before it is considered busy, in milliseconds. */
 const PATIENCE = 10_000;
 
-/** Takes a data folder for a node; false where another one has it. */
+/** Locks a data directory by creating its node file. Returns false if the file already exists. */
 export function takeNodeFile(dataDir: string, file: NodeFile): boolean {
   try {
     writeFileSync(path(dataDir), `${JSON.stringify(file)}\n`, { mode: 0o600, flag: "wx" });
@@ -34,37 +36,37 @@ export function removeNodeFile(dataDir: string): void {
   rmSync(path(dataDir), { force: true });
 }
 
-/** The node that runs on a data folder; undefined where none does. */
+/** Returns the node running in a data directory, or undefined if there is none. */
 export async function findNode(dataDir: string): Promise<NodeFile | undefined> {
   const file = readNodeFile(dataDir);
   return file !== undefined && (await answers(file)) ? file : undefined;
 }
 
 /**
- * Makes sure that no network runs on a data folder, and clears away what one that died has left.
+ * Checks that no network is running in a data directory, and removes any stale node file.
  *
- * @throws DevnetError `LedgerInUse`; `ForeignFolder` where a file of somebody else is in the way
+ * @throws DevnetError `LedgerInUse`, or `ForeignFolder` if an unrelated `node.json` is in the way.
  */
 export async function requireFree(dataDir: string): Promise<void> {
   const running = await findNode(dataDir);
   if (running !== undefined) {
     throw new DevnetError(
       "LedgerInUse",
-      `the network in ${dataDir} is running already (process ${running.pid}); use it, or stop it first`,
+      `the network in ${dataDir} is already running (process ${running.pid}); use it, or stop it first`,
     );
   }
   if (existsSync(path(dataDir)) && !isNodeFile(dataDir)) {
     throw new DevnetError(
       "ForeignFolder",
-      `${path(dataDir)} is in the way of the network's file of that name, which it is not; move it, or name another folder with --data-dir`,
+      `${path(dataDir)} was not created by a local network, which needs that file name; move it, or choose another directory with --data-dir`,
     );
   }
   removeNodeFile(dataDir);
 }
 
 /**
- * Whether it is the node that listens there: the process id of one that died may be another program's by now. One that
- * takes the connection but has no time to answer is taken for the node.
+ * Returns whether the node is listening on the recorded port, since a dead node's process id may have been reused. A
+ * server that accepts the connection but times out is assumed to be the node.
  */
 async function answers({ port, token }: NodeFile): Promise<boolean> {
   try {
@@ -79,11 +81,11 @@ async function answers({ port, token }: NodeFile): Promise<boolean> {
   }
 }
 
-/** Whether a network wrote the folder's `node.json`, now or once; false where there is none. */
+/** Returns whether the directory has a `node.json` written by a local network, running or not. */
 export function isNodeFile(dataDir: string): boolean {
   if (!existsSync(path(dataDir))) return false;
   const text = readFileSync(path(dataDir), "utf8");
-  // A machine that stopped at the wrong moment leaves it empty.
+  // A power failure can leave the file empty.
   return text === "" || parseNodeFile(text) !== undefined;
 }
 
@@ -111,7 +113,7 @@ export function isAlive(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // A process of another user is alive too, and may not be signalled.
+    // EPERM means that the process exists but belongs to another user.
     return error instanceof Error && "code" in error && error.code === "EPERM";
   }
 }

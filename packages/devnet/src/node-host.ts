@@ -1,26 +1,26 @@
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NodeFaults } from "./node-faults.ts";
 
-/** What a node of a local network tells of itself. */
+/** The status that a local node reports. */
 export interface NodeStatus {
   readonly name: string;
-  /** False while it is stopped. */
+  /** False while the node is stopped. */
   readonly running: boolean;
-  /** Number of blocks in its ledger; undefined while it is stopped. */
+  /** The number of blocks in the node's ledger, or undefined while it is stopped. */
   readonly blockCount: BlockCount | undefined;
-  /** Id of its last block, 64 hex digits. */
+  /** The id of the latest block, as 64 hex digits. */
   readonly lastBlockId: string | undefined;
-  /** Peers with whom it has an attested connection, and those it dials. */
+  /** The number of peers with an attested connection, and the number that the node dials. */
   readonly peers: { readonly connected: number; readonly dialled: number } | undefined;
-  /** Transactions that it holds, and values that wait for a block. */
+  /** The number of cached transactions. `pendingValues` is the number of values waiting for a block. */
   readonly cachedTxs: number | undefined;
   readonly pendingValues: number | undefined;
-  /** The last slot that it externalised since it started; blocks that it fetched are none. */
+  /** The last slot externalized since startup. Fetched blocks do not count. */
   readonly lastSlot: bigint | undefined;
-  /** What it last said about the slot under way. */
+  /** The node's latest SCP phase in the current slot. */
   readonly phase: string | undefined;
   readonly behind: boolean | undefined;
-  /** Processor time of its process, milliseconds; undefined where it shares one. */
+  /** The CPU time of the node's process in milliseconds, or undefined if it shares a process. */
   readonly cpuMs: number | undefined;
 }
 
@@ -40,20 +40,20 @@ export function stoppedStatus(name: string): NodeStatus {
   };
 }
 
-/** A node that runs, in this process or in one of its own. */
+/** A running node, either in this process or in a child process. */
 export interface NodeHost {
   status(): Promise<NodeStatus>;
-  /** Cuts the node off from peers (`host:port`), all others let in again. */
+  /** Disconnects the node from the given peers (`host:port`) and reconnects it to all others. */
   cutOff(peers: readonly string[]): Promise<void>;
-  /** Has these faults from now on, and no others. */
+  /** Replaces the node's injected faults. */
   fail(faults: NodeFaults): Promise<void>;
-  /** Stops it in good order. */
+  /** Stops the node gracefully. */
   stop(): Promise<void>;
-  /** Ends it without warning, as a crash would. In this process that is the same as `stop`. */
+  /** Kills the node, simulating a crash. For an in-process node, this is equivalent to `stop`. */
   kill(): Promise<void>;
 }
 
-/** What a node's process is told to do, and answers with the same number. */
+/** A request to a node's process. The reply carries the same `id`. */
 export type NodeRequest =
   | { readonly id: number; readonly kind: "status" }
   | { readonly id: number; readonly kind: "cutOff"; readonly peers: readonly string[] }

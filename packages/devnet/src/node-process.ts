@@ -1,4 +1,5 @@
-// The program of a node that has a process of its own: told what to do by the network's process, whose end is its own.
+// The entry point of a node's child process. It takes commands from the network's process and exits when that process
+// does.
 import { compileEarly, usefulValidationThreads } from "@mobilecoin-ts/consensus/node";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readNetworkPlan } from "./network-file.ts";
@@ -46,9 +47,9 @@ async function main(dataDir: string, name: string): Promise<void> {
   const plan = readNetworkPlan(dataDir);
   const node = plan.nodes.find((planned) => planned.name === name);
   if (node === undefined) throw new Error(`the network in ${dataDir} has no node ${name}`);
-  // The network may be gone before the node runs.
+  // The network's process may exit before the node has started.
   const leave = new Promise<void>((resolve) => process.once("disconnect", resolve));
-  if (!process.connected) throw new Error("a node's process is started by its network");
+  if (!process.connected) throw new Error("a node process must be started by its network, not directly");
   const enclaveWorkers = usefulValidationThreads(plan.nodes.length);
   const host = await runNode(plan, node, fatal, { enclaveWorkers });
   if (plan.nodes.length > 1) compileEarly();

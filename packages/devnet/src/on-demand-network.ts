@@ -18,25 +18,25 @@ import { NetworkAccess } from "./network-access.ts";
 import { readNetworkPlan } from "./network-file.ts";
 import { findNode } from "./node-file.ts";
 
-/** Between looks at a network that another process is starting or ending, and how long that may take, milliseconds. */
+/** The polling interval and timeout while another process starts or stops the network, in milliseconds. */
 const PAUSE_MS = 200;
 const PATIENCE_MS = 60_000;
 
-/** Times that a network which is up may not take a transaction: it looks so, too, while its process is ending it. */
+/** The number of retries against a network that appears to be up but is unreachable, as happens during shutdown. */
 const MOST_IN_VAIN = 3;
 
 /**
- * A network that may run or not. Its ledgers are read as they are. Transactions go to the process that runs it, for as
- * long as that does; where none does, it is started here when there is something to propose.
+ * A network that may or may not be running. Reads go directly to its ledgers. Transactions go to the process that hosts
+ * it; if there is none, the first proposal starts the network in this process.
  */
 export class OnDemandNetwork implements LedgerAccess {
   readonly scanThreads = nodeThreads();
   readonly #dataDir: string;
-  /** What to read from; waits while that changes. */
+  /** The ledger to read from. The promise is pending while it is being replaced. */
   #ledger: Promise<NetworkAccess>;
   /** The network that this process runs. */
   #own: Devnet | undefined;
-  /** Token of the network of another process that the ledger was opened for. */
+  /** The control token of the externally hosted network for which the ledger was opened. */
   #foreign: string | undefined;
   #joining: Promise<NetworkAccess> | undefined;
 
@@ -46,7 +46,11 @@ export class OnDemandNetwork implements LedgerAccess {
     this.#foreign = foreign;
   }
 
-  /** @throws DevnetError `NotADevnet` where the folder holds none. */
+  /**
+   * Opens the network in a data directory without starting it.
+   *
+   * @throws DevnetError `NotADevnet` if the directory does not contain a network.
+   */
   static async open(dataDir: string): Promise<OnDemandNetwork> {
     const running = await findNode(dataDir);
     return new OnDemandNetwork(dataDir, await NetworkAccess.open(readNetworkPlan(dataDir)), running?.token);
@@ -65,7 +69,7 @@ export class OnDemandNetwork implements LedgerAccess {
           next = block.index + 1n;
         }
       } catch (error) {
-        // Where the ledger was changed for another meanwhile, that one has the same blocks.
+        // If the ledger was replaced in the meantime, continue with the new one, which has the same blocks.
         if (ledger === (await this.#ledger)) throw error;
       }
     }
@@ -84,11 +88,14 @@ export class OnDemandNetwork implements LedgerAccess {
   }
 
   async fogResolver(addresses: readonly PublicAddress[], tombstoneBlock: bigint): Promise<FogResolver> {
-    // The report server is a part of the network, which a payment starts in any case.
+    // The report server is part of the network, which the payment would start anyway.
     return (await this.#joined()).fogResolver(addresses, tombstoneBlock);
   }
 
-  /** Throws as `NetworkAccess.propose`, also where the network cannot be started. */
+  /**
+   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`, including if the network cannot be
+   * started.
+   */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     const end = performance.now() + PATIENCE_MS;
     for (let inVain = 0; ; inVain = (await this.#isUp()) ? inVain + 1 : 0) {
@@ -99,14 +106,14 @@ export class OnDemandNetwork implements LedgerAccess {
         const isUnreached = error instanceof SdkError && error.data.taken === "no" && this.#own === undefined;
         const isOver = options?.signal?.aborted === true || performance.now() > end;
         if (!isUnreached || isOver || inVain === MOST_IN_VAIN) throw error;
-        // It may listen elsewhere when it is up.
+        // The network may use different ports once it is up.
         this.#foreign = undefined;
       }
       await sleep(PAUSE_MS);
     }
   }
 
-  /** False while another process is starting the network or ending it, and when it has ended. */
+  /** Returns false while another process is starting or stopping the network, and after it has stopped. */
   async #isUp(): Promise<boolean> {
     try {
       return (await devnetStatus(this.#dataDir)).some(({ running }) => running);
@@ -116,7 +123,7 @@ export class OnDemandNetwork implements LedgerAccess {
     }
   }
 
-  /** The network that runs now; starts one where none does. */
+  /** Returns access to the running network, starting it if necessary. */
   #joined(): Promise<NetworkAccess> {
     this.#joining ??= this.#join().finally(() => {
       this.#joining = undefined;
@@ -137,7 +144,7 @@ export class OnDemandNetwork implements LedgerAccess {
     let failure: unknown;
     const ledger = await this.#replace(async () => {
       try {
-        // What runs a network takes longer to load than most commands take.
+        // Import lazily, because this module takes longer to load than most commands take to run.
         const { Devnet } = await import("./devnet.ts");
         this.#own = await Devnet.start(this.#dataDir);
         return this.#own.ledger;
@@ -159,7 +166,7 @@ export class OnDemandNetwork implements LedgerAccess {
     return NetworkAccess.open(readNetworkPlan(this.#dataDir));
   }
 
-  /** Reads from another access from now on. LMDB opens a file once a process, so the one before is closed first. */
+  /** Switches to a new access. The old one is closed first, because LMDB can open a file only once per process. */
   async #replace(open: () => Promise<NetworkAccess>): Promise<NetworkAccess> {
     const before = await this.#ledger;
     this.#ledger = before.close().then(open);

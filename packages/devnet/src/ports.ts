@@ -1,15 +1,15 @@
 import { createServer, type Server } from "node:net";
 
 /**
- * Where ports are looked for: below those that systems give to outgoing connections (from 32768 on), which would take one
- * between looking and listening.
+ * The range to search for free ports. It lies below the ephemeral range (32768 and up), where an outgoing connection
+ * could take a port between probing and listening.
  */
 const FIRST = 10_000;
 const COUNT = 22_000;
 
 const HOST = "127.0.0.1";
 
-/** Distinct ports that nobody listens on: all are held until the last one is known. */
+/** Returns `count` distinct free ports. Each is held until all have been found. */
 export async function freePorts(count: number): Promise<number[]> {
   const held = new Map<number, Server>();
   while (held.size < count) {
@@ -21,14 +21,14 @@ export async function freePorts(count: number): Promise<number[]> {
   return [...held.keys()];
 }
 
-/** Whether nobody listens on a port of the loopback interface. */
+/** Returns whether a port on the loopback interface is free. */
 export async function isFree(port: number): Promise<boolean> {
   const server = await listen(port);
   if (server !== undefined) await close(server);
   return server !== undefined;
 }
 
-/** Whether something failed because another program listens on a port. */
+/** Returns whether an error was caused by a port that is already in use. */
 export function isPortTaken(error: unknown): boolean {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     if ("code" in cause && cause.code === "EADDRINUSE") return true;
@@ -36,7 +36,7 @@ export function isPortTaken(error: unknown): boolean {
   return false;
 }
 
-/** @throws where a port cannot be had for another reason than that it is taken */
+/** Listens on a port. Returns undefined if it is in use, and throws on any other error. */
 function listen(port: number): Promise<Server | undefined> {
   return new Promise((resolve, reject) => {
     const server = createServer();

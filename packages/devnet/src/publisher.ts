@@ -1,13 +1,13 @@
 import { exportArchive, type LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 
-/** How long after the last block of several they are published, milliseconds: the nodes need the processors first. */
+/** The debounce delay before publishing, in milliseconds. It leaves the CPU to the nodes during a burst of blocks. */
 const PAUSE_MS = 200;
 
-/** How long after the first of them at most. */
+/** The maximum delay after the first block of a burst, in milliseconds. */
 const MAX_PAUSE_MS = 5_000;
 
-/** Publishes a ledger's blocks to a folder as they come, one pass after the other. */
+/** Publishes a ledger's new blocks to an archive directory, one export at a time. */
 export class Publisher implements AsyncDisposable {
   readonly #store: LedgerStore;
   readonly #folder: string;
@@ -23,7 +23,7 @@ export class Publisher implements AsyncDisposable {
     this.#onError = onError;
   }
 
-  /** Tells that there are new blocks. */
+  /** Schedules an export of the new blocks. */
   publish(): void {
     this.#again = true;
     this.#running ??= this.#run();
@@ -39,11 +39,12 @@ export class Publisher implements AsyncDisposable {
         this.#onError(error);
       }
     }
-    // In the same step as the last look: a block that comes next must not be left to the one after it.
+    // Clear this synchronously after the last check, or the next block would not be published until another one
+    // arrives.
     this.#running = undefined;
   }
 
-  /** Resolves when no more blocks come, or after long enough. */
+  /** Resolves when blocks stop arriving or the maximum delay has passed. */
   async #quiet(): Promise<void> {
     const latest = systemClock.now() + MAX_PAUSE_MS;
     while (this.#again && systemClock.now() < latest && !this.#closing.signal.aborted) {
@@ -53,7 +54,7 @@ export class Publisher implements AsyncDisposable {
     this.#again = false;
   }
 
-  /** Publishes what is left. */
+  /** Publishes any remaining blocks and stops. */
   async close(): Promise<void> {
     this.#closing.abort();
     await this.#running;

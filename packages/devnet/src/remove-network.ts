@@ -3,7 +3,7 @@ import { join, relative, sep } from "node:path";
 import { requireDevnetFolder, usingFolder } from "./data-folder.ts";
 import { requireFree } from "./node-file.ts";
 
-/** All files that describe a network or hold what it decided, by their path in the data folder. */
+/** Patterns for all configuration and state files of a network, relative to the data directory. */
 const MADE_BY_NETWORKS: readonly RegExp[] = [
   /^(?:(?:network|tokens|trusted-identities)\.json|(?:consensus|fog-(?:ingest|view|ledger))-enclave\.css)(?:\.next)?$/,
   /^governors\/token-\d+\.pem$/,
@@ -16,21 +16,21 @@ const MADE_BY_NETWORKS: readonly RegExp[] = [
   /^nodes\/[^/]+\/archive\/(?:merged-\d+\/)?(?:[0-9a-f]{2}\/){7}[0-9a-f]{16}\.pb(?:\.part)?$/,
 ];
 
-/** Where they lie. */
+/** The subdirectories that contain those files. */
 const FOLDERS_OF_NETWORKS = ["explorer", "fog", "governors", "nodes", "wallet-service"];
 
 /**
- * Deletes what a network has decided and how it is laid out, and nothing else: accounts stay, and so do files that somebody
- * put beside the network's. Returns those of them that lie in the network's own folders.
+ * Deletes a network's configuration and state, keeping accounts and any unrelated files. Returns the unrelated files
+ * that were found in the network's subdirectories.
  *
- * @throws DevnetError `LedgerInUse`, `ForeignFolder`, `FolderUnusable`
+ * @throws DevnetError `LedgerInUse`, `ForeignFolder` or `FolderUnusable`.
  */
 export function removeNetwork(dataDir: string): Promise<readonly string[]> {
   return usingFolder(dataDir, async () => {
     requireDevnetFolder(dataDir);
     await requireFree(dataDir);
     if (!existsSync(dataDir)) return [];
-    // The description goes last: a folder that was cleared by half is still known for what it is.
+    // Delete the network file last, so that a partially cleared directory is still recognized.
     const kept = FOLDERS_OF_NETWORKS.flatMap((name) => clear(dataDir, join(dataDir, name)));
     for (const name of readdirSync(dataDir)) {
       if (isMade(name)) rmSync(join(dataDir, name));
@@ -39,7 +39,9 @@ export function removeNetwork(dataDir: string): Promise<readonly string[]> {
   });
 }
 
-/** Deletes what networks made in a folder, and the folder where nothing else was in it; gives what was. */
+/**
+ * Deletes the network's files in a directory, and the directory itself if that empties it. Returns the remaining files.
+ */
 function clear(dataDir: string, folder: string): string[] {
   if (!existsSync(folder)) return [];
   const kept = readdirSync(folder).flatMap((name) => {
@@ -49,7 +51,7 @@ function clear(dataDir: string, folder: string): string[] {
     rmSync(path);
     return [];
   });
-  // Who keeps a folder on another disk by a link goes on doing so.
+  // Keep symbolic links, which may point to a directory on another disk.
   if (kept.length === 0 && !lstatSync(folder).isSymbolicLink()) rmdirSync(folder);
   return kept;
 }

@@ -1,6 +1,6 @@
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 
-/** Puts a file in the place of whatever is there, at once or not at all. */
+/** Writes a file atomically, replacing any existing one. */
 export function replaceFile(path: string, content: string | Uint8Array, mode = 0o644): void {
   const next = `${path}.next`;
   try {

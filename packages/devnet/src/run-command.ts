@@ -3,7 +3,7 @@ import type { Devnet } from "./devnet.ts";
 import { DevnetError } from "./error.ts";
 import type { NetworkCommand } from "./network-command.ts";
 
-/** Does something to a network. As `Devnet.run`. */
+/** Runs a command on a network. See `Devnet.run`. */
 export async function runCommand(devnet: Devnet, command: NetworkCommand): Promise<bigint | undefined> {
   switch (command.command) {
     case "pay": {
@@ -44,7 +44,11 @@ function change(
   }
 }
 
-/** What only networks with Fog have. @throws DevnetError `NoFog` */
+/**
+ * Returns a component that exists only in networks with Fog.
+ *
+ * @throws DevnetError `NoFog` if it is undefined.
+ */
 function withFog<Part>(part: Part | undefined): Part {
   if (part !== undefined) return part;
   throw noFog();
@@ -54,9 +58,13 @@ export function noFog(): DevnetError {
   return new DevnetError("NoFog", "this network runs without Fog; start it without --no-fog");
 }
 
-/** @throws AccountError; DevnetError `NoAddress` */
+/**
+ * Returns the public address in a printable code.
+ *
+ * @throws AccountError, or DevnetError `NoAddress`.
+ */
 function addressOf(code: string): PublicAddress {
   const address = addressOfPrintable(code);
   if (address !== undefined) return address;
-  throw new DevnetError("NoAddress", "the code holds no address");
+  throw new DevnetError("NoAddress", "the code does not contain a public address");
 }

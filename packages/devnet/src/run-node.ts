@@ -30,16 +30,16 @@ import { Publisher } from "./publisher.ts";
 import { devnetConfig } from "./tokens-file.ts";
 import { readStatedEnclave } from "./trusted-enclave.ts";
 
-/** How long a node of a local network is behind before it fetches blocks, milliseconds: nothing is far away here. */
+/** How long a node may lag before it fetches blocks, in milliseconds. It is short because all peers are local. */
 const BEHIND_GRACE_MS = 2_000;
 
-/** Any page may call: everything here is a toy, and apps under development are served from anywhere. */
+/** Allows any origin: nothing here has value, and apps under development can be served from anywhere. */
 export const ANY_PAGE: CorsPolicy = { origins: "*" };
 
 /**
- * Runs a node of a local network in this process, with its enclave in a thread, and publishes its blocks.
+ * Runs a local node in this process, with its enclave in a worker thread, and publishes its blocks.
  *
- * @throws whatever the node refuses, with nothing of it left running
+ * @throws Any startup error from the node. Nothing is left running in that case.
  */
 export async function runNode(
   plan: NetworkPlan,
@@ -101,8 +101,9 @@ export async function runNode(
   };
   const validator = await startValidator(options).catch((error: unknown) => {
     if (!isSealedElsewhere(error)) throw error;
-    // Another version of the enclave sealed it. Nobody here relies on a node's signing by the same key for ever.
-    logger.warn("the enclave has changed: the node signs blocks with a new key from now on");
+    // A different enclave version sealed the key. Nothing on a devnet depends on a stable block-signing key, so replace
+    // it.
+    logger.warn("the enclave has changed: the node will sign blocks with a new key");
     rmSync(sealedKeyFile.path);
     return startValidator(options);
   });
@@ -147,7 +148,7 @@ export async function runNode(
   };
 }
 
-/** Whether an enclave did not start because another one, or one on another machine, sealed its key. */
+/** Returns whether an enclave failed to start because its key was sealed by another enclave or on another machine. */
 function isSealedElsewhere(error: unknown): boolean {
   return error instanceof EnclaveError && error.remote?.code === "IntelSealing";
 }

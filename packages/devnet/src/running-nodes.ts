@@ -7,13 +7,13 @@ import { isPortTaken } from "./ports.ts";
 import { runNode } from "./run-node.ts";
 
 export interface RunningNodesOptions {
-  /** Whether each node has a process of its own; all run in this one otherwise. */
+  /** Whether each node runs in a child process instead of this one. */
   readonly processes: boolean;
-  /** Told when a node ends by itself. */
+  /** Called when a node stops unexpectedly. */
   readonly onFailure: (node: string, error: unknown) => void;
 }
 
-/** The nodes of a network that run now. One that ended is gone for good before it can start again. */
+/** Tracks the running nodes of a network. A node must finish shutting down before it restarts. */
 export class RunningNodes {
   readonly #options: RunningNodesOptions;
   readonly #hosts = new Map<string, NodeHost>();
@@ -29,9 +29,9 @@ export class RunningNodes {
   }
 
   /**
-   * Starts all nodes of a network, or none.
+   * Starts all nodes of a network, or none if one fails.
    *
-   * @throws DevnetError `PortTaken` where ports were in the way and nothing else; `NodeFailed`
+   * @throws DevnetError `PortTaken` if port conflicts were the only failures, and otherwise `NodeFailed`.
    */
   async startAll(plan: NetworkPlan): Promise<void> {
     const started = await Promise.allSettled(plan.nodes.map((node) => this.start(plan, node)));
@@ -42,15 +42,14 @@ export class RunningNodes {
   }
 
   /**
-   * Starts a node.
+   * Starts a node. If startup fails, no part of it is left running.
    *
-   * @throws DevnetError `NoNode` where it runs already; `PortTaken`, `NodeFailed` with the reason, and with nothing of the
-   * node left running
+   * @throws DevnetError `NoNode` if it is already running, or `PortTaken` or `NodeFailed` with the reason.
    */
   async start(plan: NetworkPlan, node: NodePlan): Promise<void> {
     const { name } = node;
     if (this.#hosts.has(name) || this.#starting.has(name)) {
-      throw new DevnetError("NoNode", `${name} is running already`);
+      throw new DevnetError("NoNode", `${name} is already running`);
     }
     const started = this.#begin(plan, node).finally(() => this.#starting.delete(name));
     this.#starting.set(name, started);
@@ -66,7 +65,7 @@ export class RunningNodes {
     if (this.#options.processes) {
       const child = await ChildNode.start(plan, node, () => {
         if (this.#hosts.get(node.name) !== child) return;
-        const reason = `its process ended; see ${join(node.folder, "node.log")}`;
+        const reason = `its process exited; see ${join(node.folder, "node.log")}`;
         this.#failed(node.name, new DevnetError("NodeFailed", reason));
       });
       return child;
@@ -86,7 +85,7 @@ export class RunningNodes {
     this.#options.onFailure(name, error);
   }
 
-  /** Ends a node that runs, in good order or without warning. */
+  /** Stops a running node gracefully, or kills it. */
   end(name: string, how: "stop" | "kill"): Promise<void> {
     const host = this.#hosts.get(name);
     this.#hosts.delete(name);
@@ -98,7 +97,7 @@ export class RunningNodes {
     return ended;
   }
 
-  /** Also those that are starting; waits for those that are ending already. */
+  /** Stops all nodes, including those still starting, and waits for those already stopping. */
   async stopAll(): Promise<void> {
     await Promise.allSettled(this.#starting.values());
     const names = [...this.#hosts.keys()];

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { standingsOf } from "./standing.ts";
 import { topologyOf } from "./topology.ts";
 
-/** Names of the nodes that have a quorum, and how many peers each node reaches. */
+/** Returns the names of the nodes that have a quorum, and the number of peers that each node can reach. */
 function standing(topology: string, { stopped = "", cutOff = "" }): [string, number[]] {
   const nodes = topologyOf(topology);
   const standings = standingsOf(
@@ -22,7 +22,7 @@ test.each<[string, { stopped?: string; cutOff?: string }, string, number[]]>([
   ["dense3", { stopped: "node2 node1" }, "", [0, 1, 1]],
   ["dense5", { cutOff: "node0 node1" }, "", [1, 1, 2, 2, 2]],
   ["dense5", { cutOff: "node0" }, "node1 node2 node3 node4", [0, 3, 3, 3, 3]],
-  // Each relies on the next alone: one that is missing fails them all.
+  // Each node depends only on the next, so one missing node halts them all.
   ["ring5", { stopped: "node3" }, "", [2, 1, 2, 1, 2]],
   ["a-b-c", { stopped: "b" }, "", [0, 2, 0]],
 ])("%s with %j", (topology, changes, able, reachable) => {

@@ -1,17 +1,19 @@
 import type { PlannedNode } from "./topology.ts";
 
-/** Where a node stands in its network now, by which nodes run and which are cut off. */
+/** A node's connectivity and quorum state, given which nodes are running and which are partitioned. */
 export interface Standing {
-  /** Peers that it dials and reaches. */
+  /** The number of dialed peers that the node can reach. */
   readonly reachablePeers: number;
   readonly dialledPeers: number;
-  /** Whether it is cut off from others on purpose. */
+  /** Whether the node has been deliberately partitioned from others. */
   readonly cutOff: boolean;
-  /** Whether enough nodes that it relies on run and are reached, and so on for each of these: without, no block comes. */
+  /**
+   * Whether enough of its quorum set is running and reachable, recursively. A node cannot form blocks without a quorum.
+   */
   readonly hasQuorum: boolean;
 }
 
-/** The standing of each node, in the order of the plan. */
+/** Returns the standing of each node, in plan order. */
 export function standingsOf(
   nodes: readonly PlannedNode[],
   runs: (name: string) => boolean,
@@ -21,7 +23,7 @@ export function standingsOf(
   const reached = (from: number, to: number): boolean =>
     all[to]?.runs === true && all[from]?.cutOff === all[to]?.cutOff;
 
-  // Whoever lacks a quorum is none's: struck out until nobody else is.
+  // A node without a quorum cannot count toward another's, so remove such nodes until the set is stable.
   const able = new Set(all.filter((node) => node.runs).map(({ i }) => i));
   for (let before = -1; before !== able.size; ) {
     before = able.size;

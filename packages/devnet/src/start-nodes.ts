@@ -2,10 +2,13 @@ import { DevnetError } from "./error.ts";
 import { type NetworkPlan, settleNetworkPlan } from "./network-plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
 
-/** How often a network looks for free ports before it gives up. */
+/** The number of attempts to find free ports. */
 const PORT_ATTEMPTS = 3;
 
-/** Starts all nodes. Where somebody took a port between looking and listening, the whole network moves to others. */
+/**
+ * Starts all nodes and returns the final plan. If a port is taken between probing and listening, the whole network
+ * moves to other ports.
+ */
 export async function startNodes(nodes: RunningNodes, settled: NetworkPlan): Promise<NetworkPlan> {
   let plan = settled;
   for (let attempt = 1; ; attempt++) {

@@ -16,23 +16,23 @@ const file = () => join(folder, "tokens.json");
 const settled = (before: number, now: number) => {
   settleTokens(folder, blockVersion(before), blockVersion(now));
   const tokens = readTokens(folder);
-  // As another node reads the file.
+  // Read the file as another node would.
   validateBlockchainConfig({ ...tokens, blockVersion: blockVersion(now) as BlockVersion });
   return [...tokens.fees].map(([tokenId, fee]) => `${tokenId}: ${fee}`);
 };
 const MOB = "0: 400000000";
 const ALL = [MOB, "1: 1024", "2: 1024"];
 
-test("tokens.json lists what blocks can hold, with the same governors before and after", () => {
+test("tokens.json lists the tokens that the block version supports, and keeps the same governors", () => {
   expect(settled(4, 4)).toEqual(ALL);
   const { governors } = readTokens(folder);
-  // As networks of old blocks were made once.
+  // Earlier versions created networks with old block versions this way.
   expect(settled(1, 1)).toEqual([MOB]);
   expect(settled(1, 3)).toEqual(ALL);
   expect(readTokens(folder).governors).toEqual(governors);
 });
 
-test("tokens that somebody chose stay", () => {
+test("keeps tokens that the user added", () => {
   expect(settled(0, 0)).toEqual([MOB]);
   writeFileSync(file(), '\uFEFF{"tokens":[{"token_id":0,"minimum_fee":128,"allow_any_fee":true}]}');
   expect(settled(0, 1)).toEqual(["0: 128"]);
@@ -44,7 +44,7 @@ test("tokens that somebody chose stay", () => {
   const own = '{"tokens":[{"token_id":0},{"token_id":7,"minimum_fee":1024}]}';
   writeFileSync(file(), own);
   expect(settled(2, 4)).toEqual([MOB, "7: 1024"]);
-  expect(() => settled(1, 1)).toThrow(`${file()} lists token 7, and blocks of version 1 hold MOB alone`);
+  expect(() => settled(1, 1)).toThrow(`${file()} lists token 7, but blocks of version 1 support only MOB`);
   expect(parseTokensConfig(readFileSync(file(), "utf8")).fees.size).toBe(2);
   expect(readFileSync(file(), "utf8")).toBe(own);
 });

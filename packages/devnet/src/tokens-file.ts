@@ -22,40 +22,40 @@ import { DevnetError } from "./error.ts";
 import type { NetworkPlan } from "./network-plan.ts";
 import { replaceFile } from "./replace-file.ts";
 
-/** Tokens besides MOB that a local network has, each with one governor (04 section 2.17). */
+/** The non-MOB tokens of a local network, each with one governor (04 section 2.17). */
 const MINTED_TOKENS: readonly bigint[] = [1n, 2n];
 
 const MINTED_TOKEN_FEE = 1024n;
 
 const NEW_MOB_ENTRY = { token_id: 0, minimum_fee: Number(DEFAULT_MINIMUM_FEE) };
 
-/** The file with the key (PEM) of a token's governor and minter. */
+/** Returns the path of the PEM key that governs and mints a token. */
 export function governorKeyFile(dataDir: string, tokenId: bigint): string {
   return join(dataDir, "governors", `token-${tokenId}.pem`);
 }
 
-/** The tokens of a network, in the reference's format. */
+/** Returns the path of the network's token configuration, which uses the reference's format. */
 function tokensFile(dataDir: string): string {
   return join(dataDir, "tokens.json");
 }
 
-/** What the tokens of a network are now. `onWarning` is told of names in the file that mean nothing. */
+/** Reads a network's token configuration. `onWarning` is called for unknown fields. */
 export function readTokens(dataDir: string, onWarning?: (warning: string) => void): TokensConfig {
   const name = tokensFile(dataDir);
   return parseTokensConfig(readTextFile(name), { name, onWarning });
 }
 
-/** What all nodes of a local network agree on. */
+/** Returns the blockchain configuration shared by all nodes of a local network. */
 export function devnetConfig({ dataDir, blockVersion }: NetworkPlan): BlockchainConfig {
   return { ...readTokens(dataDir), blockVersion };
 }
 
 /**
- * Makes the tokens of a network fit the version of its blocks, as any node that reads the file takes them: below version
- * 2 a block holds MOB alone (04 section 2.14.4). Otherwise the file stays as its owner left it.
+ * Updates `tokens.json` to match the block version, so that every node interprets it the same way: below version 2,
+ * blocks support only MOB (04 section 2.14.4). The file is otherwise left unchanged.
  *
- * @param before version of the network's blocks so far.
- * @throws DevnetError `TokensDiffer` where somebody added tokens that blocks of this version cannot hold
+ * @param before The network's previous block version.
+ * @throws DevnetError `TokensDiffer` if the user added tokens that this block version does not support.
  */
 export function settleTokens(dataDir: string, before: BlockVersion, now: BlockVersion): void {
   if (!existsSync(tokensFile(dataDir))) {
@@ -72,13 +72,13 @@ export function settleTokens(dataDir: string, before: BlockVersion, now: BlockVe
   if (strange !== undefined) {
     throw new DevnetError(
       "TokensDiffer",
-      `${tokensFile(dataDir)} lists token ${strange}, and blocks of version ${now} hold MOB alone; take it out, or start with --block-version 2 or higher`,
+      `${tokensFile(dataDir)} lists token ${strange}, but blocks of version ${now} support only MOB; remove it, or start with --block-version 2 or higher`,
     );
   }
   if (others.length > 0) writeTokens(dataDir, mobEntry(dataDir), now);
 }
 
-/** Has transactions pay another fee in MOB at least, in picoMOB; below 2^53. */
+/** Sets the minimum fee for MOB, in picoMOB. The value must be below 2^53. */
 export function writeMinimumFee(dataDir: string, minimumFee: bigint): void {
   const tokens = JSON.parse(readTextFile(tokensFile(dataDir)));
   tokens.tokens.find((entry: { readonly token_id: number }) => entry.token_id === 0).minimum_fee =
@@ -86,7 +86,7 @@ export function writeMinimumFee(dataDir: string, minimumFee: bigint): void {
   replaceFile(tokensFile(dataDir), `${JSON.stringify(tokens, undefined, 2)}\n`);
 }
 
-/** MOB as the file has it now, with what its owner may have changed. */
+/** Returns the file's current MOB entry, including any user edits. */
 function mobEntry(dataDir: string): object {
   const { tokens } = JSON.parse(readTextFile(tokensFile(dataDir)));
   return tokens.find((entry: { readonly token_id: number }) => entry.token_id === 0);
@@ -94,7 +94,7 @@ function mobEntry(dataDir: string): object {
 
 function writeTokens(dataDir: string, mob: object, version: BlockVersion): void {
   const ids = supports(version, "maskedTokenId") ? MINTED_TOKENS : [];
-  // Older networks have the keys, too: their operators sign with them what such a network refuses.
+  // Create the keys for older block versions too, so that operators can sign transactions that such a network rejects.
   const keys = new Map(MINTED_TOKENS.map((tokenId) => [tokenId, governorOf(dataDir, tokenId)]));
   const governors = new Map(
     ids.map((tokenId) => [
@@ -112,7 +112,7 @@ function writeTokens(dataDir: string, mob: object, version: BlockVersion): void 
   );
 }
 
-/** Public key (32 bytes) of a token's governor, whose private key is made the first time. */
+/** Returns the 32-byte public key of a token's governor, creating the private key on first use. */
 function governorOf(dataDir: string, tokenId: bigint): Uint8Array {
   const file = governorKeyFile(dataDir, tokenId);
   if (existsSync(file))

@@ -15,7 +15,7 @@ describe("topologyOf", () => {
     for (const node of nodes) expect(node.threshold).toBe(threshold);
   });
 
-  test("no node dials or relies on itself, and all are dialled by whom they dial", () => {
+  test("no node dials or trusts itself, and all peer links are mutual", () => {
     for (const name of TOPOLOGIES) {
       const nodes = topologyOf(name);
       for (const [i, { peers, members }] of nodes.entries()) {
@@ -28,7 +28,7 @@ describe("topologyOf", () => {
     }
   });
 
-  test("the ends of a-b-c do not dial each other, and ring5b is silent backwards", () => {
+  test("the ends of a-b-c do not dial each other, and ring5b does not broadcast backward", () => {
     expect(topologyOf("a-b-c")[0]?.peers.map(({ node }) => node)).toEqual([1]);
     expect(topologyOf("ring5b")[0]?.peers).toEqual([
       { node: 4, broadcasts: false },
@@ -36,7 +36,7 @@ describe("topologyOf", () => {
     ]);
   });
 
-  test.each(["dense0", "dense26", "mesh", ""])("refuses %j", (name) => {
+  test.each(["dense0", "dense26", "mesh", ""])("rejects %j", (name) => {
     expect(() => topologyOf(name)).toThrow(expect.objectContaining({ code: "UnknownTopology" }));
   });
 });

@@ -1,26 +1,29 @@
 import { usualThreshold } from "@mobilecoin-ts/consensus";
 import { DevnetError } from "./error.ts";
 
-/** A node of a network's plan: whom it dials, and whom it relies on. Nodes are named by their position. */
+/** A node's peers and quorum set in a topology. Other nodes are referenced by index. */
 export interface PlannedNode {
   readonly name: string;
   readonly peers: readonly { readonly node: number; readonly broadcasts: boolean }[];
   readonly threshold: number;
-  /** Members of the quorum set; the node itself is not one. */
+  /** The members of the quorum set, excluding the node itself. */
   readonly members: readonly number[];
 }
 
-/** The networks of the reference's local network tool (04 section 2.17), `single`, and `dense` of any size. */
+/**
+ * The named topologies: `single` and those of the reference's local network tool (04 section 2.17). `denseN` is also
+ * accepted.
+ */
 export const TOPOLOGIES = ["single", "dense3", "dense5", "ring5", "ring5b", "a-b-c"] as const;
 
-/** Most nodes that one machine is asked to run. */
+/** The maximum number of nodes on one machine. */
 const MAX_NODES = 25;
 
 /**
- * The nodes of a topology.
+ * Returns the nodes of a topology.
  *
- * @param name one of `TOPOLOGIES`, or `denseN`
- * @throws DevnetError `UnknownTopology`
+ * @param name One of `TOPOLOGIES`, or `denseN`.
+ * @throws DevnetError `UnknownTopology`.
  */
 export function topologyOf(name: string): readonly PlannedNode[] {
   if (name === "single") return [{ name: "node0", peers: [], threshold: 0, members: [] }];
@@ -31,11 +34,11 @@ export function topologyOf(name: string): readonly PlannedNode[] {
   if (size !== undefined && Number(size) <= MAX_NODES) return dense(Number(size));
   throw new DevnetError(
     "UnknownTopology",
-    `there is no topology ${name}; known are ${TOPOLOGIES.join(", ")}, and denseN with N up to ${MAX_NODES}`,
+    `unknown topology ${name}; expected one of ${TOPOLOGIES.join(", ")}, or denseN with N up to ${MAX_NODES}`,
   );
 }
 
-/** Everybody dials everybody. */
+/** Returns a fully connected topology. */
 function dense(size: number): PlannedNode[] {
   if (size === 1) return [...topologyOf("single")];
   const threshold = usualThreshold(size - 1);
@@ -50,7 +53,7 @@ function dense(size: number): PlannedNode[] {
   });
 }
 
-/** A chain: its ends rely on each other and hear of each other only through the middle. */
+/** Returns a chain whose two ends trust each other but communicate only through the middle node. */
 function abc(): PlannedNode[] {
   const dials = [[1], [0, 2], [1]];
   return dials.map((peers, i) => ({
@@ -61,7 +64,10 @@ function abc(): PlannedNode[] {
   }));
 }
 
-/** A cycle: each relies on the next, and dials both neighbours; where `bothWays` is not set it is silent to the one before. */
+/**
+ * Returns a ring in which each node trusts the next and dials both neighbors. It broadcasts to the previous one only if
+ * `bothWays` is set.
+ */
 function ring(size: number, bothWays: boolean): PlannedNode[] {
   return Array.from({ length: size }, (_, i) => {
     const next = (i + 1) % size;

@@ -19,22 +19,27 @@ import type { StatedEnclave } from "@mobilecoin-ts/enclave";
 import { DevnetError } from "./error.ts";
 import { replaceFile } from "./replace-file.ts";
 
-/** The file by which wallets know the network's enclaves, in the format for trusted identities (05 section 2.13). */
+/**
+ * Returns the path of the trusted identities file that wallets use to verify the network's enclaves (05 section 2.13).
+ */
 function trustedIdentitiesFile(dataDir: string): string {
   return join(dataDir, "trusted-identities.json");
 }
 
-/** The same for programs of the reference, which take a SIGSTRUCT. It is also what the network's enclaves say they are. */
+/**
+ * Returns the path of the consensus enclave's SIGSTRUCT, which reference binaries use. It also sets the identity that
+ * the network's enclaves report.
+ */
 export function sigStructFile(dataDir: string): string {
   return join(dataDir, "consensus-enclave.css");
 }
 
 /**
- * Writes down which consensus enclave the network runs.
+ * Records which consensus enclave the network runs.
  *
- * @param measured the enclave of this version of the program.
- * @param stated SIGSTRUCT of the one that it shall say it is; what the folder has from before where it is not given.
- * @throws AttestationError where `stated` is no SIGSTRUCT
+ * @param measured The enclave identity of this program version.
+ * @param stated The SIGSTRUCT of the identity to report instead. Defaults to the one already in the directory.
+ * @throws AttestationError if `stated` is not a SIGSTRUCT.
  */
 export function writeTrustedEnclave(
   dataDir: string,
@@ -51,16 +56,16 @@ export function writeTrustedEnclave(
   writeTrustedIdentities(dataDir, { consensus: mrEnclave });
 }
 
-/** Enclaves of Fog, as files for trusted identities name them. */
+/** The Fog enclaves, keyed by their names in trusted identities files. */
 export type FogEnclaves = Readonly<
   Record<"fog-ingest" | "fog-view" | "fog-ledger", SimulatedEnclaveIdentity>
 >;
 
-/** Writes down which enclaves of Fog the network runs, beside its consensus enclave, in both formats. */
+/** Records the network's Fog enclaves alongside its consensus enclave, both as trusted identities and as SIGSTRUCTs. */
 export function writeTrustedFog(dataDir: string, enclaves: FogEnclaves): void {
   const consensus = readTrustedEnclave(dataDir);
   if (consensus.kind !== "mrEnclave")
-    throw new Error("a local network's enclave is known by its measurement");
+    throw new Error("a local network's consensus enclave must be identified by MRENCLAVE");
   const measured = Object.entries(enclaves).map(([name, identity]) => {
     replaceFile(join(dataDir, `${name}-enclave.css`), simulatedSigStruct(identity));
     return [name, identity.mrEnclave] as const;
@@ -68,7 +73,7 @@ export function writeTrustedFog(dataDir: string, enclaves: FogEnclaves): void {
   writeTrustedIdentities(dataDir, { consensus: consensus.mrEnclave, ...Object.fromEntries(measured) });
 }
 
-/** @param measurements MRENCLAVE by the name of each enclave */
+/** Writes the trusted identities file. `measurements` maps each enclave name to its MRENCLAVE. */
 function writeTrustedIdentities(dataDir: string, measurements: Readonly<Record<string, Uint8Array>>): void {
   const identities = Object.entries(measurements).map(([name, mrEnclave]): [string, TrustedIdentity] => [
     name,
@@ -83,7 +88,7 @@ function writeTrustedIdentities(dataDir: string, measurements: Readonly<Record<s
   replaceFile(trustedIdentitiesFile(dataDir), formatTrustedIdentities({ releases }));
 }
 
-/** What the network's enclaves say they are; undefined where that is what they are measured as. */
+/** Returns the identity that the network's enclaves report, or undefined if they report their own measurement. */
 export function readStatedEnclave(dataDir: string): StatedEnclave | undefined {
   const file = sigStructFile(dataDir);
   if (!existsSync(file)) return undefined;
@@ -99,13 +104,17 @@ function sigStructOf(file: string): SigStruct {
     if (!(cause instanceof AttestationError)) throw cause;
     throw new DevnetError(
       "NotADevnet",
-      `${file} does not state an enclave; remove it to have the network's own stated: ${cause.message}`,
+      `${file} is not a valid SIGSTRUCT; remove it to use the network's own enclave identity: ${cause.message}`,
       cause,
     );
   }
 }
 
-/** An enclave that a network's wallets trust. @throws DevnetError `NotADevnet`, `FolderUnusable` */
+/**
+ * Reads the identity of an enclave that the network's wallets trust.
+ *
+ * @throws DevnetError `NotADevnet` or `FolderUnusable`.
+ */
 export function readTrustedEnclave(
   dataDir: string,
   name: "consensus" | keyof FogEnclaves = "consensus",
@@ -119,7 +128,7 @@ export function readTrustedEnclave(
     }
     throw new DevnetError(
       "NotADevnet",
-      `${file} names no ${name} enclave; start the network once, which writes it anew: mobilecoin devnet`,
+      `${file} does not list a ${name} enclave; regenerate it by starting the network: mobilecoin devnet`,
       cause,
     );
   }

@@ -6,19 +6,26 @@ import type { NetworkAccess } from "./network-access.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
 import { clientResponderId, type NetworkPlan } from "./network-plan.ts";
 
-/** Whose money the service has; the first two pay the accounts with Fog, the last one is the faucet's. */
+/**
+ * The index of the service's funded account. The first two accounts fund the Fog accounts, and the last one funds the
+ * faucet.
+ */
 const ACCOUNT = 2;
 
-/** As public as the keys in there. */
+/** The wallet password, which is as public as the keys it protects. */
 const PASSPHRASE = "devnet";
 
-/** Starts the wallet service of a network that has one, with a funded account the first time. @throws ServiceError `Listen` */
+/**
+ * Starts the network's wallet service, if it has one, and imports a funded account on first use.
+ *
+ * @throws ServiceError `Listen`.
+ */
 export async function openWalletService(
   { dataDir, services, nodes }: NetworkPlan,
   ledger: NetworkAccess,
 ): Promise<WalletService | undefined> {
   if (services?.walletService === undefined) return undefined;
-  // Networks without one need not wait for its code.
+  // Import lazily, so that networks without a wallet service start faster.
   const { startWalletService } = await import("@mobilecoin-ts/wallet-service");
   const service = await startWalletService({
     ...{ folder: walletServiceFolder(dataDir), passphrase: PASSPHRASE, scryptCostLog2: 4, network: ledger },

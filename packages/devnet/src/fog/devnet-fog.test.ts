@@ -32,7 +32,7 @@ afterAll(async () => {
   expect(failures).toEqual([]);
 });
 
-/** Pays the first account with Fog, as a wallet that knows no report yet; gives what the account has then. */
+/** Pays the first Fog account from a wallet with no cached report, and returns the account's new balance. */
 async function pay(amount: bigint): Promise<bigint> {
   const account = devnetFogAccount(0, devnet.fog!.info);
   await using ledger = await NetworkAccess.open(devnet.plan);
@@ -43,13 +43,13 @@ async function pay(amount: bigint): Promise<bigint> {
   return payee.balances().get(0n)!;
 }
 
-test("accounts with Fog have money and are paid, also after a change of keys", async () => {
+test("Fog accounts are funded and receive payments, including after a key rotation", async () => {
   const before = await pay(1n);
   await devnet.run({ command: "rotate-fog-key" });
   expect(await pay(2n)).toBe(before + 2n);
 });
 
-test("apps find the network and get money, pages included", async () => {
+test("apps and web pages can discover the network and get test funds", async () => {
   const { app } = devnet.plan.services!;
   const network = await localNetwork({ url: `${app}/network.json` });
   expect(network).toMatchObject({ chainId: "local", fog: devnet.fog!.info });
@@ -78,7 +78,7 @@ test("apps find the network and get money, pages included", async () => {
   );
 });
 
-test("the explorer tells what the nodes have, from the first question on", async () => {
+test("the explorer matches the nodes from the first request", async () => {
   const ask = async (path: string) => (await fetch(`${devnet.plan.services!.app}/api/v1${path}`)).json();
   const status = await ask("/status");
   expect(BigInt(status.blockCount)).toBe(devnet.store.blockCount());
@@ -89,7 +89,7 @@ test("the explorer tells what the nodes have, from the first question on", async
   expect((await ask("/network")).nodes).toMatchObject([{ name: "node0", progress: { isBehind: false } }]);
 });
 
-test("apps pay over plain HTTP, with what the network tells of itself", async () => {
+test("apps pay over plain HTTP using the network's published description", async () => {
   const { app } = devnet.plan.services!;
   await using ledger = connectNetwork(await localNetwork({ url: `${app}/network.json` }));
   const wallet = new Wallet({ account: devnetFogAccount(1, devnet.fog!.info), ledger });
@@ -101,7 +101,7 @@ test("apps pay over plain HTTP, with what the network tells of itself", async ()
   expect(wallet.balances().get(0n)).toBe(before - payment.fee);
 });
 
-test("a block counts as seen when Fog ledger has it too", async () => {
+test("a block counts as visible only once Fog ledger has it too", async () => {
   const { info } = devnet.fog!;
   await using seen = await SeenBlocks.open(devnet.plan.services!, devnet.ledger, dataDir, {
     info,
@@ -114,7 +114,7 @@ test("a block counts as seen when Fog ledger has it too", async () => {
   expect([meanwhile, await waiting]).toEqual([undefined, "seen"]);
 });
 
-test("a key that has expired, or that no trusted enclave has, is not used", async () => {
+test("an expired key, or a key from an untrusted enclave, is not used", async () => {
   for (const fault of ["report-expired", "wrong-measurement"] as const) {
     await devnet.run({ command: "fail-fog", fault });
     await expect(pay(1n), fault).rejects.toMatchObject({ code: "FogKeyUnavailable" });
@@ -123,7 +123,7 @@ test("a key that has expired, or that no trusted enclave has, is not used", asyn
   await pay(1n);
 });
 
-test("a network keeps its Fog, with the same addresses and enclaves, and wallets see all blocks at once", async () => {
+test("a restarted network keeps its Fog addresses and enclaves, and wallets see all blocks immediately", async () => {
   const { info } = devnet.fog!;
   const { services } = readNetworkPlan(dataDir);
   await devnet.close();

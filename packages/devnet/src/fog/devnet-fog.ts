@@ -22,16 +22,18 @@ import { LiveBlocks } from "./live-blocks.ts";
 import { loadOrCreateReportSigner } from "./report-signer-file.ts";
 import { portOf, type ServiceUrls } from "./service-urls.ts";
 
-/** Records and key images that a local network's Fog has room for. */
+/** The number of records and key images that a local network's Fog can hold. */
 const MAP_CAPACITY = 2 ** 17;
 
 type FogService = "fog-ingest" | "fog-view" | "fog-ledger" | "fog-report";
 
-/** Looks for new blocks and records, milliseconds: payments are to be seen at once here. */
+/**
+ * The polling interval for new blocks and records, in milliseconds. It is short so that payments appear immediately.
+ */
 const POLL_INTERVAL_MS = 50;
 
 export interface DevnetFogOptions {
-  /** Of Fog's own in the data folder. */
+  /** Fog's subdirectory of the data directory. */
   readonly folder: string;
   readonly dataDir: string;
   readonly urls: ServiceUrls;
@@ -39,17 +41,17 @@ export interface DevnetFogOptions {
   readonly authority: DevelopmentAuthority;
   /** The ledger of the node that has the most blocks. */
   readonly ledger: () => LedgerStore;
-  /** Stays its owner's to close. */
+  /** The recovery database. The caller is responsible for closing it. */
   readonly database: RecoveryDatabase;
-  /** Told when a service ends by itself. */
+  /** Called when a service stops unexpectedly. */
   readonly onFailure: (service: string, error: unknown) => void;
 }
 
-/** All of Fog for a local network: report server, ingest, view and ledger services in this process. */
+/** Runs Fog for a local network: the report, ingest, view and ledger services, all in this process. */
 export class DevnetFog implements AsyncDisposable {
-  /** What the network's addresses with Fog have. */
+  /** The Fog parameters contained in this network's Fog addresses. */
   readonly info: FogInfo;
-  /** Of each service. */
+  /** The metrics of each service. */
   readonly metrics: Readonly<Record<FogService, MetricsRegistry>>;
   readonly #ingest: IngestCluster;
   readonly #scanned: LiveBlocks;
@@ -75,7 +77,7 @@ export class DevnetFog implements AsyncDisposable {
     this.#parts = parts;
   }
 
-  /** Starts everything, or nothing. When it returns, payments to addresses with Fog can be made. */
+  /** Starts all services, or none if one fails. Fog addresses can be paid as soon as it returns. */
   static async start(options: DevnetFogOptions): Promise<DevnetFog> {
     const { folder, urls, authority, ledger, database, onFailure } = options;
     mkdirSync(folder, { recursive: true });
@@ -145,16 +147,16 @@ export class DevnetFog implements AsyncDisposable {
     }
     await Promise.all([ingest.start(), view, ledgerServices, reportServer]);
     const info = readFogInfo(options.dataDir);
-    if (info === undefined) throw new Error("the data folder names Fog's services");
+    if (info === undefined) throw new Error("the data directory does not describe the Fog services");
     return new DevnetFog(info, metrics, ingest, [scanned, served], reports, parts.move());
   }
 
-  /** Whether a fault keeps new blocks from wallets. */
+  /** Whether an injected fault is hiding new blocks from wallets. */
   get holdsBlocksBack(): boolean {
     return this.#holdsBlocksBack;
   }
 
-  /** Breaks something; faults add up until `heal`. */
+  /** Injects a fault. Faults accumulate until `heal` is called. */
   async fail(fault: FogFault): Promise<void> {
     this.#holdsBlocksBack ||= fault !== "report-expired" && fault !== "wrong-measurement";
     switch (fault) {
@@ -170,7 +172,7 @@ export class DevnetFog implements AsyncDisposable {
     }
   }
 
-  /** Mends whatever was broken. */
+  /** Clears all injected faults. */
   async heal(): Promise<void> {
     this.#scanned.release();
     this.#served.release();
@@ -179,7 +181,7 @@ export class DevnetFog implements AsyncDisposable {
     this.#holdsBlocksBack = false;
   }
 
-  /** Has hints encrypted to a new key from now on, as operators do before an enclave is replaced. */
+  /** Rotates the ingress key that Fog hints are encrypted to, as operators do before replacing an enclave. */
   rotateKey(): Promise<void> {
     return this.#ingest.rotate();
   }

@@ -10,11 +10,11 @@ import {
 } from "@mobilecoin-ts/attestation";
 import type { RecoveryDatabase, StoredReport } from "@mobilecoin-ts/recovery";
 
-/** What can be wrong with the reports that senders get. */
+/** A fault that can be injected into the reports that senders receive. */
 export type ReportFault =
-  /** Their key must not be used any more. */
+  /** The report's key has expired. */
   | "report-expired"
-  /** They are of an enclave that nobody trusts. */
+  /** The report comes from an untrusted enclave. */
   | "wrong-measurement";
 
 export interface FaultyReportsOptions {
@@ -23,7 +23,7 @@ export interface FaultyReportsOptions {
   readonly blockCount: () => Promise<bigint>;
 }
 
-/** The reports of the database, with the fault that is asked for; the report server signs them as any. */
+/** Serves the database's reports with the selected fault applied. The report server signs them as usual. */
 export class FaultyReports {
   readonly #options: FaultyReportsOptions;
   fault: ReportFault | undefined;

@@ -12,23 +12,27 @@ import { DevnetError } from "../error.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
 import type { ServiceUrls } from "./service-urls.ts";
 
-/** Where Fog's services are. */
+/** The URIs of the Fog services. */
 export interface FogUris {
   readonly view: ServiceUri;
   readonly ledger: ServiceUri;
 }
 
-/** Whose enclaves are believed to be Fog's. */
+/** The enclave identities and attestation root trusted for Fog. */
 export interface FogTrust {
   readonly view: readonly TrustedIdentity[];
   readonly ledger: readonly TrustedIdentity[];
   readonly root: AttestationRoot;
 }
 
-/** Fog's services, for as long as they are used. */
+/** A connection to the Fog services. Dispose of it when finished. */
 export interface FogConnection extends FogServices, AsyncDisposable {}
 
-/** The enclaves of a local network's Fog. @throws DevnetError `NotADevnet` where it never had one */
+/**
+ * Reads the trusted Fog enclaves of a local network.
+ *
+ * @throws DevnetError `NotADevnet` if the network has never run Fog.
+ */
 export async function readFogTrust(dataDir: string): Promise<FogTrust> {
   return {
     view: [readTrustedEnclave(dataDir, "fog-view")],
@@ -37,7 +41,11 @@ export async function readFogTrust(dataDir: string): Promise<FogTrust> {
   };
 }
 
-/** Connects to Fog by gRPC, when it is first asked. @param chainId of the network; empty where it does not matter */
+/**
+ * Returns a gRPC connection to Fog that opens on first use.
+ *
+ * @param chainId The network's chain id, or an empty string to skip the check.
+ */
 export function openFog(uris: FogUris, trust: FogTrust, chainId: string): FogConnection {
   const endpointOf = (service: "view" | "ledger") => ({
     transport: grpcTransport(uris[service], chainId === "" ? {} : { chainId }),
@@ -58,7 +66,10 @@ export function openFog(uris: FogUris, trust: FogTrust, chainId: string): FogCon
   };
 }
 
-/** A local network as phones see it: Fog finds outputs, and the network takes transactions and tells the keys of Fogs. */
+/**
+ * Returns a mobile wallet's view of a local network: Fog finds outputs, while `network` accepts transactions and
+ * resolves Fog keys.
+ */
 export function fogAccessOf(
   services: FogServices,
   network: LedgerAccess,
@@ -77,13 +88,13 @@ export function fogAccessOf(
     reports: {
       async resolverFor(addresses, tombstoneBlock) {
         if (network.fogResolver !== undefined) return network.fogResolver(addresses, tombstoneBlock);
-        throw new DevnetError("NoFog", "this network tells no keys of Fogs");
+        throw new DevnetError("NoFog", "this network cannot resolve Fog public keys");
       },
     },
   });
 }
 
-/** Where a local network has Fog view and ledger. */
+/** Returns the Fog view and Fog ledger URIs of a local network. */
 export function fogUrisOf({ fogView, fogLedger }: ServiceUrls): FogUris {
   return {
     view: new ServiceUri("fogView", `insecure-fog-view://${new URL(fogView).host}/`),

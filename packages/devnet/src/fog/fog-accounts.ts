@@ -1,18 +1,18 @@
 import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
 import { DEVNET_TEST_PHRASE } from "../devnet-accounts.ts";
 
-/** How many accounts with Fog a local network funds. */
+/** The number of Fog accounts that a local network funds. */
 export const DEVNET_FOG_ACCOUNT_COUNT = 2;
 
-/** Account indices of the test phrase from which on accounts have Fog. */
+/** The first account index of the test mnemonic that is used for Fog accounts. */
 const FIRST_INDEX = 100;
 
-/** Name of a funded account with Fog, `fog-0` and so on. */
+/** Returns the name of a funded Fog account, such as `fog-0`. */
 export function devnetFogAccountName(index: number): string {
   return `fog-${index}`;
 }
 
-/** An account of the test phrase with the Fog of a network, whose report server its address names. */
+/** Returns an account derived from the test mnemonic whose address points to the given Fog report server. */
 export function devnetFogAccount(index: number, fog: FogInfo): AccountKey {
   return AccountKey.fromMnemonic(DEVNET_TEST_PHRASE, FIRST_INDEX + index, fog);
 }

@@ -1,10 +1,10 @@
-/** What can go wrong with Fog on demand. */
+/** The faults that can be injected into Fog. */
 export const FOG_FAULTS = [
-  /** Nobody scans blocks. */
+  /** No ingest server scans blocks. */
   "ingest-outage",
-  /** Outputs are found late, key images at once. */
+  /** New outputs are delayed, but key images are not. */
   "view-behind",
-  /** Key images are found late, outputs at once. */
+  /** New key images are delayed, but outputs are not. */
   "ledger-behind",
   "report-expired",
   "wrong-measurement",

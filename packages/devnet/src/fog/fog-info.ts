@@ -7,10 +7,10 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { fogFolder } from "../data-folder.ts";
 import { hasNetworkPlan, readNetworkPlan } from "../network-file.ts";
 
-/** In the folder of a network's Fog: whose reports are believed, leaf first. */
+/** The file in Fog's directory that holds the report signer's certificate chain, leaf first. */
 export const REPORT_CHAIN_FILE = "report-chain.pem";
 
-/** What the addresses of a network's accounts with Fog have; undefined where it has no Fog. */
+/** Returns the Fog parameters for a network's Fog addresses, or undefined if the network has no Fog. */
 export function readFogInfo(dataDir: string): FogInfo | undefined {
   const chainFile = join(fogFolder(dataDir), REPORT_CHAIN_FILE);
   if (!hasNetworkPlan(dataDir) || !existsSync(chainFile)) return undefined;

@@ -8,39 +8,42 @@ import type { IngressKeyRecord, RecoveryDatabase } from "@mobilecoin-ts/recovery
 import { type Logger, type MetricsRegistry, sleep } from "@mobilecoin-ts/service";
 
 export interface IngestClusterOptions {
-  /** Holds a state file for each server. */
+  /** The directory that holds one state file per server. */
   readonly folder: string;
   readonly site: EnclaveSite;
-  /** Where operators call the first server. */
+  /** The port of the first server's operator API. */
   readonly port: number;
   readonly blocks: BlockProvider;
   readonly database: RecoveryDatabase;
   readonly logger: Logger;
-  /** Of all servers together. */
+  /** The registry shared by all servers. */
   readonly metrics: MetricsRegistry;
   readonly pollIntervalMs: number;
   readonly onFailure: (error: unknown) => void;
 }
 
-/** Blocks that a report is good for: wallets ask for fifty until a payment expires. */
+/** The number of blocks for which a report is valid. Wallets need 50, the lifetime of a payment. */
 const EXPIRY_WINDOW = 100n;
 
-/** Between looks at a server that is finding out whether it may go on. */
+/** The polling interval, in milliseconds, while a server decides whether it can resume. */
 const RESUMING_MS = 10;
 
 const STATE_FILE = /^server-(\d+)$/;
 
-/** The servers that scan blocks: one, and after a change of keys another one until the former key has run out. */
+/**
+ * The ingest servers that scan blocks. There is normally one; after a key rotation there are two until the old key
+ * expires.
+ */
 export class IngestCluster {
   readonly #options: IngestClusterOptions;
-  /** By number; the last one's key is in the reports. */
+  /** The servers by number. Reports carry the key of the highest-numbered one. */
   readonly #servers = new Map<number, IngestServer>();
 
   constructor(options: IngestClusterOptions) {
     this.#options = options;
   }
 
-  /** Starts what is not running, and makes sure that somebody scans. */
+  /** Starts any stopped servers and ensures that one is active. */
   async start(): Promise<void> {
     const { folder } = this.#options;
     mkdirSync(folder, { recursive: true });
@@ -53,7 +56,7 @@ export class IngestCluster {
     await this.#giveUpLostKeys();
   }
 
-  /** Has another server take over with a key of its own; the former one goes on until its key has run out. */
+  /** Activates a new server with a new key. The previous server keeps scanning until its key expires. */
   async rotate(): Promise<void> {
     const former = this.#newest;
     const server = await this.#startServer(Math.max(...this.#servers.keys()) + 1);
@@ -85,7 +88,7 @@ export class IngestCluster {
         metrics,
         onFatal: onFailure,
       });
-    // Another version of the enclave cannot open the key; the server has put it aside then.
+    // A different enclave version cannot unseal the key. The server has then moved the key aside, so retry.
     const server = await start().catch((error: unknown) => {
       if (error instanceof EnclaveError && error.code === "CallFailed") return start();
       throw error;
@@ -94,7 +97,10 @@ export class IngestCluster {
     return server;
   }
 
-  /** Keys that no server has any more would have wallets wait for ever. */
+  /**
+   * Reports keys that no server holds as lost, because wallets would otherwise wait for them forever. Also removes
+   * servers whose keys are finished.
+   */
   async #giveUpLostKeys(): Promise<void> {
     const { database, folder } = this.#options;
     const held = new Map(
@@ -119,7 +125,9 @@ export class IngestCluster {
   }
 }
 
-/** A server that was active when it was stopped goes on by itself, and can be told nothing until it does. */
+/**
+ * Waits until a server is active. A previously active server resumes automatically and rejects commands until it has.
+ */
 async function activated(server: IngestServer): Promise<void> {
   while (!server.isActive) {
     try {
@@ -131,7 +139,7 @@ async function activated(server: IngestServer): Promise<void> {
   }
 }
 
-/** Whether all blocks are scanned that somebody was promised. */
+/** Returns whether a key is retired and every block up to its published expiry has been scanned. */
 function isDone({ retired, publicKeyExpiry, lastScannedBlock }: IngressKeyRecord): boolean {
   return retired && lastScannedBlock !== undefined && lastScannedBlock + 1n >= publicKeyExpiry;
 }

@@ -13,20 +13,20 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 
 /**
- * Blocks of whichever node has the most, so that Fog goes on while nodes are stopped; held at a block on demand, as if the ledger
- * that Fog reads lagged behind.
+ * Provides blocks from the node that has the most, so that Fog keeps working while nodes are stopped. It can be frozen
+ * at a block to simulate a lagging ledger.
  */
 export class LiveBlocks implements BlockProvider {
   readonly #newest: () => LedgerStore;
   readonly #providers = new WeakMap<LedgerStore, BlockProvider>();
-  /** Number of blocks that it is held at. */
+  /** The block count at which the provider is frozen. */
   #heldAt: bigint | undefined;
 
   constructor(newest: () => LedgerStore) {
     this.#newest = newest;
   }
 
-  /** Tells of no newer block until it is released. */
+  /** Hides newer blocks until `release` is called. */
   hold(): void {
     this.#heldAt ??= this.#newest().blockCount();
   }
@@ -94,7 +94,7 @@ export class LiveBlocks implements BlockProvider {
     throw new BlockProviderError("NotFound", `the ledger has no block ${last}`);
   }
 
-  /** The ledgers stay the network's. */
+  /** Does nothing, because the network owns the ledgers. */
   async close(): Promise<void> {}
 
   async [Symbol.asyncDispose](): Promise<void> {}

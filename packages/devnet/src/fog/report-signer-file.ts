@@ -8,8 +8,8 @@ import { replaceFile } from "../replace-file.ts";
 import { REPORT_CHAIN_FILE } from "./fog-info.ts";
 
 /**
- * What a network's report server signs with, made the first time. It stays with the folder: addresses vouch for its root, as
- * operators' users do for theirs.
+ * Loads the report server's signing key and certificate chain, creating them on first use. They are persisted because
+ * Fog addresses contain a signature over the root, as they do in production.
  */
 export async function loadOrCreateReportSigner(folder: string): Promise<ReportSigner> {
   const chainFile = join(folder, REPORT_CHAIN_FILE);

@@ -8,12 +8,12 @@ import type { DevnetFog } from "./devnet-fog.ts";
 import { fogAccessOf, fogUrisOf, openFog, readFogTrust } from "./fog-access.ts";
 import type { ServiceUrls } from "./service-urls.ts";
 
-/** Between looks, milliseconds. */
+/** The polling interval, in milliseconds. */
 const POLL_INTERVAL_MS = 20;
 
 type FogState = Pick<DevnetFog, "info" | "holdsBlocksBack">;
 
-/** Tells how far wallets with Fog can see, by asking as they do. */
+/** Determines which blocks Fog wallets can see by querying Fog as they do. */
 export class SeenBlocks implements AsyncDisposable {
   readonly #fog: FogState;
   readonly #source: AccountSource;
@@ -38,7 +38,11 @@ export class SeenBlocks implements AsyncDisposable {
     return new SeenBlocks(fog, source, async () => connection[Symbol.asyncDispose]());
   }
 
-  /** Waits until wallets see a block; not while a fault keeps it from them. @throws as a wallet's `sync`; the signal's reason */
+  /**
+   * Waits until wallets can see a block. Returns immediately if an injected fault is hiding blocks.
+   *
+   * @throws Any error from a wallet's `sync`, or the signal's abort reason.
+   */
   async until(blockIndex: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
       await this.#syncs.run(() => this.#source.sync(options));

@@ -1,29 +1,29 @@
 import { freePorts, isFree } from "../ports.ts";
 
-/** Services with a port of their own. */
+/** The URLs of the services that have a dedicated port. */
 interface OwnPorts {
-  /** What addresses name: whose key hints are encrypted to. */
+  /** The report server named in Fog addresses. It publishes the key that hints are encrypted to. */
   readonly fogReport: string;
   readonly fogView: string;
   readonly fogLedger: string;
-  /** For operators. */
+  /** The ingest server's operator API. */
   readonly fogIngest: string;
-  /** Tells apps of the network, and gives them money. */
+  /** The gateway, which serves the network description and the faucet. */
   readonly app: string;
-  /** Runs accounts for exchanges and shops; undefined where the network has none. */
+  /** The wallet service for exchanges and merchants, or undefined if the network has none. */
   readonly walletService: string | undefined;
 }
 
-/** Where apps and people find the services of a local network. */
+/** The URLs of a local network's services. */
 export interface ServiceUrls extends OwnPorts {
-  /** Takes requests for money; undefined in a folder that an earlier version wrote. */
+  /** The faucet endpoint, or undefined in a data directory written by an earlier version. */
   readonly faucet: string | undefined;
-  /** The web wallet and the explorer, where the network serves them. */
+  /** The web wallet and the explorer, if the network serves them. */
   readonly wallet: string | undefined;
   readonly explorer: string | undefined;
 }
 
-/** Ports of the reference's local network, and the one that apps look at. */
+/** The default ports: those of the reference's local network, plus the gateway port that apps expect. */
 const FIRST_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
   fogReport: 6200,
   fogView: 5200,
@@ -33,7 +33,7 @@ const FIRST_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
   walletService: 9090,
 };
 
-/** Of networks that were made before there was such a service. */
+/** The gateway URL assumed for networks created before the gateway existed. */
 export const USUAL_APP_URL = `http://localhost:${FIRST_PORTS.app}`;
 
 export function portOf(url: string): number {
@@ -41,15 +41,15 @@ export function portOf(url: string): number {
 }
 
 export interface WantedServices {
-  /** Whether a network that had none takes any free ports. */
+  /** Whether services without a previous port use arbitrary free ports. */
   readonly anyPorts: boolean;
-  /** Whether there is one; as before unless given. */
+  /** Whether to run a wallet service. Defaults to the previous setting. */
   readonly walletService: boolean | undefined;
   /** Whether the network serves the web apps. */
   readonly webApps: boolean;
 }
 
-/** The URLs that a network had, or the usual ones; what somebody else has the port of moves to a free one. */
+/** Returns the network's previous URLs, or the defaults. A service whose port is in use moves to a free one. */
 export async function settledUrls(
   before: ServiceUrls | undefined,
   { anyPorts, walletService = before?.walletService !== undefined, webApps }: WantedServices,

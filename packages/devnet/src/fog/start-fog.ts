@@ -13,10 +13,10 @@ import type { NetworkPlan } from "../network-plan.ts";
 import { DevnetFog } from "./devnet-fog.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "./fog-accounts.ts";
 
-/** What each account with Fog is given. */
+/** The initial balance of each Fog account. */
 const FUNDS = 1_000_000n * UNITS_PER_MOB;
 
-/** The recovery database of a network: on a PostgreSQL server, or in its data folder. */
+/** Opens the recovery database, on a PostgreSQL server if `url` is set and otherwise in the data directory. */
 export async function openDatabase(dataDir: string, url: string | undefined): Promise<RecoveryDatabase> {
   if (url === undefined) {
     const folder = join(fogFolder(dataDir), "database");
@@ -28,7 +28,11 @@ export async function openDatabase(dataDir: string, url: string | undefined): Pr
   return database;
 }
 
-/** Fog of a network whose nodes run; its accounts are paid the first time. @throws DevnetError `NodeFailed` */
+/**
+ * Starts Fog for a network whose nodes are running, and funds the Fog accounts on first use.
+ *
+ * @throws DevnetError `NodeFailed`.
+ */
 export async function startFog(
   plan: NetworkPlan,
   ledger: NetworkAccess,
@@ -36,7 +40,7 @@ export async function startFog(
   { onNodeFailure }: DevnetOptions,
 ): Promise<DevnetFog> {
   const { dataDir, services } = plan;
-  if (services === undefined) throw new Error("the plan has places for Fog's services");
+  if (services === undefined) throw new Error("the network plan has no URLs for the Fog services");
   const folder = fogFolder(dataDir);
   const authority = await loadOrCreateDevelopmentAuthority(authorityFolder(dataDir));
   let fog: DevnetFog;
@@ -68,7 +72,7 @@ export async function startFog(
   return fog;
 }
 
-/** Pays from the accounts that the origin block funds, all at once. */
+/** Funds the Fog accounts concurrently from the origin block's accounts. */
 async function fundAccounts(ledger: NetworkAccess, { info }: DevnetFog): Promise<void> {
   await Promise.all(
     Array.from({ length: DEVNET_FOG_ACCOUNT_COUNT }, async (_, i) => {

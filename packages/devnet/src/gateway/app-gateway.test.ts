@@ -40,7 +40,7 @@ afterAll(async () => {
   rmSync(root, { recursive: true });
 });
 
-test("serves a web app under its headers, and nothing beside it", async () => {
+test("serves a web app with its headers, and no files outside its directory", async () => {
   const page = await fetch(`${url}/wallet?lang=de`);
   expect(await page.text()).toBe("the wallet");
   expect(Object.fromEntries(page.headers)).toMatchObject({
@@ -55,7 +55,7 @@ test("serves a web app under its headers, and nothing beside it", async () => {
   }
 });
 
-test("gives people a page, and money by its form", async () => {
+test("serves a home page with a working faucet form", async () => {
   expect(await (await fetch(`${url}/faucet`)).text()).toContain('<a href="/wallet/">');
   const send = async (address: string) => {
     const answer = await fetch(`${url}/faucet`, {

@@ -13,7 +13,7 @@ import type { FaucetAnswer, FaucetRequests } from "./faucet-requests.ts";
 import { DOOR_PAGE_POLICY, doorPage, requestOfForm } from "./landing-page.ts";
 
 export interface AppDoorOptions {
-  /** On the loopback interface. */
+  /** The port to listen on, on the loopback interface. */
   readonly port: number;
   /** Returns the network in the SDK's JSON format. */
   readonly network: () => Promise<string>;
@@ -67,7 +67,7 @@ export async function openAppDoor(options: AppDoorOptions): Promise<AsyncDisposa
     for (const name of ["wallet", "explorer"]) mount(name, staticFiles(join(webApps, name), `/${name}/`));
   }
 
-  // Pages under development are served from anywhere, and nothing here is secret or has any value.
+  // Allow any origin: apps under development can be served from anywhere, and nothing here is secret or valuable.
   const server = await startHttpServer({
     ...{ host: "127.0.0.1", port, app, allowedHosts: ["*"], allowedOrigins: ["*"] },
     corsHeaders: { "access-control-allow-private-network": "true", "access-control-max-age": "7200" },

@@ -11,7 +11,9 @@ import { readTokens } from "../tokens-file.ts";
 
 const POLL_INTERVAL_MS = 100;
 
-/** The explorer's API over the ledgers of all nodes. It is loaded, and its index made, when somebody first asks. */
+/**
+ * Serves the explorer API over all node ledgers. The explorer is loaded and its index is built on the first request.
+ */
 export class ExplorerDoor implements AsyncDisposable {
   readonly metrics = new MetricsRegistry();
   readonly #plan: NetworkPlan;
@@ -40,14 +42,17 @@ export class ExplorerDoor implements AsyncDisposable {
       nodes: () => this.#knownNodes(),
       chainId: DEVNET_CHAIN_ID,
       feeViewKey: DEVNET_FEE_VIEW_KEY,
-      // The next network under this address has other blocks.
+      // The next network at this address will have different blocks.
       isPermanent: false,
       pollIntervalMs: POLL_INTERVAL_MS,
       metrics: this.metrics,
     });
   }
 
-  /** Rules may have changed since the start: the folder has those of now. */
+  /**
+   * Returns the nodes' current state. Rules are reread from the data directory, because they may have changed since
+   * startup.
+   */
   async #knownNodes(): Promise<KnownNode[]> {
     const { dataDir, nodes, blockVersion } = readNetworkPlan(this.#plan.dataDir);
     const { fees } = readTokens(dataDir);

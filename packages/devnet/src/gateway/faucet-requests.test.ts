@@ -16,7 +16,7 @@ function faucet() {
   return { paid, clock, ask: (request: unknown) => requests.answer(request) };
 }
 
-test("pays what is asked for, and 100 MOB where nobody says how much", async () => {
+test("pays the requested amount, or 100 MOB by default", async () => {
   const { paid, ask } = faucet();
   const answer = await ask({ address: `mob:///b58/${ADDRESS}`, amount: "12.5", tokenId: "1" });
   expect(answer).toEqual({ status: 200, body: { blockIndex: 1n, value: 12_500_000n, tokenId: 1n } });
@@ -25,27 +25,27 @@ test("pays what is asked for, and 100 MOB where nobody says how much", async () 
 });
 
 test.each([
-  ["no object", [], "the request must be an object"],
+  ["a non-object body", [], "the request must be an object"],
   ["no address", {}, "address is missing"],
-  ["a code that is none", { address: "abc" }, "address cannot be read"],
+  ["a malformed address", { address: "abc" }, "address cannot be read"],
   ["an amount as a number", { address: ADDRESS, amount: 1 }, "amount must be a string"],
-  ["an amount in two ways", { address: ADDRESS, amount: "1,5" }, "amount cannot be read"],
-  ["nothing", { address: ADDRESS, amount: "0" }, "amount must be above 0"],
-  ["too much", { address: ADDRESS, amount: "10001" }, "amount is more than one request"],
+  ["an ambiguous amount", { address: ADDRESS, amount: "1,5" }, "amount cannot be read"],
+  ["a zero amount", { address: ADDRESS, amount: "0" }, "amount must be above 0"],
+  ["too much", { address: ADDRESS, amount: "10001" }, "amount exceeds the limit per request"],
   ["a token by name", { address: ADDRESS, tokenId: "MOB" }, "tokenId must have 1 to 20 decimal digits"],
   [
     "an address with another Fog",
     { address: codeOf(AccountKey.random(undefined, { ...FOG, reportUrl: "fog://fog.example" })) },
-    "address has Fog of another network",
+    "address uses the Fog server of another network",
   ],
-])("refuses %s", async (_, request, reason) => {
+])("rejects %s", async (_, request, reason) => {
   const { paid, ask } = faucet();
   const { status, body } = await ask(request);
   expect({ status, ...body }).toEqual({ status: 400, error: expect.stringContaining(reason) });
   expect(paid).toEqual([]);
 });
 
-test("gives away so much a day", async () => {
+test("enforces a daily limit", async () => {
   const { clock, ask } = faucet();
   const most = { address: ADDRESS, amount: "10000" };
   for (let i = 0; i < 1000; i++) expect((await ask(most)).status).toBe(200);

@@ -5,7 +5,7 @@ import { HttpError, u64String, validate } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import type { Faucet, FaucetPayment } from "./faucet.ts";
 
-/** What one request may ask for, and all within a day, in smallest units of any token: 10,000 and 10 million MOB. */
+/** The limits per request and per day, in the smallest unit of any token. For MOB, they are 10,000 and 10 million. */
 const MOST_AT_ONCE = 10_000n * 10n ** 12n;
 const MOST_IN_A_DAY = 1_000n * MOST_AT_ONCE;
 
@@ -19,7 +19,7 @@ const REQUEST = z.object({
   tokenId: u64String.default(0n),
 });
 
-/** An answer to a request for money: JSON under an HTTP status. */
+/** A faucet response: an HTTP status and a JSON body. */
 export interface FaucetAnswer {
   readonly status: number;
   readonly body: object;
@@ -34,12 +34,12 @@ class Refusal extends Error {
   }
 }
 
-/** Reads what apps ask of the faucet, within limits that keep a loop gone wild from emptying it. */
+/** Handles faucet requests from apps, with limits that stop a runaway loop from draining the faucet. */
 export class FaucetRequests {
   readonly #faucet: Pick<Faucet, "pay">;
   readonly #fog: FogInfo;
   readonly #now: () => number;
-  /** Since `#dayBegan`, by token. */
+  /** The amount paid since the current day started, by token. */
   readonly #given = new Map<bigint, bigint>();
   #dayBegan: number;
 
@@ -79,29 +79,30 @@ export class FaucetRequests {
       if (!(error instanceof AccountError)) throw error;
       throw new Refusal(400, `address cannot be read: ${error.message}`);
     }
-    if (address === undefined) throw new Refusal(400, "address is a code that holds none");
-    // Any page may ask, and none shall have this machine call a host of its choice for the key of a Fog.
+    if (address === undefined)
+      throw new Refusal(400, "address is a valid code but does not contain a public address");
+    // Any web page can call the faucet, so it must not be able to make this machine fetch Fog reports from an arbitrary
+    // host.
     if (address.fogReportUrl !== "" && address.fogReportUrl !== this.#fog.reportUrl) {
       const { reportUrl } = this.#fog;
       throw new Refusal(
         400,
-        `address has Fog of another network (${address.fogReportUrl}, here ${reportUrl})`,
+        `address uses the Fog server of another network (got ${address.fogReportUrl}, expected ${reportUrl})`,
       );
     }
     return address;
   }
 
-  /** @throws Refusal where the payment is beyond what is given away */
+  /** Counts a payment against the limits. @throws Refusal if it exceeds one. */
   #count({ amount, tokenId }: FaucetPayment): void {
-    if (amount > MOST_AT_ONCE)
-      throw new Refusal(400, "amount is more than one request may ask for (10000 MOB)");
+    if (amount > MOST_AT_ONCE) throw new Refusal(400, "amount exceeds the limit per request (10000 MOB)");
     if (this.#now() - this.#dayBegan > DAY_MS) {
       this.#dayBegan = this.#now();
       this.#given.clear();
     }
     const given = (this.#given.get(tokenId) ?? 0n) + amount;
     if (given > MOST_IN_A_DAY) {
-      throw new Refusal(429, "the faucet has given away what it may in a day; restart the network for more");
+      throw new Refusal(429, "the faucet has reached its daily limit; restart the network to reset it");
     }
     this.#given.set(tokenId, given);
   }

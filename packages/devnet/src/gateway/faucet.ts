@@ -6,23 +6,23 @@ import type { NetworkAccess } from "../network-access.ts";
 import type { NetworkPlan } from "../network-plan.ts";
 import { mintTokens } from "./mint-tokens.ts";
 
-/** Between looks at the ledger, milliseconds: blocks come at once here. */
+/** The ledger polling interval, in milliseconds. It is short because local blocks form immediately. */
 const POLL_INTERVAL_MS = 20;
 
 export interface FaucetPayment {
   readonly to: PublicAddress;
-  /** In smallest units of the token. */
+  /** The amount in the token's smallest unit. */
   readonly amount: bigint;
   readonly tokenId: bigint;
 }
 
-/** Gives away money of a local network: MOB of the last funded account, and tokens that it mints when they are wanted. */
+/** Pays out test funds on a local network: MOB from the last funded account, and other tokens minted on demand. */
 export class Faucet {
   readonly #plan: NetworkPlan;
   readonly #seen: Pick<SeenBlocks, "until">;
   readonly #account = devnetAccount(DEVNET_ACCOUNT_COUNT - 1);
   readonly #wallet: Wallet;
-  /** By token. */
+  /** The pending mints, by token. */
   readonly #mints = new Map<bigint, Promise<void>>();
 
   constructor(plan: NetworkPlan, ledger: NetworkAccess, seen: Pick<SeenBlocks, "until">) {
@@ -32,9 +32,9 @@ export class Faucet {
   }
 
   /**
-   * Pays, as many at once as there are; gives the index of the block when wallets with Fog see it.
+   * Sends a payment and returns its block index once Fog wallets can see it. Concurrent calls are supported.
    *
-   * @throws DevnetError `NoToken` for one that nobody can mint; as `Wallet.send`
+   * @throws DevnetError `NoToken` if the token cannot be minted, or any error from `Wallet.send`.
    */
   async pay({ to, amount, tokenId }: FaucetPayment): Promise<bigint> {
     const pay = async (): Promise<bigint> => {
@@ -53,7 +53,7 @@ export class Faucet {
     return pay();
   }
 
-  /** Pays itself. */
+  /** Creates a block by paying the faucet's own account, and returns its index. */
   makeBlock(): Promise<bigint> {
     return this.pay({ to: this.#account.defaultSubaddress, amount: 1n, tokenId: 0n });
   }

@@ -1,11 +1,11 @@
 import type { FaucetAnswer } from "./faucet-requests.ts";
 
-/** What the page names, where the network has it. */
+/** The optional links on the home page. */
 export interface DoorLinks {
   readonly hasWebApps: boolean;
 }
 
-/** Under which the page is served: it needs nothing but its own styles and form. */
+/** The page's content security policy, which allows only its inline styles and its form. */
 export const DOOR_PAGE_POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'";
 
@@ -24,10 +24,14 @@ button { min-height: 44px; margin-top: 16px; padding: 0 24px; border: 0; border-
 `;
 
 const WEB_APPS = `
-<dt><a href="/wallet/">Wallet</a></dt><dd>make an account, get coins, pay somebody</dd>
-<dt><a href="/explorer/">Explorer</a></dt><dd>blocks, outputs and nodes of this network</dd>`;
+<dt><a href="/wallet/">Wallet</a></dt><dd>Create an account, get test coins and send payments</dd>
+<dt><a href="/explorer/">Explorer</a></dt><dd>Browse this network's blocks, outputs and nodes</dd>`;
 
-/** What a local network has for people and apps, and a form to be given money by. @param answer to that form, if it was sent */
+/**
+ * Returns the HTML of the gateway's home page, with links and the faucet form.
+ *
+ * @param answer The faucet's response, if the form was submitted.
+ */
 export function doorPage({ hasWebApps }: DoorLinks, answer?: FaucetAnswer): string {
   return `<!doctype html>
 <html lang="en">
@@ -37,9 +41,9 @@ export function doorPage({ hasWebApps }: DoorLinks, answer?: FaucetAnswer): stri
 <style>${STYLE}</style>
 <main>
 <h1>Local MobileCoin network</h1>
-<p>It runs on this machine alone, and its money is worth nothing.</p>
+<p>This network runs only on this machine, and its coins have no value.</p>
 <dl>${hasWebApps ? WEB_APPS : ""}
-<dt><a href="/network.json">network.json</a></dt><dd>what apps have to know of this network</dd>
+<dt><a href="/network.json">network.json</a></dt><dd>The configuration that apps need to connect</dd>
 </dl>
 <h2 id="faucet">Get coins</h2>
 ${answer === undefined ? "" : `<p role="status">${toldBy(answer)}</p>`}
@@ -54,8 +58,8 @@ ${answer === undefined ? "" : `<p role="status">${toldBy(answer)}</p>`}
 }
 
 function toldBy({ status, body }: FaucetAnswer): string {
-  if (status === 200) return "Paid: the wallet sees it now.";
-  const reason = "error" in body ? String(body.error) : "no reason is known";
+  if (status === 200) return "Paid: the funds are now visible to the wallet.";
+  const reason = "error" in body ? String(body.error) : "unknown error";
   return `Not paid: ${reason.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)}.`;
 }
 

@@ -18,18 +18,18 @@ import { DEVNET_CHAIN_ID } from "../network-file.ts";
 import { clientResponderId, type NodePlan } from "../network-plan.ts";
 import { governorKeyFile } from "../tokens-file.ts";
 
-/** Smallest units that are minted at a time, and in all under one configuration: enough for years. */
+/** The amount per mint and the total limit per configuration, in the token's smallest unit. They last for years. */
 const AMOUNT = 10n ** 15n;
 const LIMIT = 10n ** 18n;
 
-/** Between looks at whether a block has what was proposed, milliseconds. */
+/** The polling interval while waiting for a proposal to reach a block, in milliseconds. */
 const POLL_INTERVAL_MS = 20;
 
 /**
- * Mints a token of a local network for an address without Fog, by the key of its governor. Where no configuration allows that,
- * one is put in force, in the place of any other.
+ * Mints a local network's token to a non-Fog address, using the governor's key. If no mint configuration allows that,
+ * this installs one, replacing any existing configuration.
  *
- * @throws DevnetError `NoToken` where the network has no such governor or its blocks hold no such token
+ * @throws DevnetError `NoToken` if the network has no governor for the token or its block version does not support it.
  */
 export async function mintTokens(
   node: NodePlan,
@@ -67,7 +67,7 @@ export async function mintTokens(
     if (refused !== undefined) {
       throw new DevnetError(
         "NoToken",
-        `token ${tokenId} cannot be minted here: the network answers ${refused}`,
+        `token ${tokenId} cannot be minted here: the network rejected it with ${refused}`,
       );
     }
   } finally {
@@ -75,14 +75,14 @@ export async function mintTokens(
   }
 }
 
-/** Proposes until a block holds it; gives the reason where it is refused. */
+/** Proposes a transaction repeatedly until it is in a block. Returns the reason if it is rejected. */
 async function putInBlock(
   client: ConsensusNodeClient,
   transaction: MintTransaction,
 ): Promise<string | undefined> {
   for (;;) {
     const answer = await client.propose(transaction);
-    // Its nonce is drawn anew for each, so nobody else can have used it.
+    // Each transaction has a fresh random nonce, so a used nonce means that this one is in a block.
     if (answer.kind === "refused") return answer.reason === "NonceAlreadyUsed" ? undefined : answer.reason;
     await sleep(POLL_INTERVAL_MS);
   }

@@ -6,16 +6,18 @@ import { clientResponderId, type NetworkPlan } from "../network-plan.ts";
 import { readTokens } from "../tokens-file.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
 
-/** As the SDK writes their amounts; of others it counts smallest units. */
+/** The tokens whose symbols and decimals the SDK knows. Other tokens are shown in their smallest unit. */
 const KNOWN_TOKENS: readonly Token[] = [
   { id: 0n, symbol: "MOB", decimals: 12 },
   { id: 1n, symbol: "eUSD", decimals: 6 },
 ];
 
-/** What apps have to know of a local network with Fog: it goes on being true while the network runs. */
+/**
+ * Returns the description that apps need to connect to a local network with Fog. It stays valid while the network runs.
+ */
 export async function servedNetwork(plan: NetworkPlan, fog: FogInfo): Promise<Network> {
   const { dataDir, services, nodes } = plan;
-  if (services === undefined) throw new Error("the plan has places for Fog's services");
+  if (services === undefined) throw new Error("the network plan has no URLs for the Fog services");
   const uris = fogUrisOf(services);
   const { root, view, ledger } = await readFogTrust(dataDir);
   return {

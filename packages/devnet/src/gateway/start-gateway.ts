@@ -11,24 +11,24 @@ import { Faucet } from "./faucet.ts";
 import { servedNetwork } from "./served-network.ts";
 import { waitForFog } from "./wait-for-fog.ts";
 
-/** What a network with Fog offers apps, as long as it is open. */
+/** A running gateway, through which apps use a network with Fog. */
 export interface OpenDoor extends AsyncDisposable {
   readonly faucet: Faucet;
 }
 
 export interface DoorOptions {
-  /** Folder of the web apps that it serves, if any. */
+  /** The directory of the web apps to serve, if any. */
   readonly webApps: string | undefined;
-  /** How the nodes are. */
+  /** Returns the status of each node. */
   readonly status: () => Promise<readonly DevnetNodeStatus[]>;
-  /** Called with the reason if the door opens before wallets see all blocks. */
+  /** Called with the reason if the gateway starts before wallets can see all blocks. */
   readonly onWarning: ((warning: string) => void) | undefined;
 }
 
 /**
- * Opens a network with Fog to the apps of this machine: when they can see all its blocks, or after five seconds.
+ * Starts the gateway for local apps once Fog wallets can see all blocks, or after five seconds.
  *
- * @throws ServiceError `Listen`
+ * @throws ServiceError `Listen`.
  */
 export async function openDoor(
   plan: NetworkPlan,
@@ -36,7 +36,7 @@ export async function openDoor(
   { webApps, status, onWarning }: DoorOptions,
 ): Promise<OpenDoor> {
   const { services } = plan;
-  if (services === undefined) throw new Error("the plan has places for Fog's services");
+  if (services === undefined) throw new Error("the network plan has no URLs for the Fog services");
   await using parts = new AsyncDisposableStack();
   const ledger = parts.use(await NetworkAccess.open(plan, 0, [markOwnCall]));
   const seen = parts.use(await SeenBlocks.open(services, ledger, plan.dataDir, fog));

@@ -9,18 +9,18 @@ async function warningsOf(until: SeenBlocks["until"], patienceMs = 60_000): Prom
   return warnings;
 }
 
-test("a Fog that sees the block is not warned of", async () => {
+test("does not warn if Fog has the block", async () => {
   expect(await warningsOf(async () => undefined)).toEqual([]);
 });
 
-test("a start goes on where Fog is slow, and tells what wallets will see", async () => {
+test("continues startup if Fog is slow, and warns about stale balances", async () => {
   expect(await warningsOf((_, options) => sleep(60_000, options?.signal), 10)).toEqual([
-    expect.stringMatching(/not read the ledger up to block 7 yet.*earlier balances/),
+    expect.stringMatching(/not read the ledger up to block 7 yet.*outdated balances/),
   ]);
 });
 
-test("a start goes on where Fog fails, and tells why", async () => {
+test("continues startup if Fog fails, and reports the reason", async () => {
   expect(await warningsOf(() => Promise.reject(new Error("connection refused")))).toEqual([
-    expect.stringContaining("did not answer a wallet (connection refused)"),
+    expect.stringContaining("a test query to Fog failed (connection refused)"),
   ]);
 });

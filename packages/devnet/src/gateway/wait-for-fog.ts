@@ -2,18 +2,21 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SeenBlocks } from "../fog/seen-blocks.ts";
 
-/** How long a start waits for Fog to read the ledger, milliseconds; of a long one it reads the rest while the network runs. */
+/**
+ * How long startup waits for Fog to read the ledger, in milliseconds. Fog reads the rest of a long ledger in the
+ * background.
+ */
 const PATIENCE_MS = 5_000;
 
 interface WaitOptions {
   readonly onWarning: ((warning: string) => void) | undefined;
-  /** How long to wait at most, milliseconds; five seconds unless given. */
+  /** The timeout in milliseconds. Defaults to five seconds. */
   readonly patienceMs?: number;
 }
 
 /**
- * Waits until wallets see a block: the first of them could otherwise be told that a funded account is empty. A Fog that is slow or
- * fails does not keep the network from starting, and is warned of.
+ * Waits until wallets can see a block, so that the first wallet does not find a funded account empty. If Fog is slow or
+ * fails, this reports a warning and lets the network start.
  */
 export async function waitForFog(
   seen: Pick<SeenBlocks, "until">,
@@ -26,8 +29,8 @@ export async function waitForFog(
   } catch (error) {
     onWarning?.(
       signal.aborted
-        ? `Fog has not read the ledger up to block ${blockIndex} yet; until it has, wallets with Fog show earlier balances`
-        : `Fog did not answer a wallet (${reasonOf(error)}); if that goes on, start the network again`,
+        ? `Fog has not read the ledger up to block ${blockIndex} yet; Fog wallets show outdated balances until it catches up`
+        : `a test query to Fog failed (${reasonOf(error)}); if this persists, restart the network`,
     );
   }
 }

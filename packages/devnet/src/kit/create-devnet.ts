@@ -6,17 +6,17 @@ import { dataFolderIn, startNetwork } from "./start-network.ts";
 import { TestNetwork } from "./test-network.ts";
 
 export interface TestNetworkOptions {
-  /** How many validators, and who relies on whom: `single` unless given, or `dense3` and others. */
+  /** The number of validators and their quorum sets, such as `dense3`. Defaults to `single`. */
   readonly topology?: string;
-  /** Of its blocks at the beginning. */
+  /** The initial block version. */
   readonly blockVersion?: number;
 }
 
 /**
- * Starts a new network with Fog, in a process and a temporary folder of its own. Both are gone when it is closed, and when this
- * process ends in whatever way.
+ * Starts a new network with Fog in a child process and a temporary directory. Both are removed when the network is
+ * closed or when this process exits for any reason.
  *
- * @throws DevnetError `NodeFailed` with the reason
+ * @throws DevnetError `NodeFailed` with the reason.
  */
 export async function createDevnet(options: TestNetworkOptions = {}): Promise<TestNetwork> {
   const { topology = "single", ...rules } = options;
@@ -32,7 +32,10 @@ export async function createDevnet(options: TestNetworkOptions = {}): Promise<Te
     if (child.connected) child.disconnect();
     const code = await exited;
     if (code !== 0 || existsSync(folder)) {
-      throw new DevnetError("LeftBehind", `the test network did not end well (${code}); see ${folder}`);
+      throw new DevnetError(
+        "LeftBehind",
+        `the test network did not shut down cleanly (exit code ${code}); see ${folder}`,
+      );
     }
   };
   return TestNetwork.connect(dataFolderIn(folder), () => (ended ??= end()));

@@ -1,5 +1,5 @@
-// The program of a test network. It has a process of its own, so that fake clocks and busy threads of tests do not touch it, and
-// ends with whom it is for, however that ends.
+// The entry point of a test network's process. A separate process isolates the network from fake timers and busy
+// threads in tests. It exits when its owner does, for any reason.
 import { rmSync } from "node:fs";
 import { reasonOf, sleep } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
@@ -9,10 +9,10 @@ import { isAlive } from "../node-file.ts";
 import { isPortTaken } from "../ports.ts";
 import { dataFolderIn, type NetworkProcessOptions, type NetworkProcessReply } from "./start-network.ts";
 
-/** Between looks at whether the owner lives, milliseconds. */
+/** The interval between checks that the owner is alive, in milliseconds. */
 const POLL_INTERVAL_MS = 500;
 
-/** Networks that start at the same time may want the same port. */
+/** The number of startup attempts, since networks that start concurrently may pick the same port. */
 const ATTEMPTS = 5;
 
 function reply(message: NetworkProcessReply): Promise<void> {
@@ -38,7 +38,7 @@ async function start({ folder, topology, blockVersion: version }: NetworkProcess
   }
 }
 
-/** Waits for the end of a process, or, where none is named, of the one that started this one or its interest in it. */
+/** Waits for the `owner` process to exit or, if there is none, for the parent process to exit or disconnect. */
 async function ended(owner: number | undefined): Promise<void> {
   if (owner !== undefined) while (isAlive(owner)) await sleep(POLL_INTERVAL_MS);
   else if (process.connected) await new Promise<void>((resolve) => process.once("disconnect", resolve));
@@ -54,7 +54,7 @@ async function main(options: NetworkProcessOptions): Promise<void> {
     await reply({ kind: "ready" });
     await ended(options.owner);
   } catch (error) {
-    // The folder is another process's.
+    // Another process owns the directory.
     if (isInUse(error)) throw error;
     rmSync(options.folder, { recursive: true, force: true });
     throw error;

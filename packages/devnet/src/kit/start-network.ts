@@ -5,32 +5,36 @@ import { fileURLToPath } from "node:url";
 import { DevnetError } from "../error.ts";
 
 export interface NetworkProcessOptions {
-  /** Holds all that is the network's, and is deleted at its end. */
+  /** The directory for all of the network's files. It is deleted when the network stops. */
   readonly folder: string;
   readonly topology: string;
   readonly blockVersion?: number;
-  /** Process whose end is the network's; that of who starts it unless given. */
+  /** The id of the process whose exit stops the network. Defaults to the calling process. */
   readonly owner?: number;
 }
 
 export type NetworkProcessReply =
   | { readonly kind: "ready" }
-  /** `isInUse` where another process runs the network of the folder. */
+  /** `isInUse` is true if another process is running the network in this directory. */
   | { readonly kind: "failed"; readonly message: string; readonly isInUse: boolean };
 
-/** The network's data folder in the one that is deleted with it. */
+/** Returns the network's data directory inside its temporary directory. */
 export function dataFolderIn(folder: string): string {
   return join(folder, "network");
 }
 
-/** Starts a network in a process of its own. @throws DevnetError `LedgerInUse`; `NodeFailed` with the reason */
+/**
+ * Starts a network in a child process.
+ *
+ * @throws DevnetError `LedgerInUse`, or `NodeFailed` with the reason.
+ */
 export async function startNetwork(options: NetworkProcessOptions): Promise<ChildProcess> {
   const entry = fileURLToPath(new URL("./network-process.ts", import.meta.url));
   mkdirSync(options.folder, { recursive: true, mode: 0o700 });
   const log = openSync(join(options.folder, "log"), "a");
   const child = spawn(process.execPath, [entry, JSON.stringify(options)], {
     stdio: ["ignore", log, log, "ipc"],
-    // Ctrl-C at the terminal is for the tests: their end is the network's.
+    // Ctrl-C should reach only the tests. The network stops when they exit.
     detached: true,
   });
   closeSync(log);
@@ -38,13 +42,13 @@ export async function startNetwork(options: NetworkProcessOptions): Promise<Chil
     const fail = (reason: string, code: "NodeFailed" | "LedgerInUse" = "NodeFailed") =>
       reject(new DevnetError(code, `the test network did not start: ${reason}`));
     child.once("error", (error) => fail(error.message));
-    child.once("exit", (code, signal) => fail(`its process ended (${signal ?? code})`));
+    child.once("exit", (code, signal) => fail(`its process exited (${signal ?? code})`));
     child.on("message", (reply: NetworkProcessReply) => {
       if (reply.kind === "ready") resolve();
       else fail(reply.message, reply.isInUse ? "LedgerInUse" : "NodeFailed");
     });
   });
-  // Tests may end without a word.
+  // Let the tests exit without closing the network.
   child.unref();
   child.channel?.unref();
   return child;

@@ -33,11 +33,11 @@ beforeAll(async () => {
 afterAll(async () => {
   await connection[Symbol.asyncDispose]();
   runner.kill("SIGKILL");
-  // The end of the test run is the network's, whatever way it ends.
+  // The network stops when the test run ends, however it ends.
   await vi.waitFor(() => expect(existsSync(folder)).toBe(false), { timeout: 60_000 });
 });
 
-/** A new account's wallet, with money. */
+/** Returns a funded wallet for a new account. */
 async function fundedWallet(options: Partial<WalletOptions> = {}): Promise<Wallet> {
   const account = AccountKey.random(systemRandom, devnet.network.fog);
   const wallet = new Wallet({ account, ledger: connection, ...options });
@@ -52,7 +52,7 @@ test("the files of a test worker share a network", () => {
   expect(networks[1]).toBe(networks[0]);
 });
 
-test("a wallet has the money when fund resolves, of any token, and sees the next block", async () => {
+test("a wallet has the funds, in any token, when fund resolves, and sees the next block", async () => {
   const wallet = await fundedWallet();
   await devnet.fund(wallet.address, 5n, 1n);
   await wallet.sync();
@@ -65,7 +65,7 @@ test("a wallet has the money when fund resolves, of any token, and sees the next
   expect(wallet.blockCount).toBe(next + 1n);
 });
 
-test("a wallet without Fog reads a ledger folder, and pays by the network's nodes", async () => {
+test("a wallet without Fog reads a ledger directory and pays through the network's nodes", async () => {
   await using ledger = connectLedger(await newestLedgerFolder(dataFolderIn(folder)), devnet.network);
   const wallet = new Wallet({ account: AccountKey.random(), ledger });
   await devnet.fund(wallet.address, 10n * MOB);
@@ -78,7 +78,7 @@ test("a wallet without Fog reads a ledger folder, and pays by the network's node
   expect(wallet.balances().get(0n)).toBe(9n * MOB - sent.fee);
 });
 
-test("a payment is refused by the name that is asked for", async () => {
+test("a payment is rejected with the requested code", async () => {
   const wallet = await fundedWallet();
   await devnet.fail({ refusal: "MemosNotAllowed" });
   await expect(wallet.send(payment())).rejects.toMatchObject({
@@ -89,7 +89,7 @@ test("a payment is refused by the name that is asked for", async () => {
   await (await wallet.send(payment())).confirmed();
 });
 
-test("a payment whose answer is lost is made", async () => {
+test("a payment succeeds even if its response is lost", async () => {
   const wallet = await fundedWallet();
   await devnet.fail("answers-lost");
   const sent = await wallet.send(payment());
@@ -97,7 +97,7 @@ test("a payment whose answer is lost is made", async () => {
   expect(await sent.confirmed()).toBeGreaterThan(0n);
 });
 
-test("a payment that is lost expires while blocks go on", async () => {
+test("a lost payment expires as new blocks are added", async () => {
   const wallet = await fundedWallet({ tombstoneDistance: 2n });
   await devnet.fail("payments-lost");
   const sent = await wallet.send(payment());
@@ -106,7 +106,7 @@ test("a payment that is lost expires while blocks go on", async () => {
   await devnet.heal();
 });
 
-test("no block comes while consensus is stalled, and what waited comes when it is healed", async () => {
+test("no blocks form while consensus is stalled, and pending payments confirm after healing", async () => {
   const wallet = await fundedWallet();
   await devnet.fail("consensus-stalled");
   const sent = await wallet.send(payment());
@@ -116,7 +116,7 @@ test("no block comes while consensus is stalled, and what waited comes when it i
   expect(await sent.confirmed()).toBe(blockCount);
 });
 
-test("nodes stop and start again, and change their fee", async () => {
+test("nodes can stop, restart and change their fee", async () => {
   const wallet = await fundedWallet();
   await devnet.fail("nodes-stopped");
   await expect(wallet.send(payment())).rejects.toMatchObject({ code: "ServiceUnavailable" });

@@ -8,37 +8,41 @@ import type { NetworkRules } from "../network-command.ts";
 import { readNetworkPlan } from "../network-file.ts";
 import type { ProposalRefusal } from "../node-faults.ts";
 
-/** What `fund` gives where nobody says how much: 1000 MOB. */
+/** The default amount for `fund`: 1000 MOB. */
 const USUAL_AMOUNT = 1_000n * 10n ** 12n;
 
-/** What can go wrong with a test network on demand. */
+/** A fault that can be injected into a test network. */
 export type TestFault =
   | FogFault
-  /** No consensus node answers. */
+  /** No consensus node responds. */
   | "nodes-stopped"
-  /** Payments are accepted, and no block comes until `heal`. */
+  /** Payments are accepted, but no blocks form until `heal` is called. */
   | "consensus-stalled"
-  /** Payments are accepted and never made, as when a node crashes; blocks of others go on. */
+  /** Payments are accepted and then dropped, as when a node crashes. Other blocks still form. */
   | "payments-lost"
-  /** Payments are accepted and made, and whoever proposed them hears of a lost connection. */
+  /** Payments succeed, but the sender gets a connection error. */
   | "answers-lost"
-  /** Payments are refused by this name. */
+  /** Payments are rejected with this result code. */
   | { readonly refusal: ProposalRefusal };
 
-/** A local network for tests, which runs in a process of its own. */
+/** A local network for tests, running in a separate process. */
 export class TestNetwork implements AsyncDisposable {
-  /** As wallets want it. */
+  /** The network description to pass to wallets. */
   readonly network: Network;
-  /** Where it tells of itself: `localNetwork({ url })`, for programs and pages under test. `/faucet` is there, too. */
+  /**
+   * The URL of the network description. Apps under test pass it to `localNetwork({ url })`. The same server has
+   * `/faucet`.
+   */
   readonly url: string;
-  /** Accounts with Fog that have a million MOB each. Tests that share the network do better to `fund` new ones. */
+  /** Fog accounts with one million MOB each. Tests that share the network should `fund` new accounts instead. */
   readonly accounts: readonly AccountKey[];
   readonly #dataDir: string;
   readonly #end: () => Promise<void>;
 
   private constructor(dataDir: string, url: string, network: Network, end: () => Promise<void>) {
     const { fog } = network;
-    if (fog === undefined) throw new DevnetError("NoFog", "the test network tells of no Fog");
+    if (fog === undefined)
+      throw new DevnetError("NoFog", "the test network's description does not include Fog");
     this.network = network;
     this.url = url;
     this.accounts = Array.from({ length: DEVNET_FOG_ACCOUNT_COUNT }, (_, i) => devnetFogAccount(i, fog));
@@ -46,7 +50,11 @@ export class TestNetwork implements AsyncDisposable {
     this.#end = end;
   }
 
-  /** The network that runs in a data folder. @param end what `close` does */
+  /**
+   * Connects to the network running in a data directory.
+   *
+   * @param end The function that `close` calls.
+   */
   static async connect(dataDir: string, end: () => Promise<void>): Promise<TestNetwork> {
     const { services } = readNetworkPlan(dataDir);
     const url = `${services?.app}/network.json`;
@@ -54,27 +62,29 @@ export class TestNetwork implements AsyncDisposable {
   }
 
   /**
-   * Pays an address, given as such or as a printable code; gives the index of the block when a wallet that syncs finds the money.
+   * Pays an address or a printable code. Returns the block index once a syncing wallet can find the funds.
    *
-   * @param amount in smallest units of the token; 1000 MOB unless given
-   * @throws DevnetError `NodeRefused` with the reason
+   * @param amount The amount in the token's smallest unit. Defaults to 1000 MOB.
+   * @throws DevnetError `NodeRefused` with the reason.
    */
   async fund(to: PublicAddress | string, amount = USUAL_AMOUNT, tokenId = 0n): Promise<bigint> {
     const code = typeof to === "string" ? to : encodePrintable({ kind: "publicAddress", address: to });
     return this.#block(await commandDevnet(this.#dataDir, { command: "pay", to: code, amount, tokenId }));
   }
 
-  /** Makes a block that concerns nobody; gives its index when wallets see it. */
+  /** Creates a block that affects no test account. Returns its index once wallets can see it. */
   async nextBlock(): Promise<bigint> {
     return this.#block(await commandDevnet(this.#dataDir, { command: "make-block" }));
   }
 
   #block(index: bigint | undefined): bigint {
     if (index !== undefined) return index;
-    throw new DevnetError("NodeRefused", "the network's answer names no block");
+    throw new DevnetError("NodeRefused", "the network's response has no block index");
   }
 
-  /** Breaks something; faults add up until `heal`. While there can be no blocks, `fund` and `nextBlock` wait. */
+  /**
+   * Injects a fault. Faults accumulate until `heal` is called. `fund` and `nextBlock` wait while no blocks can form.
+   */
   async fail(fault: TestFault): Promise<void> {
     const fogFault = FOG_FAULTS.find((name) => name === fault);
     if (fogFault !== undefined) {
@@ -92,13 +102,16 @@ export class TestNetwork implements AsyncDisposable {
     }
   }
 
-  /** Mends whatever was broken, and starts nodes that were stopped. */
+  /** Clears all faults and restarts any stopped nodes. */
   async heal(): Promise<void> {
     await this.#eachNode(false, "start-node");
     await commandDevnet(this.#dataDir, { command: "heal" });
   }
 
-  /** Restarts the nodes with another minimum fee or a higher block version, which wallets learn when they pay. */
+  /**
+   * Restarts the nodes with a different minimum fee or a higher block version. Wallets pick up the change when they
+   * pay.
+   */
   async changeRules(rules: NetworkRules): Promise<void> {
     await commandDevnet(this.#dataDir, { command: "change-rules", rules });
   }
@@ -108,7 +121,11 @@ export class TestNetwork implements AsyncDisposable {
     await Promise.all(nodes.map(({ name }) => commandDevnet(this.#dataDir, { command, node: name })));
   }
 
-  /** Ends the network and deletes its folder. @throws DevnetError `LeftBehind` where something of it is left */
+  /**
+   * Stops the network and deletes its directory.
+   *
+   * @throws DevnetError `LeftBehind` if cleanup is incomplete.
+   */
   close(): Promise<void> {
     return this.#end();
   }

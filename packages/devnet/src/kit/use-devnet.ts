@@ -8,26 +8,26 @@ import { findNode } from "../node-file.ts";
 import { dataFolderIn, startNetwork } from "./start-network.ts";
 import { TestNetwork } from "./test-network.ts";
 
-/** Between looks at a network that is starting, milliseconds. */
+/** The polling interval while a network starts, in milliseconds. */
 const POLL_INTERVAL_MS = 50;
 
-/** By which test runners number their workers: Vitest, Jest, Node.js. */
+/** The environment variables that hold the worker number in Vitest, Jest and Node.js. */
 const WORKER_NUMBERS = ["VITEST_POOL_ID", "JEST_WORKER_ID", "NODE_TEST_WORKER_ID"];
 
-/** Where the network of this worker lies, which a process with the id `owner` started. */
+/** Returns the network directory for this worker, given the id of the process that started it. */
 export function folderForWorkerOf(owner: number): string {
   const worker = WORKER_NUMBERS.map((name) => process.env[name]).find((number) => number !== undefined);
   return join(tmpdir(), `mobilecoin-devnet-${owner}-${worker ?? 0}`);
 }
 
 /**
- * The network of this test worker: started when a test file first asks, shared by all files that the worker runs, and healed for
- * each. It ends with the test run, in whatever way that ends; nobody has to close it.
+ * Returns this test worker's network. It starts on first use, is shared by all files that the worker runs, and is
+ * healed on each call. It stops automatically when the test run ends for any reason, so there is no need to close it.
  *
- * @throws DevnetError `NodeFailed` with the reason
+ * @throws DevnetError `NodeFailed` with the reason.
  */
 export async function useDevnet(): Promise<TestNetwork> {
-  // Runners may take a new process or thread for each file; what starts them stays.
+  // Runners may use a new process or thread for each file, but the parent process stays the same.
   const owner = isMainThread ? process.ppid : process.pid;
   const folder = folderForWorkerOf(owner);
   const dataDir = dataFolderIn(folder);
@@ -36,11 +36,11 @@ export async function useDevnet(): Promise<TestNetwork> {
       const child = await startNetwork({ folder, topology: "single", owner });
       child.disconnect();
     } catch (error) {
-      // Runners that do not number their workers have several ask at the same time: the first one starts it.
+      // If the runner does not number its workers, several may race to start the network. The first one wins.
       if (!(error instanceof DevnetError && error.code === "LedgerInUse")) throw error;
     }
   }
-  // It has no nodes to tell of until all of it has started.
+  // The network reports no nodes until it has fully started.
   while ((await devnetStatus(dataDir)).length === 0) await sleep(POLL_INTERVAL_MS);
   const network = await TestNetwork.connect(dataDir, async () => {});
   await network.heal();

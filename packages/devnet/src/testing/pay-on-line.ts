@@ -1,6 +1,6 @@
 /**
- * For each line of its input it pays 1 MOB from the second funded account to the third, over whatever network runs on a
- * data folder or none; it answers with the index of the block and the fee.
+ * For each input line, pays 1 MOB from the second funded account to the third and prints the block index and the fee.
+ * It works whether or not the network in the data directory is running.
  */
 import { createInterface } from "node:readline";
 import { Wallet } from "@mobilecoin-ts/sdk";

@@ -1,17 +1,17 @@
 import { CodedError, type CodedErrorOptions } from "@mobilecoin-ts/runtime";
 
 export type ExplorerErrorCode =
-  /** There is no such block, token or page. */
+  /** The block, token or route does not exist. */
   | "NotFound"
-  /** `data.parameter` names it; the message says what it takes. */
+  /** A parameter is invalid. `data.parameter` names it, and the message describes the accepted values. */
   | "InvalidParameter"
   | "MethodNotAllowed"
-  /** As many as may listen to new blocks do. */
+  /** The limit on event stream listeners has been reached. */
   | "TooManyListeners"
-  /** What the explorer serves cannot be used as it was given. */
+  /** The explorer's configuration or ledger is unusable. */
   | "InvalidConfig";
 
-/** A refusal of the explorer's. */
+/** An error from the explorer. */
 export class ExplorerError extends CodedError<ExplorerErrorCode> {
   constructor(code: ExplorerErrorCode, message: string, options: CodedErrorOptions = {}) {
     super("ExplorerError", code, message, options);

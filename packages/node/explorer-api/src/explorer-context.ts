@@ -3,15 +3,15 @@ import type { ExplorerIndex } from "./index/explorer-index.ts";
 import type { LedgerReader } from "./index/indexer.ts";
 import type { HeardNodes } from "./network/heard-nodes.ts";
 
-/** What answers are made of. All of it but the nodes is read at once, without waiting. */
+/** The data from which responses are built. Everything except the nodes is read synchronously. */
 export interface ExplorerContext {
   readonly chainId: string | undefined;
   readonly ledger: () => LedgerReader;
   readonly index: ExplorerIndex;
-  /** Blocks that both ledger and index have. */
+  /** Returns the number of blocks that are in both the ledger and the index. */
   readonly blockCount: () => bigint;
   readonly sources: readonly EvidenceSource[];
   readonly nodes: HeardNodes;
-  /** Whether the view key of whom fees are paid to is known. */
+  /** Whether the fee recipient's view key is known. */
   readonly tellsFees: boolean;
 }

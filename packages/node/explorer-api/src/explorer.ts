@@ -14,22 +14,22 @@ import { blockSummary } from "./responses/blocks.ts";
 import { soon } from "./soon.ts";
 
 export interface ExplorerOptions {
-  /** Asked again and again, so that it may be another one of the same chain each time. */
+  /** Returns the ledger. It is called on every use, so it may return a different copy of the same chain each time. */
   readonly ledger: () => LedgerReader;
-  /** For the explorer's index, which is made anew where there is none. */
+  /** The directory of the explorer's index, which is built if it does not exist. */
   readonly folder: string;
-  /** Whose signatures and metadata are shown; the ledger's own unless given. */
+  /** The sources of signatures and metadata. Defaults to the ledger itself. */
   readonly sources?: readonly EvidenceSource[];
-  /** Asks nodes how they are; where it fails, none are known. */
+  /** Returns the nodes' current state. If it fails, no nodes are reported. */
   readonly nodes?: () => Promise<readonly KnownNode[]>;
   readonly chainId?: string;
-  /** View private key of whom fees are paid to; without it fees are hidden. */
+  /** The fee recipient's view private key. Without it, fees are hidden. */
   readonly feeViewKey?: Scalar;
-  /** False where another chain may come under the same address, as those of local networks do. */
+  /** Set to false if a different chain may later be served at the same URL, as with local networks. */
   readonly isPermanent?: boolean;
-  /** Milliseconds between looks for new blocks; 500 unless given. */
+  /** The polling interval for new blocks, in milliseconds. Defaults to 500. */
   readonly pollIntervalMs?: number;
-  /** Answers that are given again until there is a new block; 256 unless given. */
+  /** The maximum number of responses cached until the next block. Defaults to 256. */
   readonly maxKeptAnswers?: number;
   readonly live?: Pick<LiveBlocksOptions, "maxListeners" | "keepAliveMs">;
   readonly logger?: Logger;
@@ -38,12 +38,12 @@ export interface ExplorerOptions {
 
 const POLL_INTERVAL_MS = 500;
 const MAX_KEPT_ANSWERS = 256;
-/** An index that is nearly whole is waited for. */
+/** How long `open` waits for the index to catch up, in milliseconds. */
 const FIRST_LOOK_MS = 3_000;
 
-/** The explorer's API over a ledger: it keeps its index, and answers requests. */
+/** The explorer API for a ledger. It maintains an index and handles HTTP requests. */
 export class Explorer implements AsyncDisposable {
-  /** For any server of Node.js's: answers what is below `/api/v1/`, and gives false for all else. */
+  /** A handler for any Node.js HTTP server. It serves paths under `/api/v1/` and returns false for all others. */
   readonly handle: RequestHandler;
   readonly #parts: AsyncDisposableStack;
 
@@ -53,15 +53,18 @@ export class Explorer implements AsyncDisposable {
   }
 
   /**
-   * Opens the index and goes on with it as the ledger grows.
+   * Opens the index and keeps it up to date as the ledger grows.
    *
-   * @throws ExplorerError `InvalidConfig` for a ledger without blocks; LedgerError area `store` where the folder for the
-   * index cannot be used
+   * @throws ExplorerError `InvalidConfig` if the ledger is empty, or LedgerError (area `store`) if the index directory
+   * is unusable.
    */
   static async open(options: ExplorerOptions): Promise<Explorer> {
     const { ledger, folder, feeViewKey, chainId, logger = silentLogger, metrics } = options;
     if (ledger().blockCount() === 0n) {
-      throw new ExplorerError("InvalidConfig", "the ledger has no blocks yet; start again when it has some");
+      throw new ExplorerError(
+        "InvalidConfig",
+        "the ledger has no blocks yet; restart the explorer once it has some",
+      );
     }
     await using parts = new AsyncDisposableStack();
     const index = parts.use(
@@ -98,16 +101,16 @@ export class Explorer implements AsyncDisposable {
         { name: "explorer index", intervalMs: options.pollIntervalMs ?? POLL_INTERVAL_MS, logger },
       ),
     );
-    // Answers that are kept for ever should name the nodes.
+    // Wait for the nodes too, so that permanently cached responses include their names.
     await soon(Promise.all([firstLook.promise, context.nodes.all()]), FIRST_LOOK_MS);
     metrics?.gauge({
       name: "explorer_blocks",
-      help: "Blocks that can be asked for",
+      help: "Number of blocks that can be queried",
       collect: (gauge) => gauge.set(Number(context.blockCount())),
     });
     metrics?.gauge({
       name: "explorer_ledger_blocks",
-      help: "Blocks in the ledger that is read",
+      help: "Number of blocks in the underlying ledger",
       collect: (gauge) => gauge.set(Number(ledger().blockCount())),
     });
     const { isPermanent = true, maxKeptAnswers = MAX_KEPT_ANSWERS } = options;

@@ -1,4 +1,4 @@
-/** `Math.min` for numbers of any size. */
+/** Returns the smaller of two bigints. */
 export function lesser(a: bigint, b: bigint): bigint {
   if (a < b) return a;
   return b;

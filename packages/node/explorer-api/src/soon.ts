@@ -1,6 +1,6 @@
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 
-/** Waits for something that will be there in a moment, or else goes on without it after `mostMs`. Fails as that does. */
+/** Waits for a promise for at most `mostMs` milliseconds. Rejects if the promise rejects within that time. */
 export async function soon(awaited: Promise<unknown>, mostMs: number): Promise<void> {
   const waiting = new AbortController();
   try {

@@ -4,7 +4,7 @@ import { PREFLIGHT_HEADERS, type RequestHandler } from "./http/api-handler.ts";
 
 export interface ExplorerServerOptions {
   readonly host: string;
-  /** 0 takes a free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   /** Tried in order, until one returns true. */
   readonly handlers: readonly RequestHandler[];

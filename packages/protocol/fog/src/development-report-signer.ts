@@ -2,19 +2,19 @@ import { createDevelopmentRoot, distinguishedName, newSerial } from "@mobilecoin
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 
-/** With what a report server signs. */
+/** The certificate chain and key with which a report server signs. */
 export interface ReportSigner {
   /** Certificates in DER, leaf first, root last. */
   readonly chain: readonly Uint8Array[];
-  /** Of the leaf: Ed25519, 32 bytes. */
+  /** The leaf's Ed25519 private key, 32 bytes. */
   readonly privateKey: Uint8Array;
 }
 
 const YEAR_MS = 365.25 * 24 * 3_600_000;
 
 /**
- * Makes a signer under a root of its own, valid for 30 years, for networks on one machine. An operator's root is kept away from
- * the server, as addresses vouch for it.
+ * Creates a report signer under a new root, valid for 30 years, for local networks. In production, keep the root key
+ * off the server, because addresses are tied to it.
  */
 export async function createDevelopmentReportSigner(
   now: Date,

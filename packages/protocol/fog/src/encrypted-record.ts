@@ -1,6 +1,6 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** `ETxOutRecord`: what the owner of an output finds under the next of its search keys (06 section 2.5). */
+/** `ETxOutRecord`: an output record, stored under its owner's next search key (06 section 2.5). */
 export interface EncryptedTxOutRecord {
   /** 16 bytes. */
   readonly searchKey: Uint8Array;

@@ -1,27 +1,27 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** What went wrong with Fog; for an address without a key, named as the protocol names it (07 section 2.6). */
+/** The Fog error codes. Those for key resolution use the protocol's names (07 section 2.6). */
 export type FogErrorCode =
   /** The address has no Fog. */
   | "NoFogReportUrl"
-  /** Its URL is none of a report server. */
+  /** The address's report URL is invalid. */
   | "Url"
-  /** The server at the URL was not asked, or did not answer. */
+  /** No response has been fetched from the server at the report URL. */
   | "NoMatchingReportResponse"
-  /** The address vouches for nobody, or for somebody else than who signed. */
+  /** The reports are not validly signed under the authority that the address endorses. */
   | "Authority"
-  /** The server has no report of the address's id. */
+  /** The server has no report with the address's report id. */
   | "NoMatchingReportId"
-  /** The enclave behind the report is none that is trusted, or its key is no point. */
+  /** The report's enclave is not trusted, or its key is not a valid point. */
   | "IngestReport"
   /** The server has no report at all. */
   | "NoReports"
-  /** A report server cannot be reached, or refuses. */
+  /** A report server is unreachable or rejected the request. */
   | "Rpc"
-  /** A server answered what the protocol does not know, or contradicts itself. */
+  /** A server's response violates the protocol or contradicts an earlier one. */
   | "BadAnswer"
-  /** A server does not have what another one told of; it will in a moment. */
+  /** A server does not yet have data that another one reported. Retry shortly. */
   | "Behind"
-  /** What is stored of an account is damaged, of another account, or of a later version. */
+  /** The stored account state is damaged, belongs to another account or was written by a later version. */
   | "StoredState";
 
 export class FogError extends CodedError<FogErrorCode> {

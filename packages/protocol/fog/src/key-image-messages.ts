@@ -1,21 +1,21 @@
 import { type BlockCount, keyImageCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** Whether a key image is spent, as `KeyImageResult` has it (07 section 2.9). */
+/** The result codes of `KeyImageResult` (07 section 2.9). */
 export const KEY_IMAGE_CODES = { spent: 1, notSpent: 2, error: 3 } as const;
 
-/** What stands for a timestamp that nobody knows. */
+/** The sentinel for an unknown timestamp. */
 export const NO_TIMESTAMP: bigint = 2n ** 64n - 1n;
 
-/** A question whether a key image is spent. */
+/** A query for whether a key image is spent. */
 export interface KeyImageQuery {
   /** 32 bytes. */
   readonly keyImage: Uint8Array;
-  /** The first block in which it can be spent. A hint that servers may leave aside. */
+  /** The first block in which it could have been spent. Servers may ignore this hint. */
   readonly startBlock: bigint;
 }
 
-/** `CheckKeyImagesRequest`: without queries, the answer tells only how far the ledger has come. */
+/** `CheckKeyImagesRequest`. With no queries, the response reports only the ledger's progress. */
 export interface CheckKeyImagesRequest {
   readonly queries: readonly KeyImageQuery[];
 }
@@ -33,33 +33,33 @@ export const checkKeyImagesRequestCodec: Codec<CheckKeyImagesRequest> = message<
   },
 );
 
-/** The answer for one key image; of the same length whatever it says. */
+/** The result for one key image. Its encoded length does not depend on the outcome. */
 export interface KeyImageResult {
-  /** 32 bytes, as asked. */
+  /** The queried key image, 32 bytes. */
   readonly keyImage: Uint8Array;
-  /** Index of the block that spent it; means nothing unless it is spent. */
+  /** The index of the block that spent it. It is meaningless for an unspent key image. */
   readonly spentAt: bigint;
-  /** When that block was made, Unix seconds, or `NO_TIMESTAMP`. */
+  /** That block's time in Unix seconds, or `NO_TIMESTAMP`. */
   readonly timestamp: bigint;
-  /** Always 1; to be ignored. */
+  /** Always 1. Clients should ignore it. */
   readonly timestampResultCode: number;
-  /** One of `KEY_IMAGE_CODES`. Not spent means: in no block below `blockCount` of the answer. */
+  /** One of `KEY_IMAGE_CODES`. `notSpent` applies to the blocks below the response's `blockCount`. */
   readonly code: number;
 }
 
-/** How far a server of Fog's ledger services had come when it answered (07 section 2.8). */
+/** A Fog ledger server's progress at the time of its response (07 section 2.8). */
 export interface LedgerStanding {
-  /** Number of blocks. */
+  /** The number of blocks. */
   readonly blockCount: BlockCount;
-  /** Number of TxOuts in them. */
+  /** The number of TxOuts in those blocks. */
   readonly txOutCount: bigint;
   readonly latestBlockVersion: number;
-  /** The highest block version that the server knows or the ledger has. */
+  /** The highest block version that the server supports or that appears in the ledger. */
   readonly maxBlockVersion: number;
 }
 
 export interface CheckKeyImagesResponse extends LedgerStanding {
-  /** One for each query, in its order. */
+  /** One result per query, in request order. */
   readonly results: readonly KeyImageResult[];
 }
 

@@ -12,7 +12,7 @@ import { getOutputsRequestCodec, getOutputsResponseCodec } from "./output-messag
 const data = new Uint8Array(32).fill(7);
 const standing = { latestBlockVersion: 3, maxBlockVersion: 4 };
 
-test("questions and answers about key images are those of the API", () => {
+test("key image requests and responses match the API's encoding", () => {
   const request = checkKeyImagesRequestCodec.encode({ queries: [{ keyImage: data, startBlock: 5n }] });
   const query = { keyImage: { data }, startBlock: 5n };
   expect(request).toEqual(
@@ -35,14 +35,14 @@ test("questions and answers about key images are those of the API", () => {
   expect(response).toEqual(toBinary(CheckKeyImagesResponseSchema, expected));
 });
 
-test("a request for outputs has its indices packed", () => {
+test("an output request packs its indices", () => {
   const request = { indices: [0n, 2n ** 64n - 1n], merkleRootBlock: 3n };
   expect(getOutputsRequestCodec.encode(request)).toEqual(
     toBinary(GetOutputsRequestSchema, create(GetOutputsRequestSchema, request)),
   );
 });
 
-test("what does not exist has an output of zeros and an empty proof", () => {
+test("a nonexistent output is encoded as zeros with an empty proof", () => {
   const missing = getOutputsResponseCodec.encode({
     ...standing,
     blockCount: 1n,

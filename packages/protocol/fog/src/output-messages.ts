@@ -7,10 +7,10 @@ import {
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { LedgerStanding } from "./key-image-messages.ts";
 
-/** Whether there is an output of an index, as `OutputResult` has it (07 section 2.10.1). */
+/** The result codes of `OutputResult` (07 section 2.10.1). */
 export const OUTPUT_CODES = { doesNotExist: 1, exists: 2, databaseError: 3 } as const;
 
-/** Outputs that one request may ask for. */
+/** The maximum number of outputs per request. */
 export const MAX_REQUESTED_OUTPUTS = 2000;
 
 export interface GetOutputsRequest {
@@ -25,9 +25,9 @@ export const getOutputsRequestCodec: Codec<GetOutputsRequest> = message<GetOutpu
   { indices: f.packedFixed64(1), merkleRootBlock: f.fixed64(2) },
 );
 
-/** An output with its proof; both hold nothing where `code` is not `exists`. */
+/** An output and its proof. Both are empty unless `code` is `exists`. */
 export interface OutputResult {
-  /** As asked. */
+  /** The requested global index. */
   readonly index: bigint;
   /** One of `OUTPUT_CODES`. */
   readonly code: number;
@@ -36,7 +36,7 @@ export interface OutputResult {
 }
 
 export interface GetOutputsResponse extends LedgerStanding {
-  /** One for each index, in the order asked. */
+  /** One result per index, in request order. */
   readonly results: readonly OutputResult[];
 }
 

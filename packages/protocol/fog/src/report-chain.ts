@@ -2,43 +2,43 @@ import { type Certificate, parseCertificate, verifyPinnedChain } from "@mobileco
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { FogError } from "./error.ts";
 
-/** What a report server's certificates come to. */
+/** The keys from a report server's verified certificate chain. */
 export interface ReportChain {
   /** Ed25519 key that signs reports, 32 bytes. */
   readonly leafPublicKey: Uint8Array;
-  /** Whom addresses vouch for: the root's SubjectPublicKeyInfo, in DER. */
+  /** The root's SubjectPublicKeyInfo in DER, which addresses endorse by signing it. */
   readonly authoritySpki: Uint8Array;
 }
 
-/** SubjectPublicKeyInfo of an Ed25519 key, before its 32 bytes (RFC 8410). */
+/** The SubjectPublicKeyInfo prefix that precedes a 32-byte Ed25519 key (RFC 8410). */
 const ED25519_SPKI = Uint8Array.of(0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00);
 
 /**
- * Follows a report server's certificates from the leaf to a root that signed itself (07 section 2.5). The root is not trusted
- * for that: the address has to vouch for it.
+ * Verifies a report server's certificate chain from the leaf to a self-signed root (07 section 2.5). This does not make
+ * the root trusted: the address must also endorse it.
  *
- * @throws FogError `Authority`
+ * @throws FogError `Authority`.
  */
 export function verifyReportChain(chain: readonly Uint8Array[], time: Date): ReportChain {
   const certificates = certificatesOf(chain);
   const [leaf] = certificates;
   const root = certificates.at(-1);
-  if (leaf === undefined || root === undefined) throw refusal("the reports come without a certificate");
-  if (!equalBytes(root.issuer, root.subject))
-    throw refusal("the last certificate is no root: another issued it");
+  if (leaf === undefined || root === undefined) throw refusal("the reports have no certificate");
+  if (!equalBytes(root.issuer, root.subject)) throw refusal("the last certificate is not a self-signed root");
   try {
     verifyPinnedChain(
       certificates.map(({ der }) => der),
       { pinnedKeys: [root.spki], time },
     );
   } catch (cause) {
-    throw refusal("the certificates of the reports do not hold", cause);
+    throw refusal("the reports' certificate chain is invalid", cause);
   }
-  if (time < root.notBefore || time > root.notAfter) throw refusal("the root certificate is out of date");
+  if (time < root.notBefore || time > root.notAfter)
+    throw refusal("the root certificate is expired or not yet valid");
   return { leafPublicKey: ed25519KeyOf(leaf.spki), authoritySpki: root.spki };
 }
 
-/** The network's clients take what comes before the first certificate that they cannot read. */
+/** Parses certificates up to the first unreadable one, as the network's other clients do. */
 function certificatesOf(chain: readonly Uint8Array[]): readonly Certificate[] {
   const certificates: Certificate[] = [];
   for (const der of chain) {
@@ -56,7 +56,7 @@ function ed25519KeyOf(spki: Uint8Array): Uint8Array {
     spki.length !== ED25519_SPKI.length + 32 ||
     !equalBytes(spki.subarray(0, ED25519_SPKI.length), ED25519_SPKI)
   ) {
-    throw refusal("the leaf certificate's key is none of Ed25519");
+    throw refusal("the leaf certificate's key is not an Ed25519 key");
   }
   return spki.slice(ED25519_SPKI.length);
 }

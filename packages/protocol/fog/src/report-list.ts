@@ -7,11 +7,11 @@ import {
 import { type Digestible, d, digest32, ed25519Sign, ed25519VerifyStrict } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** Says which key hints are to be encrypted to, and for how long (07 section 2.3). */
+/** A report that publishes the key for encrypting Fog hints, and its expiry (07 section 2.3). */
 export interface FogReport {
-  /** Which of a server's reports it is; mostly empty. */
+  /** The report's id on its server. It is usually empty. */
   readonly fogReportId: string;
-  /** Of the ingest enclave whose key it is; the key stands in it. */
+  /** The ingest enclave's attestation evidence, which contains the key. */
   readonly evidence: AttestationEvidence | undefined;
   /** Index of the first block in which the key must not be used. */
   readonly publicKeyExpiry: bigint;
@@ -22,11 +22,11 @@ export interface FogReportList {
   readonly reports: readonly FogReport[];
   /** Certificates in DER, leaf first, root last. */
   readonly chain: readonly Uint8Array[];
-  /** 64 bytes, by the leaf's key. */
+  /** The leaf key's signature, 64 bytes. */
   readonly signature: Uint8Array;
 }
 
-// The evidence stands under the name that the field had when there was one kind of it.
+// The evidence is hashed under its original field name, from when there was only one kind.
 const reportDigestible: Digestible<FogReport> = d.struct<FogReport>("Report", [
   ["fog_report_id", d.str, { neverOmit: true }],
   ["report", d.option(attestationEvidenceDigestible), { key: "evidence" }],
@@ -35,7 +35,7 @@ const reportDigestible: Digestible<FogReport> = d.struct<FogReport>("Report", [
 
 const reportsDigestible = d.list(reportDigestible);
 
-/** What the leaf's key signs, 32 bytes (07 section 2.4). */
+/** Returns the 32-byte digest that the leaf key signs (07 section 2.4). */
 export function reportListDigest(reports: readonly FogReport[]): Uint8Array {
   return digest32("Fog ingest reports", reportsDigestible, reports);
 }
@@ -49,7 +49,7 @@ export function signReportList(
   return { reports, chain, signature: ed25519Sign(leafPrivateKey, reportListDigest(reports)) };
 }
 
-/** @param leafPublicKey Ed25519, 32 bytes */
+/** Returns whether the reports are signed by a 32-byte Ed25519 leaf key. */
 export function isReportListSigned(
   { reports, signature }: FogReportList,
   leafPublicKey: Uint8Array,

@@ -28,12 +28,12 @@ function resolverWith(
   return resolver;
 }
 
-test("a report that holds gives the enclave's key, and the block it expires at", () => {
+test("a valid report yields the enclave's key and its expiry block", () => {
   const { ingressPublicKey, expiry } = resolverWith(signed([report])).resolve(address);
   expect([ingressPublicKey.encode(), expiry]).toEqual([ingressKey, 100n]);
 });
 
-test("several reports are told apart by id", async () => {
+test("selects among several reports by id", async () => {
   const other = await server.reportOf(Point.BASE.encode(), 100n, "other");
   const resolver = resolverWith(signed([other, report]));
   expect(resolver.resolve(address).ingressPublicKey.encode()).toEqual(ingressKey);
@@ -41,7 +41,8 @@ test("several reports are told apart by id", async () => {
   expect(resolver.resolve(ofOther.subaddress(0n)).ingressPublicKey.encode()).toEqual(Point.BASE.encode());
 });
 
-// Whoever changes anything on the way to the sender gets no payment encrypted to a key of theirs (07 section 2.15, T13 and T14).
+// An attacker who tampers with the reports cannot get a payment encrypted to their own key (07 section 2.15, T13 and
+// T14).
 test.each<[string, string, () => FogReportList | undefined]>([
   ["no answer", "NoMatchingReportResponse", () => undefined],
   ["another operator's root", "Authority", () => signed([report], stranger)],
@@ -70,16 +71,16 @@ test.each<[string, string, () => FogReportList | undefined]>([
   ["another id, signed", "NoMatchingReportId", () => signed([{ ...report, fogReportId: "x" }])],
   ["no evidence", "IngestReport", () => signed([{ ...report, evidence: undefined }])],
   [
-    "a key that the enclave did not vouch for",
+    "a key that the enclave did not attest to",
     "IngestReport",
     () => signed([withKey(report, Point.BASE.encode())]),
   ],
-])("refuses %s: %s", (_, code, list) => {
+])("rejects %s: %s", (_, code, list) => {
   expect(() => resolverWith(list()).resolve(address)).toThrow(expect.objectContaining({ code }));
 });
 
 function withKey({ evidence, ...rest }: FogReport, customIdentity: Uint8Array): FogReport {
-  if (evidence?.case !== "dcapEvidence") throw new Error("a report of this test has a quote");
+  if (evidence?.case !== "dcapEvidence") throw new Error("expected the test report to have DCAP evidence");
   const { reportData } = evidence.value;
   return {
     ...rest,
@@ -87,7 +88,7 @@ function withKey({ evidence, ...rest }: FogReport, customIdentity: Uint8Array): 
   };
 }
 
-test("refuses an enclave that is not trusted, and a key that is no point", async () => {
+test("rejects an untrusted enclave and a key that is not a valid point", async () => {
   const code = "IngestReport";
   const stranger = { kind: "mrEnclave", mrEnclave: new Uint8Array(32) } as const;
   const identities = [{ ...stranger, configAdvisories: [], hardeningAdvisories: [] }];
@@ -97,7 +98,7 @@ test("refuses an enclave that is not trusted, and a key that is no point", async
   expect(() => noPoint.resolve(address)).toThrow(expect.objectContaining({ code }));
 });
 
-test("refuses an address without Fog, and one whose URL is none", () => {
+test("rejects an address without Fog or with an invalid report URL", () => {
   const resolver = resolverWith(signed([report]));
   const plain = account.withFog(undefined).subaddress(0n);
   expect(() => resolver.resolve(plain)).toThrow(expect.objectContaining({ code: "NoFogReportUrl" }));
@@ -105,7 +106,7 @@ test("refuses an address without Fog, and one whose URL is none", () => {
   expect(() => resolver.resolve(misspelt)).toThrow(expect.objectContaining({ code: "Url" }));
 });
 
-test("certificates are good for their time alone", () => {
+test("accepts certificates only within their validity period", () => {
   const late = resolverWith(signed([report]), { time: () => new Date("2076-01-01T00:00:00Z") });
   expect(() => late.resolve(address)).toThrow(expect.objectContaining({ code: "Authority" }));
 });

@@ -19,19 +19,19 @@ import { normalReportUrl } from "./report-url.ts";
 export interface ReportResolverOptions {
   /** Ingest enclaves that are trusted. */
   readonly identities: readonly TrustedIdentity[];
-  /** The one root that is believed about them. */
+  /** The trusted attestation root for those enclaves. */
   readonly root: AttestationRoot;
-  /** Root of reports of Intel's former service in DER, where not Intel's. */
+  /** The root certificate, in DER, for legacy Intel Attestation Service reports. Defaults to Intel's. */
   readonly iasRootDer?: Uint8Array;
   readonly allowDebug?: boolean;
   readonly time?: () => Date;
-  /** Told of each look at the evidence of a Fog, by its normal report URL: what it proved, or why it is refused. */
+  /** Called after each evidence check with the normalized report URL and either the verified evidence or the error. */
   readonly onEvidence?: (reportUrl: string, outcome: VerifiedEvidence | AttestationError) => void;
 }
 
 /**
- * Finds the key that the hint for an address is encrypted to, and makes every check before it (07 section 2.6): nobody but
- * the enclave that the recipient's Fog runs can read whom a payment is for. Reports are fetched beforehand and added.
+ * Resolves and fully verifies the key that encrypts an address's Fog hint (07 section 2.6), so that only the
+ * recipient's Fog enclave can learn who a payment is for. Fetch the reports first and pass them to `add`.
  */
 export class ReportResolver implements FogResolver {
   readonly #options: ReportResolverOptions;
@@ -41,23 +41,26 @@ export class ReportResolver implements FogResolver {
     this.#options = options;
   }
 
-  /** Adds what the server at an address's URL answered, in place of what it did before. @throws FogError `Url` */
+  /** Stores a report server's response, replacing any previous one for that URL. @throws FogError `Url` */
   add(reportUrl: string, list: FogReportList): void {
     this.#lists.set(normalReportUrl(reportUrl), list);
   }
 
-  /** @throws FogError */
+  /** Returns the verified ingress key for an address, and its expiry. @throws FogError */
   resolve(address: PublicAddress): FogPublicKey {
     const { fogReportUrl, fogReportId } = address;
     if (fogReportUrl === "") throw new FogError("NoFogReportUrl", "the address has no Fog");
     const list = this.#lists.get(normalReportUrl(fogReportUrl));
     if (list === undefined) {
-      throw new FogError("NoMatchingReportResponse", "the reports of the address's Fog were not fetched");
+      throw new FogError(
+        "NoMatchingReportResponse",
+        "the Fog reports for this address have not been fetched",
+      );
     }
     this.#requireAuthority(address, list);
     const report = list.reports.find((candidate) => candidate.fogReportId === fogReportId);
     if (report === undefined) {
-      throw new FogError("NoMatchingReportId", "the Fog server has no report of the address's id");
+      throw new FogError("NoMatchingReportId", "the Fog server has no report with the address's report id");
     }
     if (report.evidence === undefined) throw new FogError("IngestReport", "the report has no evidence");
     const key = this.#ingressKeyOf(report.evidence, normalReportUrl(fogReportUrl));
@@ -65,11 +68,11 @@ export class ReportResolver implements FogResolver {
       return { ingressPublicKey: Point.decode(key), expiry: report.publicKeyExpiry };
     } catch (cause) {
       if (!(cause instanceof CurveError)) throw cause;
-      throw new FogError("IngestReport", "the key in the report is none", cause);
+      throw new FogError("IngestReport", "the key in the report is not a valid point", cause);
     }
   }
 
-  /** The address vouches for the root, the root for the leaf, the leaf for the reports. */
+  /** Checks the chain of trust: the address signs the root, the root signs the leaf, and the leaf signs the reports. */
   #requireAuthority(address: PublicAddress, list: FogReportList): void {
     const time = this.#options.time?.() ?? new Date();
     const { leafPublicKey, authoritySpki } = verifyReportChain(list.chain, time);
@@ -79,16 +82,16 @@ export class ReportResolver implements FogResolver {
       if (!(cause instanceof AccountError)) throw cause;
       throw new FogError(
         "Authority",
-        `the address does not vouch for its Fog's reports: ${cause.message}`,
+        `the address does not endorse the authority that signed its Fog reports: ${cause.message}`,
         cause,
       );
     }
     if (!isReportListSigned(list, leafPublicKey)) {
-      throw new FogError("Authority", "the signature of the reports does not hold");
+      throw new FogError("Authority", "the reports' signature is invalid");
     }
   }
 
-  /** 32 bytes. */
+  /** Verifies the evidence and returns its 32-byte ingress key. */
   #ingressKeyOf(evidence: AttestationEvidence, reportUrl: string): Uint8Array {
     const { onEvidence } = this.#options;
     try {
@@ -121,9 +124,10 @@ export class ReportResolver implements FogResolver {
 }
 
 /**
- * The key that evidence of an ingest enclave names, 32 bytes, whoever made the evidence: to be shown, never to encrypt to.
+ * Returns the 32-byte key in an ingest enclave's evidence without verifying it. Use it only for display, never for
+ * encryption.
  *
- * @throws AttestationError where there is none
+ * @throws AttestationError if the evidence cannot be parsed.
  */
 export function unverifiedIngressKey(evidence: AttestationEvidence): Uint8Array {
   if (evidence.case === "dcapEvidence") return evidence.value.reportData?.customIdentity ?? new Uint8Array(0);

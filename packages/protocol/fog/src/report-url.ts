@@ -2,9 +2,9 @@ import { ServiceUri, WireError } from "@mobilecoin-ts/wire";
 import { FogError } from "./error.ts";
 
 /**
- * A report server's URL as it is compared: scheme, host and port alone (07 section 2.1).
+ * Normalizes a report server's URL to its scheme, host and port, for comparison (07 section 2.1).
  *
- * @throws FogError `Url`
+ * @throws FogError `Url`.
  */
 export function normalReportUrl(url: string): string {
   try {
@@ -12,6 +12,6 @@ export function normalReportUrl(url: string): string {
     return `${useTls ? "fog" : "insecure-fog"}://${host}:${port}/`;
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    throw new FogError("Url", "the address's Fog report URL is none of a report server", cause);
+    throw new FogError("Url", "the address has an invalid Fog report URL", cause);
   }
 }

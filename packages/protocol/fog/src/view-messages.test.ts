@@ -51,7 +51,7 @@ test.each([
   expect(toBinary(QueryRequestAADSchema, create(QueryRequestAADSchema, aad))).toEqual(hexToBytes(hex));
 });
 
-test("questions and answers are those of the API, and all results have the length that the protocol gives them", () => {
+test("requests and responses match the API's encoding, and all results have the length that the protocol specifies", () => {
   expect(viewQueryCodec.encode({ searchKeys: [searchKey] })).toEqual(
     toBinary(QueryRequestSchema, create(QueryRequestSchema, { getTxos: [searchKey] })),
   );
@@ -79,6 +79,6 @@ test("questions and answers are those of the API, and all results have the lengt
   expect(viewAnswerCodec.decode(encoded)).toEqual(answer);
   const without = (name: "results" | "formerResults") =>
     encoded.length - viewAnswerCodec.encode({ ...answer, [name]: [] }).length;
-  // With a tag and two bytes of length each.
+  // Each result also has a tag and a two-byte length.
   expect([without("results"), without("formerResults")]).toEqual([286 + 3, 283 + 3]);
 });

@@ -1,13 +1,16 @@
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** Asks for no events at all, and comes back as the last one: not to be kept (06 section 2.13). */
+/**
+ * The event id that requests no events. The server echoes it as the last event id, so do not store it (06 section
+ * 2.13).
+ */
 export const NO_EVENTS: bigint = 2n ** 63n - 1n;
 
 /** Length of `FixedSearchResult.ciphertext` in bytes. */
 export const SEARCH_RESULT_LENGTH = 255;
 
-/** What a view server says of a search key. All but the first two are failures; the last is for servers that limit clients. */
+/** The result codes for a search key. All but the first two are failures. */
 export const SEARCH_CODES = {
   found: 1,
   notFound: 2,
@@ -16,11 +19,11 @@ export const SEARCH_CODES = {
   rateLimited: 5,
 } as const;
 
-/** `QueryRequestAAD`: what the server's host may know of a query. */
+/** `QueryRequestAAD`: the part of a query that the server's host can see. */
 export interface ViewQueryAad {
-  /** Events after this one are wanted. */
+  /** The id after which to return events. */
   readonly lastEventId: bigint;
-  /** Blocks before this one are known. A hint that servers may leave aside. */
+  /** The first block that is new to the client. Servers may ignore this hint. */
   readonly startBlock: bigint;
 }
 
@@ -39,7 +42,7 @@ export const viewQueryCodec: Codec<ViewQuery> = message<ViewQuery>("QueryRequest
   searchKeys: f.repeatedBytes(1),
 });
 
-/** Blocks from `startBlock` on, without `endBlock`. */
+/** A range of blocks from `startBlock` (inclusive) to `endBlock` (exclusive). */
 export interface BlockRange {
   readonly startBlock: bigint;
   readonly endBlock: bigint;
@@ -50,7 +53,7 @@ export const blockRangeCodec: Codec<BlockRange> = message<BlockRange>("BlockRang
   endBlock: f.uint64(2),
 });
 
-/** `KexRngPubkey`: what search keys are made with. */
+/** `KexRngPubkey`: the public key from which search keys are derived. */
 export interface KexRngPublicKey {
   /** 32 bytes. */
   readonly publicKey: Uint8Array;
@@ -62,7 +65,7 @@ export const kexRngPublicKeyCodec: Codec<KexRngPublicKey> = message<KexRngPublic
   version: f.uint32(2),
 });
 
-/** The life of an egress key: from `startBlock` on, search keys of all users were made with it. */
+/** An egress key from which all users' search keys are derived, starting at `startBlock`. */
 export interface RngRecord {
   readonly invocationId: bigint;
   readonly egressKey: KexRngPublicKey;
@@ -75,10 +78,10 @@ export const rngRecordCodec: Codec<RngRecord> = message<RngRecord>("RngRecord", 
   startBlock: f.uint64(3),
 });
 
-/** An invocation that makes no more search keys. */
+/** A decommissioned ingest invocation, which produces no more search keys. */
 export interface EndedInvocation {
   readonly invocationId: bigint;
-  /** 0 where it has no block, too. */
+  /** The last block processed, or 0 if there was none. */
   readonly lastBlock: bigint;
 }
 
@@ -87,41 +90,41 @@ export const endedInvocationCodec: Codec<EndedInvocation> = message<EndedInvocat
   { invocationId: f.uint64(1), lastBlock: f.uint64(2) },
 );
 
-/** What was found for a search key; of the same length whatever that is. */
+/** The result for one search key. Its encoded length does not depend on the outcome. */
 export interface SearchResult {
-  /** As asked. */
+  /** The queried search key. */
   readonly searchKey: Uint8Array;
   /** One of `SEARCH_CODES`. */
   readonly code: number;
-  /** `SEARCH_RESULT_LENGTH` bytes: a record, encrypted to its owner, then zeros. */
+  /** A record encrypted to its owner, zero-padded to `SEARCH_RESULT_LENGTH` bytes. */
   readonly ciphertext: Uint8Array;
   readonly payloadLength: number;
 }
 
-/** The same as older clients read it. */
+/** A search result in the legacy format that older clients read. */
 export interface FormerSearchResult extends Pick<SearchResult, "searchKey" | "code"> {
   readonly ciphertext: Uint8Array;
-  /** Zeros, up to `SEARCH_RESULT_LENGTH` bytes together. */
+  /** Zeros that bring the combined length to `SEARCH_RESULT_LENGTH` bytes. */
   readonly padding: Uint8Array;
 }
 
 /** `QueryResponse` */
 export interface ViewAnswer {
-  /** All outputs of the blocks below can be found. */
+  /** The block count below which all outputs can be found. */
   readonly blockCount: BlockCount;
-  /** When the last of them was signed, Unix seconds; 0 where that is unknown. */
+  /** When the last of those blocks was signed, in Unix seconds, or 0 if unknown. */
   readonly blockTimestamp: bigint;
   readonly lastEventId: bigint;
-  /** Blocks that no search keys were made for. */
+  /** The blocks for which no search keys were generated. */
   readonly missedBlocks: readonly BlockRange[];
   readonly rngs: readonly RngRecord[];
   readonly endedInvocations: readonly EndedInvocation[];
   readonly formerResults: readonly FormerSearchResult[];
-  /** Blocks that the server knows of, whether their outputs can be found or not. */
+  /** The number of blocks that the server knows about, whether or not their outputs can be found. */
   readonly knownBlockCount: BlockCount;
-  /** Number of TxOuts in those. */
+  /** The number of TxOuts in those blocks. */
   readonly knownTxOutCount: bigint;
-  /** One for each search key, in the order asked. */
+  /** One result per search key, in request order. */
   readonly results: readonly SearchResult[];
 }
 

@@ -1,14 +1,14 @@
 import { LedgerError } from "./error.ts";
 
-/** `s3://bucket/prefix?region=…&endpoint=…`: only what is made of names and values counts as a query. */
+/** Matches `s3://bucket/prefix?region=…&endpoint=…`. Only `name=value` pairs count as a query. */
 const S3_ADDRESS = /^s3:\/\/([^/?#]*)(.*?)(?:\?([\w-]+=[^&]*(?:&[\w-]+=[^&]*)*))?$/is;
 const FILE_START = /^file:(?:\/\/(?:localhost)?)?(?=\/(?!\/))/i;
 
 /**
- * The address of an archive as a URL that ends in a slash: `file:`, `http:`, `https:` or `s3:`. What people type is taken
- * as they mean it: a `#`, and a `%` that encodes nothing, stand for themselves; so does a `?` where no query can follow.
+ * Parses an archive address into a `file:`, `http:`, `https:` or `s3:` URL with a trailing slash. Parsing is lenient:
+ * `#`, a `%` that is not an escape, and a `?` that cannot start a query are all treated literally.
  *
- * @throws LedgerError area `archive`: `UrlParse`, `UnknownScheme`.
+ * @throws LedgerError (area `archive`) `UrlParse` or `UnknownScheme`.
  */
 export function archiveAddress(text: string): URL {
   const trimmed = text.trim();
@@ -16,9 +16,9 @@ export function archiveAddress(text: string): URL {
   if (scheme === "file") return fileAddress(trimmed);
   if (scheme === "s3") return s3Address(trimmed);
   const encoded = trimmed.replaceAll("#", "%23").replace(/%(?![0-9a-f]{2})/gi, "%25");
-  if (!URL.canParse(encoded)) throw refuse("UrlParse", `"${text}" is no URL`);
+  if (!URL.canParse(encoded)) throw refuse("UrlParse", `"${text}" is not a valid URL`);
   if (scheme !== "http" && scheme !== "https") {
-    throw refuse("UnknownScheme", `"${text}" is no folder and no file, http, https or s3 URL`);
+    throw refuse("UnknownScheme", `"${text}" is not a directory or a file, http, https or s3 URL`);
   }
   const url = new URL(encoded);
   if (!url.pathname.endsWith("/")) url.pathname += "/";
@@ -28,10 +28,7 @@ export function archiveAddress(text: string): URL {
 function fileAddress(text: string): URL {
   const path = text.replace(FILE_START, "");
   if (path === text) {
-    throw refuse(
-      "UrlParse",
-      `"${text}" names no folder of this machine; write file:///folder or the path alone`,
-    );
+    throw refuse("UrlParse", `"${text}" is not a local directory; use file:///directory or a plain path`);
   }
   return new URL(`file://${encodePath(path)}`);
 }
@@ -39,7 +36,7 @@ function fileAddress(text: string): URL {
 function s3Address(text: string): URL {
   const [, bucket = "", path = "", query = ""] = S3_ADDRESS.exec(text) ?? [];
   if (!/^[a-z0-9][\w.-]*$/i.test(bucket))
-    throw refuse("UrlParse", `"${text}" names no bucket: s3://bucket/prefix`);
+    throw refuse("UrlParse", `"${text}" has no valid bucket name; expected s3://bucket/prefix`);
   const url = new URL(`s3://${bucket}${encodePath(path)}`);
   url.search = query;
   return url;
@@ -50,7 +47,7 @@ function encodePath(path: string): string {
   return encoded.endsWith("/") ? encoded : `${encoded}/`;
 }
 
-/** Like `decodeURIComponent`, but what is no encoded text stays as it is. */
+/** Decodes a path like `decodeURIComponent`, but leaves invalid escapes unchanged. */
 export function decodePath(path: string): string {
   return path.replace(/(?:%[0-9a-f]{2})+/gi, (encoded) => {
     try {
@@ -61,14 +58,14 @@ export function decodePath(path: string): string {
   });
 }
 
-/** The address of a file below an archive's; a query, as a token for reading is, stays. */
+/** Returns the URL of a file in an archive, preserving any query, such as an access token. */
 export function archiveFileAddress(archive: URL, path: string): URL {
   const url = new URL(archive);
   url.pathname += path;
   return url;
 }
 
-/** An address for messages and logs: without password and query, which may let others read. */
+/** Formats a URL for messages and logs, without the credentials and query, which may grant access. */
 export function shownAddress(url: URL): string {
   const shown = new URL(url);
   shown.username = "";

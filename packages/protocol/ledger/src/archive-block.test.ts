@@ -16,7 +16,7 @@ const chain = sampleChain({ blockCount: 3 });
 const [origin, second, third] = chain as [BlockData, BlockData, BlockData];
 
 describe("archive blocks", () => {
-  test("read back as they were written", () => {
+  test("round-trip through encoding", () => {
     for (const data of chain) expect(decodeArchiveBlock(encodeArchiveBlock(data))).toEqual(data);
     expect(decodeArchiveBlocks(encodeArchiveBlocks(chain))).toEqual(chain);
     expect(decodeArchiveBlocks(encodeArchiveBlocks([]))).toEqual([]);
@@ -39,25 +39,25 @@ describe("archive blocks", () => {
       rebuilt(second, {}, { outputs: [{ ...second.contents.outputs[0]!, maskedAmount: undefined }] }),
       "ObjectMissing",
     ],
-  ])("refuse %s", (_, data, code) => {
+  ])("are rejected with %s", (_, data, code) => {
     expect(() => decodeArchiveBlock(encodeArchiveBlock(data))).toThrow(
       expect.objectContaining({ area: "conversion", code }),
     );
   });
 
-  test("refuse what is empty", () => {
+  test("are rejected if empty", () => {
     expect(() => decodeArchiveBlock(new Uint8Array(0))).toThrow(
       expect.objectContaining({ code: "ObjectMissing" }),
     );
   });
 
-  test("merged, must be a chain", () => {
+  test("must form a chain when merged", () => {
     expect(() => decodeArchiveBlocks(encodeArchiveBlocks([origin, third]))).toThrow(
       expect.objectContaining({ code: "InvalidContents", data: { index: 2n } }),
     );
   });
 
-  test("altered anywhere, are refused with a typed error or differ only where nothing is signed", () => {
+  test("are rejected with a typed error if altered, unless only unsigned fields differ", () => {
     const bytes = encodeArchiveBlock(second);
     fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), (position, change) => {

@@ -46,39 +46,39 @@ function toArchiveBlock({ block, contents, signature, metadata }: BlockData): Ar
   return { v1: { block, blockContents: contents, signature, metadata } };
 }
 
-/** The bytes of an archive file of one block (03 section 2.8). */
+/** Encodes a single-block archive file (03 section 2.8). */
 export function encodeArchiveBlock(data: BlockData): Uint8Array {
   return archiveBlockCodec.encode(toArchiveBlock(data), "wire");
 }
 
-/** The bytes of a merged archive file. */
+/** Encodes a merged archive file. */
 export function encodeArchiveBlocks(blocks: readonly BlockData[]): Uint8Array {
   return archiveBlocksCodec.encode({ blocks: blocks.map(toArchiveBlock) }, "wire");
 }
 
 /**
- * Reads an archive file of one block and checks it (03 section 2.8.3): every length and key, id, contents hash, and the
- * signatures where there are any. Whether it is the block that was asked for is the caller's business.
+ * Decodes and validates a single-block archive file (03 section 2.8.3): all lengths and keys, the id, the contents hash
+ * and any signatures. The caller must check that it is the requested block.
  *
- * @throws WireError, or LedgerError area `conversion`: `ObjectMissing`, `ArrayCastError`, `KeyCastError`, `Other`,
- * `UnsupportedBlockVersion`, `InvalidSignature`, `MissingField`, `InvalidContents`.
+ * @throws WireError, or LedgerError (area `conversion`) `ObjectMissing`, `ArrayCastError`, `KeyCastError`, `Other`,
+ * `UnsupportedBlockVersion`, `InvalidSignature`, `MissingField` or `InvalidContents`.
  */
 export function decodeArchiveBlock(bytes: Uint8Array): BlockData {
   return blockDataFromApi(archiveBlockMessage.decode(bytes, { form: "wire" }));
 }
 
 /**
- * Reads a merged archive file: each block as `decodeArchiveBlock`, and each the child of the one before. One bad block
- * refuses the whole file; an empty list is fine.
+ * Decodes a merged archive file. Each block is validated as in `decodeArchiveBlock` and must be the child of the
+ * previous one. One invalid block fails the whole file. An empty list is allowed.
  *
- * @throws WireError or LedgerError as `decodeArchiveBlock`, also `InvalidContents` for blocks that are no chain.
+ * @throws The same errors as `decodeArchiveBlock`, including `InvalidContents` if the blocks do not form a chain.
  */
 export function decodeArchiveBlocks(bytes: Uint8Array): BlockData[] {
   const blocks = archiveBlocksMessage.decode(bytes, { form: "wire" }).blocks.map(blockDataFromApi);
   for (const [i, { block }] of blocks.entries()) {
     const parent = blocks[i - 1];
     if (parent !== undefined && compareBytes(parent.block.id, block.parentId) !== 0) {
-      throw refuse("InvalidContents", "a merged file holds blocks that are no chain", block.index);
+      throw refuse("InvalidContents", "the blocks in a merged file do not form a chain", block.index);
     }
   }
   return blocks;
@@ -93,7 +93,7 @@ function refuse(
   return new LedgerError("conversion", code, reason, { data: { ...data, index } });
 }
 
-/** The same of a message that is decoded. @throws LedgerError as `decodeArchiveBlock` */
+/** Converts and validates an already decoded archive block. Throws the same LedgerErrors as `decodeArchiveBlock`. */
 export function blockDataFromApi({ block: versioned }: Pick<Api.ArchiveBlock, "block">): BlockData {
   if (versioned.case === undefined) {
     throw new LedgerError("conversion", "ObjectMissing", "the archive block has no v1", {
@@ -105,7 +105,7 @@ export function blockDataFromApi({ block: versioned }: Pick<Api.ArchiveBlock, "b
   const { index, version } = block;
   try {
     if (version > MAX_BLOCK_VERSION) {
-      throw refuse("UnsupportedBlockVersion", `block version ${version} is not known`, index, {
+      throw refuse("UnsupportedBlockVersion", `block version ${version} is not supported`, index, {
         version,
         newest: MAX_BLOCK_VERSION,
       });
@@ -113,13 +113,14 @@ export function blockDataFromApi({ block: versioned }: Pick<Api.ArchiveBlock, "b
     const contents = blockContentsFromApi(message.blockContents);
     const signature = message.signature && blockSignatureFromApi(message.signature);
     if (signature !== undefined && !isBlockSignatureValid(block, signature)) {
-      throw refuse("InvalidSignature", "the signature of the block does not hold", index);
+      throw refuse("InvalidSignature", "the block signature is invalid", index);
     }
     const metadata = message.metadata && blockMetadataFromApi(message.metadata);
     if (compareBytes(block.contentsHash, blockContentsHash(contents)) !== 0) {
-      throw refuse("InvalidContents", "the contents are not those of the block", index);
+      throw refuse("InvalidContents", "the contents do not match the block's contents hash", index);
     }
-    if (!isBlockIdValid(block)) throw refuse("InvalidContents", "the id is not that of the block", index);
+    if (!isBlockIdValid(block))
+      throw refuse("InvalidContents", "the block id does not match the header", index);
     return { block, contents, signature, metadata };
   } catch (cause) {
     if (!(cause instanceof LedgerError) || "index" in cause.data) throw cause;

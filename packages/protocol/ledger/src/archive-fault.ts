@@ -1,41 +1,40 @@
 import { shownAddress } from "./archive-address.ts";
 import { LedgerError } from "./error.ts";
 
-/** What an archive says of a file that it does not give. */
+/** An archive's error response for a file. */
 export interface ArchiveAnswer {
   /** HTTP status. */
   readonly status: number;
-  /** How long it asks to be left alone. */
+  /** The retry delay that the archive requested. */
   readonly retryAfterMs?: number | undefined;
   /** The error code of a store such as S3. */
   readonly code?: string | undefined;
-  /** The region that the bucket is in, where a store says so. */
+  /** The bucket's region, if the store reports it. */
   readonly region?: string | undefined;
   readonly cause?: unknown;
 }
 
 const REASONS: ReadonlyMap<number, string> = new Map([
-  [401, "it asks for a user name and a password"],
-  [403, "reading it is not allowed"],
+  [401, "a user name and password are required"],
+  [403, "access is denied"],
   [404, "there is no such bucket"],
-  [407, "the proxy asks for a user name and a password"],
-  [429, "the server has too many requests"],
+  [407, "the proxy requires a user name and password"],
+  [429, "the server is rate limiting requests"],
   [503, "the server is busy"],
 ]);
 
-/** An answer that neither gives a file nor says that there is none. */
+/** Returns the error for a response that is neither the file nor "not found". */
 export function archiveFault(url: URL, answer: ArchiveAnswer): LedgerError<"archive"> {
   const { status, retryAfterMs, code, region, cause } = answer;
   const shown = shownAddress(url);
   const isElsewhere = status >= 300 && status < 400;
   const moved =
     region === undefined
-      ? "it has moved, and the server does not say where"
+      ? "it has moved, and the server did not provide the new location"
       : `the bucket is in region ${region}; add ?region=${region}`;
-  const reason = isElsewhere ? moved : (REASONS.get(status) ?? "the server fails");
+  const reason = isElsewhere ? moved : (REASONS.get(status) ?? "the server returned an error");
   const more = code === undefined ? `${status}` : `${status}, ${code}`;
-  const wait =
-    retryAfterMs === undefined ? "" : `; it asks to wait ${Math.ceil(retryAfterMs / 1_000)} seconds`;
+  const wait = retryAfterMs === undefined ? "" : `; retry after ${Math.ceil(retryAfterMs / 1_000)} seconds`;
   const text = `${shown} cannot be fetched: ${reason} (${more})${wait}`;
   return new LedgerError("archive", "ReqwestError", text, {
     cause,
@@ -43,7 +42,7 @@ export function archiveFault(url: URL, answer: ArchiveAnswer): LedgerError<"arch
   });
 }
 
-/** No answer, or one that was cut off. */
+/** Returns the error for a missing or truncated response. */
 export function connectionFault(url: URL, cause: unknown): LedgerError<"archive"> {
   const reason = innermostReason(cause);
   return new LedgerError("archive", "ReqwestError", `${shownAddress(url)} cannot be fetched: ${reason}`, {
@@ -52,7 +51,7 @@ export function connectionFault(url: URL, cause: unknown): LedgerError<"archive"
   });
 }
 
-/** `fetch` says "fetch failed"; why, stands in the causes. */
+/** Returns the innermost cause's message, because `fetch` itself reports only "fetch failed". */
 function innermostReason(error: unknown): string {
   let reason = String(error);
   let current = error;
@@ -63,14 +62,14 @@ function innermostReason(error: unknown): string {
   return reason;
 }
 
-/** Whether a file may not be read; where the store does not tell which files there are, it may be missing. */
+/** Returns whether access was denied. On a store that forbids listing, this can also mean that the file is missing. */
 export function isDenied(error: unknown): boolean {
   return statusOf(error) === 403 || statusOf(error) === 401;
 }
 
 const PASSING_REFUSALS = [408, 409, 425, 429];
 
-/** Whether a fault may pass by itself: no connection, a busy or a failing server. */
+/** Returns whether an error may be transient: a connection failure, or a busy or failing server. */
 export function mayPass(error: unknown): boolean {
   if (!(error instanceof LedgerError)) return true;
   const status = statusOf(error);
@@ -82,7 +81,7 @@ function statusOf(error: unknown): number | undefined {
   return error instanceof LedgerError && error.is("ReqwestError") ? error.data.status : undefined;
 }
 
-/** How long the archive asked to be left alone; 0 where it did not. */
+/** Returns the retry delay that the archive requested, or 0 if there is none. */
 export function retryAfterMsOf(error: unknown): number {
   return (error instanceof LedgerError && error.is("ReqwestError") && error.data.retryAfterMs) || 0;
 }

@@ -7,7 +7,7 @@ import { rebuilt, sampleChain } from "./testing/sample-chain.ts";
 const chain = sampleChain({ blockCount: 5, outputsPerBlock: 1 });
 const base = "https://archive.example/blocks";
 
-/** An archive in memory that remembers what was asked of it. */
+/** Returns an in-memory archive that records its requests. */
 function archive(files: Readonly<Record<string, Uint8Array>>) {
   const asked: string[] = [];
   return {
@@ -29,7 +29,7 @@ const merged = (size: number, first: number) => ({
 });
 
 describe("archive fetcher", () => {
-  test("reads many blocks with one request where a merged file begins", async () => {
+  test("reads many blocks in one request at the start of a merged file", async () => {
     const { asked, fetchBytes } = archive({ ...merged(4, 0), ...single(4) });
     const fetcher = new ArchiveFetcher({ urls: [base], fetchBytes, mergeBuckets: [2n, 4n] });
     for (const [i, data] of chain.entries()) expect(await fetcher.block(BigInt(i))).toEqual(data);
@@ -45,7 +45,7 @@ describe("archive fetcher", () => {
     expect(await Array.fromAsync(whole.blocks(4n))).toEqual(chain.slice(4));
   });
 
-  test("uses its sources in turn, and all before it gives up", async () => {
+  test("rotates through its sources and tries them all before giving up", async () => {
     const { asked, fetchBytes } = archive({});
     const fetcher = new ArchiveFetcher({ urls: ["https://a.example/", "https://b.example"], fetchBytes });
     for (const index of [1n, 2n, 3n]) await fetcher.block(index);
@@ -53,7 +53,7 @@ describe("archive fetcher", () => {
     expect(asked.map((url) => new URL(url).host)).toEqual([a, b, b, a, a, b]);
   });
 
-  test("prefers single files to bad merged ones", async () => {
+  test("falls back to single files if a merged file is invalid", async () => {
     const { fetchBytes } = archive({
       [`${base}/${mergedArchivePath(2n, 0n)}`]: Uint8Array.of(1, 2, 3),
       ...single(0),
@@ -66,12 +66,12 @@ describe("archive fetcher", () => {
     ["another block", single(1, chain[2])],
     ["no archive block", { [`${base}/${archiveBlockPath(1n)}`]: Uint8Array.of(60, 104, 116) }],
     ["an empty file", { [`${base}/${archiveBlockPath(1n)}`]: new Uint8Array(0) }],
-  ])("refuses %s", async (_, files) => {
+  ])("rejects %s", async (_, files) => {
     const fetcher = new ArchiveFetcher({ urls: [base], ...archive(files) });
     await expect(fetcher.block(1n)).rejects.toMatchObject({ code: "InvalidBlockReceived" });
   });
 
-  test("refuses a block other than the expected one, cached or not", async () => {
+  test("rejects a block other than the expected one, cached or not", async () => {
     const expected = rebuilt(chain[1]!, { cumulativeTxOutCount: 9n }).block;
     const files = { ...merged(2, 0), ...single(1) };
     const fetcher = new ArchiveFetcher({ urls: [base], ...archive(files), mergeBuckets: [2n] });
@@ -80,7 +80,7 @@ describe("archive fetcher", () => {
     expect(await fetcher.block(1n, { expected: chain[1]!.block })).toEqual(chain[1]);
   });
 
-  test("says what is wrong with its sources", () => {
+  test("reports invalid sources", () => {
     expect(() => new ArchiveFetcher({ urls: [] })).toThrow(
       expect.objectContaining({ code: "NoUrlsConfigured" }),
     );

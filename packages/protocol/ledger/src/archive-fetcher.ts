@@ -7,12 +7,13 @@ import { ArchiveReader, type ReadBlockOptions } from "./archive-reader.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
 
-/** Gets the bytes at an address, or undefined where there are none. */
+/** Returns the bytes at a URL, or undefined if the file does not exist. */
 export type FetchBytes = (url: URL, signal: AbortSignal | undefined) => Promise<Uint8Array | undefined>;
 
 /**
- * Over HTTP, only "not found" means that there is no such file. Fails with `ReqwestError` (area `archive`) where the
- * answer is another or none comes, or with the signal's reason.
+ * Fetches a file over HTTP. Only a "not found" response means that the file does not exist.
+ *
+ * @throws LedgerError (area `archive`) `ReqwestError` on any other error or no response, or the signal's abort reason.
  */
 export const fetchOverHttp: FetchBytes = async (url, signal) => {
   const parts = await openOverHttp(url, { signal });
@@ -20,36 +21,35 @@ export const fetchOverHttp: FetchBytes = async (url, signal) => {
 };
 
 export interface ArchiveFetcherOptions {
-  /** `http:`, `https:`, or whatever `openFile` or `fetchBytes` understands. Used in turn. */
+  /** The archive URLs, used in rotation: `http:`, `https:` or any scheme that `openFile` or `fetchBytes` supports. */
   readonly urls: readonly string[];
-  /** How files are opened; by default `openOverHttp`. */
+  /** The function that opens files. Defaults to `openOverHttp`. */
   readonly openFile?: OpenArchiveFile;
-  /** For files that come whole. */
+  /** An alternative to `openFile` that returns each file in one piece. */
   readonly fetchBytes?: FetchBytes;
   /** Sizes of merged files to try, in blocks. */
   readonly mergeBuckets?: readonly bigint[];
-  /** How often an archive that fails is asked for a block, the first time included. */
+  /** The maximum number of attempts per block and archive, including the first. */
   readonly attempts?: number;
   /**
-   * The next block after an index that the archive at a URL has, for archives that can be listed; for others it returns
-   * undefined itself, and files are looked for at growing distances.
+   * Returns the next block after `index` in an archive that supports listing. For other archives, it returns undefined
+   * instead of a promise, and the fetcher probes for files at increasing distances.
    */
   readonly nextBlock?: (archive: URL, index: bigint) => Promise<bigint | undefined> | undefined;
-  /** Waits, or rejects with the signal's reason; by default by the platform's timer. */
+  /** Waits for a delay, or rejects with the signal's abort reason. Defaults to the platform's timer. */
   readonly pause?: (delayMs: number, signal: AbortSignal | undefined) => Promise<void>;
 }
 
 const ATTEMPTS = 6;
-/** For what is not expected to pass by itself, such as a refusal or a damaged file. */
+/** The number of attempts for errors that are unlikely to be transient, such as denied access or a damaged file. */
 const LASTING_ATTEMPTS = 2;
 const FIRST_PAUSE_MS = 200;
-/** The longest pause that a busy archive may ask for. */
+/** The longest retry delay that the fetcher accepts from a busy archive. */
 const MAX_PAUSE_MS = 20_000;
 
 /**
- * Reads blocks from archives (03 section 2.8.4). An archive that does not have a block, or fails, is no reason to give up
- * while another has it. Where a merged file begins at a block, one request brings many. Archives are not trusted: every
- * block is checked, its index included.
+ * Reads blocks from archives (03 section 2.8.4). If one archive fails or lacks a block, the others are tried. Merged
+ * files provide many blocks per request. Archives are untrusted, so every block is validated, including its index.
  */
 export class ArchiveFetcher {
   readonly #archives: readonly ArchiveReader[];
@@ -62,7 +62,7 @@ export class ArchiveFetcher {
   /** @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse`, `UnknownScheme`. */
   constructor(options: ArchiveFetcherOptions) {
     if (options.urls.length === 0) {
-      throw new LedgerError("archive", "NoUrlsConfigured", "there is no archive to read from");
+      throw new LedgerError("archive", "NoUrlsConfigured", "no archive URLs are configured");
     }
     const { fetchBytes, attempts = ATTEMPTS, nextBlock } = options;
     const open = options.openFile ?? (fetchBytes === undefined ? overHttp : whole(fetchBytes));
@@ -74,19 +74,19 @@ export class ArchiveFetcher {
   }
 
   /**
-   * The block at an index; undefined where no archive has it. With `expected`, its header must be that one. Archives that
-   * fail are asked again, with growing pauses.
+   * Returns the block at an index, or undefined if no archive has it. If `expected` is set, the header must match it.
+   * Failing archives are retried with backoff.
    *
-   * @throws LedgerError area `archive`: `InvalidBlockReceived` (the cause says what is wrong), `NotAnArchive`, `ReqwestError`, or
-   * what opening a file throws, where an archive does not tell whether it has the block and no other has it.
+   * @throws LedgerError (area `archive`) `InvalidBlockReceived` (see its cause), `NotAnArchive` or `ReqwestError`, or
+   * any error from opening a file, if an archive fails and no other has the block.
    */
   block(index: bigint, options: ReadBlockOptions = {}): Promise<BlockData | undefined> {
     return this.#ask((archive) => archive.block(index, options), options);
   }
 
   /**
-   * Blocks from `from` on, in order, to the last one there is. That they are a chain is for `verifyChain` to tell. Throws
-   * as `block` and `requireEnd`.
+   * Yields blocks in order, from `from` to the last available one. Use `verifyChain` to check that they form a chain.
+   * Throws the same errors as `block` and `requireEnd`.
    */
   async *blocks(from = 0n, options: { readonly signal?: AbortSignal } = {}): AsyncGenerator<BlockData> {
     const ended = new AbortController();
@@ -99,25 +99,25 @@ export class ArchiveFetcher {
         yield data;
       }
     } finally {
-      // A merged file may still be on its way.
+      // A merged file may still be downloading.
       ended.abort();
     }
   }
 
   /**
-   * Makes sure that a missing block is the end of the archives and no gap, and that there is an archive at all.
+   * Checks that a missing block marks the end of the archives rather than a gap or a wrong address.
    *
-   * @throws LedgerError area `archive`: `BlockMissing` where an archive has later blocks, `NoBlocks` where none has any;
-   * or as `block`.
+   * @throws LedgerError (area `archive`) `BlockMissing` if an archive has later blocks, `NoBlocks` if none has any
+   * blocks, or any error from `block`.
    */
   async requireEnd(index: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     for (const archive of this.#archives) {
       const next = await (this.#nextBlock?.(archive.url, index) ?? archive.blockAfter(index, options.signal));
-      // Blocks may have come while later ones were looked for.
+      // New blocks may have been published during the search for later ones.
       if (next === undefined || (await archive.has(index, options.signal))) continue;
       const missing =
         next === index + 1n ? `block ${index} is missing` : `blocks ${index} to ${next - 1n} are missing`;
-      const text = `${missing}: ${archive.name} goes on with block ${next}`;
+      const text = `${missing}: ${archive.name} continues at block ${next}`;
       throw new LedgerError("archive", "BlockMissing", text, { data: { index, next } });
     }
     const has = (earlier: bigint) =>
@@ -127,7 +127,7 @@ export class ArchiveFetcher {
     throw new LedgerError("archive", "NoBlocks", `there are no blocks at ${names}; check the address`);
   }
 
-  /** Asks the archives in turn, those that failed last; the first that knows ends it. */
+  /** Tries each archive, leaving those that recently failed until last, and returns the first result. */
   async #ask<T>(
     work: (archive: ArchiveReader) => Promise<T | undefined>,
     { signal }: { readonly signal?: AbortSignal },
@@ -178,7 +178,7 @@ function whole(fetchBytes: FetchBytes): OpenArchiveFile {
   };
 }
 
-/** One fault stands for all; its message tells the others. */
+/** Returns the first error, with the messages of all errors combined. */
 function oneOf(faults: readonly unknown[]): unknown {
   const [first, ...others] = faults;
   if (others.length === 0 || !(first instanceof LedgerError)) return first;

@@ -59,15 +59,15 @@ describe("an archive over HTTP", () => {
   test.each<[string, Answer]>([
     ["busy", (response) => response.writeHead(503).end()],
     ["overrun", (response) => response.writeHead(429, { "retry-after": "2" }).end()],
-    ["cut off before the answer", (response) => response.destroy()],
+    ["cut off before the response", (response) => response.destroy()],
     [
-      "cut off within the answer",
+      "cut off during the response",
       (response, file) => {
         response.writeHead(200, { "content-length": file!.length });
         response.write(file!.subarray(0, 9), () => response.destroy());
       },
     ],
-  ])("that is %s for a while is asked again", async (_, fault) => {
+  ])("that is temporarily %s is retried", async (_, fault) => {
     answer = failing(3, fault);
     expect(await read()).toEqual(chain);
     expect(pauses).toHaveLength(3);
@@ -77,15 +77,15 @@ describe("an archive over HTTP", () => {
   test.each<[string, Answer, RegExp]>([
     ["is always busy", (response) => response.writeHead(503).end(), /0003\.pb cannot .* busy \(503\)/],
     [
-      "wants to be left alone",
+      "requests a long retry delay",
       (response) => response.writeHead(503, { "retry-after": "900" }).end(),
       /wait 900/,
     ],
-    ["always breaks off", (response) => response.destroy(), /0003\.pb cannot be fetched/],
-    ["wants a sign-in", (response) => response.end("<!doctype html><title>Sign in"), /web page/],
-    ["sends what it does not name", (response, file) => response.end(gzipSync(file!)), /gzip/],
+    ["always drops the connection", (response) => response.destroy(), /0003\.pb cannot be fetched/],
+    ["requires a sign-in", (response) => response.end("<!doctype html><title>Sign in"), /web page/],
+    ["sends undeclared gzip", (response, file) => response.end(gzipSync(file!)), /gzip/],
     ["has moved", (response) => response.writeHead(301).end(), /moved/],
-  ])("that %s is no archive without the block", async (_, fault, reason) => {
+  ])("that %s causes an error rather than a missing block", async (_, fault, reason) => {
     answer = (response, file, request) =>
       file === files.get(third) || file === undefined
         ? fault(response, file, request)
@@ -98,7 +98,7 @@ describe("an archive over HTTP", () => {
     expect(blocks).toEqual([0n, 1n, 2n]);
   });
 
-  test("may compress, redirect, and ask for a password", async () => {
+  test("may compress, redirect and require a password", async () => {
     answer = (response, file, request) => {
       if (request.headers.authorization !== `Basic ${btoa("reader:geheim")}`)
         return response.writeHead(401).end();
@@ -113,23 +113,23 @@ describe("an archive over HTTP", () => {
     expect(await read({ urls })).toEqual(chain);
   });
 
-  test("whose files cannot be listed ends where a file is denied and the one before is not", async () => {
+  test("that forbids listing ends at the first denied file after a readable one", async () => {
     answer = (response, file) => (file === undefined ? response.writeHead(403).end() : response.end(file));
     expect(await read()).toEqual(chain);
     answer = (response) => response.writeHead(403).end();
     await expect(fetcher().block(6n)).rejects.toMatchObject({ data: { status: 403 } });
   });
 
-  test("that falls silent is left", async () => {
+  test("that stops sending times out", async () => {
     answer = (response, file) => void response.write(file!.subarray(0, 5));
     const url = new URL(`${base}/${third}`);
     const parts = (await openOverHttp(url, { idleLimitMs: 400 })) ?? [];
-    await expect(Array.fromAsync(parts)).rejects.toThrow(/nothing came for 0.4 seconds/);
+    await expect(Array.fromAsync(parts)).rejects.toThrow(/no data received for 0.4 seconds/);
   });
 });
 
 describe("several archives", () => {
-  test("are all asked before one gives up", async () => {
+  test("are all tried before the fetcher gives up", async () => {
     answer = (response, file, request) =>
       request.url?.startsWith("/gap") === true && file === files.get(archiveBlockPath(2n))
         ? response.writeHead(404).end()
@@ -142,25 +142,25 @@ describe("several archives", () => {
     });
   });
 
-  test("give what they have beside a dead one, which leaves the end unknown", async () => {
+  test("return their blocks despite a dead archive, which leaves the end unknown", async () => {
     const archives = fetcher({ urls: ["http://127.0.0.1:1/", base], attempts: 1 });
     for (const data of chain) expect(await archives.block(data.block.index)).toEqual(data);
     await expect(archives.block(6n)).rejects.toMatchObject({ code: "ReqwestError" });
   });
 
-  test("that grow while they are read have no gap", async () => {
+  test("that grow while being read do not report a gap", async () => {
     let published = 3;
     answer = (response, file, request) => {
       const index = Number(`0x${request.url!.slice(-19, -3)}`);
       const isThere = index < published;
-      // The next two come as soon as the first of them was asked for.
+      // Publish the next two blocks as soon as the first of them is requested.
       if (index === 3) published = 5;
       honest(response, isThere ? file : undefined, request);
     };
     expect(await read()).toEqual(chain.slice(0, 3));
   });
 
-  test("are an error where there is nothing", async () => {
+  test("cause an error if they are all empty", async () => {
     answer = (response) => response.writeHead(404).end();
     await expect(read()).rejects.toMatchObject({ code: "NoBlocks" });
   });
@@ -170,7 +170,7 @@ describe("a merged file", () => {
   const merged = mergedArchivePath(6n, 0n);
   const bytes = encodeArchiveBlocks(chain);
 
-  test("gives its first blocks while the others are on their way", async () => {
+  test("yields its first blocks while the rest is still downloading", async () => {
     const rest = Promise.withResolvers<void>();
     answer = async (response, file, request) => {
       if (request.url?.endsWith(merged) !== true) return honest(response, file, request);
@@ -183,7 +183,7 @@ describe("a merged file", () => {
     const blocks = fetcher({ mergeBuckets: [6n] }).blocks();
     expect((await blocks.next()).value).toEqual(chain[0]);
     expect((await blocks.next()).value).toEqual(chain[1]);
-    // Had the file to be there whole, this would never be reached.
+    // This would never be reached if the whole file were required first.
     rest.resolve();
     expect(await Array.fromAsync(blocks)).toEqual(chain.slice(2));
     for (const { block } of chain.slice(0, 5)) expect(asked).not.toContain(archiveBlockPath(block.index));
@@ -191,13 +191,13 @@ describe("a merged file", () => {
 
   test.each<[string, Answer]>([
     [
-      "breaks off",
+      "is truncated",
       (response) => void response.write(bytes.subarray(0, bytes.length / 2), () => response.destroy()),
     ],
     ["is a web page", (response) => response.end("<html>")],
-    ["is refused", (response) => response.writeHead(500).end()],
+    ["fails to load", (response) => response.writeHead(500).end()],
     ["is empty", (response) => response.end()],
-  ])("that %s leaves the single ones", async (_, fault) => {
+  ])("that %s falls back to single files", async (_, fault) => {
     answer = (response, file, request) =>
       request.url?.endsWith(merged) === true
         ? fault(response, file, request)

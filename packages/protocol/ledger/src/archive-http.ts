@@ -4,8 +4,8 @@ import { archiveFault, connectionFault } from "./archive-fault.ts";
 import { LedgerError } from "./error.ts";
 
 /**
- * Opens the file at an address: its bytes as they come, or undefined where there is none. Nothing else may mean that
- * there is none: whatever keeps an archive from telling is thrown.
+ * Opens the file at a URL and returns its bytes as a stream, or undefined if it does not exist. Any failure to
+ * determine that must be thrown.
  */
 export type OpenArchiveFile = (
   url: URL,
@@ -14,21 +14,22 @@ export type OpenArchiveFile = (
 
 export interface OpenOverHttpOptions {
   readonly signal?: AbortSignal | undefined;
-  /** By default the platform's. */
+  /** The `fetch` implementation. Defaults to the platform's. */
   readonly fetch?: typeof fetch;
-  /** How long nothing may come, before the answer or in it. */
+  /** The idle timeout in milliseconds, both before and during the response. */
   readonly idleLimitMs?: number;
 }
 
 const IDLE_LIMIT_MS = 10_000;
 const NOT_FOUND = [404, 410];
-/** Of an answer that is an error, for its reason. */
+/** The number of bytes of an error response to search for an error code. */
 const MAX_REASON_BYTES = 4_096;
 
 /**
- * Opens a file over HTTP. Redirects are followed; a user name and password in the address are sent along.
+ * Opens a file over HTTP, following redirects and sending any credentials in the URL.
  *
- * @throws LedgerError `ReqwestError` (area `archive`); its data has the `status`, where an answer came. The signal's reason.
+ * @throws LedgerError (area `archive`) `ReqwestError`, with `data.status` if there was a response, or the signal's
+ * abort reason.
  */
 export async function openOverHttp(
   url: URL,
@@ -38,7 +39,7 @@ export async function openOverHttp(
   const stalled = new AbortController();
   const limited = signal === undefined ? stalled.signal : AbortSignal.any([signal, stalled.signal]);
   const watched = async <T>(work: Promise<T>): Promise<T> => {
-    const text = `nothing came for ${idleLimitMs / 1_000} seconds`;
+    const text = `no data received for ${idleLimitMs / 1_000} seconds`;
     const timer = setTimeout(() => stalled.abort(new DOMException(text, "TimeoutError")), idleLimitMs);
     try {
       return await work;
@@ -55,7 +56,7 @@ export async function openOverHttp(
   if (!response.ok) {
     const code = await watched(codeIn(response)).catch(() => undefined);
     signal?.throwIfAborted();
-    // A store that lacks the whole bucket says so in the way of a missing file.
+    // A store reports a missing bucket with the same status as a missing file.
     if (NOT_FOUND.includes(response.status) && code !== "NoSuchBucket") return undefined;
     throw archiveFault(url, {
       status: response.status,
@@ -73,7 +74,7 @@ async function* partsOf(
 ): AsyncGenerator<Uint8Array> {
   const reader = response.body?.getReader?.();
   if (reader === undefined) {
-    // Nothing came, or React Native has it, which has no streams.
+    // There is no body, or this is React Native, which has no streams.
     yield new Uint8Array(await watched(response.arrayBuffer()));
     return;
   }
@@ -84,12 +85,12 @@ async function* partsOf(
       yield value;
     }
   } finally {
-    // Whoever has read enough ends the transfer.
+    // Cancel the transfer if the consumer stops early.
     await reader.cancel().catch(() => {});
   }
 }
 
-/** `fetch` takes no address with a password. */
+/** Removes the credentials from a URL, because `fetch` rejects them. */
 function withoutPassword(url: URL): URL {
   const bare = new URL(url);
   bare.username = "";
@@ -103,7 +104,7 @@ function passwordOf({ username, password }: URL): Record<string, string> {
   return { authorization: `Basic ${btoa(String.fromCharCode(...pair))}` };
 }
 
-/** The error code in the answer of a store such as S3. */
+/** Returns the error code in a response from a store such as S3. */
 async function codeIn(response: Response): Promise<string | undefined> {
   let text = "";
   const decoder = new TextDecoder();
@@ -114,12 +115,16 @@ async function codeIn(response: Response): Promise<string | undefined> {
   return /<Code>([A-Za-z0-9]{1,64})<\/Code>/.exec(text)?.[1];
 }
 
-/** A file whose bytes are there. */
+/** Wraps in-memory bytes as a single-chunk stream. */
 export async function* inOnePart(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-/** All bytes of a file. @throws LedgerError `InvalidBlockReceived` (area `archive`) where it is longer than the limit. */
+/**
+ * Reads a stream into one array.
+ *
+ * @throws LedgerError (area `archive`) `InvalidBlockReceived` if it exceeds `limit`.
+ */
 export async function readWhole(
   url: URL,
   parts: AsyncIterable<Uint8Array>,

@@ -1,17 +1,17 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import { LedgerError } from "./error.ts";
 
-/** Field 1 with a length, which is all that a merged file consists of. */
+/** The tag of length-delimited field 1, the only field in a merged file. */
 const BLOCK_TAG = 0x0a;
-/** Tag and longest length. */
+/** The size of a tag plus the longest length prefix. */
 const MAX_HEADER_BYTES = 6;
 export const MAX_BLOCK_FILE_BYTES: number = 32 * 1024 * 1024;
-/** Bytes that wait to be asked for; more are not read from the archive, or the oldest are let go. */
+/** The buffer limit. Beyond it, the download pauses or the oldest blocks are dropped. */
 const MAX_WAITING_BYTES = 32 * 1024 * 1024;
-/** A file that nobody asks for is not read on. */
+/** The download stops if no block is requested for this long. */
 const UNWANTED_AFTER_MS = 5_000;
 
-/** Splits a merged archive file into the bytes of its blocks, each as soon as it is whole. */
+/** Splits a merged archive file into encoded blocks, yielding each as soon as it is complete. */
 async function* splitMergedFile(parts: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const queue = new ByteQueue();
   let length: number | undefined;
@@ -24,18 +24,18 @@ async function* splitMergedFile(parts: AsyncIterable<Uint8Array>): AsyncGenerato
       length = undefined;
     }
   }
-  if (length !== undefined || queue.length > 0) throw notMerged("it ends within a block");
+  if (length !== undefined || queue.length > 0) throw notMerged("it ends in the middle of a block");
 }
 
 function takeHeader(queue: ByteQueue): number | undefined {
   const header = queue.peek(MAX_HEADER_BYTES);
   if (header.length === 0) return undefined;
-  if (header[0] !== BLOCK_TAG) throw notMerged("it is no list of blocks");
+  if (header[0] !== BLOCK_TAG) throw notMerged("it is not a list of blocks");
   let length = 0;
   for (let i = 1; i < header.length; i++) {
     length += (header[i]! & 0x7f) * 2 ** (7 * (i - 1));
     if (header[i]! >= 0x80) continue;
-    if (length > MAX_BLOCK_FILE_BYTES) throw notMerged(`a block of it has ${length} bytes`);
+    if (length > MAX_BLOCK_FILE_BYTES) throw notMerged(`it contains an oversized block of ${length} bytes`);
     queue.take(i + 1);
     return length;
   }
@@ -44,13 +44,13 @@ function takeHeader(queue: ByteQueue): number | undefined {
 }
 
 function notMerged(reason: string): LedgerError<"archive"> {
-  return new LedgerError("archive", "InvalidBlockReceived", `a merged file is refused: ${reason}`);
+  return new LedgerError("archive", "InvalidBlockReceived", `invalid merged file: ${reason}`);
 }
 
-/** Bytes that come in parts and are taken in others; each is copied once. */
+/** A byte queue that is written and read in chunks of different sizes. Each byte is copied once. */
 class ByteQueue {
   #parts: Uint8Array[] = [];
-  /** Bytes of the first part that are taken already. */
+  /** The number of bytes already consumed from the first chunk. */
   #offset = 0;
   length = 0;
 
@@ -60,7 +60,7 @@ class ByteQueue {
     this.length += part.length;
   }
 
-  /** The next bytes, fewer where there are no more. */
+  /** Returns up to `count` bytes without consuming them. */
   peek(count: number): Uint8Array {
     const bytes = new Uint8Array(Math.min(count, this.length));
     let filled = 0;
@@ -85,23 +85,23 @@ class ByteQueue {
 }
 
 /**
- * A merged archive file on its way. Its blocks can be had as soon as each has come: over a slow link the first is there
- * at once, however long the file.
+ * A merged archive file that is being downloaded. Each block is available as soon as it arrives, so the first one is
+ * quick even for a large file on a slow link.
  */
 export class MergedFile {
   readonly #first: bigint;
   readonly #size: bigint;
-  /** Bytes of blocks by index, in order. */
+  /** The buffered blocks, by index, in order. */
   readonly #waiting = new Map<bigint, Uint8Array>();
   #waitingBytes = 0;
-  /** Index of the next block to come. */
+  /** The index of the next block to arrive. */
   #next: bigint;
   #ended = false;
   #askers = 0;
   #askedAt = performance.now();
   #change = Promise.withResolvers<void>();
 
-  /** @param onEnd called once; `isSound` where it did not break off and is a merged file. */
+  /** @param onEnd Called once when the download ends. `isSound` is true if the file was valid and not truncated. */
   constructor(
     first: bigint,
     size: bigint,
@@ -118,7 +118,7 @@ export class MergedFile {
     });
   }
 
-  /** Whether it has, or may yet bring, the block at an index. */
+  /** Returns whether the block at an index is buffered or may still arrive. */
   covers(index: bigint): boolean {
     if (index < this.#first || index >= this.#first + this.#size) return false;
     return this.#waiting.has(index) || (!this.#ended && index >= this.#next);
@@ -129,10 +129,10 @@ export class MergedFile {
   }
 
   /**
-   * The bytes of a block, once: a second asker gets nothing. Waits while the block may yet come.
+   * Removes and returns the bytes of a block, waiting if it may still arrive. Each block can be taken only once.
    *
-   * @param onProgress called whenever bytes have come meanwhile.
-   * @returns undefined where the file does not bring it.
+   * @param onProgress Called whenever bytes arrive during the wait.
+   * @returns The bytes, or undefined if the file does not provide the block.
    */
   async take(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<Uint8Array | undefined> {
     this.#askers += 1;
@@ -160,7 +160,7 @@ export class MergedFile {
       }
       return this.#next > this.#first;
     } catch {
-      // The single files have the blocks that did not come.
+      // The remaining blocks will be fetched as single files.
       return false;
     }
   }
@@ -172,11 +172,11 @@ export class MergedFile {
     }
   }
 
-  /** Waits while there is enough; false where nobody has asked for long. */
+  /** Waits while the buffer is full. Returns false if no block has been requested recently. */
   async #isWanted(): Promise<boolean> {
     for (;;) {
       if (this.#askers > 0) {
-        // Whoever waits is past the oldest blocks.
+        // The waiting caller needs a later block, so drop the oldest ones.
         for (const index of this.#waiting.keys()) {
           if (this.#waitingBytes <= MAX_WAITING_BYTES) break;
           this.#drop(index);

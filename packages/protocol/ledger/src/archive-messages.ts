@@ -4,8 +4,8 @@ import type * as External from "@mobilecoin-ts/wire/gen/external_pb";
 import type * as Quorum from "@mobilecoin-ts/wire/gen/quorum_set_pb";
 
 /*
- * Archive files as messages of the API, with every absent field seen as absent. The codecs of the records fill gaps with
- * defaults, as the store does; the generated code would see the gaps but bounds nothing.
+ * Decodes archive files as API messages, preserving which fields are absent. The record codecs fill in defaults, as the
+ * store does, and the generated code preserves absence but enforces no limits.
  */
 
 type Shape<Message> = Omit<Message, "$unknown">;
@@ -21,7 +21,7 @@ function api<Message extends { readonly $typeName: string }>(
 const some = <T>(tag: number, codec: Codec<T> | (() => Codec<T>)) =>
   f.message(tag, codec, { optional: true });
 
-/** The generated types have lists that can be written to. */
+/** Adapts a repeated field to the generated types, which use mutable arrays. */
 function mutable<T>(field: Field<readonly T[]>): Field<T[]> {
   return {
     ...field,
@@ -45,7 +45,7 @@ function bytes<Name extends string>(name: Name): Codec<BytesMessage<Name>> {
 
 type NoCase = { case: undefined; value?: undefined };
 
-/** The generated code says `{ case: undefined }` where no member of a oneof is set. */
+/** Adapts a union to the generated types, which represent an unset oneof as `{ case: undefined }`. */
 function oneof<Values extends object>(
   members: {
     readonly [Case in keyof Values]: Field<Values[Case] | undefined>;
@@ -236,7 +236,7 @@ const blockMetadata = api<Chain.BlockMetadata>("blockchain.BlockMetadata", {
   signature: some(3, ed25519Signature),
 });
 
-/** A single archive file (03 section 2.8.1). Only for reading. */
+/** The codec for a single-block archive file (03 section 2.8.1). Use it only for decoding. */
 export const archiveBlockMessage: Codec<Chain.ArchiveBlock> = api<Chain.ArchiveBlock>(
   "blockchain.ArchiveBlock",
   {
@@ -254,7 +254,7 @@ export const archiveBlockMessage: Codec<Chain.ArchiveBlock> = api<Chain.ArchiveB
   },
 );
 
-/** A merged archive file. Only for reading. */
+/** The codec for a merged archive file. Use it only for decoding. */
 export const archiveBlocksMessage: Codec<Chain.ArchiveBlocks> = api<Chain.ArchiveBlocks>(
   "blockchain.ArchiveBlocks",
   { blocks: list(1, archiveBlockMessage) },

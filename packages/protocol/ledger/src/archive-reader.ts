@@ -13,26 +13,28 @@ export interface ReadBlockOptions {
   /** The header that the block must have. */
   readonly expected?: Block;
   readonly signal?: AbortSignal;
-  /** Called whenever bytes have come, so that a time limit can begin anew. */
+  /** Called whenever bytes arrive, so that the caller can reset a timeout. */
   readonly onProgress?: () => void;
 }
 
-/** Merged files that fail one after the other before an archive is asked for no more of them. */
+/** The number of consecutive failures after which an archive's merged files are no longer requested. */
 const MAX_MERGED_FAILURES = 2;
-/** Most merged files of an archive that are kept, for blocks that somebody else may have given meanwhile. */
+/**
+ * The maximum number of merged files kept per archive. Their blocks may have been fetched elsewhere in the meantime.
+ */
 const MAX_MERGED_FILES = 2;
 
-/** Where blocks after a missing one are looked for. */
+/** The offsets to probe for blocks after a missing one. */
 const DISTANCES = [1, 2, 3, 4, 5, 6, 7, 8, 12, 16, 32, 64, 100, 128, 256, 512, 1_000, 2_000, 4_000, 10_000];
 
 interface Search {
   readonly from: bigint;
-  /** The first block that it is not about. */
+  /** The end of the searched range, exclusive. */
   readonly end: bigint;
   readonly done: Promise<void>;
 }
 
-/** One archive: its single files, and its merged ones where they begin at a block that is asked for. */
+/** Reads one archive, using a merged file if one starts at the requested block and single files otherwise. */
 export class ArchiveReader {
   readonly #archive: URL;
   readonly #open: OpenArchiveFile;
@@ -41,14 +43,14 @@ export class ArchiveReader {
   readonly #searches = new Set<Search>();
   #mergedFailures = 0;
 
-  /** @param mergeBuckets sizes of merged files to try, the largest first. */
+  /** @param mergeBuckets The sizes of merged files to try, largest first. */
   constructor(archive: URL, open: OpenArchiveFile, mergeBuckets: readonly bigint[]) {
     this.#archive = archive;
     this.#open = open;
     this.#mergeBuckets = mergeBuckets;
   }
 
-  /** For messages. */
+  /** The archive's URL without credentials, for messages. */
   get name(): string {
     return shownAddress(this.#archive);
   }
@@ -58,25 +60,26 @@ export class ArchiveReader {
   }
 
   /**
-   * The block at an index, checked by itself; undefined where the archive has none.
+   * Returns the block at an index, validated in isolation, or undefined if the archive does not have it.
    *
-   * @throws LedgerError `InvalidBlockReceived`, `NotAnArchive` for a web page and the like, or what opening a file throws.
+   * @throws LedgerError `InvalidBlockReceived`, `NotAnArchive` for content such as a web page, or any error from
+   * opening a file.
    */
   async block(index: bigint, options: ReadBlockOptions = {}): Promise<BlockData | undefined> {
     return (await this.#fromMerged(index, options)) ?? (await this.#fromSingle(index, options));
   }
 
-  /** Whether the archive has a file for a block. Throws what opening it throws. */
+  /** Returns whether the archive has a file for a block. Throws any error from opening it. */
   async has(index: bigint, signal?: AbortSignal): Promise<boolean> {
     return (await this.#singleFile(index, signal)) !== undefined;
   }
 
-  /** A block after an index, looked for at growing distances; undefined where none is found. */
+  /** Probes at increasing distances for a block after `index`. Returns its index, or undefined if none is found. */
   async blockAfter(index: bigint, signal?: AbortSignal): Promise<bigint | undefined> {
     const found = await Promise.all(
       DISTANCES.map(async (distance) => {
         const later = index + BigInt(distance);
-        // A fault is no sign of a gap.
+        // An error is not evidence of a gap.
         const bytes = await this.#bytes(archiveBlockPath(later), signal).catch(() => undefined);
         return bytes && later;
       }),
@@ -93,7 +96,7 @@ export class ArchiveReader {
     if (bytes === undefined) return undefined;
     const url = archiveFileAddress(this.#archive, archiveBlockPath(index));
     const data = decodeReceived(bytes, url);
-    if (data.block.index !== index) throw invalid(url, `it holds block ${data.block.index}`);
+    if (data.block.index !== index) throw invalid(url, `it contains block ${data.block.index}`);
     if (expected !== undefined && !blocksEqual(data.block, expected))
       throw invalid(url, "block data mismatch");
     return data;
@@ -107,7 +110,7 @@ export class ArchiveReader {
     try {
       return await this.#bytes(archiveBlockPath(index), signal, onProgress);
     } catch (error) {
-      // A store that does not let its files be listed says of a missing one that it may not be read.
+      // A store that forbids listing reports a missing file as access denied.
       if (isDenied(error) && (await this.#readsNeighbour(index, signal))) return undefined;
       throw error;
     }
@@ -136,7 +139,10 @@ export class ArchiveReader {
     return readWhole(url, onProgress === undefined ? parts : noting(parts, onProgress), MAX_BLOCK_FILE_BYTES);
   }
 
-  /** Whoever asks for a block of a merged file that is on its way waits for it, and need not fetch it alone. */
+  /**
+   * Returns a block from a merged file. If the file is still downloading, this waits instead of fetching the block
+   * separately.
+   */
   async #fromMerged(index: bigint, options: ReadBlockOptions): Promise<BlockData | undefined> {
     const { expected, signal, onProgress } = options;
     for (const { from, end, done } of [...this.#searches]) {
@@ -153,12 +159,15 @@ export class ArchiveReader {
         expected === undefined ? data.block.index === index : blocksEqual(data.block, expected);
       return isWanted ? data : undefined;
     } catch {
-      // The single file may be better, or tells what is wrong.
+      // The single file may be valid, or will produce a more specific error.
       return undefined;
     }
   }
 
-  /** Looks for a merged file that begins at a block. They are an optimisation: where there is none, the others remain. */
+  /**
+   * Looks for a merged file that starts at a block. Merged files are only an optimization, and single files are the
+   * fallback.
+   */
   async #search(index: bigint, signal: AbortSignal | undefined): Promise<void> {
     const sizes = this.#mergeBuckets.filter((size) => index % size === 0n);
     const [largest] = sizes;
@@ -183,7 +192,7 @@ export class ArchiveReader {
         this.#merged = [...this.#merged, file].slice(-MAX_MERGED_FILES);
         return;
       } catch (error) {
-        // Where files cannot be listed, this is said of one that is missing.
+        // A store that forbids listing reports a missing file this way.
         if (isDenied(error)) continue;
         return noteEnd(false);
       }
@@ -204,19 +213,19 @@ function decodeReceived(bytes: Uint8Array, url: URL): BlockData {
   } catch (cause) {
     const other = whatItIs(bytes);
     if (other === undefined) throw invalid(url, "it is not a valid archive block", cause);
-    // Whoever sent this says nothing of the block, and so nothing wrong of it.
+    // This response is not a block at all, so it does not count as an invalid block.
     throw refused("NotAnArchive", url, other);
   }
 }
 
-/** What people meet in place of a block. */
+/** Describes content that servers commonly return instead of a block, or returns undefined. */
 function whatItIs(bytes: Uint8Array): string | undefined {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) {
-    return "it is compressed with gzip, and the server does not say so (Content-Encoding)";
+    return "it is compressed with gzip, but the server did not set Content-Encoding";
   }
   const start = new TextDecoder().decode(bytes.subarray(0, 256));
   return /^\s*<(!--|(!doctype|\?xml|html|head|body|error)\b)/i.test(start)
-    ? "it is a web page and no archive block; the server may want you to sign in, or the address is wrong"
+    ? "it is a web page, not an archive block; the server may require a sign-in, or the address may be wrong"
     : undefined;
 }
 
@@ -231,5 +240,8 @@ function refused(
   cause?: unknown,
 ): LedgerError<"archive"> {
   const shown = shownAddress(url);
-  return new LedgerError("archive", code, `${shown} is refused: ${reason}`, { cause, data: { url: shown } });
+  return new LedgerError("archive", code, `${shown} was rejected: ${reason}`, {
+    cause,
+    data: { url: shown },
+  });
 }

@@ -12,9 +12,9 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { type Codec, f, fixedBytes, message } from "@mobilecoin-ts/wire";
 
-/** What a block does. Order matters for its hash; nodes sort outputs by public key and key images by bytes. */
+/** The contents of a block. Order affects the hash: nodes sort outputs by public key and key images by bytes. */
 export interface BlockContents {
-  /** Spent by this block, 32 bytes each. */
+  /** The key images spent in this block, 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
   readonly outputs: readonly TxOut[];
   readonly validatedMintConfigTxs: readonly ValidatedMintConfigTx[];
@@ -37,7 +37,7 @@ export const blockContentsCodec: Codec<BlockContents> = message<BlockContents>("
   mintTxs: f.repeated(4, mintTxCodec),
 });
 
-/** The 32-byte hash by which a block's header commits to its contents (03 section 2.4). */
+/** Returns the 32-byte hash with which a block's header commits to its contents (03 section 2.4). */
 export function blockContentsHash(contents: BlockContents): Uint8Array {
   return digest32("block_contents", blockContentsDigestible, contents);
 }

@@ -4,7 +4,7 @@ import { type BlockContents, blockContentsCodec } from "./block-contents.ts";
 import { type BlockMetadata, blockMetadataCodec } from "./block-metadata.ts";
 import { type BlockSignature, blockSignatureCodec } from "./block-signature.ts";
 
-/** A block with everything known about it. */
+/** A block with its contents, signature and metadata. */
 export interface BlockData {
   readonly block: Block;
   readonly contents: BlockContents;
@@ -12,7 +12,7 @@ export interface BlockData {
   readonly metadata: BlockMetadata | undefined;
 }
 
-/** Used by database tools and the light client, in store form (03 section 2.2.1). */
+/** The store-form codec used by database tools and the light client (03 section 2.2.1). */
 export const blockDataCodec: Codec<BlockData> = message<BlockData>("BlockData", {
   block: f.message(1, blockCodec),
   contents: f.message(2, blockContentsCodec),

@@ -97,7 +97,7 @@ describe("block metadata", () => {
   const valid = contentsWith(report);
   test.each([
     [
-      "a threshold above the members",
+      "a threshold above the member count",
       { ...valid, quorumSet: { ...valid.quorumSet, threshold: 2 } },
       "ArrayCastError",
     ],
@@ -108,13 +108,13 @@ describe("block metadata", () => {
     ],
     ["no evidence", { ...valid, attestationEvidence: undefined }, "MissingField"],
     ["a responder id without a port", { ...valid, responderId: "node1" }, "InvalidContents"],
-  ])("is refused with %s", (_, contents, code) => {
+  ])("is rejected with %s", (_, contents, code) => {
     expect(() => requireBlockMetadata(signBlockMetadata(contents, SEED))).toThrow(
       expect.objectContaining({ code }),
     );
   });
 
-  test("is refused when anything changes after signing", () => {
+  test("is rejected if anything changes after signing", () => {
     const metadata = signBlockMetadata(valid, SEED);
     const changed = { ...metadata, contents: { ...valid, blockId: fill(32, 2) } };
     expect(isBlockMetadataSignatureValid(changed)).toBe(false);

@@ -21,18 +21,18 @@ import { ed25519SignatureCodec } from "./block-signature.ts";
 import { LedgerError } from "./error.ts";
 import { isQuorumSetValid, type QuorumSet, quorumSetCodec, quorumSetDigestible } from "./quorum-set.ts";
 
-/** What a node says of itself when it forms or fetches a block (MCIP 43). */
+/** The information that a node records about itself when it forms or fetches a block (MCIP 43). */
 export interface BlockMetadataContents {
   /** 32 bytes. */
   readonly blockId: Uint8Array;
   readonly quorumSet: QuorumSet;
-  /** About the node's enclave; undefined only before it is checked. */
+  /** The evidence for the node's enclave. It can be undefined only before validation. */
   readonly attestationEvidence: AttestationEvidence | undefined;
   /** `host:port` */
   readonly responderId: string;
 }
 
-/** Metadata of a block, signed by the node that made it: two nodes' metadata for one block never agree. */
+/** Block metadata, signed by the node that created it. It differs between nodes for the same block. */
 export interface BlockMetadata {
   readonly contents: BlockMetadataContents;
   /** Ed25519 message-signing key, 32 bytes. */
@@ -70,7 +70,7 @@ export const blockMetadataCodec: Codec<BlockMetadata> = message<BlockMetadata>("
   signature: f.message(3, ed25519SignatureCodec),
 });
 
-/** What a node signs, 32 bytes (03 section 2.6). */
+/** Returns the 32-byte metadata digest that a node signs (03 section 2.6). */
 export function blockMetadataDigest(contents: BlockMetadataContents): Uint8Array {
   return digest32("block_metadata", contentsDigestible, contents);
 }
@@ -84,31 +84,31 @@ export function signBlockMetadata(contents: BlockMetadataContents, seed: Uint8Ar
   };
 }
 
-/** Whether the node key signed these contents; strict, as every node verifies. */
+/** Returns whether the node key signed these contents, using strict verification as all nodes do. */
 export function isBlockMetadataSignatureValid({ contents, nodeKey, signature }: BlockMetadata): boolean {
   return ed25519VerifyStrict(nodeKey, blockMetadataDigest(contents), signature);
 }
 
 /**
- * Checks metadata from outside as every reader must (03 section 2.6); the evidence itself is not examined, nor that the
- * block id is that of the block it came with.
+ * Validates untrusted metadata, as every reader must (03 section 2.6). It does not verify the evidence or check that
+ * the block id matches the accompanying block.
  *
- * @throws LedgerError area `conversion`: `ArrayCastError` (quorum set), `MissingField` (evidence), `InvalidContents`
- * (responder id), `InvalidSignature`.
+ * @throws LedgerError (area `conversion`) `ArrayCastError` (quorum set), `MissingField` (evidence), `InvalidContents`
+ * (responder id) or `InvalidSignature`.
  */
 export function requireBlockMetadata(metadata: BlockMetadata): void {
   requireBlockMetadataContents(metadata.contents);
   if (!isBlockMetadataSignatureValid(metadata)) {
-    throw new LedgerError("conversion", "InvalidSignature", "the signature of the metadata does not hold");
+    throw new LedgerError("conversion", "InvalidSignature", "the metadata signature is invalid");
   }
 }
 
-/** The part of `requireBlockMetadata` that comes before keys and signature. */
+/** Runs the checks of `requireBlockMetadata` that precede the key and signature checks. */
 export function requireBlockMetadataContents(contents: BlockMetadataContents): void {
   const { quorumSet, attestationEvidence, responderId } = contents;
   requireResponderIds(quorumSet);
   if (!isQuorumSetValid(quorumSet)) {
-    throw new LedgerError("conversion", "ArrayCastError", "the quorum set of the metadata is not valid");
+    throw new LedgerError("conversion", "ArrayCastError", "the metadata's quorum set is invalid");
   }
   if (attestationEvidence === undefined) {
     throw new LedgerError("conversion", "MissingField", "the metadata has no attestation_evidence");

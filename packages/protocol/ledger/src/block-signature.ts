@@ -9,7 +9,7 @@ export interface BlockSignature {
   readonly signature: Uint8Array;
   /** Ed25519 public key, 32 bytes. */
   readonly signer: Uint8Array;
-  /** Unix seconds, set outside the enclave and signed by nobody. */
+  /** The signing time in Unix seconds. It is set outside the enclave and is not signed. */
   readonly signedAt: bigint;
 }
 
@@ -21,7 +21,7 @@ export const blockSignatureCodec: Codec<BlockSignature> = message<BlockSignature
   signedAt: f.uint64(3),
 });
 
-/** Signs a block with an Ed25519 seed of 32 bytes. `signedAt` in Unix seconds. */
+/** Signs a block with a 32-byte Ed25519 seed. `signedAt` is in Unix seconds. */
 export function signBlock(block: Block, seed: Uint8Array, signedAt: bigint): BlockSignature {
   return {
     signature: ed25519Sign(seed, blockSigningDigest(block)),
@@ -30,7 +30,7 @@ export function signBlock(block: Block, seed: Uint8Array, signedAt: bigint): Blo
   };
 }
 
-/** Whether the signer signed this block; strict, as every node verifies. */
+/** Returns whether the signer signed this block, using strict verification as all nodes do. */
 export function isBlockSignatureValid(block: Block, { signer, signature }: BlockSignature): boolean {
   return ed25519VerifyStrict(signer, blockSigningDigest(block), signature);
 }

@@ -25,22 +25,22 @@ export interface Block {
   readonly id: Uint8Array;
   /** Block version, 0 to 4. */
   readonly version: number;
-  /** Id of the block before, 32 bytes; zeros for the origin block. */
+  /** The id of the previous block, 32 bytes. It is all zeros for the origin block. */
   readonly parentId: Uint8Array;
-  /** Block index; the origin block has 0. */
+  /** The block index, which is 0 for the origin block. */
   readonly index: BlockIndex;
-  /** TxOuts in the chain up to this block and with it. */
+  /** The number of TxOuts in the chain, including this block's. */
   readonly cumulativeTxOutCount: bigint;
-  /** Root of the TxOut tree before this block: what its transactions were validated against. */
+  /** The root of the TxOut tree before this block, against which its transactions were validated. */
   readonly rootElement: TxOutMembershipElement;
   /** Hash of the contents, 32 bytes. */
   readonly contentsHash: Uint8Array;
 }
 
-/** A header without its id. The next block's index is the number of blocks there are, so a count will do as well. */
+/** A header without its id. `index` also accepts a block count, which equals the next block's index. */
 export type BlockFields = Omit<Block, "id" | "index"> & { readonly index: bigint };
 
-/** A root element that says nothing: the origin block's, and that of generated sample ledgers. */
+/** The placeholder root element used by the origin block and by generated sample ledgers. */
 export const DEFAULT_ROOT_ELEMENT: TxOutMembershipElement = {
   range: { from: 0n, to: 0n },
   hash: new Uint8Array(32),
@@ -71,7 +71,10 @@ export const blockCodec: Codec<Block> = message<Block>("Block", {
   contentsHash: f.message(7, contentsHashCodec),
 });
 
-/** The id of a block with these fields (03 section 2.3): a transcript of its own, without an aggregate around it. */
+/**
+ * Computes the id of a block with these fields (03 section 2.3). The fields go directly into a dedicated transcript,
+ * with no enclosing aggregate.
+ */
 export function blockIdOf(fields: BlockFields): Uint8Array {
   const transcript = new Transcript("mobilecoin-block-id");
   appendDigestible(transcript, "version", d.u32, fields.version);
@@ -83,33 +86,33 @@ export function blockIdOf(fields: BlockFields): Uint8Array {
   return transcript.challenge("digest32", 32);
 }
 
-/** Whether a block's id is the hash of its other fields. */
+/** Returns whether a block's id is the hash of its other fields. */
 export function isBlockIdValid(block: Block): boolean {
   return compareBytes(block.id, blockIdOf(block)) === 0;
 }
 
-/** What a node signs of a block, 32 bytes (03 section 2.5). */
+/** Returns the 32-byte block digest that a node signs (03 section 2.5). */
 export function blockSigningDigest(block: Block): Uint8Array {
   return digest32("block-sig", blockDigestible, block);
 }
 
-/** Hash of a header, 32 bytes, by which a watcher's database keeps it (03 section 2.13.1). */
+/** Returns the 32-byte header hash that keys a block in a watcher's database (03 section 2.13.1). */
 export function blockDigest(block: Block): Uint8Array {
   return digest32("block", blockDigestible, block);
 }
 
-/** Whether two headers agree in every field. */
+/** Returns whether two headers are equal in every field. */
 export function blocksEqual(a: Block, b: Block): boolean {
   return compareBytes(blockCodec.encode(a), blockCodec.encode(b)) === 0;
 }
 
-/** A block with its id and contents hash filled in. */
+/** Creates a block header, computing its contents hash and id. */
 export function makeBlock(fields: Omit<BlockFields, "contentsHash">, contents: BlockContents): Block {
   const complete = { ...fields, contentsHash: blockContentsHash(contents) };
   return { ...complete, id: blockIdOf(complete) };
 }
 
-/** The block after `parent`, holding `contents` (03 section 2.10). */
+/** Creates the header of the block that follows `parent` and holds `contents` (03 section 2.10). */
 export function makeChildBlock(
   parent: Block,
   version: number,
@@ -128,7 +131,7 @@ export function makeChildBlock(
   );
 }
 
-/** The first block of a chain: version 0, outputs only, in the order given (03 section 2.10). */
+/** Creates an origin block: version 0, containing only the outputs, in the given order (03 section 2.10). */
 export function makeOriginBlock(outputs: readonly TxOut[]): {
   readonly block: Block;
   readonly contents: BlockContents;

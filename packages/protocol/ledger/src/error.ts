@@ -1,7 +1,7 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Every refusal of the ledger part (03 section 3), by area; each code is named as the protocol names it. */
+/** The ledger error codes by area (03 section 3). They use the protocol's names. */
 export interface LedgerErrorCodes {
-  /** Converting records from outside (03 sections 2.6 and 2.8.3). */
+  /** Converting external records (03 sections 2.6 and 2.8.3). */
   conversion:
     | "ArrayCastError"
     | "InvalidContents"
@@ -42,7 +42,7 @@ export interface LedgerErrorCodes {
     | "VersionIncompatible";
   /** The Merkle tree of TxOuts (03 section 2.7). */
   merkle: "CapacityExceeded" | "NoOutputs" | "TxOutIndexOutOfBounds";
-  /** Who may sign metadata, and when (03 section 2.6.1). */
+  /** Checking which keys may sign the metadata of which blocks (03 section 2.6.1). */
   metadataSigners:
     | "InvalidConfig"
     | "InvalidPemTag"
@@ -51,7 +51,7 @@ export interface LedgerErrorCodes {
     | "Signature"
     | "UnknownPubKey"
     | "UnrecognizedExtension";
-  /** A chain that does not hold together, beyond what appending checks. */
+  /** Verifying a chain, beyond the checks made when appending. */
   chain:
     | "BlockIndex"
     | "BlockMetadata"
@@ -94,17 +94,20 @@ export type LedgerErrorArea = keyof LedgerErrorCodes;
 
 export interface LedgerErrorOptions {
   readonly cause?: unknown;
-  /** Indices, counts, versions and file names that explain the refusal. */
+  /** The indices, counts, versions and file names that explain the error. */
   readonly data?: Readonly<Record<string, number | bigint | string>>;
 }
 
-/** What `data` holds for errors that programs act upon. */
+/** The type of `data` for errors that callers handle programmatically. */
 interface LedgerErrorData {
-  /** `status` where there was an answer, `retryAfterMs` where it asks to be left alone so long. */
+  /** `status` is set if there was a response, and `retryAfterMs` if it requested a retry delay. */
   readonly ReqwestError: { readonly url: string; readonly status?: number; readonly retryAfterMs?: number };
 }
 
-/** A refusal by the rules of part 03: `area` names the rule book, `code` the rule. */
+/**
+ * A violation of the ledger rules in protocol part 03. `area` identifies the group of rules, and `code` the specific
+ * rule.
+ */
 export class LedgerError<Area extends LedgerErrorArea = LedgerErrorArea> extends CodedError<
   LedgerErrorCodes[Area],
   LedgerErrorData

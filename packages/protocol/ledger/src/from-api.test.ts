@@ -11,7 +11,7 @@ import { sampleChain } from "./testing/sample-chain.ts";
 
 const data = sampleChain({ blockCount: 2 })[1] as BlockData;
 
-/** Decodes the archive block after a change to its message, which the store form could not express. */
+/** Decodes the archive block after modifying its message in a way that the store form cannot express. */
 function decodeChanged(change: (message: Api.ArchiveBlockV1) => void): BlockData {
   const message = fromBinary(ArchiveBlockSchema, encodeArchiveBlock(data));
   change(message.block.value!);
@@ -22,7 +22,7 @@ const NO_POINT = new Uint8Array(32).fill(0xff);
 const NO_ED25519_KEY = new Uint8Array(32).fill(2);
 
 describe("archive messages", () => {
-  test("that were not changed are read", () => {
+  test("are decoded if unmodified", () => {
     expect(decodeChanged(() => {})).toEqual(data);
   });
 
@@ -87,25 +87,25 @@ describe("archive messages", () => {
       "block_contents.key_images[0]",
     ],
     [
-      "with an output without hint",
+      "with an output that has no hint",
       (m) => void delete m.blockContents!.outputs[1]!.eFogHint,
       "ArrayCastError",
       "block_contents.outputs[1].e_fog_hint",
     ],
     [
-      "with a target key that is no point",
+      "with a target key that is not a point",
       (m) => void Object.assign(m.blockContents!.outputs[0]!.targetKey!, { data: NO_POINT }),
       "KeyCastError",
       "block_contents.outputs[0].target_key",
     ],
     [
-      "with a public key that is no point",
+      "with a public key that is not a point",
       (m) => void Object.assign(m.blockContents!.outputs[0]!.publicKey!, { data: NO_POINT }),
       "KeyCastError",
       "block_contents.outputs[0].public_key",
     ],
     [
-      "signed by what is no key",
+      "with an invalid signer key",
       (m) => void Object.assign(m.signature!.signer!, { data: NO_ED25519_KEY }),
       "ArrayCastError",
       "signature.signer",
@@ -117,13 +117,13 @@ describe("archive messages", () => {
       "signature.signature",
     ],
     [
-      "with metadata about nothing",
+      "with metadata that has no contents",
       (m) => void delete m.metadata!.contents,
       "ArrayCastError",
       "metadata.contents.block_id",
     ],
     [
-      "with metadata of a node without a key",
+      "with metadata that has no node key",
       (m) => void delete m.metadata!.nodeKey,
       "ArrayCastError",
       "metadata.node_key",
@@ -145,7 +145,7 @@ describe("archive messages", () => {
       "metadata.contents.quorum_set.members[0].node",
     ],
     [
-      "with a quorum of nobody",
+      "with an empty quorum set member",
       (m) => {
         const members = [create(QuorumSetMemberSchema)];
         m.metadata!.contents!.quorumSet = create(QuorumSetSchema, { threshold: 1, members });
@@ -185,7 +185,7 @@ describe("archive messages", () => {
       "InvalidSignature",
       "metadata",
     ],
-  ])("are refused %s", (_, change, code, field) => {
+  ])("are rejected %s", (_, change, code, field) => {
     expect(() => decodeChanged(change)).toThrow(expect.objectContaining({ area: "conversion", code }));
     if (field === undefined) return;
     expect(() => decodeChanged(change)).toThrow(

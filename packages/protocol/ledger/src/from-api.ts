@@ -27,8 +27,8 @@ import { LedgerError, type LedgerErrorCodes } from "./error.ts";
 import type { QuorumSet, QuorumSetMember } from "./quorum-set.ts";
 
 /**
- * API messages and archive files become records under stricter rules than the store form (03 sections 2.6, 2.7.6 and
- * 2.8.3): nothing but numbers, lists, the contents and the quorum set may be absent, and keys must be points.
+ * Converts API messages and archive files to records, under stricter rules than the store form (03 sections 2.6, 2.7.6
+ * and 2.8.3). Only numbers, lists, the contents and the quorum set may be absent, and keys must be valid points.
  */
 
 const ED25519_SIGNATURE_LENGTH = 64;
@@ -49,7 +49,7 @@ function bytesAt(
 ): Uint8Array {
   const found = message?.data.length ?? 0;
   if (message === undefined || found !== length) {
-    throw refuse("ArrayCastError", field, `has ${found} bytes, needs ${length}`);
+    throw refuse("ArrayCastError", field, `has ${found} bytes, expected ${length}`);
   }
   return message.data;
 }
@@ -59,12 +59,12 @@ function ed25519Key(message: External.Ed25519Public | undefined, field: string):
   try {
     checkEd25519PublicKey(bytes);
   } catch (cause) {
-    throw refuse("ArrayCastError", field, "is no Ed25519 key", cause);
+    throw refuse("ArrayCastError", field, "is not a valid Ed25519 key", cause);
   }
   return bytes;
 }
 
-/** Refusals of the parts that transactions share, in this package's terms. */
+/** Runs a conversion shared with the transaction package, rethrowing its errors as LedgerError. */
 function converted<T>(convert: () => T): T {
   try {
     return convert();
@@ -76,10 +76,10 @@ function converted<T>(convert: () => T): T {
 }
 
 /**
- * A block's header. An absent message counts as an empty one.
+ * Converts a block header. An absent message is treated as empty.
  *
- * @throws LedgerError area `conversion`: `ArrayCastError`, `Other` (a range that ends before it starts); `data.field` is
- * the path of the field.
+ * @throws LedgerError (area `conversion`) `ArrayCastError`, or `Other` for a range that ends before it starts.
+ * `data.field` is the path of the field.
  */
 export function blockFromApi(message: Api.Block | undefined, field = "block"): Block {
   const id = bytesAt(message?.id, BLOCK_ID_LENGTH, `${field}.id`);
@@ -98,10 +98,10 @@ export function blockFromApi(message: Api.Block | undefined, field = "block"): B
 }
 
 /**
- * A block's contents. An absent message counts as empty contents.
+ * Converts a block's contents. An absent message is treated as empty.
  *
- * @throws LedgerError area `conversion`: `ArrayCastError`, `KeyCastError`, `ObjectMissing` (an output without amount),
- * `Other` (signer sets nested too deeply).
+ * @throws LedgerError (area `conversion`) `ArrayCastError`, `KeyCastError`, `ObjectMissing` (an output without an
+ * amount) or `Other` (signer sets nested too deeply).
  */
 export function blockContentsFromApi(
   message: Api.BlockContents | undefined,
@@ -116,7 +116,11 @@ export function blockContentsFromApi(
   }));
 }
 
-/** A block's signature, not verified. @throws LedgerError area `conversion`: `ArrayCastError`. */
+/**
+ * Converts a block signature without verifying it.
+ *
+ * @throws LedgerError (area `conversion`) `ArrayCastError`.
+ */
 export function blockSignatureFromApi(message: Api.BlockSignature, field = "signature"): BlockSignature {
   return {
     signature: bytesAt(message.signature, ED25519_SIGNATURE_LENGTH, `${field}.signature`),
@@ -126,15 +130,16 @@ export function blockSignatureFromApi(message: Api.BlockSignature, field = "sign
 }
 
 /**
- * A quorum set.
+ * Converts a quorum set, checking members in order and inner sets before their parent's threshold.
  *
- * @throws LedgerError area `conversion`, member by member, inner sets first: `ObjectMissing` (a member that is none),
- * `InvalidContents` (a responder id), `ArrayCastError` (a key; a threshold above the number of members).
+ * @throws LedgerError (area `conversion`) `ObjectMissing` (an empty member), `InvalidContents` (an invalid responder
+ * id) or `ArrayCastError` (an invalid key, or a threshold above the member count).
  */
 export function quorumSetFromApi(message: QuorumApi.QuorumSet | undefined, field = "quorum_set"): QuorumSet {
   const { threshold = 0, members = [] } = message ?? {};
   const read = members.map(({ member }, i) => memberFromApi(member, `${field}.members[${i}]`));
-  if (threshold > read.length) throw refuse("ArrayCastError", field, "can never be met");
+  if (threshold > read.length)
+    throw refuse("ArrayCastError", field, "has a threshold above its member count");
   return { threshold, members: read };
 }
 
@@ -188,11 +193,12 @@ function evidenceFromApi(
 }
 
 /**
- * A block's metadata, its signature verified; the evidence is not examined, nor whose block it is about.
+ * Converts block metadata and verifies its signature. It does not verify the evidence or check which block the metadata
+ * refers to.
  *
- * @throws LedgerError area `conversion`, in the reference's order: block id (`ArrayCastError`), quorum set
- * (`quorumSetFromApi`), evidence (`MissingField`), responder id (`InvalidContents`), node key and length of the signature
- * (`ArrayCastError`), the signature (`InvalidSignature`).
+ * @throws LedgerError (area `conversion`), checking in the reference's order: block id (`ArrayCastError`), quorum set
+ * (see `quorumSetFromApi`), evidence (`MissingField`), responder id (`InvalidContents`), node key and signature length
+ * (`ArrayCastError`), and signature (`InvalidSignature`).
  */
 export function blockMetadataFromApi(message: Api.BlockMetadata, field = "metadata"): BlockMetadata {
   const { contents: found } = message;
@@ -208,6 +214,7 @@ export function blockMetadataFromApi(message: Api.BlockMetadata, field = "metada
     nodeKey: ed25519Key(message.nodeKey, `${field}.node_key`),
     signature: bytesAt(message.signature, ED25519_SIGNATURE_LENGTH, `${field}.signature`),
   };
-  if (!isBlockMetadataSignatureValid(metadata)) throw refuse("InvalidSignature", field, "is wrongly signed");
+  if (!isBlockMetadataSignatureValid(metadata))
+    throw refuse("InvalidSignature", field, "has an invalid signature");
   return metadata;
 }

@@ -1,4 +1,4 @@
-// Evidence has its home in `attestation`; these names were released here and are handed on.
+// Evidence types are defined in `attestation` and re-exported here for compatibility.
 export {
   type AttestationEvidence,
   type Collateral,

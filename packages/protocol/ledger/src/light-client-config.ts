@@ -22,10 +22,10 @@ import { BLOCK_ID_LENGTH } from "./block.ts";
 import { LedgerError } from "./error.ts";
 import type { QuorumNode, QuorumSet, QuorumSetMember } from "./quorum-set.ts";
 
-/** Nodes whose metadata signatures are believed, when enough of them agree. */
+/** The nodes whose metadata signatures are trusted if a quorum of them agrees. */
 export type TrustedValidatorSet = QuorumSet;
 
-/** A validator set that was in force for blocks `start` to `end - 1`. */
+/** A validator set that was active for blocks `start` to `end - 1`. */
 export interface HistoricalValidatorSet {
   readonly start: bigint;
   readonly end: bigint;
@@ -34,10 +34,10 @@ export interface HistoricalValidatorSet {
 
 export interface LightClientConfig {
   readonly trustedValidatorSet: TrustedValidatorSet;
-  /** Index of the first block that the trusted set vouches for. */
+  /** The index of the first block that the trusted set covers. */
   readonly trustedValidatorSetStartBlock: bigint;
   readonly historicalValidatorSets: readonly HistoricalValidatorSet[];
-  /** Ids (32 bytes) that need no signatures. */
+  /** The 32-byte ids of blocks that are trusted without signatures. */
   readonly knownValidBlockIds: readonly Uint8Array[];
 }
 
@@ -47,7 +47,7 @@ const publicKeyShape: Shape<Uint8Array> = mapped(
     try {
       return decodeEd25519PublicDer(base64.decode(key));
     } catch (cause) {
-      throw refuseValue("is no base64 of an Ed25519 key in DER", cause);
+      throw refuseValue("is not a base64-encoded DER Ed25519 key", cause);
     }
   },
   (key) => base64.encode(encodeEd25519PublicDer(key)),
@@ -90,11 +90,11 @@ const rangeShape = struct<Omit<HistoricalValidatorSet, "validators">>({
   end: ["end", u64],
 });
 
-/** A list of two: the range, and who was in force. */
+/** A pair of a block range and the validators active during it. */
 const historicalShape: Shape<HistoricalValidatorSet> = {
   read(value) {
     if (!Array.isArray(value) || value.length !== 2)
-      throw refuseValue("is no pair of a range and validators");
+      throw refuseValue("is not a pair of a range and validators");
     const [range, validators] = value;
     return {
       ...at(0, () => rangeShape.read(range)),
@@ -112,9 +112,9 @@ const configShape: Shape<LightClientConfig> = struct<LightClientConfig>({
 });
 
 /**
- * Reads a light client's JSON configuration (03 section 2.15).
+ * Parses a light client's JSON configuration (03 section 2.15).
  *
- * @throws LedgerError `InvalidConfig` (area `lightClient`), naming the place.
+ * @throws LedgerError (area `lightClient`) `InvalidConfig`, with the location of the problem.
  */
 export function parseLightClientConfig(json: string, options: ParseOptions = {}): LightClientConfig {
   try {
@@ -125,7 +125,7 @@ export function parseLightClientConfig(json: string, options: ParseOptions = {})
   }
 }
 
-/** Writes a configuration that `parseLightClientConfig` reads. */
+/** Serializes a configuration in the format that `parseLightClientConfig` reads. */
 export function formatLightClientConfig(config: LightClientConfig): string {
   return formatJson(configShape.write(config)).trimEnd();
 }

@@ -41,7 +41,7 @@ describe("light client", () => {
   test.each<[string, number[], boolean]>([
     ["two nodes", [1, 2], true],
     ["a node and an inner set", [2, 3], true],
-    ["an inner set alone, however full", [3, 4], false],
+    ["only an inner set, even with all its members", [3, 4], false],
     ["one node twice", [1, 1], false],
     ["strangers", [7, 8], false],
     ["nobody", [], false],
@@ -56,7 +56,7 @@ describe("light client", () => {
     else expect(verify).toThrow(expect.objectContaining({ code: "NotAQuorum" }));
   });
 
-  test("fails all for one bad metadata", () => {
+  test("fails if any one metadata entry is invalid", () => {
     const wrongBlock = [...quorum, metadataOf(second, 2)];
     expect(() => verifyBlockIdSignatures(config.trustedValidatorSet, third.block.id, wrongBlock)).toThrow(
       expect.objectContaining({ code: "BlockIdMismatch" }),
@@ -80,7 +80,7 @@ describe("light client", () => {
     );
   });
 
-  test("believes known ids without signatures, but only for the right block", () => {
+  test("trusts known ids without signatures, but only for the matching block", () => {
     const knowing = new LightClientVerifier({ ...config, knownValidBlockIds: [third.block.id] });
     expect(() => knowing.verifyBlock(third.block, [])).not.toThrow();
     expect(() => knowing.verifyBlock({ ...third.block, index: 9n }, [])).toThrow(
@@ -113,7 +113,7 @@ describe("light client", () => {
     expect(parseLightClientConfig(text)).toEqual({ ...config, knownValidBlockIds: [third.block.id] });
   });
 
-  test("keeps every digit of block indices", () => {
+  test("preserves the full precision of block indices", () => {
     const end = 2n ** 64n - 1n;
     const historicalValidatorSets = [{ ...config.historicalValidatorSets[0]!, end }];
     const text = formatLightClientConfig({ ...config, historicalValidatorSets });
@@ -140,7 +140,7 @@ describe("light client", () => {
       ),
       "known_valid",
     ],
-  ])("refuses a bad configuration, naming the place", (text, place) => {
+  ])("rejects an invalid configuration and reports the location", (text, place) => {
     expect(() => parseLightClientConfig(text)).toThrow(
       expect.objectContaining({ code: "InvalidConfig", message: expect.stringContaining(place) }),
     );

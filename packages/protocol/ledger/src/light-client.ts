@@ -18,11 +18,12 @@ function refuse(
 }
 
 /**
- * Checks that a quorum of validators signed for a block id (03 section 2.15); one bad metadata among them fails all.
+ * Checks that a quorum of validators signed a block id (03 section 2.15). One invalid metadata entry fails the whole
+ * check.
  *
- * Nodes are told apart by key alone, and the quorum sets and evidence inside the metadata are not looked at.
+ * Nodes are identified only by key. The quorum sets and evidence inside the metadata are ignored.
  *
- * @throws LedgerError area `lightClient`: `BlockIdMismatch`, `BlockMetadataSignature`, `NotAQuorum`.
+ * @throws LedgerError (area `lightClient`) `BlockIdMismatch`, `BlockMetadataSignature` or `NotAQuorum`.
  */
 export function verifyBlockIdSignatures(
   validators: TrustedValidatorSet,
@@ -31,18 +32,18 @@ export function verifyBlockIdSignatures(
 ): void {
   for (const entry of metadata) {
     if (compareBytes(entry.contents.blockId, blockId) !== 0) {
-      throw refuse("BlockIdMismatch", "metadata is about another block");
+      throw refuse("BlockIdMismatch", "the metadata refers to a different block");
     }
     if (!isBlockMetadataSignatureValid(entry)) {
-      throw refuse("BlockMetadataSignature", "the signature of metadata does not hold");
+      throw refuse("BlockMetadataSignature", "a metadata signature is invalid");
     }
   }
   const signers = new Set(metadata.map(({ nodeKey }) => bytesToHex(nodeKey)));
   if (!isSatisfied(quorumSetFromMetadata(validators), (key) => signers.has(key)))
-    throw refuse("NotAQuorum", "the signers are no quorum of the trusted validators");
+    throw refuse("NotAQuorum", "the signers do not form a quorum of the trusted validators");
 }
 
-/** Verifies blocks and outputs by the signatures of validators, without the chain between them. */
+/** Verifies blocks and outputs using validator signatures, without the rest of the chain. */
 export class LightClientVerifier {
   readonly #config: LightClientConfig;
   readonly #knownIds: ReadonlySet<string>;
@@ -53,28 +54,35 @@ export class LightClientVerifier {
   }
 
   /**
-   * Verifies a header.
+   * Verifies a block header.
    *
-   * @throws LedgerError area `lightClient`: `InvalidBlockId`, `NoMatchingValidatorSet`, or as `verifyBlockIdSignatures`.
+   * @throws LedgerError (area `lightClient`) `InvalidBlockId` or `NoMatchingValidatorSet`, or any error from
+   * `verifyBlockIdSignatures`.
    */
   verifyBlock(block: Block, metadata: readonly BlockMetadata[]): void {
-    if (!isBlockIdValid(block)) throw refuse("InvalidBlockId", "the id is not that of the block");
+    if (!isBlockIdValid(block)) throw refuse("InvalidBlockId", "the block id does not match the header");
     if (this.#knownIds.has(bytesToHex(block.id))) return;
     verifyBlockIdSignatures(this.#validatorsAt(block.index), block.id, metadata);
   }
 
-  /** Verifies a header and the contents it commits to. Throws also `BlockContentHashMismatch`. */
+  /**
+   * Verifies a header and the contents it commits to. Throws `BlockContentHashMismatch` or any error from
+   * `verifyBlock`.
+   */
   verifyBlockAndContents(block: Block, contents: BlockContents, metadata: readonly BlockMetadata[]): void {
     this.verifyBlock(block, metadata);
     const hash = blockContentsHash(contents);
     if (compareBytes(hash, block.contentsHash) !== 0) {
-      throw refuse("BlockContentHashMismatch", "the contents are not those of the block", {
+      throw refuse("BlockContentHashMismatch", "the contents do not match the block's contents hash", {
         hash: bytesToHex(hash),
       });
     }
   }
 
-  /** Verifies that outputs stand in a block. Throws also `TxOutNotFound`. */
+  /**
+   * Verifies that a block contains the given outputs. Throws `TxOutNotFound` or any error from
+   * `verifyBlockAndContents`.
+   */
   verifyTxOutsInBlock(
     txOuts: readonly TxOut[],
     block: Block,
@@ -84,13 +92,16 @@ export class LightClientVerifier {
     this.verifyBlockAndContents(block, contents, metadata);
     const missing = txOuts.find((txOut) => !contents.outputs.some((output) => txOutEquals(output, txOut)));
     if (missing !== undefined) {
-      throw refuse("TxOutNotFound", "an output does not stand in the block", {
+      throw refuse("TxOutNotFound", "an output is not in the block", {
         publicKey: bytesToHex(missing.publicKey),
       });
     }
   }
 
-  /** Verifies one block as several sources gave it. Throws also `NoBlockData`, `BlockDataMismatch`. */
+  /**
+   * Verifies copies of one block from several sources. Throws `NoBlockData`, `BlockDataMismatch` or any error from
+   * `verifyBlockAndContents`.
+   */
   verifyBlockData(list: readonly BlockData[]): void {
     const [first, ...others] = list;
     if (first === undefined) throw refuse("NoBlockData", "there is no block to verify");
@@ -99,7 +110,7 @@ export class LightClientVerifier {
       const same =
         blocksEqual(first.block, other.block) &&
         compareBytes(contents, blockContentsCodec.encode(other.contents)) === 0;
-      if (!same) throw refuse("BlockDataMismatch", "the sources gave different blocks");
+      if (!same) throw refuse("BlockDataMismatch", "the sources returned different blocks");
     }
     const metadata = list.flatMap((data) => (data.metadata === undefined ? [] : [data.metadata]));
     this.verifyBlockAndContents(first.block, first.contents, metadata);

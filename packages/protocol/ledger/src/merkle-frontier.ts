@@ -6,7 +6,7 @@ import {
 import { LedgerError } from "./error.ts";
 import { treeHeight } from "./merkle-tree.ts";
 
-/** A node of the tree: level 0 has the leaves, positions count within the level. */
+/** A tree node. Level 0 contains the leaves, and positions are relative to the level. */
 export interface MerkleNode {
   readonly level: number;
   readonly position: bigint;
@@ -15,15 +15,19 @@ export interface MerkleNode {
 }
 
 /**
- * The growing edge of a tree of TxOuts: its root at any time, and every node once, from one hash a level. Proofs need the
- * whole tree.
+ * The right edge of a TxOut Merkle tree. With one hash per level, it can compute the current root and emit every node
+ * once. Proofs require the whole tree.
  */
 export class MerkleFrontier {
-  /** By level: the full subtree that waits for the one to its right. */
+  /** For each level, the complete subtree that is waiting for its right sibling. */
   readonly #waiting: (Uint8Array | undefined)[] = [];
   #leafCount = 0n;
 
-  /** Goes on from a tree of `leafCount` leaves. @param nodeHash of a node whose leaves are all there */
+  /**
+   * Returns the frontier of an existing tree with `leafCount` leaves.
+   *
+   * @param nodeHash Returns the hash of a complete node.
+   */
   static at(leafCount: bigint, nodeHash: (level: number, position: bigint) => Uint8Array): MerkleFrontier {
     const frontier = new MerkleFrontier();
     frontier.#leafCount = leafCount;
@@ -38,7 +42,7 @@ export class MerkleFrontier {
     return this.#leafCount;
   }
 
-  /** Adds a leaf (32 bytes). @returns the nodes that will not change any more: the leaf, and those that it completes */
+  /** Adds a 32-byte leaf. Returns the nodes that are now final: the leaf and any nodes it completes. */
   push(leafHash: Uint8Array): MerkleNode[] {
     const full: MerkleNode[] = [{ level: 0, position: this.#leafCount, hash: leafHash }];
     let hash = leafHash;
@@ -53,7 +57,7 @@ export class MerkleFrontier {
     return full;
   }
 
-  /** The nodes, from the leaves up to the root, that more leaves will change. */
+  /** Returns the nodes that further leaves will change, from the bottom up to the root. */
   growingNodes(): MerkleNode[] {
     const nodes: MerkleNode[] = [];
     let hash: Uint8Array | undefined;

@@ -17,7 +17,7 @@ function treeOf(count: number): MerkleTree {
   return tree;
 }
 
-/** 03 section 2.7, word for word: the definition that the incremental tree must agree with. */
+/** A literal implementation of 03 section 2.7, which the incremental tree must match. */
 function nodeHash(lo: number, hi: number, count: number): Uint8Array {
   if (lo >= count) return MEMBERSHIP_NIL_HASH;
   if (lo === hi) return leaf(lo);
@@ -26,7 +26,7 @@ function nodeHash(lo: number, hi: number, count: number): Uint8Array {
 }
 
 describe("Merkle tree", () => {
-  test("agrees with its recursive definition, and every proof and derived proof with it", () => {
+  test("matches its recursive definition, as do all proofs and derived proofs", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 300 }), fc.nat(), (count, pick) => {
         const tree = treeOf(count);
@@ -45,7 +45,7 @@ describe("Merkle tree", () => {
     );
   });
 
-  test("made at once is the tree made leaf by leaf, and goes on as it", () => {
+  test("is the same whether built in bulk or leaf by leaf, and grows identically", () => {
     for (let count = 0; count <= 33; count++) {
       const whole = MerkleTree.of(Array.from({ length: count }, (_, i) => leaf(i)));
       const grown = treeOf(count);
@@ -57,7 +57,7 @@ describe("Merkle tree", () => {
     }
   });
 
-  test("grows by any number of leaves at a time into the same nodes, and so does its frontier", () => {
+  test("has the same nodes and frontier for any batch size", () => {
     fc.assert(
       fc.property(fc.array(fc.nat({ max: 40 }), { maxLength: 8 }), fc.nat({ max: 8 }), (parts, restart) => {
         const stored = new Map<string, Uint8Array>();
@@ -112,14 +112,14 @@ describe("Merkle tree", () => {
     expect(treeOf(6).proof(5n).elements[2]!.hash).toEqual(MEMBERSHIP_NIL_HASH);
   });
 
-  test("of nothing has the nil hash and no root element", () => {
+  test("has the nil hash and no root element when empty", () => {
     const tree = new MerkleTree();
     expect(tree.rootHash()).toEqual(MEMBERSHIP_NIL_HASH);
     expect(() => tree.rootElement()).toThrow(expect.objectContaining({ code: "NoOutputs" }));
     expect(() => tree.proof(0n)).toThrow(expect.objectContaining({ code: "TxOutIndexOutOfBounds" }));
   });
 
-  test("fails several proofs as a whole", () => {
+  test("fails a batch of proofs if any index is out of bounds", () => {
     expect(() => treeOf(3).proofs([0n, 3n])).toThrow(
       expect.objectContaining({ code: "TxOutIndexOutOfBounds" }),
     );

@@ -7,29 +7,29 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { LedgerError } from "./error.ts";
 
-/** Where a tree's nodes are kept: hashes of 32 bytes by level (0 for leaves) and position within the level. */
+/** The storage for a tree's 32-byte node hashes, addressed by level (0 for leaves) and position within the level. */
 export interface MerkleNodes {
-  /** The hash of a node that has at least one leaf under it. */
+  /** Returns the hash of a node that has at least one leaf under it. */
   get(level: number, position: bigint): Uint8Array;
   set(level: number, position: bigint, hash: Uint8Array): void;
 }
 
-/** Levels above the leaves in a tree of `leafCount` leaves: log2 of the next power of two. */
+/** Returns the number of levels above the leaves: log2 of `leafCount` rounded up to a power of two. */
 export function treeHeight(leafCount: bigint): number {
   return leafCount <= 1n ? 0 : (leafCount - 1n).toString(2).length;
 }
 
 /**
- * Adds leaves (32 bytes each) from index `leafCount` on and writes all nodes above them, each once (03 section 2.7). A subtree
- * without a leaf is the single nil hash, whatever its size.
+ * Appends 32-byte leaves at index `leafCount` and writes each affected node once (03 section 2.7). An empty subtree of
+ * any size has the nil hash.
  *
- * @throws LedgerError `CapacityExceeded` (area `merkle`) beyond 2^63 leaves.
+ * @throws LedgerError (area `merkle`) `CapacityExceeded` beyond 2^63 leaves.
  */
 export function pushLeaves(nodes: MerkleNodes, leafCount: bigint, leafHashes: readonly Uint8Array[]): void {
   const count = leafCount + BigInt(leafHashes.length);
   if (count > 1n << 63n) throw new LedgerError("merkle", "CapacityExceeded", "the tree is full");
   if (count === leafCount) return;
-  /** Those of one level that change, from position `first` on: all up to the end. */
+  /** The changed hashes on the current level, from position `first` to the end. */
   let changed = leafHashes;
   let first = leafCount;
   for (const [i, hash] of changed.entries()) nodes.set(0, first + BigInt(i), hash);
@@ -43,7 +43,7 @@ export function pushLeaves(nodes: MerkleNodes, leafCount: bigint, leafHashes: re
   }
 }
 
-/** Adds one leaf (32 bytes). Throws as `pushLeaves`. */
+/** Appends one 32-byte leaf. Throws the same errors as `pushLeaves`. */
 export function pushLeaf(nodes: MerkleNodes, leafCount: bigint, leafHash: Uint8Array): void {
   pushLeaves(nodes, leafCount, [leafHash]);
 }
@@ -60,9 +60,9 @@ function element(
 }
 
 /**
- * The proof for one leaf: itself, then the sibling on each level upwards (03 section 2.7.1).
+ * Returns the membership proof for a leaf: the leaf itself, then its sibling on each level going up (03 section 2.7.1).
  *
- * @throws LedgerError `TxOutIndexOutOfBounds` (area `merkle`).
+ * @throws LedgerError (area `merkle`) `TxOutIndexOutOfBounds`.
  */
 export function proofOfMembership(
   nodes: MerkleNodes,
@@ -82,9 +82,9 @@ export function proofOfMembership(
 }
 
 /**
- * The root over all leaves.
+ * Returns the root element over all leaves.
  *
- * @throws LedgerError `NoOutputs` (area `merkle`) for an empty tree.
+ * @throws LedgerError (area `merkle`) `NoOutputs` if the tree is empty.
  */
 export function rootElementOf(nodes: MerkleNodes, leafCount: bigint): TxOutMembershipElement {
   if (leafCount === 0n)
@@ -92,7 +92,7 @@ export function rootElementOf(nodes: MerkleNodes, leafCount: bigint): TxOutMembe
   return element(nodes, leafCount, treeHeight(leafCount), 0n);
 }
 
-/** Growing array of 32-byte hashes in one buffer. */
+/** A growable array of 32-byte hashes in one buffer. */
 class HashLevel {
   #bytes = new Uint8Array(16 * MEMBERSHIP_HASH_LENGTH);
 
@@ -112,7 +112,7 @@ class HashLevel {
   }
 }
 
-/** The tree of TxOuts in memory: a flat buffer of hashes a level. */
+/** An in-memory TxOut Merkle tree, with one flat buffer of hashes per level. */
 export class MerkleTree {
   readonly #levels: HashLevel[] = [];
   #leafCount = 0n;
@@ -125,7 +125,9 @@ export class MerkleTree {
     },
   };
 
-  /** The tree over these leaf hashes (32 bytes each), level by level: a hash a node instead of a path a leaf. */
+  /**
+   * Builds a tree from 32-byte leaf hashes, level by level. This costs one hash per node instead of one path per leaf.
+   */
   static of(leafHashes: Iterable<Uint8Array>): MerkleTree {
     const tree = new MerkleTree();
     const nodes = tree.#nodes;
@@ -148,14 +150,18 @@ export class MerkleTree {
     return this.#leafCount;
   }
 
-  /** Adds a leaf: a TxOut's Merkle leaf hash (32 bytes). */
+  /** Appends a TxOut's 32-byte Merkle leaf hash. */
   push(leafHash: Uint8Array): void {
-    if (leafHash.length !== MEMBERSHIP_HASH_LENGTH) throw new RangeError("a leaf hash has 32 bytes");
+    if (leafHash.length !== MEMBERSHIP_HASH_LENGTH) throw new RangeError("a leaf hash must be 32 bytes long");
     pushLeaf(this.#nodes, this.#leafCount, leafHash);
     this.#leafCount += 1n;
   }
 
-  /** The hash (32 bytes) of a node that has a leaf under it; level 0 has the leaves. @throws RangeError for another. */
+  /**
+   * Returns the 32-byte hash of a node. Level 0 contains the leaves.
+   *
+   * @throws RangeError if the node has no leaf under it.
+   */
   node(level: number, position: bigint): Uint8Array {
     if (level < 0 || level > treeHeight(this.#leafCount) || position << BigInt(level) >= this.#leafCount) {
       throw new RangeError(`the tree has no leaf under node ${position} of level ${level}`);
@@ -168,7 +174,7 @@ export class MerkleTree {
     return rootElementOf(this.#nodes, this.#leafCount);
   }
 
-  /** The root hash, nil for the empty tree; 32 bytes. */
+  /** Returns the 32-byte root hash, or the nil hash if the tree is empty. */
   rootHash(): Uint8Array {
     return this.#leafCount === 0n ? MEMBERSHIP_NIL_HASH : this.rootElement().hash;
   }
@@ -178,7 +184,7 @@ export class MerkleTree {
     return proofOfMembership(this.#nodes, this.#leafCount, index);
   }
 
-  /** Proofs of one state of the tree, in the order asked; fails as a whole when an index is out of bounds. */
+  /** Returns proofs for a single tree state, in request order. Throws if any index is out of bounds. */
   proofs(indices: readonly bigint[]): TxOutMembershipProof[] {
     return indices.map((index) => this.proof(index));
   }

@@ -22,7 +22,7 @@ describe("metadata signers", () => {
   test.each([
     ["hex in TOML", "signers.toml", `[[node]]\npub_key = "${hex}"\nfirst_block_index = 0\n`],
     ["PEM in TOML", "signers.toml", `[[node]]\npub_key = """${pem}"""\nfirst_block_index = 0\n`],
-    ["a file named in capitals", "SIGNERS.TOML", `[[node]]\r\npub_key = "${hex}"\r\nfirst_block_index = 0`],
+    ["an uppercase file name", "SIGNERS.TOML", `[[node]]\r\npub_key = "${hex}"\r\nfirst_block_index = 0`],
     [
       "hex in JSON under older names",
       "s.json",
@@ -39,7 +39,7 @@ describe("metadata signers", () => {
     expect(outcome(signers, third)).toBe("UnknownPubKey");
   });
 
-  test("keeps to the ranges of a key, both ends included", () => {
+  test("enforces a key's block ranges, inclusive at both ends", () => {
     const node = [
       { pub_key: hex, first_block_index: 5, last_block_index: 6 },
       { pub_key: hex, first_block_index: 9 },
@@ -56,7 +56,7 @@ describe("metadata signers", () => {
     ]);
   });
 
-  test("refuses what was changed after signing", () => {
+  test("rejects metadata changed after signing", () => {
     const signers = parseMetadataSigners(
       "s.json",
       JSON.stringify({ node: [{ pub_key: hex, first_block_index: 0 }] }),
@@ -77,13 +77,13 @@ describe("metadata signers", () => {
       "InvalidConfig",
     ],
     [
-      "a key that is none",
+      "an invalid key",
       "s.json",
       JSON.stringify({ node: [{ pub_key: "key", first_block_index: 0 }] }),
       "InvalidPubKeyValue",
     ],
     [
-      "hex that is no key",
+      "hex that is not a key",
       "s.json",
       JSON.stringify({ node: [{ pub_key: "02".repeat(32), first_block_index: 0 }] }),
       "InvalidPubKeyValue",
@@ -94,7 +94,7 @@ describe("metadata signers", () => {
       JSON.stringify({ node: [{ pub_key: pem.replaceAll("PUBLIC", "PRIVATE"), first_block_index: 0 }] }),
       "InvalidPemTag",
     ],
-  ])("refuses %s", (_, name, text, code) => {
+  ])("rejects %s", (_, name, text, code) => {
     expect(() => parseMetadataSigners(name, text)).toThrow(expect.objectContaining({ code }));
   });
 });

@@ -17,7 +17,7 @@ import {
 import { type BlockMetadata, isBlockMetadataSignatureValid } from "./block-metadata.ts";
 import { LedgerError, type LedgerErrorCodes } from "./error.ts";
 
-/** Blocks `first` to `last`, both included; no `last` is no end. */
+/** An inclusive range of blocks. It is unbounded if `last` is undefined. */
 export interface BlockIndexRange {
   readonly first: bigint;
   readonly last: bigint | undefined;
@@ -31,7 +31,7 @@ function refuse(
   return new LedgerError("metadataSigners", code, text, { cause });
 }
 
-/** Which keys may sign metadata of which blocks (MCIP 43, 03 section 2.6.1). */
+/** The keys that may sign block metadata, each with its block ranges (MCIP 43, 03 section 2.6.1). */
 export class MetadataSigners {
   readonly #ranges = new Map<string, BlockIndexRange[]>();
 
@@ -44,9 +44,10 @@ export class MetadataSigners {
   }
 
   /**
-   * Checks metadata of a block; returns where it holds. The attestation evidence is not examined.
+   * Validates a block's metadata, without verifying the attestation evidence.
    *
-   * @throws LedgerError area `metadataSigners`: `UnknownPubKey`, `InvalidPubKey` (a key of other blocks), `Signature`.
+   * @throws LedgerError (area `metadataSigners`) `UnknownPubKey`, `InvalidPubKey` if the key is configured only for
+   * other blocks, or `Signature`.
    */
   validate(metadata: BlockMetadata, blockIndex: bigint): void {
     const ranges = this.#ranges.get(bytesToHex(metadata.nodeKey));
@@ -58,19 +59,19 @@ export class MetadataSigners {
       throw refuse("InvalidPubKey", `the key is not configured for block ${blockIndex}`);
     }
     if (!isBlockMetadataSignatureValid(metadata))
-      throw refuse("Signature", "the signature of the metadata does not hold");
+      throw refuse("Signature", "the metadata signature is invalid");
   }
 }
 
-/** Reads a text file that a configuration names, or gives undefined where there is none. */
+/** Reads a text file referenced by a configuration. Returns undefined if it does not exist. */
 export type ReadTextFile = (path: string) => string | undefined;
 
-/** What a configuration says of one key. */
+/** The configuration entry for one key. */
 interface SignerEntry extends BlockIndexRange {
   readonly publicKey: Uint8Array;
 }
 
-/** Why a text is no key: the cause of its refusal. */
+/** The reason that a string is not a valid key. It is used as the cause of the configuration error. */
 class KeyRefusal extends Error {
   readonly code: "InvalidPemTag" | "InvalidPubKeyValue";
 
@@ -81,11 +82,11 @@ class KeyRefusal extends Error {
 }
 
 /**
- * Reads `metadata-signers.toml` or `.json`: the extension of `fileName` decides.
+ * Parses `metadata-signers.toml` or `.json`. The extension of `fileName` determines the format.
  *
- * @param readFile finds PEM files by the path written in the configuration, relative to its folder.
- * @throws LedgerError area `metadataSigners`, naming the place: `UnrecognizedExtension`, `InvalidConfig`,
- * `InvalidPubKeyValue`, `InvalidPemTag`.
+ * @param readFile Reads PEM files by the path in the configuration, which is relative to its directory.
+ * @throws LedgerError (area `metadataSigners`) `UnrecognizedExtension`, `InvalidConfig`, `InvalidPubKeyValue` or
+ * `InvalidPemTag`, with the location of the problem.
  */
 export function parseMetadataSigners(
   fileName: string,
@@ -95,7 +96,7 @@ export function parseMetadataSigners(
 ): MetadataSigners {
   const extension = /\.([^./\\]+)$/.exec(fileName)?.[1]?.toLowerCase();
   if (extension !== "toml" && extension !== "json") {
-    throw refuse("UnrecognizedExtension", `${fileName} ends neither in .toml nor in .json`);
+    throw refuse("UnrecognizedExtension", `${fileName} must end in .toml or .json`);
   }
   const read = extension === "toml" ? readToml : readJson;
   const signers = new MetadataSigners();
@@ -110,7 +111,7 @@ export function parseMetadataSigners(
   return signers;
 }
 
-/** Older files call the list and the keys in it by other names. */
+/** Returns the file's schema, which also accepts the older names of the list and its keys. */
 function signersShape(readFile: ReadTextFile): Shape<readonly SignerEntry[]> {
   const key = optional(keyShape(readFile));
   const entry: Shape<SignerEntry> = mapped(
@@ -145,7 +146,7 @@ function either<T>(value: T | undefined, older: T | undefined, name: string): T 
   return found;
 }
 
-/** A value names a PEM file, or is PEM, or is hex: tried in this order. */
+/** Returns the schema of a key, which is tried as a PEM file path, then as PEM text, then as hex. */
 function keyShape(readFile: ReadTextFile): Shape<Uint8Array> {
   return mapped(
     text,
@@ -159,7 +160,7 @@ function keyShape(readFile: ReadTextFile): Shape<Uint8Array> {
         checkEd25519PublicKey(key);
         return key;
       } catch (cause) {
-        const reason = "is no PEM file, no PEM text and no Ed25519 key of 64 hex digits";
+        const reason = "is not a PEM file, PEM text or an Ed25519 key of 64 hex digits";
         throw refuseValue(reason, new KeyRefusal("InvalidPubKeyValue", cause));
       }
     },
@@ -170,11 +171,11 @@ function keyShape(readFile: ReadTextFile): Shape<Uint8Array> {
 function keyOfPem(pem: string): Uint8Array {
   const label = /-----BEGIN ([^-]+)-----/.exec(pem)?.[1];
   if (label !== undefined && label !== "PUBLIC KEY") {
-    throw refuseValue(`is a PEM of ${label}, not of a PUBLIC KEY`, new KeyRefusal("InvalidPemTag"));
+    throw refuseValue(`has the PEM label ${label}, expected PUBLIC KEY`, new KeyRefusal("InvalidPemTag"));
   }
   try {
     return decodeEd25519PublicDer(decodePem("PUBLIC KEY", pem));
   } catch (cause) {
-    throw refuseValue("is no PEM of an Ed25519 public key", new KeyRefusal("InvalidPubKeyValue", cause));
+    throw refuseValue("is not a PEM-encoded Ed25519 public key", new KeyRefusal("InvalidPubKeyValue", cause));
   }
 }

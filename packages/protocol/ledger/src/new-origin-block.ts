@@ -3,19 +3,20 @@ import { blockVersion, createTxOut, fakeFogHint, TOTAL_MOB, UNITS_PER_MOB } from
 import { makeOriginBlock } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
 
-/** Fewer would be too few for the rings of payments, and each worth more than an amount can be. */
+/** With fewer outputs, rings could not be filled and each value would exceed the maximum amount. */
 const MIN_OUTPUTS = 16;
 
 /**
- * The first block of a new network: all MOB there are, spread evenly over the outputs of all recipients.
+ * Creates the origin block of a new network, dividing the total MOB supply evenly among the recipients' outputs.
  *
- * @param outputsPerRecipient an account can make as many payments side by side.
- * @throws RangeError for fewer than 16 outputs
+ * @param outputsPerRecipient The number of outputs per account, which is also how many payments it can make
+ * concurrently.
+ * @throws RangeError if there would be fewer than 16 outputs.
  */
 export function newOriginBlock(recipients: readonly PublicAddress[], outputsPerRecipient: number): BlockData {
   const count = recipients.length * outputsPerRecipient;
   if (count < MIN_OUTPUTS) {
-    throw new RangeError(`an origin block has at least ${MIN_OUTPUTS} outputs, not ${count}`);
+    throw new RangeError(`an origin block needs at least ${MIN_OUTPUTS} outputs, got ${count}`);
   }
   const amount = { value: (TOTAL_MOB * UNITS_PER_MOB) / BigInt(count), tokenId: 0n };
   const outputs = recipients.flatMap((recipient) =>

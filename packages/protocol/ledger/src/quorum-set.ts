@@ -3,13 +3,13 @@ import * as scp from "@mobilecoin-ts/scp";
 import { type Codec, mapped, type NodeId } from "@mobilecoin-ts/wire";
 
 /**
- * The quorum set of `@mobilecoin-ts/scp` as block metadata and validator sets spell it: `innerSet` for `set`, undefined
- * for a member without a value. Its hash, encoding and rules are those of that package.
+ * A `@mobilecoin-ts/scp` quorum set in the form used by block metadata and validator sets: `innerSet` replaces `set`,
+ * and an empty member is undefined. That package defines its hash, encoding and rules.
  */
 export interface QuorumSet {
-  /** u32 */
+  /** The number of members that must agree, as a u32. */
   readonly threshold: number;
-  /** In stored order; undefined stands for a member without a value. */
+  /** The members in stored order. A member without a value is undefined. */
   readonly members: readonly (QuorumSetMember | undefined)[];
 }
 
@@ -17,10 +17,10 @@ export type QuorumSetMember =
   | { readonly kind: "node"; readonly node: QuorumNode }
   | { readonly kind: "innerSet"; readonly innerSet: QuorumSet };
 
-/** A node as quorum sets name it. Nodes are the same when their keys are. */
+/** A node in a quorum set. Two nodes are equal if their keys are equal. */
 export type QuorumNode = NodeId;
 
-/** A node's quorum set as it records it in block metadata. */
+/** Converts an SCP quorum set to the form recorded in block metadata. */
 export function quorumSetToMetadata({ threshold, members }: scp.QuorumSet): QuorumSet {
   return {
     threshold,
@@ -33,7 +33,7 @@ export function quorumSetToMetadata({ threshold, members }: scp.QuorumSet): Quor
   };
 }
 
-/** The quorum set that block metadata records, for the functions of `@mobilecoin-ts/scp`. */
+/** Converts a quorum set from block metadata to the form that `@mobilecoin-ts/scp` uses. */
 export function quorumSetFromMetadata({ threshold, members }: QuorumSet): scp.QuorumSet {
   return {
     threshold,
@@ -51,14 +51,16 @@ export const quorumSetDigestible: Digestible<QuorumSet> = d.from(
   scp.quorumSetDigestible,
 );
 
-/** Decoding bounds the nesting by the limit on depth. */
+/** The quorum set codec. The decoder's depth limit bounds nesting. */
 export const quorumSetCodec: Codec<QuorumSet> = mapped(
   scp.quorumSetCodec,
   quorumSetToMetadata,
   quorumSetFromMetadata,
 );
 
-/** Whether no threshold within exceeds its number of members; an empty set of threshold 0 is valid. */
+/**
+ * Returns whether every threshold, at any depth, is at most its member count. An empty set with threshold 0 is valid.
+ */
 export function isQuorumSetValid(set: QuorumSet): boolean {
   return scp.isValidQuorumSet(quorumSetFromMetadata(set));
 }

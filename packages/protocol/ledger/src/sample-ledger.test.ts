@@ -49,13 +49,13 @@ function referenceOrigin() {
 }
 
 describe("sample ledgers", () => {
-  test("give the reference's origin block", () => {
+  test("reproduce the reference's origin block", () => {
     const { block } = referenceOrigin();
     expect(bytesToHex(block.contentsHash)).toBe(ORIGIN_CONTENTS);
     expect(bytesToHex(block.id)).toBe(ORIGIN_ID);
   });
 
-  test.each([0, 1] as const)("give the reference's later blocks at version %i", (version) => {
+  test.each([0, 1] as const)("reproduce the reference's later blocks at version %i", (version) => {
     const blocks = [
       ...sampleBlocks({
         blockVersion: blockVersion(version),
@@ -71,7 +71,7 @@ describe("sample ledgers", () => {
     expect(blocks.map(({ block }) => bytesToHex(block.contentsHash))).toEqual([...LATER_CONTENTS[version]]);
   });
 
-  test("are the same for the same seed, valid, and belong to the recipients", async () => {
+  test("are deterministic, valid and owned by the recipients", async () => {
     const [alice, bob] = accounts(2) as [AccountKey, AccountKey];
     const recipients = [alice.defaultSubaddress, bob.defaultSubaddress];
     const options = { recipients, outputsPerRecipient: 2, blockCount: 2, maxTokenId: 1 };
@@ -105,7 +105,7 @@ describe("sample ledgers", () => {
     expect(() => sampleLedger({ recipients, outputsPerRecipient: 15 })).toThrow(RangeError);
   });
 
-  test("name the reference's test nodes", () => {
+  test("use the reference's test nodes", () => {
     expect(testQuorumNode(2)).toEqual({
       responderId: "node2.test.com:8443",
       publicKey: expect.toSatisfy(

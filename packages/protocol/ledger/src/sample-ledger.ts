@@ -17,29 +17,29 @@ import { type BlockMetadata, signBlockMetadata } from "./block-metadata.ts";
 import { signBlock } from "./block-signature.ts";
 import type { QuorumNode } from "./quorum-set.ts";
 
-/** Seed of sample ledgers where none is given: 32 times 33. */
+/** The default seed for sample ledgers: 32 bytes with the value 33. */
 export const DEFAULT_SAMPLE_LEDGER_SEED: Uint8Array = new Uint8Array(32).fill(33);
 
-/** A sample ledger has at least as many outputs, so that rings can be made. */
+/** The minimum number of outputs in a sample ledger, so that rings can be filled. */
 const MIN_SAMPLE_OUTPUTS = 16n;
 
 export interface SampleBlocksOptions {
-  /** Of outputs, and of blocks after the origin block. */
+  /** The version of the outputs, and of all blocks after the origin block. */
   readonly blockVersion: BlockVersion;
   readonly blockCount: number;
   readonly recipients: readonly PublicAddress[];
-  /** Tokens 0 to this, each in turn; more than 1 from block version 3 on. */
+  /** The number of tokens, starting at id 0 and used in rotation. More than one requires block version 3 or later. */
   readonly tokenCount: number;
-  /** Outputs for each recipient, token and block. */
+  /** The number of outputs per recipient, token and block. */
   readonly outputsPerRecipient: number;
-  /** Of every output, in smallest units. */
+  /** The value of every output, in the token's smallest unit. */
   readonly amount: bigint;
   readonly random: Hc128Rng;
-  /** The block they follow; an origin block comes first unless given. */
+  /** The parent of the first generated block. By default, generation starts with an origin block. */
   readonly previous?: Block;
 }
 
-/** Generated blocks with outputs that really belong to the recipients, and with a key image that belongs to nobody. */
+/** Generates blocks whose outputs belong to the recipients. Each block after the origin has one dummy key image. */
 export function* sampleBlocks(options: SampleBlocksOptions): Generator<BlockData> {
   const { random } = options;
   let previous = options.previous;
@@ -80,7 +80,7 @@ function sampleChildBlock(
   return { block: makeChildBlock(previous, blockVersion, contents), contents };
 }
 
-/** The reference's test node with this number; its key comes from its number. */
+/** Returns the reference's test node with this number, from which its key is derived. */
 export function testQuorumNode(number: number): QuorumNode {
   const seed = new Uint8Array(32);
   new DataView(seed.buffer).setUint32(0, number);
@@ -106,7 +106,7 @@ function sampleMetadata(block: Block, random: Hc128Rng): BlockMetadata {
       attestationEvidence: {
         case: "verificationReport",
         value: {
-          // The reference means to fill these with random bytes, but fills an empty buffer.
+          // The reference intends to fill these with random bytes, but fills an empty buffer.
           signature: new Uint8Array(0),
           chain: Array.from({ length: chainLength }, () => new Uint8Array(0)),
           httpBody: "testing",
@@ -118,7 +118,10 @@ function sampleMetadata(block: Block, random: Hc128Rng): BlockMetadata {
   );
 }
 
-/** An integer of `low..high`, both included, by widening multiplication with rejection (03 section 2.10). */
+/**
+ * Returns a uniform integer from `low` to `high` inclusive, using widening multiplication with rejection (03 section
+ * 2.10).
+ */
 function uniformU32(random: Hc128Rng, low: number, high: number): number {
   const range = BigInt(high - low + 1);
   const zone = ((range << BigInt(Math.clz32(Number(range)))) - 1n) & 0xffff_ffffn;
@@ -131,7 +134,7 @@ function uniformU32(random: Hc128Rng, low: number, high: number): number {
 export interface SampleLedgerOptions {
   /** Default subaddresses, in the order of their key files. */
   readonly recipients: readonly PublicAddress[];
-  /** Outputs for each recipient, token and block. */
+  /** The number of outputs per recipient, token and block. */
   readonly outputsPerRecipient?: number;
   readonly blockCount?: number;
   /** 32 bytes. */
@@ -140,10 +143,10 @@ export interface SampleLedgerOptions {
 }
 
 /**
- * The blocks of a sample ledger, the same as the reference's tool makes from the same addresses and seed (03 section
- * 2.10): all MOB there are, spread evenly.
+ * Generates the same sample ledger as the reference's tool does for the same addresses and seed (03 section 2.10). The
+ * total MOB supply is divided evenly.
  *
- * @throws RangeError for fewer than 16 outputs.
+ * @throws RangeError if there would be fewer than 16 outputs.
  */
 export function sampleLedger(options: SampleLedgerOptions): Generator<BlockData> {
   const { recipients, outputsPerRecipient = 100, blockCount = 1, maxTokenId = 0 } = options;
@@ -151,7 +154,7 @@ export function sampleLedger(options: SampleLedgerOptions): Generator<BlockData>
   const total =
     BigInt(recipients.length) * BigInt(outputsPerRecipient) * BigInt(blockCount) * BigInt(tokenCount);
   if (total < MIN_SAMPLE_OUTPUTS) {
-    throw new RangeError(`a sample ledger has at least ${MIN_SAMPLE_OUTPUTS} outputs, not ${total}`);
+    throw new RangeError(`a sample ledger needs at least ${MIN_SAMPLE_OUTPUTS} outputs, got ${total}`);
   }
   return sampleBlocks({
     blockVersion: blockVersion(maxTokenId === 0 ? 0 : 3),

@@ -10,7 +10,7 @@ import { ChainVerifier, verifyChain } from "./verify-chain.ts";
 const chain = sampleChain({ blockCount: 4 });
 const [origin, second, third] = chain as [BlockData, BlockData, BlockData, BlockData];
 
-/** Gives every block the root element of the outputs before it, as a real network does. */
+/** Sets each block's root element from the preceding outputs, as a real network does. */
 function withRootElements(
   blocks: readonly BlockData[],
   bend: (block: Block) => Block = (block) => block,
@@ -29,7 +29,7 @@ function withRootElements(
 }
 
 describe("chain verification", () => {
-  test("accepts a chain from its origin and counts what it saw", async () => {
+  test("accepts a chain from its origin and reports counts", async () => {
     const seen: bigint[] = [];
     const summary = await verifyChain(withRootElements(chain), {
       onProgress: ({ lastBlockIndex }) => seen.push(lastBlockIndex!),
@@ -45,7 +45,7 @@ describe("chain verification", () => {
     expect(seen).toEqual([0n, 1n, 2n, 3n]);
   });
 
-  test("accepts root elements that say nothing, as sample ledgers have", async () => {
+  test("accepts the placeholder root elements of sample ledgers", async () => {
     expect((await verifyChain(chain)).rootElements).toBe(0);
   });
 
@@ -63,7 +63,7 @@ describe("chain verification", () => {
     ["other contents", [origin, { ...second, contents: third.contents }], "ContentsHash", 1n],
     ["a wrong id", [origin, { ...second, block: { ...second.block, id: third.block.id } }], "BlockID", 1n],
     [
-      "a count that does not add up",
+      "a wrong cumulative output count",
       [origin, rebuilt(second, { cumulativeTxOutCount: 5n })],
       "CumulativeTxOutCount",
       1n,
@@ -84,18 +84,18 @@ describe("chain verification", () => {
       2n,
     ],
     [
-      "an output twice",
+      "a duplicate output",
       [origin, { ...rebuilt(second, {}, { outputs: origin.contents.outputs }), signature: undefined }],
       "DuplicateOutputPublicKey",
       1n,
     ],
-    ["another's signature", [origin, { ...second, signature: third.signature }], "BlockSignature", 1n],
-    ["another's metadata", [origin, { ...second, metadata: third.metadata }], "BlockMetadata", 1n],
-  ])("names the block with %s", async (_, blocks, code, index) => {
+    ["another block's signature", [origin, { ...second, signature: third.signature }], "BlockSignature", 1n],
+    ["another block's metadata", [origin, { ...second, metadata: third.metadata }], "BlockMetadata", 1n],
+  ])("identifies the block with %s", async (_, blocks, code, index) => {
     await expect(verifyChain(blocks)).rejects.toMatchObject({ area: "chain", code, data: { index } });
   });
 
-  test("names the block with a wrong root element", async () => {
+  test("identifies the block with a wrong root element", async () => {
     const bent = withRootElements(chain, (block) =>
       block.index === 2n
         ? makeBlock(
@@ -107,7 +107,7 @@ describe("chain verification", () => {
     await expect(verifyChain(bent)).rejects.toMatchObject({ code: "RootElement", data: { index: 2n } });
   });
 
-  test("refuses a version that goes back", async () => {
+  test("rejects a decreasing block version", async () => {
     const up = { ...rebuilt(second, { version: 1 }), signature: undefined, metadata: undefined };
     const down = { ...rebuilt(third, { parentId: up.block.id }), signature: undefined, metadata: undefined };
     await expect(verifyChain([origin, up, down])).rejects.toMatchObject({
@@ -116,7 +116,7 @@ describe("chain verification", () => {
     });
   });
 
-  test("stops when told", async () => {
+  test("stops when aborted", async () => {
     const controller = new AbortController();
     const stopped = verifyChain(chain, {
       signal: controller.signal,
@@ -125,7 +125,7 @@ describe("chain verification", () => {
     await expect(stopped).rejects.toThrow("enough");
   });
 
-  test("keeps what it verified before a bad block", () => {
+  test("keeps its progress up to an invalid block", () => {
     const verifier = new ChainVerifier();
     verifier.add(origin);
     expect(() => verifier.add(third)).toThrow();

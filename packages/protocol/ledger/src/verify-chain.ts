@@ -20,11 +20,14 @@ export interface VerifyChainOptions {
   readonly signal?: AbortSignal;
   /** Called after each block. */
   readonly onProgress?: (summary: ChainSummary) => void;
-  /** Unless given, key images and output keys are remembered: some 100 bytes each. */
+  /**
+   * The history for duplicate checks. By default, key images and output keys are kept in memory, at about 100 bytes
+   * each.
+   */
   readonly history?: ChainHistory;
 }
 
-/** What was verified so far. */
+/** A summary of the blocks verified so far. */
 export interface ChainSummary {
   readonly firstBlockIndex: BlockIndex | undefined;
   readonly lastBlockIndex: BlockIndex | undefined;
@@ -33,61 +36,72 @@ export interface ChainSummary {
   readonly blocks: number;
   readonly txOuts: number;
   readonly keyImages: number;
-  /** Block signatures that hold; blocks may come without one. */
+  /** The number of valid block signatures. Blocks may be unsigned. */
   readonly signatures: number;
-  /** Metadata whose signatures hold. */
+  /** The number of metadata entries with valid signatures. */
   readonly metadata: number;
-  /** Blocks whose root element was compared with the recomputed tree; only possible in a chain from its origin. */
+  /**
+   * The number of blocks whose root element was checked against the recomputed tree. This requires starting at the
+   * origin.
+   */
   readonly rootElements: number;
 }
 
-/** Where a verifier learns what the blocks before one did. */
+/** The verifier's source of information about earlier blocks. */
 export interface ChainHistory {
-  /** Whether one of them spent this key image (32 bytes). */
+  /** Returns whether an earlier block spent this 32-byte key image. */
   isSpentBefore(keyImage: Uint8Array, block: Block): boolean;
-  /** Whether one of them has an output with this public key (32 bytes). */
+  /** Returns whether an earlier block has an output with this 32-byte public key. */
   isOutputBefore(publicKey: Uint8Array, block: Block): boolean;
-  /** Of a history that says no to both and looks afterwards: the first of all it was asked about that it should have said yes to. */
+  /**
+   * Returns the first duplicate among all queried values. Implement it if the other two methods always return false and
+   * defer their checks.
+   */
   firstRepetition?(): Promise<Repetition | undefined>;
 }
 
-/** A block that has what one before it has. */
+/** A block that repeats a key image or output public key from an earlier block. */
 export interface Repetition {
   readonly code: keyof typeof REPETITIONS;
   readonly index: BlockIndex;
 }
 
 const REPETITIONS = {
-  KeyImageAlreadySpent: "it spends an output again",
-  DuplicateOutputPublicKey: "an output's public key stands in the chain already",
+  KeyImageAlreadySpent: "it spends an output that is already spent",
+  DuplicateOutputPublicKey: "an output's public key is already in the chain",
 } as const;
 
-/** What a verifier asks of a Merkle tree. */
+/** The Merkle tree operations that a verifier needs. */
 interface OutputTree {
   readonly leafCount: bigint;
   /** Adds a leaf, 32 bytes. */
   push(leafHash: Uint8Array): void;
-  /** Is asked only where there are leaves. */
+  /** Returns the root element. It is called only if the tree has leaves. */
   rootElement(): TxOutMembershipElement;
 }
 
 export interface ChainVerifierOptions {
-  /** The block before the first, where that is known to be good. */
+  /** The trusted parent of the first block, if there is one. */
   readonly parent?: Block;
-  /** The tree over all outputs before the first block. Unless given, it is kept whole from an origin block on. */
+  /**
+   * The tree of all outputs before the first block. By default, a full tree is built if the chain starts at the origin.
+   */
   readonly tree?: OutputTree;
-  /** Unless given, key images and output keys are remembered: some 100 bytes each. */
+  /**
+   * The history for duplicate checks. By default, key images and output keys are kept in memory, at about 100 bytes
+   * each.
+   */
   readonly history?: ChainHistory;
 }
 
 /**
- * Verifies a chain of blocks as it streams by, from whatever block it begins with: ids, parents, indices, versions,
- * contents, counts, double spends and repeated outputs within it, signatures where there are any. In a chain from the
- * origin the Merkle tree is built along, and every root element that says something is compared with it (the origin
- * block's, and those of generated sample ledgers, say nothing).
+ * Verifies a stream of blocks starting at any index. It checks ids, parents, indices, versions, contents, counts, any
+ * signatures, and double spends and duplicate outputs within the stream. If the chain starts at the origin, it also
+ * builds the Merkle tree and checks each root element, except the placeholders in the origin block and in sample
+ * ledgers.
  *
- * Signatures and metadata enter no hash of a block and are lacking in some archives: blocks of version 3, too, may come
- * without. `summary` counts those that were there; it is appending that requires metadata (03 section 2.9.1).
+ * Signatures and metadata are not covered by any block hash, and some archives omit them, even for version 3 blocks.
+ * `summary` counts those that were present. Metadata is required only when appending to a store (03 section 2.9.1).
  */
 export class ChainVerifier {
   readonly #history: ChainHistory;
@@ -115,7 +129,10 @@ export class ChainVerifier {
     return this.#summary;
   }
 
-  /** The tree over all outputs so far; undefined where the chain did not begin at its origin, or another tree was given. */
+  /**
+   * The tree of all outputs so far, or undefined if the chain did not start at the origin or a different kind of tree
+   * was supplied.
+   */
   get tree(): Pick<MerkleTree, "leafCount" | "node" | "rootHash"> | undefined {
     return this.#tree instanceof MerkleTree ? this.#tree : undefined;
   }
@@ -123,26 +140,26 @@ export class ChainVerifier {
   /**
    * Verifies the next block.
    *
-   * @param outputHashes what `txOutHash` gives for its outputs, where that is known
-   * @throws LedgerError area `chain`; `data.index` is the index of the bad block.
+   * @param outputHashes The `txOutHash` of each output, if already computed.
+   * @throws LedgerError (area `chain`). `data.index` is the index of the invalid block.
    */
   add(data: BlockData, outputHashes?: readonly Uint8Array[]): void {
     const { block, contents, signature, metadata } = data;
     this.#verifyHeader(block);
     if (compareBytes(block.contentsHash, blockContentsHash(contents)) !== 0) {
-      throw bad("ContentsHash", block, "its contents do not have the hash in its header");
+      throw bad("ContentsHash", block, "its contents do not match the hash in its header");
     }
     if (!isBlockIdValid(block)) throw bad("BlockID", block, "its id is not the hash of its header");
     this.#verifyCount(data);
     this.#verifyUnique(data);
     if (signature !== undefined && !isBlockSignatureValid(block, signature)) {
-      throw bad("BlockSignature", block, "its signature does not hold");
+      throw bad("BlockSignature", block, "its signature is invalid");
     }
     if (
       metadata !== undefined &&
       (compareBytes(metadata.contents.blockId, block.id) !== 0 || !isBlockMetadataSignatureValid(metadata))
     ) {
-      throw bad("BlockMetadata", block, "its metadata is about another block or wrongly signed");
+      throw bad("BlockMetadata", block, "its metadata refers to another block or has an invalid signature");
     }
     const rootCompared = this.#verifyRoot(data, outputHashes);
     const before = this.#summary;
@@ -167,7 +184,7 @@ export class ChainVerifier {
         throw bad("BlockVersion", block, `it has version ${block.version}`);
       }
       if (block.index === 0n && compareBytes(block.parentId, NO_PARENT_ID) !== 0) {
-        throw bad("ParentBlockID", block, "it is the first and yet names a parent");
+        throw bad("ParentBlockID", block, "it is the origin block but has a parent id");
       }
       return;
     }
@@ -175,7 +192,7 @@ export class ChainVerifier {
       throw bad("BlockIndex", block, `it comes after block ${parent.index}`);
     }
     if (compareBytes(block.parentId, parent.id) !== 0) {
-      throw bad("ParentBlockID", block, "it is no child of the block before");
+      throw bad("ParentBlockID", block, "its parent id does not match the previous block");
     }
     if (block.version < parent.version || block.version > MAX_BLOCK_VERSION) {
       throw bad("BlockVersion", block, `it has version ${block.version} after version ${parent.version}`);
@@ -185,7 +202,7 @@ export class ChainVerifier {
   #verifyCount({ block, contents }: BlockData): void {
     const before = block.index === 0n ? 0n : this.#parent?.cumulativeTxOutCount;
     if (before !== undefined && block.cumulativeTxOutCount !== before + BigInt(contents.outputs.length)) {
-      throw bad("CumulativeTxOutCount", block, "its count of outputs does not add up");
+      throw bad("CumulativeTxOutCount", block, "its cumulative output count is wrong");
     }
   }
 
@@ -212,7 +229,7 @@ export class ChainVerifier {
     if (says) {
       const expected = tree.leafCount === 0n ? DEFAULT_ROOT_ELEMENT : tree.rootElement();
       if (compareBytes(encoded, membershipElementCodec.encode(expected)) !== 0) {
-        throw bad("RootElement", block, "its root element is not that of the outputs before it");
+        throw bad("RootElement", block, "its root element does not match the preceding outputs");
       }
     }
     for (const hash of outputHashes ?? contents.outputs.map(txOutHash)) tree.push(merkleLeafOfHash(hash));
@@ -220,7 +237,7 @@ export class ChainVerifier {
   }
 }
 
-/** Remembers the blocks that it is asked about. */
+/** An in-memory history that records every key image and public key it is queried for. */
 class RememberedChain implements ChainHistory {
   readonly #keyImages = new Set<string>();
   readonly #publicKeys = new Set<string>();
@@ -246,7 +263,7 @@ function bad(
   block: Pick<Block, "index">,
   reason: string,
 ): LedgerError<"chain"> {
-  return new LedgerError("chain", code, `block ${block.index} is bad: ${reason}`, {
+  return new LedgerError("chain", code, `block ${block.index} is invalid: ${reason}`, {
     data: { index: block.index },
   });
 }
@@ -256,9 +273,10 @@ function repeated({ code, index }: Repetition): LedgerError<"chain"> {
 }
 
 /**
- * Verifies a stream of blocks; see `ChainVerifier`.
+ * Verifies a stream of blocks and returns a summary. See `ChainVerifier` for the checks.
  *
- * @throws LedgerError area `chain`, naming the first bad block; whatever the stream throws; the signal's reason.
+ * @throws LedgerError (area `chain`) for the first invalid block, any error from the stream, or the signal's abort
+ * reason.
  */
 export async function verifyChain(
   blocks: AsyncIterable<BlockData> | Iterable<BlockData>,
@@ -269,7 +287,7 @@ export async function verifyChain(
   try {
     for await (const data of blocks) {
       signal?.throwIfAborted();
-      // Nobody here asks for nodes of the tree.
+      // Only the root is needed here, so a frontier is enough.
       if (data.block.index === 0n && verifier.summary.blocks === 0)
         verifier = new ChainVerifier({ history, tree: new MerkleFrontier() });
       verifier.add(data);
@@ -279,7 +297,7 @@ export async function verifyChain(
     if (!(error instanceof LedgerError)) throw error;
     fault = error;
   }
-  // It comes before whatever ended the chain.
+  // A deferred duplicate occurred before whatever ended the chain, so report it first.
   const repetition = await history.firstRepetition?.();
   if (repetition !== undefined) throw repeated(repetition);
   if (fault !== undefined) throw fault;

@@ -1,5 +1,5 @@
-// Plays a test runner that gives each test file a process of its own, and tells which network each of two files got that began at
-// the same time.
+// Simulates a test runner with one process per test file. It starts two files concurrently and prints the network each
+// one gets.
 import { spawn } from "node:child_process";
 import { useDevnet } from "../use-devnet.ts";
 
@@ -9,6 +9,6 @@ if (process.argv[2] === "file") {
 } else {
   const [program = ""] = process.argv.slice(1);
   for (let file = 0; file < 2; file++) spawn(process.execPath, [program, "file"], { stdio: "inherit" });
-  // Until it is killed.
+  // Keep running until killed.
   process.stdin.resume();
 }

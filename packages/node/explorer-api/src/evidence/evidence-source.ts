@@ -9,22 +9,25 @@ import {
 import type { Violation, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import type { LedgerReader } from "../index/indexer.ts";
 
-/** Somebody's signatures and metadata of blocks: a node's own ledger, or its archive as a watcher read it. */
+/** A source of block signatures and metadata: a node's ledger, or its archive as read by a watcher. */
 export interface EvidenceSource {
-  /** By which the index knows it. */
+  /** The key that identifies the source in the index. */
   readonly id: string;
-  /** As people may see it: without credentials. */
+  /** The display name, without credentials. */
   readonly name: string;
-  /** The last block that was read; undefined for none. */
+  /** Returns the index of the last block read, or undefined if there is none. */
   lastBlock(): bigint | undefined;
   signature(blockIndex: bigint): BlockSignature | undefined;
   metadata(blockIndex: bigint): BlockMetadata | undefined;
-  /** What the source shows for a block-signing key (32 bytes) apart from metadata. */
+  /** Returns the evidence that the source stores for a 32-byte block-signing key, separately from block metadata. */
   evidence?(signer: Uint8Array): AttestationEvidence | undefined;
   violations?(blockIndex: bigint): readonly Pick<Violation, "kind" | "detail">[];
 }
 
-/** What a ledger keeps beside its blocks. One that follows a network has metadata, and no signatures. */
+/**
+ * Returns a source for the signatures and metadata in a ledger. A ledger synced from a network has metadata but no
+ * signatures.
+ */
 export function ledgerEvidence(name: string, ledger: () => LedgerReader): EvidenceSource {
   return {
     id: name,
@@ -38,7 +41,7 @@ export function ledgerEvidence(name: string, ledger: () => LedgerReader): Eviden
   };
 }
 
-/** Each archive that a watcher reads, as it stands in its database. */
+/** Returns one source for each archive in a watcher's database. */
 export function watcherEvidence(db: WatcherDb): EvidenceSource[] {
   const signatures = readOnce((index) => db.signatures(index));
   const violations = readOnce((index) => db.violationsOf(index));
@@ -53,14 +56,17 @@ export function watcherEvidence(db: WatcherDb): EvidenceSource[] {
   }));
 }
 
-/** Of archives on this machine nobody has to know the way there. */
+/** Returns an archive's display name. For local archives, most of the path is hidden. */
 function shownSource(url: string): string {
   const address = archiveAddress(url);
   if (address.protocol !== "file:") return shownAddress(address);
   return decodePath(address.pathname.split("/").filter(Boolean).slice(-2).join("/"));
 }
 
-/** The database has a block's records of all sources in one place: they are read once for all, within one turn. */
+/**
+ * Caches the last read until the next microtask. The database stores all sources' records for a block together, so one
+ * read serves them all.
+ */
 function readOnce<T>(read: (index: bigint) => T): (index: bigint) => T {
   let last: { readonly index: bigint; readonly value: T } | undefined;
   return (index) => {

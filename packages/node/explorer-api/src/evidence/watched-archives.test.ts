@@ -18,7 +18,7 @@ let db: WatcherDb;
 let explorer: Explorer;
 let served: Served;
 
-/** The explorer has a copy of the ledger without signatures, as those have who follow a network, and a watcher's database. */
+/** The explorer gets a watcher's database and a ledger copy without signatures, like one synced from a network. */
 beforeAll(async () => {
   await using node = LedgerStore.open(join(folder, "node0/ledger"), { create: true });
   const sample = await SampleNode.begin(node);
@@ -45,7 +45,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test("signatures, times and broken rules come from the watcher, by archive", async () => {
+test("signatures, times and violations come from the watcher, per archive", async () => {
   const block = await served.ask<Api.Block>("/blocks/2");
   expect(block).toMatchObject({
     time: "1700000002",
@@ -55,7 +55,7 @@ test("signatures, times and broken rules come from the watcher, by archive", asy
   });
 });
 
-test("who signed is known with the program that did, from the evidence that the watcher keeps", async () => {
+test("reports each signer's enclave from the watcher's stored evidence", async () => {
   await vi.waitFor(async () => {
     const { signers } = await served.ask<Api.Network>("/network");
     expect(signers).toMatchObject([

@@ -15,7 +15,7 @@ export type RequestHandler = (request: IncomingMessage, response: ServerResponse
 export interface ApiHandlerOptions {
   readonly context: ExplorerContext;
   readonly live: LiveBlocks;
-  /** Whether this address will always be about this chain: browsers then keep what is final for ever. */
+  /** Whether this URL will always serve the same chain. If so, browsers may cache final responses indefinitely. */
   readonly isPermanent: boolean;
   readonly maxKeptAnswers: number;
   readonly logger?: Logger;
@@ -53,12 +53,12 @@ export function apiHandler(options: ApiHandlerOptions): RequestHandler {
   });
   const duration = metrics?.histogram({
     name: "explorer_request_duration_seconds",
-    help: "Time to answer a request",
+    help: "Time taken to handle a request",
     labels: ["route"],
   });
   metrics?.gauge({
     name: "explorer_listeners",
-    help: "Who listens to new blocks",
+    help: "Number of clients subscribed to new blocks",
     collect: (gauge) => gauge.set(live.listenerCount),
   });
 

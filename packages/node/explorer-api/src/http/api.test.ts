@@ -54,7 +54,7 @@ afterAll(async () => {
 
 const ask = <T>(path: string) => served.ask<T>(path);
 
-test("every answer is what the document says, no member more", async () => {
+test("every response matches the OpenAPI document, with no extra members", async () => {
   const document = JSON.parse(JSON.stringify(openApiDocument()), (_, value) =>
     value?.type === "object" ? { ...value, additionalProperties: false } : value,
   );
@@ -90,7 +90,7 @@ test("every answer is what the document says, no member more", async () => {
   }
 });
 
-test("a block is told whole, and its archive file verifies", async () => {
+test("returns a complete block, and its archive file verifies", async () => {
   const block = await ask<Api.Block>("/blocks/4");
   expect(block.burns).toMatchObject([
     { amount: { tokenId: "1", value: "20" }, memo: { kind: "burnRedemption", text: "for order 7" } },
@@ -104,13 +104,13 @@ test("a block is told whole, and its archive file verifies", async () => {
   expect(data).toEqual(store.blockData(4n));
 });
 
-test("a mint names the output that it made, also one for the burn address", async () => {
+test("a mint identifies its output, including a mint to the burn address", async () => {
   const { mints, outputs } = await ask<Api.Block>("/blocks/5");
   expect(mints[0]?.outputPublicKey).toBe(outputs[0]?.publicKey);
   expect(outputs[0]?.purpose).toBe("burn");
 });
 
-test("tokens have their supply, and what is left to mint", async () => {
+test("tokens report their supply and remaining mint limit", async () => {
   expect(await ask("/tokens/1")).toMatchObject({
     ...{ symbol: "eUSD", minted: "305", burned: "25", supply: "280", mintCount: "2", burnCount: "2" },
     minting: { sinceBlock: "2", minted: "305", left: "1695", configs: [{ minted: "305", left: "695" }] },
@@ -126,7 +126,7 @@ test("tokens have their supply, and what is left to mint", async () => {
   expect(points.map(({ supply }) => supply)).toEqual(["0", "280", "280"]);
 });
 
-test("a series adds up to the chain, whatever its length", async () => {
+test("a series sums to the chain's totals for any number of points", async () => {
   for (const points of [2, 3, 100]) {
     const { spans } = await ask<Api.ChainSeries>(`/series?points=${points}`);
     expect(spans.length).toBe(Math.min(points, 7));
@@ -143,7 +143,7 @@ describe("search", () => {
       ({ by, blockIndex }) => `${by} ${blockIndex}`,
     );
 
-  test("finds whatever has a name", async () => {
+  test("finds blocks, outputs and key images by any identifier", async () => {
     const { header, outputs, keyImages } = await ask<Api.Block>("/blocks/1");
     expect(await found(header.id)).toEqual(["id 1"]);
     expect(await found(header.contentsHash)).toEqual(["contentsHash 1"]);
@@ -154,7 +154,7 @@ describe("search", () => {
     expect(await found("7")).toEqual([]);
   });
 
-  test("takes what people paste", async () => {
+  test("accepts commonly pasted formats", async () => {
     const { id } = (await ask<Api.Block>("/blocks/3")).header;
     const bytes = Buffer.from(id, "hex");
     const groups = id.match(/.{4}/g)!.join(" ");
@@ -173,7 +173,7 @@ describe("search", () => {
 });
 
 describe("over HTTP", () => {
-  test("final answers may be kept for ever, and others are asked for again", async () => {
+  test("final responses are cacheable forever, and others must be revalidated", async () => {
     const final = await fetch(`${root}/blocks/3`);
     expect(final.headers.get("cache-control")).toContain("immutable");
     const fresh = await fetch(`${root}/status`);
@@ -191,19 +191,19 @@ describe("over HTTP", () => {
     ["/blocks/1/archive?source=nobody", 404, {}],
     [`/search?q=${"a".repeat(257)}`, 400, { parameter: "q" }],
     ["/nothing", 404, {}],
-  ])("%s is refused with the reason", async (path, status, error) => {
+  ])("%s is rejected with the reason", async (path, status, error) => {
     const response = await fetch(root + path);
     expect(response.status).toBe(status);
     expect(await response.json()).toMatchObject({ error: { message: expect.any(String), ...error } });
   });
 
-  test("nothing can be sent, and what is elsewhere is left to others", async () => {
+  test("rejects writes, and leaves other paths to other handlers", async () => {
     expect((await fetch(`${root}/status`, { method: "POST", body: "{}" })).status).toBe(405);
     expect((await fetch(root.replace("/api/v1", "/index.html"))).status).toBe(410);
   });
 });
 
-test("new blocks come by themselves, from the one that was seen last", async () => {
+test("streams new blocks, resuming after the last one seen", async () => {
   const controller = new AbortController();
   const { signal } = controller;
   const response = await fetch(`${root}/events`, { headers: { "last-event-id": "4" }, signal });

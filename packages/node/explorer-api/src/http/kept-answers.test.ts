@@ -3,7 +3,7 @@ import type { ExplorerContext } from "../explorer-context.ts";
 import { KeptAnswers } from "./kept-answers.ts";
 import type { Answer } from "./routes.ts";
 
-test("an answer that many ask for at once is made once a block", async () => {
+test("a response requested concurrently is built once per block", async () => {
   let count = 1n;
   const context: Pick<ExplorerContext, "blockCount" | "sources"> = { blockCount: () => count, sources: [] };
   const answers = new KeptAnswers(8, context);
@@ -16,7 +16,7 @@ test("an answer that many ask for at once is made once a block", async () => {
   expect((await ask()).tag).not.toBe(first.tag);
 });
 
-test("one that fails is made again for the next who asks", async () => {
+test("a failed response is rebuilt on the next request", async () => {
   const answers = new KeptAnswers(8, { blockCount: () => 1n, sources: [] });
   await expect(answers.get("/status", true, () => Promise.reject(new Error("failed")))).rejects.toThrow(
     "failed",

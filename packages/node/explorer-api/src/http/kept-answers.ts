@@ -3,33 +3,33 @@ import { LruMap, systemClock } from "@mobilecoin-ts/runtime";
 import type { ExplorerContext } from "../explorer-context.ts";
 import type { Answer } from "./routes.ts";
 
-/** An answer as it goes over the line. */
+/** A serialized response. */
 export interface EncodedAnswer {
   readonly bytes: Uint8Array;
   readonly type: string;
-  /** By which a caller tells which one it has: a part of its hash, in quotes. */
+  /** The ETag: a quoted prefix of the body's hash. */
   readonly tag: string;
   readonly isFinal: boolean;
 }
 
 export const JSON_TYPE = "application/json; charset=utf-8";
 
-/** Longer ones are made anew each time. */
+/** The size limit for cached responses. Larger ones are rebuilt on every request. */
 const MAX_KEPT_BYTES = 256 * 1024;
-/** What changes by itself is that old at most. */
+/** The maximum age of a cached response that can change without a new block. */
 const LIVE_KEPT_MS = 1_000;
 
 interface KeptAnswer {
   readonly state: string;
-  /** By the system's clock, milliseconds. */
+  /** The expiry time on the system clock, in milliseconds. */
   readonly until: number;
   readonly answer: EncodedAnswer;
 }
 
-/** Answers that are given again as long as ledger and sources have nothing new: a page that many look at is made once a block. */
+/** Caches responses until the ledger or a source changes, so that a popular page is built only once per block. */
 export class KeptAnswers {
   readonly #kept: LruMap<KeptAnswer>;
-  /** Those that are being made, by state and URL: who asks meanwhile gets the same. */
+  /** The responses being built, by state and URL. Concurrent requests share one result. */
   readonly #underWay = new Map<string, Promise<EncodedAnswer>>();
   readonly #context: Pick<ExplorerContext, "blockCount" | "sources">;
 
@@ -39,8 +39,10 @@ export class KeptAnswers {
   }
 
   /**
-   * @param url by which the same is asked again
-   * @param isLive whether the answer changes without there being anything new in ledger and sources
+   * Returns the cached response for a URL, or builds it with `make`.
+   *
+   * @param url The cache key.
+   * @param isLive Whether the response can change even if the ledger and sources do not.
    */
   async get(url: string, isLive: boolean, make: () => Promise<Answer>): Promise<EncodedAnswer> {
     const { blockCount, sources } = this.#context;

@@ -11,26 +11,26 @@ export const EVENT_PARAMETERS = {
 export interface LiveBlocksOptions {
   readonly blockCount: () => bigint;
   readonly summary: (blockIndex: bigint) => Api.BlockSummary;
-  /** 1000 unless given. */
+  /** The maximum number of listeners. Defaults to 1000. */
   readonly maxListeners?: number;
-  /** Milliseconds between signs of life; 15 000 unless given. */
+  /** The keepalive interval in milliseconds. Defaults to 15,000. */
   readonly keepAliveMs?: number;
 }
 
 const MAX_LISTENERS = 1_000;
 const KEEP_ALIVE_MS = 15_000;
-/** After a pause a listener is told of so many blocks at most, the newest; the others are for `/blocks`. */
+/** The maximum number of missed blocks replayed to a reconnecting listener. Older ones are available from `/blocks`. */
 const MAX_MISSED = 100n;
-/** Bytes that a listener may be behind with before it is let go: it comes back by itself. */
+/** The number of buffered bytes at which a slow listener is disconnected. It then reconnects automatically. */
 const MAX_WAITING = 256 * 1024;
 
-/** Tells listeners of new blocks, as server-sent events. */
+/** Streams new blocks to listeners as server-sent events. */
 export class LiveBlocks implements Disposable {
   readonly #options: LiveBlocksOptions;
-  /** Each with the number of blocks it knows. */
+  /** The listeners, each with the number of blocks it has seen. */
   readonly #listeners = new Map<ServerResponse, bigint>();
   readonly #keepAlive: NodeJS.Timeout;
-  /** All listeners are told the same. */
+  /** The most recent event, cached because all listeners receive it. */
   #last: { readonly index: bigint; readonly event: string } | undefined;
 
   constructor(options: LiveBlocksOptions) {
@@ -45,16 +45,20 @@ export class LiveBlocks implements Disposable {
   }
 
   /**
-   * Begins with the blocks after the last that the listener knows, or with the newest one.
+   * Starts a stream after the listener's last known block, or at the latest block.
    *
-   * @throws ExplorerError `TooManyListeners`, `InvalidParameter`
+   * @throws ExplorerError `TooManyListeners` or `InvalidParameter`.
    */
   listen(request: IncomingMessage, response: ServerResponse, given: ReadonlyMap<string, string>): void {
     const { after } = readParameters(EVENT_PARAMETERS, given);
     if (this.#listeners.size >= (this.#options.maxListeners ?? MAX_LISTENERS)) {
-      throw new ExplorerError("TooManyListeners", "too many listen to new blocks; try again later", {
-        retryable: true,
-      });
+      throw new ExplorerError(
+        "TooManyListeners",
+        "too many clients are subscribed to new blocks; retry later",
+        {
+          retryable: true,
+        },
+      );
     }
     const last = request.headers["last-event-id"];
     const known = typeof last === "string" && /^\d{1,19}$/.test(last) ? BigInt(last) : after;
@@ -70,7 +74,7 @@ export class LiveBlocks implements Disposable {
     this.#tell(response);
   }
 
-  /** To be called when there may be new blocks. */
+  /** Sends any new blocks to all listeners. */
   announce(): void {
     for (const listener of this.#listeners.keys()) this.#tell(listener);
   }
@@ -93,7 +97,7 @@ export class LiveBlocks implements Disposable {
     return this.#last.event;
   }
 
-  /** False where the listener does not keep up, and was let go. */
+  /** Writes to a listener. Returns false if the listener was too slow and has been disconnected. */
   #write(listener: ServerResponse, text: string): boolean {
     if (listener.writableLength < MAX_WAITING) {
       listener.write(text);

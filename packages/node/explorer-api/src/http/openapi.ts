@@ -5,7 +5,7 @@ import { EVENT_PARAMETERS, EVENTS_PATH } from "./live-blocks.ts";
 import type { Parameters } from "./parameters.ts";
 import { ROUTES, type Route } from "./routes.ts";
 
-/** Where all routes are. */
+/** The path prefix of all routes. */
 export const API_ROOT = "/api/v1";
 
 const ERRORS = {
@@ -15,7 +15,7 @@ const ERRORS = {
   },
 };
 
-/** The API's own description (OpenAPI 3.1). */
+/** Returns the API's OpenAPI 3.1 document. */
 export function openApiDocument(): JsonSchema {
   const paths = ROUTES.map((route) => [route.path, { get: operationOf(route) }] as const);
   return {
@@ -49,7 +49,7 @@ function operationOf({ path, summary, parameters, schema }: Route): JsonSchema {
 function eventsOperation(): JsonSchema {
   return {
     summary:
-      "New blocks as they come, as server-sent events: `block` with a BlockSummary as data, its index as id",
+      "Streams new blocks as server-sent events. Each `block` event has a BlockSummary as its data and the block index as its id",
     parameters: parametersOf(EVENT_PARAMETERS, EVENTS_PATH),
     responses: {
       "200": { description: "Events", content: { "text/event-stream": { schema: { type: "string" } } } },

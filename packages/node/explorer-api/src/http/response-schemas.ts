@@ -223,13 +223,13 @@ export const search = named("SearchAnswer", "Search results", {
   ),
 });
 
-export const activeMintConfig = named("ActiveMintConfig", "A mint configuration in force", {
+export const activeMintConfig = named("ActiveMintConfig", "An active mint configuration", {
   ...mintConfig.shape,
   minted: decimal,
   left: described(decimal, "The amount that both its own limit and the total limit still allow"),
 });
 
-export const activeMinting = named("ActiveMinting", "The mint configurations in force", {
+export const activeMinting = named("ActiveMinting", "The active mint configurations", {
   sinceBlock: decimal,
   totalMintLimit: decimal,
   minted: described(decimal, "The amount minted under all of these configurations"),

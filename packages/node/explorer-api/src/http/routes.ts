@@ -15,21 +15,25 @@ import * as responses from "./response-schemas.ts";
 export interface Answer {
   /** A value of the route's schema, or a file. */
   readonly body: unknown;
-  /** Whether it will be the same for ever. */
+  /** Whether the response will never change. */
   readonly isFinal: boolean;
 }
 
-/** One thing to ask. The API's document is made of these, so that it says what is so. */
+/** An API route. The OpenAPI document is generated from the routes, so it always matches them. */
 export interface Route {
-  /** Below `/api/v1`, parameters in braces. */
+  /** The path under `/api/v1`, with parameters in braces. */
   readonly path: string;
   readonly summary: string;
   readonly parameters: Parameters;
-  /** Whether answers change without there being anything new in the ledger or a source. */
+  /** Whether responses can change even if the ledger and sources do not. */
   readonly isLive: boolean;
-  /** Undefined where the answer is a file. */
+  /** The response schema, or undefined if the response is a file. */
   readonly schema: ZodMiniType | undefined;
-  /** @param given what the caller says, by name @throws ExplorerError `InvalidParameter`, `NotFound` */
+  /**
+   * Builds the response from the request's parameters.
+   *
+   * @throws ExplorerError `InvalidParameter` or `NotFound`.
+   */
   readonly ask: (context: ExplorerContext, given: ReadonlyMap<string, string>) => Promise<Answer>;
 }
 
@@ -117,13 +121,13 @@ export const ROUTES: readonly Route[] = [
     answer: (context, { q }) => search(context, q),
   }),
   route("/tokens", {
-    summary: "Supply of all tokens, and what may still be minted",
+    summary: "The supply and remaining mint limits of all tokens",
     parameters: {},
     schema: responses.tokenList,
     answer: tokenList,
   }),
   route("/tokens/{id}", {
-    summary: "Supply of a token, and what may still be minted",
+    summary: "The supply and remaining mint limits of a token",
     parameters: { id: tokenId },
     schema: responses.token,
     answer: (context, { id }) => tokenAnswer(context, id),
@@ -157,14 +161,14 @@ export const ROUTES: readonly Route[] = [
     answer: blockVersions,
   }),
   route("/network", {
-    summary: "Nodes with their quorum sets, progress and programs, and keys that signed blocks",
+    summary: "Nodes with their quorum sets, progress and enclaves, and the keys that signed blocks",
     parameters: {},
     schema: responses.network,
     answer: networkAnswer,
     isLive: true,
   }),
   route("/network/signatures", {
-    summary: "Who signed each block, newest first",
+    summary: "The signers of each block, newest first",
     parameters: page,
     schema: responses.signedBlockPage,
     answer: signedBlocks,

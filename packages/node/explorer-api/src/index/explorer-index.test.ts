@@ -24,7 +24,7 @@ const openFor = (ledger: LedgerStore) =>
     isOfChain(index, ledger),
   );
 
-test("an index goes on where it was, and begins anew for another chain with the same origin", async () => {
+test("an index resumes where it stopped, and is rebuilt for a different chain with the same origin", async () => {
   const chain = sampleChain({ blockCount: 4 });
   await using ledger = ledgerOf("ledger", chain);
   {

@@ -15,7 +15,9 @@ import { SignerIndex } from "./signer-index.ts";
 
 type Table = Database<Uint8Array, Uint8Array>;
 
-/** Raise it where tables or records change, or what is found in blocks: an index of another version is made anew. */
+/**
+ * Increment this when the tables, the records or the indexed data change. An index with a different version is rebuilt.
+ */
 const FORMAT_VERSION = 1n;
 
 const MARK = "explorer:metadata";
@@ -23,11 +25,11 @@ const VERSION_KEY = utf8("version");
 const SUBJECT_KEY = utf8("subject");
 const BLOCK_COUNT_KEY = utf8("block_count");
 
-/** Bytes of a hash by which it is looked up: the ledger tells those apart that begin alike. */
+/** The length of the hash prefix used for lookups. Collisions are resolved against the ledger. */
 const PREFIX_LENGTH = 12;
 const MAX_U64 = 2n ** 64n - 1n;
 
-/** What a hash stands for, and the index of the block or output that has it. */
+/** The kind of a hash, and the index of the block or output it belongs to. */
 export interface Place {
   readonly kind: PlaceKind;
   readonly index: bigint;
@@ -36,14 +38,14 @@ export interface Place {
 const PLACE_KINDS = ["blockId", "contentsHash", "targetKey"] as const;
 type PlaceKind = (typeof PLACE_KINDS)[number];
 
-/** What one block adds to the index. */
+/** The data that one block adds to the index. */
 export interface IndexedBlock {
   readonly row: BlockRow;
   readonly places: readonly (Place & { readonly hash: Uint8Array })[];
   readonly events: readonly (Pick<TokenEventRow, "kind" | "amount"> & { readonly tokenId: bigint })[];
 }
 
-/** Who signed the blocks from one up to another, as a source has them. */
+/** The signers of a range of blocks, according to one source. */
 export interface SignedBlocks {
   readonly source: string;
   readonly from: bigint;
@@ -52,11 +54,11 @@ export interface SignedBlocks {
 }
 
 /**
- * What the ledger's own tables cannot be asked for at once, in an LMDB folder: counts and sums up to each block, the history
- * of tokens, and where hashes are. Each answer takes a few look-ups, however long the chain is.
+ * An LMDB index of data that the ledger's tables cannot provide efficiently: cumulative counts and sums per block,
+ * token history, and hash locations. Each query takes a few lookups regardless of the chain's length.
  *
- * It grows block by block, each batch in one transaction, so that it is whole whenever the process is killed. Several
- * processes may share a folder.
+ * Each batch of blocks is added in one transaction, so the index stays consistent if the process is killed. Several
+ * processes may share a directory.
  */
 export class ExplorerIndex implements AsyncDisposable {
   readonly #root: Environment;
@@ -65,7 +67,7 @@ export class ExplorerIndex implements AsyncDisposable {
   readonly #places: Table;
   readonly #events: Table;
   readonly #fees: Table;
-  /** Its `add` is for `addSigned` alone. */
+  /** Only `addSigned` may call its `add` method. */
   readonly #signers: SignerIndex;
 
   private constructor(folder: string) {
@@ -81,11 +83,11 @@ export class ExplorerIndex implements AsyncDisposable {
   }
 
   /**
-   * Opens the index of a folder, or begins one there; one of another version or about something else is begun anew.
+   * Opens or creates the index in a directory. An index with a different version or subject is rebuilt.
    *
-   * @param subject what it is made of: the same origin, read with the same keys
-   * @param isRight whether what it holds is still true
-   * @throws LedgerError area `store`: `ForeignDatabase`, `CannotLock`, `IO`
+   * @param subject A fingerprint of the origin block and the keys used to read the chain.
+   * @param isRight Returns whether the existing contents are still valid.
+   * @throws LedgerError (area `store`) `ForeignDatabase`, `CannotLock` or `IO`.
    */
   static async open(
     folder: string,
@@ -115,20 +117,20 @@ export class ExplorerIndex implements AsyncDisposable {
     return readU64be(version) === FORMAT_VERSION && compareBytes(stored, subject) === 0;
   }
 
-  /** Blocks that are in the index. */
+  /** Returns the number of indexed blocks. */
   blockCount(): bigint {
     const count = this.#metadata.get(BLOCK_COUNT_KEY);
     return count === undefined ? 0n : readU64be(count);
   }
 
-  /** @throws RangeError for a block that is not in the index */
+  /** Returns a block's row. @throws RangeError if the block is not indexed. */
   block(index: bigint): BlockRow {
     const row = this.#blocks.get(u64be(index));
     if (row === undefined) throw new RangeError(`block ${index} is not in the index`);
     return blockRowCodec.decode(row);
   }
 
-  /** Where a hash or key of 32 bytes may be: others that begin alike are among them. */
+  /** Returns the candidate locations of a 32-byte hash or key, including others that share its prefix. */
   places(hash: Uint8Array, limit: number): Place[] {
     const prefix = hash.slice(0, PREFIX_LENGTH);
     const start = concat(prefix, new Uint8Array(9));
@@ -139,12 +141,12 @@ export class ExplorerIndex implements AsyncDisposable {
     });
   }
 
-  /** Tokens that were ever minted, burnt or configured. */
+  /** Returns the ids of all tokens that were ever minted, burned or configured. */
   tokenIds(): bigint[] {
     return firstParts(this.#events);
   }
 
-  /** How many events a token has; the last has this position less one. */
+  /** Returns the number of events for a token. Positions start at 0. */
   eventCount(tokenId: bigint): bigint {
     const [last] = this.#events.getKeys({ ...backwards(tokenId, MAX_U64), limit: 1 });
     return last === undefined ? 0n : readU64be(last, 8) + 1n;
@@ -155,28 +157,25 @@ export class ExplorerIndex implements AsyncDisposable {
     return stored === undefined ? undefined : tokenEventCodec.decode(stored);
   }
 
-  /** The last event of a token. */
+  /** Returns a token's latest event. */
   lastEvent(tokenId: bigint): TokenEventRow | undefined {
     const count = this.eventCount(tokenId);
     return count === 0n ? undefined : this.event(tokenId, count - 1n);
   }
 
-  /** Tokens in which fees were paid. */
+  /** Returns the ids of the tokens in which fees were paid. */
   feeTokenIds(): bigint[] {
     return firstParts(this.#fees);
   }
 
-  /** Fees of a token, in smallest units, in the first blocks of the chain. */
+  /** Returns the total fees for a token in the first `blockCount` blocks, in its smallest unit. */
   feesWithin(tokenId: bigint, blockCount: bigint): bigint {
     if (blockCount === 0n) return 0n;
     const [last] = this.#fees.getRange({ ...backwards(tokenId, blockCount - 1n), limit: 1 });
     return last === undefined ? 0n : readSum(last.value);
   }
 
-  /**
-   * Adds blocks that follow those in the index; `false` where another process has added some meanwhile, and nothing is
-   * stored.
-   */
+  /** Appends blocks to the index. Returns false and stores nothing if another process has appended in the meantime. */
   append(from: bigint, blocks: readonly IndexedBlock[]): boolean {
     return this.#root.transactionSync(() => {
       if (this.blockCount() !== from) return false;
@@ -223,7 +222,7 @@ export class ExplorerIndex implements AsyncDisposable {
     return this.#signers;
   }
 
-  /** Adds who signed further blocks of sources, unless another process has done so meanwhile. */
+  /** Records the signers of further blocks for each source, unless another process already has. */
   addSigned(sources: readonly SignedBlocks[]): void {
     this.#root.transactionSync(() => {
       for (const { source, from, next, signed } of sources) {
@@ -245,13 +244,13 @@ function pairKey(first: bigint, second: bigint): Uint8Array {
   return concat(u64be(first), u64be(second));
 }
 
-/** From the pair with `second`, or the one before it, down to the first with `first`. */
+/** Returns the key range from `(first, second)` down to the lowest key that starts with `first`. */
 function backwards(first: bigint, second: bigint) {
   const start = concat(pairKey(first, second), Uint8Array.of(0));
   return { start, end: u64be(first), reverse: true } as const;
 }
 
-/** The different first parts of a table's keys: one look-up for each. */
+/** Returns the distinct first components of a table's keys, using one lookup for each. */
 function firstParts(table: Table): bigint[] {
   const found: bigint[] = [];
   for (let start: Uint8Array = u64be(0n); ; ) {

@@ -7,7 +7,7 @@ import { lesser } from "../lesser.ts";
 import type { ExplorerIndex } from "./explorer-index.ts";
 import { readBlocks, type WholeBlock } from "./read-block.ts";
 
-/** The ledger as the explorer reads it; another process may be appending to it. */
+/** The explorer's read-only view of the ledger. Another process may be appending to it. */
 export type LedgerReader = Pick<
   LedgerStore,
   | "activeMintConfigs"
@@ -23,7 +23,7 @@ export type LedgerReader = Pick<
   | "txOutIndexByPublicKey"
 >;
 
-/** How far one source is read on in one go. */
+/** The range of blocks read from one source in one batch. */
 interface SignedStep {
   readonly source: EvidenceSource;
   readonly from: bigint;
@@ -31,17 +31,17 @@ interface SignedStep {
   readonly signed: { readonly signer: Uint8Array; readonly lastBlock: bigint }[];
 }
 
-/** So much is looked at in one go: requests wait for some 30 ms, unless one block has more. */
+/** The batch limits. A batch blocks requests for about 30 ms, or longer if a single block exceeds them. */
 const OUTPUTS_PER_STEP = 128;
 const BLOCKS_PER_STEP = 256;
 const SIGNATURES_PER_STEP = 512;
 
-/** By what an index is known as made of this chain, with this key for fees: 32 bytes that do not tell the key. */
+/** Returns a 32-byte fingerprint of the chain and the fee view key. It does not reveal the key. */
 export function subjectOf(ledger: LedgerReader, feeViewKey: Scalar | undefined): Uint8Array {
   return blake2b256("explorer index", ledger.block(0n).id, feeViewKey?.toBytes() ?? new Uint8Array(0));
 }
 
-/** Whether the blocks of an index are those of a ledger, which may have fewer. */
+/** Returns whether an index matches a ledger, which may have fewer blocks. */
 export function isOfChain(index: ExplorerIndex, ledger: LedgerReader): boolean {
   const last = lesser(index.blockCount(), ledger.blockCount()) - 1n;
   if (last < 0n) return true;
@@ -49,7 +49,7 @@ export function isOfChain(index: ExplorerIndex, ledger: LedgerReader): boolean {
   return places.some((place) => place.kind === "blockId" && place.index === last);
 }
 
-/** Adds to the index what the ledger has more, in small steps; gives up where the signal says so. */
+/** Indexes the ledger's new blocks in small batches. Stops early if the signal aborts. */
 export async function extendIndex(
   index: ExplorerIndex,
   ledger: () => LedgerReader,
@@ -78,7 +78,10 @@ function nextBlocks(ledger: LedgerReader, from: bigint): WholeBlock[] {
   return blocks;
 }
 
-/** The same for who signed the blocks of each source; all go on side by side, since a watcher has them in one place. */
+/**
+ * Indexes the signers of each source's new blocks in small batches. Sources advance together, because a watcher stores
+ * their records together.
+ */
 export async function extendSigners(
   index: ExplorerIndex,
   sources: readonly EvidenceSource[],

@@ -7,18 +7,21 @@ import { blockVersion, openTxOuts, type TxOut } from "@mobilecoin-ts/transaction
 import type { IndexedBlock } from "./explorer-index.ts";
 import type { BlockRow, OpenedOutput } from "./records.ts";
 
-/** Others' outputs open to random tokens: the highest that counts as one dismisses nearly all of them. */
+/**
+ * The highest token id considered valid. Other accounts' outputs unmask to random ids, so this rules out nearly all of
+ * them.
+ */
 const HIGHEST_TOKEN_ID = 2n ** 32n - 1n;
 
 const BURN_SPEND_KEY = burnAddress().spendPublicKey;
 
-/** A block with what is in it. */
+/** A block header and its contents. */
 export interface WholeBlock {
   readonly block: Block;
   readonly contents: BlockContents;
 }
 
-/** What blocks that follow one another add to the index; their outputs are looked at together, which is quicker. */
+/** Returns the index entries for consecutive blocks. Their outputs are scanned in one batch for speed. */
 export function readBlocks(
   blocks: readonly WholeBlock[],
   before: BlockRow | undefined,
@@ -38,7 +41,7 @@ export function readBlocks(
       }),
     );
     const opened = contents.outputs.flatMap((output, position): OpenedOutput[] => {
-      // What is minted for the burn address is both.
+      // An output minted to the burn address is both a mint and a burn.
       return [
         ["mint" as const, minted.get(output)] as const,
         ["burn" as const, burnt.get(first + position)] as const,
@@ -109,9 +112,9 @@ interface OpenAmount {
 }
 
 /**
- * Outputs that a view key opens, by position.
+ * Returns the amounts of the outputs that a view key opens, by position.
  *
- * @param spendKey whom they have to be for: the same view key may have other subaddresses, whose owner can spend
+ * @param spendKey The required recipient. The same view key may have other subaddresses whose outputs are spendable.
  */
 function openedAt(
   outputs: readonly TxOut[],
@@ -128,7 +131,7 @@ function openedAt(
   );
 }
 
-/** The output that each of the block's mints made: everybody can derive them, as every node does. */
+/** Returns the output created by each of a block's mints. Anyone can derive these, as every node does. */
 export function mintedOutputs({ block, contents }: WholeBlock): (TxOut | undefined)[] {
   const { mintTxs, outputs } = contents;
   if (mintTxs.length === 0) return [];

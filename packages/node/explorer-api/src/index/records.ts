@@ -1,9 +1,9 @@
 import { concat, readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 
-/** What is known of an output though its amount is hidden: who made it, or whose view key is public. */
+/** An output whose amount is known because it was minted or because its view key is available. */
 export interface OpenedOutput {
-  /** Among the outputs of its block. */
+  /** The position among the block's outputs. */
   readonly position: number;
   readonly purpose: (typeof PURPOSES)[number];
   readonly tokenId: bigint;
@@ -12,20 +12,20 @@ export interface OpenedOutput {
 
 const PURPOSES = ["mint", "burn", "fee"] as const;
 
-/** What the index keeps of a block; all else is in the ledger. */
+/** The data that the index stores per block. Everything else is in the ledger. */
 export interface BlockRow {
   readonly outputCount: number;
   readonly keyImageCount: number;
   readonly mintCount: number;
   readonly mintConfigCount: number;
-  /** Key images in the chain up to this block and with it. */
+  /** The number of key images in the chain, including this block's. */
   readonly cumulativeKeyImageCount: bigint;
-  /** Blocks up to this one that have payments, and no fee that could be opened. */
+  /** The number of blocks so far that contain payments but no fee output that could be opened. */
   readonly cumulativeHiddenFeeCount: bigint;
   readonly opened: readonly OpenedOutput[];
 }
 
-/** A record whose name for something is stored by its number. */
+/** A record with one enum field stored as a number. */
 type Numbered<T, Name extends keyof T> = Omit<T, Name> & { readonly [Member in Name]: number };
 
 const openedCodec: Codec<OpenedOutput> = mapped(
@@ -49,18 +49,18 @@ export const blockRowCodec: Codec<BlockRow> = message<BlockRow>("BlockRow", {
   opened: f.repeated(7, openedCodec),
 });
 
-/** What happened to the supply of a token, and how it stands after it. */
+/** An event that affects a token's supply, with the running totals after it. */
 export interface TokenEventRow {
   readonly kind: (typeof EVENT_KINDS)[number];
   readonly blockIndex: bigint;
-  /** In smallest units; 0 for configurations. */
+  /** The amount in the token's smallest unit, or 0 for a configuration. */
   readonly amount: bigint;
-  /** All that was ever minted and burnt of the token; may pass 2^64. */
+  /** The running totals of minted and burned amounts, which may exceed 2^64. */
   readonly minted: bigint;
   readonly burned: bigint;
   readonly mintCount: bigint;
   readonly burnCount: bigint;
-  /** Block of the last configurations; undefined where there were none. */
+  /** The block of the latest mint configuration, or undefined if there is none. */
   readonly configBlock: bigint | undefined;
 }
 
@@ -69,7 +69,7 @@ const EVENT_KINDS = ["mint", "burn", "mintConfig"] as const;
 interface StoredEvent extends Numbered<Omit<TokenEventRow, "minted" | "burned" | "configBlock">, "kind"> {
   readonly minted: Uint8Array;
   readonly burned: Uint8Array;
-  /** The index and one more; 0 for none. */
+  /** The block index plus one, or 0 if there is no configuration. */
   readonly configBlockCount: bigint;
 }
 
@@ -100,7 +100,7 @@ export const tokenEventCodec: Codec<TokenEventRow> = mapped(
   }),
 );
 
-/** A sum of amounts, which may pass 2^64, in 16 bytes; none stand for nothing. */
+/** Encodes a sum of amounts, which may exceed 2^64, in 16 bytes. An empty array decodes as zero. */
 export function sumBytes(sum: bigint): Uint8Array {
   return concat(u64be(sum >> 64n), u64be(sum & 0xffff_ffff_ffff_ffffn));
 }

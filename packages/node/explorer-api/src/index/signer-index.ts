@@ -4,11 +4,11 @@ import type { Database } from "lmdb";
 
 type Table = Database<Uint8Array, Uint8Array>;
 
-/** A key that signed blocks, as one source has them. */
+/** A block-signing key as seen by one source. */
 export interface SignerRow {
   /** Ed25519 public key, 32 bytes. */
   readonly signer: Uint8Array;
-  /** Id of the source. */
+  /** The id of the source. */
   readonly source: string;
   readonly firstBlock: bigint;
   readonly lastBlock: bigint;
@@ -26,34 +26,36 @@ const rowCodec: Codec<SignerRow> = message<SignerRow>("Signer", {
 const ID_LENGTH = 16;
 const MAX_U64 = 2n ** 64n - 1n;
 
-/** Who signed blocks, from when to when: read on as sources are, so that nobody has to go through all blocks. */
+/**
+ * Tracks the range of blocks that each key signed. It is updated incrementally, so queries need not scan all blocks.
+ */
 export class SignerIndex {
-  /** Next block to read, by source. */
+  /** The next block to read, by source. */
   readonly #next: Table;
-  /** First block of each signer, by the id of signer and source. */
+  /** The first block of each signer, by the id of the signer and source. */
   readonly #firstBlocks: Table;
-  /** By first block, the last first. */
+  /** The signer rows, in descending order of first block. */
   readonly #rows: Table;
 
-  /** Writes belong into a transaction of the caller's. */
+  /** Opens the tables. The caller must wrap writes in a transaction. */
   constructor(table: (name: string) => Table) {
     this.#next = table("explorer:signed_until");
     this.#firstBlocks = table("explorer:signer_first_blocks");
     this.#rows = table("explorer:signers");
   }
 
-  /** The first block of a source that is not in the index. */
+  /** Returns the first block of a source that is not yet indexed. */
   nextBlock(source: string): bigint {
     const next = this.#next.get(idOf(source));
     return next === undefined ? 0n : readU64be(next);
   }
 
-  /** Those that began last, first. */
+  /** Returns up to `limit` signers, starting with the one that began signing most recently. */
   newest(limit: number): SignerRow[] {
     return [...this.#rows.getRange({ limit })].map(({ value }) => rowCodec.decode(Uint8Array.from(value)));
   }
 
-  /** Takes what a source has in further blocks up to `next`; the signers are those of blocks that have any. */
+  /** Records a source's signers for the blocks before `next`. Unsigned blocks have no entry in `signed`. */
   add(source: string, signed: readonly Pick<SignerRow, "signer" | "lastBlock">[], next: bigint): void {
     for (const { signer, lastBlock } of signed) {
       const id = idOf(source, signer);

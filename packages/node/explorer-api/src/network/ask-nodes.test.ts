@@ -19,7 +19,7 @@ const network = parseNetworkConfig(
   "json",
 );
 
-/** A node's port for operators, which tells what those of the reference tell. */
+/** Starts an admin server that responds like a reference node's. */
 const startNode = () =>
   startAdminServer(new ServiceUri("admin", "insecure-mca://127.0.0.1:0/"), {
     name: "Consensus Service",
@@ -33,7 +33,7 @@ const startNode = () =>
     logger: createLogger({ name: "test", level: "error" }),
   });
 
-test("a node tells operators its quorum set; when it is gone, it is known as it was last", async () => {
+test("reads a node's quorum set from its admin port, and keeps the last known state when it goes down", async () => {
   const node = await startNode();
   using nodes = new AskedNodes({ uris: [node.uri] });
   const quorumSet = {
@@ -47,7 +47,7 @@ test("a node tells operators its quorum set; when it is gone, it is known as it 
   expect(await nodes.ask()).toEqual([{ ...heard, isReachable: false }]);
 });
 
-test("a node that says nothing is not waited for", async () => {
+test("does not wait for an unresponsive node", async () => {
   const node = await startNode();
   const connections: (readonly [asking: Socket, answering: Socket])[] = [];
   const between = createServer((asking) => {
@@ -66,6 +66,6 @@ test("a node that says nothing is not waited for", async () => {
   const heard = await nodes.ask();
   expect(heard).toMatchObject([{ isReachable: true }]);
   for (const [asking, answering] of connections) answering.unpipe(asking);
-  // Who waited for it to the end would know that it cannot be reached.
+  // Waiting for the timeout would have marked the node as unreachable.
   expect(await nodes.ask()).toEqual(heard);
 });

@@ -11,14 +11,14 @@ import type { KnownNode } from "./known-node.ts";
 import { readNodeInfo } from "./node-info.ts";
 
 export interface AskedNodesOptions {
-  /** Each node's address for clients (`mc://`), for operators (`mca://`), or both, which tell different things. */
+  /** Each node's client URI (`mc://`), admin URI (`mca://`) or both. The two report different information. */
   readonly uris: readonly ServiceUri[];
   readonly chainId?: string;
   readonly logger?: Logger;
 }
 
 const TIME_LIMIT_MS = 3_000;
-/** A node that takes longer is told as it was last, and is waited for by nobody. */
+/** How long to wait for a node before using its last known state, in milliseconds. */
 const PATIENCE_MS = 200;
 
 type HeardNode = KnownNode & { readonly heardAt: number };
@@ -26,15 +26,15 @@ type HeardNode = KnownNode & { readonly heardAt: number };
 interface AskedNode {
   readonly uri: ServiceUri;
   readonly transport: GrpcTransport;
-  /** As it answered last. */
+  /** The node's last response. */
   last: HeardNode | undefined;
-  /** Whether it did not answer when it was last asked: that is logged once. */
+  /** Whether the last query failed. It ensures that an outage is logged only once. */
   isSilent: boolean;
-  /** While it is being asked: ends with its answer, or when patience does. */
+  /** The pending query, which resolves when the node responds or the wait expires. */
   underWay: Promise<void> | undefined;
 }
 
-/** Nodes that are asked over gRPC how they are. Nothing but the connection vouches for what they say. */
+/** Polls nodes for their status over gRPC. Only the connection authenticates their responses. */
 export class AskedNodes implements Disposable {
   readonly #nodes: readonly AskedNode[];
   readonly #logger: Logger;
@@ -51,7 +51,7 @@ export class AskedNodes implements Disposable {
     }));
   }
 
-  /** What all of them say, or said last where they do not answer at once. */
+  /** Returns each node's current state, or its last known state if it does not respond promptly. */
   async ask(): Promise<readonly KnownNode[]> {
     await Promise.all(this.#nodes.map((node) => this.#askOne(node)));
     const answers = this.#nodes.flatMap(({ last, isSilent }) =>
@@ -83,7 +83,7 @@ export class AskedNodes implements Disposable {
       node.isSilent = false;
     } catch (error) {
       if (!node.isSilent) {
-        this.#logger.warn({ node: String(uri), reason: reasonOf(error) }, "a node does not say how it is");
+        this.#logger.warn({ node: String(uri), reason: reasonOf(error) }, "could not query a node's status");
       }
       node.isSilent = true;
     }
@@ -98,7 +98,7 @@ export class AskedNodes implements Disposable {
   }
 }
 
-/** What either says, and the later one where both do; a node that answers one of its addresses is there. */
+/** Merges two reports about a node, preferring the later one. A node is reachable if any of its addresses responds. */
 function merged(before: KnownNode | undefined, after: KnownNode): KnownNode {
   const told = Object.entries(after).filter(([, value]) => value !== undefined && value !== false);
   return { ...after, ...before, ...Object.fromEntries(told) };

@@ -7,7 +7,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("nodes that take long to answer are asked once, and what they said is kept from then on", async () => {
+test("slow nodes are queried once, and the cache lifetime starts when they respond", async () => {
   vi.useFakeTimers();
   const answer = Promise.withResolvers<readonly KnownNode[]>();
   const ask = vi.fn(() => answer.promise);

@@ -3,18 +3,18 @@ import { LruMap, systemClock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { KnownNode } from "./known-node.ts";
 
-/** What nodes said is told to all who ask within this time after it was heard. */
+/** How long the nodes' responses are cached after they arrive, in milliseconds. */
 const KEPT_MS = 1_000;
-/** Keys whose nodes are remembered. */
+/** The maximum number of signing keys whose nodes are remembered. */
 const MAX_SIGNERS = 256;
 
-/** What nodes say of themselves: asked once in a while, however many want to know. */
+/** Caches the nodes' reported state, so that the polling rate does not depend on the number of clients. */
 export class HeardNodes {
   readonly #ask: () => Promise<readonly KnownNode[]>;
   readonly #logger: Logger;
   readonly #bySigner = new LruMap<string>(MAX_SIGNERS);
   #last: Promise<readonly KnownNode[]> = Promise.resolve([]);
-  /** When nodes are to be asked again, by the system's clock: never while they are being asked. */
+  /** The cache expiry on the system clock. It is infinite while a query is pending. */
   #keptUntil = 0;
 
   constructor(ask: () => Promise<readonly KnownNode[]>, logger: Logger) {
@@ -22,7 +22,7 @@ export class HeardNodes {
     this.#logger = logger;
   }
 
-  /** None where asking fails. */
+  /** Returns all nodes, or an empty list if the query fails. */
   all(): Promise<readonly KnownNode[]> {
     if (systemClock.now() >= this.#keptUntil) {
       this.#keptUntil = Number.POSITIVE_INFINITY;
@@ -39,14 +39,14 @@ export class HeardNodes {
       }
       return nodes;
     } catch (error) {
-      this.#logger.warn({ err: error }, "nodes could not be asked");
+      this.#logger.warn({ err: error }, "could not query the nodes");
       return [];
     } finally {
       this.#keptUntil = systemClock.now() + KEPT_MS;
     }
   }
 
-  /** The node (`host:port`) that said, also earlier, that it signs blocks with this key (hex). */
+  /** Returns the node (`host:port`) that has reported signing blocks with this hex key, now or earlier. */
   bySigner(key: string): string | undefined {
     return this.#bySigner.get(key);
   }

@@ -1,27 +1,27 @@
 import type { QuorumSet } from "@mobilecoin-ts/ledger";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 
-/** A node, as somebody tells who knows it or has asked it; undefined is what they do not know. */
+/** The known state of a node. Undefined fields are unknown. */
 export interface KnownNode {
-  /** `host:port` by which its peers know it. */
+  /** The `host:port` by which peers identify the node. */
   readonly responderId: string;
   readonly name?: string | undefined;
   /** Ed25519 message-signing key, 32 bytes. */
   readonly nodeKey?: Uint8Array | undefined;
-  /** Ed25519 key that it signs blocks with now, 32 bytes. */
+  /** The current Ed25519 block-signing key, 32 bytes. */
   readonly blockSigningKey?: Uint8Array | undefined;
   readonly quorumSet?: QuorumSet | undefined;
-  /** Undefined where it was not asked. */
+  /** Whether the node responded, or undefined if it was not queried. */
   readonly isReachable?: boolean | undefined;
-  /** When it said what follows, milliseconds since 1970. */
+  /** When the node reported the following fields, in Unix milliseconds. */
   readonly heardAt?: number | undefined;
   readonly blockCount?: BlockCount | undefined;
-  /** The last slot that it decided, since it started. */
+  /** The last slot that the node externalized since startup. */
   readonly lastSlot?: bigint | undefined;
-  /** What it last said about the slot under way. */
+  /** The node's latest SCP phase in the current slot. */
   readonly phase?: string | undefined;
   readonly isBehind?: boolean | undefined;
   readonly blockVersion?: number | undefined;
-  /** Least fee of a transaction in smallest units, by token. */
+  /** The minimum transaction fee by token, in the token's smallest unit. */
   readonly minimumFees?: ReadonlyMap<bigint, bigint> | undefined;
 }

@@ -17,7 +17,7 @@ import { base64url } from "@scure/base";
 import type { KnownNode } from "./known-node.ts";
 
 interface NodeInfo {
-  /** Undefined where the node's operator does not have it told. */
+  /** Undefined if the node's operator has not exposed the configuration. */
   readonly config: { readonly messageKey: string } | undefined;
   readonly status: { readonly blockCount: bigint; readonly syncStatus: string };
 }
@@ -34,11 +34,11 @@ const shape = struct<NodeInfo>({
 });
 
 /**
- * Reads what a consensus node tells operators of itself, as the reference writes it too (04 section 2.9.4): the only place
- * besides metadata of blocks that has its quorum set.
+ * Parses a consensus node's admin info, in the format that the reference also uses (04 section 2.9.4). Apart from block
+ * metadata, this is the only source of a node's quorum set.
  *
- * @param id the node's, `host:port`, as it tells it beside
- * @throws DocumentError, ConsensusError, WireError, CryptoError where it is something else
+ * @param id The node's `host:port`, from the same response.
+ * @throws DocumentError, ConsensusError, WireError or CryptoError if the info is malformed.
  */
 export function readNodeInfo(id: string, json: string): KnownNode {
   const { config, status } = readJson(json, shape);
@@ -53,7 +53,7 @@ export function readNodeInfo(id: string, json: string): KnownNode {
   };
 }
 
-/** The quorum set with the keys that the node knows its members by. */
+/** Returns the quorum set with each member's key filled in from the node's peer list. */
 function quorumSetOf({ quorumSet, broadcastPeers, knownPeers }: NetworkConfig): QuorumSet {
   const keys = new Map(
     [...broadcastPeers, ...knownPeers].map((uri) => [uri.responderId, uri.consensusMessageKey]),

@@ -6,16 +6,16 @@ import type { OpenedOutput } from "../index/records.ts";
 import { burnAnswers } from "./burns.ts";
 import { mintAnswer, mintConfigTxAnswer } from "./mints.ts";
 
-/** What a block says by itself, without the chain around it. */
+/** The parts of a block response that can be derived from the block alone. */
 export type BlockItself = Pick<
   Api.Block,
   "header" | "outputs" | "keyImages" | "mints" | "mintConfigs" | "burns"
 >;
 
 /**
- * A block as the API tells it, from the block alone; runs everywhere.
+ * Returns a block's API representation using only the block itself. Works in any JavaScript runtime.
  *
- * @param opened outputs whose purpose is known: mints and burns unless given, which everybody can open
+ * @param opened The outputs whose purpose is known. Defaults to mints and burns, which anyone can open.
  */
 export function describeBlock(
   { block, contents }: WholeBlock,
@@ -67,7 +67,7 @@ function outputAnswer(
           },
     fogHint: bytesToHex(output.eFogHint),
     memo: output.eMemo === undefined ? null : bytesToHex(output.eMemo),
-    // What is minted for the burn address is burnt: that is said last.
+    // An output minted to the burn address counts as a burn, which is the last entry.
     purpose: opened.findLast((known) => known.position === position)?.purpose ?? null,
   };
 }

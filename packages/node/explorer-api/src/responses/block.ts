@@ -7,7 +7,7 @@ import { isComplete, requireBlock, timeAnswer } from "./blocks.ts";
 import { metadataAnswers, signatureAnswers, violationAnswers } from "./evidence.ts";
 import { feeAnswer } from "./fees.ts";
 
-/** All there is to a block. @throws ExplorerError `NotFound` */
+/** Returns the full response for a block. @throws ExplorerError `NotFound` */
 export function blockAnswer(context: ExplorerContext, blockIndex: bigint): Api.Block {
   requireBlock(context, blockIndex);
   const ledger = context.ledger();
@@ -25,8 +25,10 @@ export function blockAnswer(context: ExplorerContext, blockIndex: bigint): Api.B
 }
 
 /**
- * A block as nodes archive it, with signature and metadata of one source: unless it is named, the first that has both, or
- * else a signature. @throws ExplorerError `NotFound`
+ * Returns a block in archive form, with the signature and metadata from one source. The default source is the first
+ * that has both, or else the first with a signature.
+ *
+ * @throws ExplorerError `NotFound`.
  */
 export function archivedBlock(
   context: ExplorerContext,

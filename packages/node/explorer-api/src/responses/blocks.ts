@@ -3,7 +3,7 @@ import type * as Api from "../api-types.ts";
 import { ExplorerError } from "../error.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
 
-/** When a block was made, Unix seconds: the earliest that any source says. */
+/** Returns a block's time in Unix seconds: the earliest that any source reports. */
 function timeOf({ sources }: ExplorerContext, blockIndex: bigint): bigint | undefined {
   return sources
     .map((source) => source.signature(blockIndex)?.signedAt)
@@ -30,7 +30,7 @@ export function blockSummary(context: ExplorerContext, blockIndex: bigint): Api.
   };
 }
 
-/** Indices before one, newest first, and where the next page begins. */
+/** Returns one page of indices below `before`, newest first, and the cursor for the next page. */
 export function pageBefore(
   count: bigint,
   { before = count, limit }: { readonly before?: bigint | undefined; readonly limit: number },
@@ -46,11 +46,11 @@ export function pageBefore(
 export function requireBlock(context: ExplorerContext, blockIndex: bigint): void {
   const count = context.blockCount();
   if (blockIndex < count) return;
-  const last = count === 0n ? "there is none yet" : `the last one is ${count - 1n}`;
+  const last = count === 0n ? "there are no blocks yet" : `the last one is ${count - 1n}`;
   throw new ExplorerError("NotFound", `there is no block ${blockIndex}: ${last}`);
 }
 
-/** Whether every source was read up to a block: nothing will be added to its answer any more. */
+/** Returns whether every source has been read up to a block, which makes the block's response final. */
 export function isComplete({ sources }: ExplorerContext, blockIndex: bigint): boolean {
   return sources.every((source) => (source.lastBlock() ?? -1n) >= blockIndex);
 }

@@ -13,7 +13,7 @@ import type { OpenedOutput } from "../index/records.ts";
 const MEMO_TYPE_LENGTH = 2;
 const UTF8 = new TextDecoder("utf-8", { fatal: true });
 
-/** The burns among a block's outputs, with their memos in clear. */
+/** Returns the burns among a block's outputs, with their memos decrypted. */
 export function burnAnswers(
   outputs: readonly TxOut[],
   opened: readonly OpenedOutput[],
@@ -40,7 +40,7 @@ function memoAnswer(output: TxOut): Api.BurnMemo | null {
   return { kind: kindOf(payload), payload: bytesToHex(payload), text: textOf(payload) };
 }
 
-/** Senders write what they like. */
+/** Returns the memo's kind, or null if it cannot be parsed. Senders can write arbitrary memos. */
 function kindOf(payload: Uint8Array): string | null {
   try {
     return parseMemo(payload).kind;
@@ -50,7 +50,7 @@ function kindOf(payload: Uint8Array): string | null {
   }
 }
 
-/** The data without the zeros that fill it up, where people can read it. */
+/** Returns the memo data without its zero padding, or null if it is not readable text. */
 function textOf(payload: Uint8Array): string | null {
   const data = payload.subarray(MEMO_TYPE_LENGTH);
   const end = data.findLastIndex((byte) => byte !== 0) + 1;

@@ -3,13 +3,13 @@ import type { ExplorerContext } from "../explorer-context.ts";
 import { timeAnswer } from "./blocks.ts";
 
 export interface SeriesRange {
-  /** First and last block; those of the chain unless given. */
+  /** The first and last block. Defaults to the whole chain. */
   readonly from?: bigint | undefined;
   readonly to?: bigint | undefined;
   readonly points: number;
 }
 
-/** The chain in at most so many spans of equally many blocks (one more or less). */
+/** Divides the chain into at most `points` spans whose lengths differ by at most one block. */
 export function chainSeries(
   context: ExplorerContext,
   { from = 0n, to, points }: SeriesRange,
@@ -26,7 +26,7 @@ export function chainSeries(
   return { spans: edges.slice(1).map((after, i) => spanBetween(context, edges[i]!, after)) };
 }
 
-/** What there is in the first blocks of the chain. */
+/** The cumulative totals for the first `blockCount` blocks. */
 interface Sums {
   readonly blockCount: bigint;
   readonly outputs: bigint;
@@ -57,7 +57,7 @@ function spanBetween(context: ExplorerContext, before: Sums, after: Sums): Api.C
   return {
     firstBlock: `${firstBlock}`,
     lastBlock: `${lastBlock}`,
-    // Nobody signs the origin block.
+    // The origin block is unsigned, so it has no time.
     startTime: timeAnswer(context, firstBlock === 0n && lastBlock > 0n ? 1n : firstBlock),
     endTime: timeAnswer(context, lastBlock),
     version: context.ledger().block(lastBlock).version,
@@ -74,7 +74,7 @@ function feesBetween(before: Sums, after: Sums): Api.Amount[] {
   });
 }
 
-/** From which block on each version holds. They never go down, so each is found by halving. */
+/** Returns the first block of each version. Versions never decrease, so each is found by binary search. */
 export function blockVersions(context: ExplorerContext): Api.BlockVersions {
   const count = context.blockCount();
   const versionOf = (index: bigint) => context.ledger().block(index).version;

@@ -20,7 +20,7 @@ import type { ExplorerContext } from "../explorer-context.ts";
 
 const SIGNER_LENGTH = 32;
 
-/** Signatures of a block; what several sources have is told once. */
+/** Returns a block's signatures, deduplicated across sources. */
 export function signatureAnswers(context: ExplorerContext, block: Block): Api.BlockSignature[] {
   const answers = new Map<string, Api.BlockSignature>();
   for (const source of context.sources) {
@@ -40,7 +40,7 @@ export function signatureAnswers(context: ExplorerContext, block: Block): Api.Bl
   return [...answers.values()];
 }
 
-/** Metadata of a block; what several sources have is told once. */
+/** Returns a block's metadata, deduplicated across sources. */
 export function metadataAnswers({ sources }: ExplorerContext, block: Block): Api.BlockMetadata[] {
   const answers = new Map<string, Api.BlockMetadata>();
   for (const source of sources) {
@@ -72,7 +72,10 @@ export function violationAnswers({ sources }: ExplorerContext, blockIndex: bigin
   );
 }
 
-/** The node (`host:port`) that signs with this key, by a source's metadata of a block or by what it said when it was asked. */
+/**
+ * Returns the node (`host:port`) that signs with a key, according to a source's block metadata or the node's own
+ * report.
+ */
 export function nodeOfSigner(
   { nodes }: ExplorerContext,
   source: EvidenceSource,
@@ -82,7 +85,7 @@ export function nodeOfSigner(
   return signerInMetadata(source, signer, blockIndex)?.node ?? nodes.bySigner(bytesToHex(signer)) ?? null;
 }
 
-/** The node and program that a source's metadata of a block names together with evidence for this signer (32 bytes). */
+/** Returns the node and enclave from a source's block metadata, if its evidence attests to this 32-byte signer. */
 export function signerInMetadata(
   source: EvidenceSource,
   signer: Uint8Array,
@@ -100,7 +103,7 @@ export function evidenceOf({ contents }: BlockMetadata): Api.Evidence | null {
   return attestationEvidence === undefined ? null : readEvidence(attestationEvidence);
 }
 
-/** What evidence says; null where it says nothing that can be read. */
+/** Parses attestation evidence. Returns null if it is unreadable. */
 export function readEvidence(evidence: AttestationEvidence): Api.Evidence | null {
   try {
     if (evidence.case === "verificationReport") {

@@ -2,7 +2,7 @@ import type * as Api from "../api-types.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
 import type { BlockRow } from "../index/records.ts";
 
-/** Fees paid in a block; null where it has payments and nobody here can open their fees. */
+/** Returns the fees paid in a block, or null if the explorer cannot open its fee outputs. */
 export function feeAnswer({ tellsFees }: ExplorerContext, row: BlockRow): Api.Amount[] | null {
   const fees = row.opened.filter(({ purpose }) => purpose === "fee");
   if (!tellsFees || (fees.length === 0 && row.keyImageCount > 0)) return null;

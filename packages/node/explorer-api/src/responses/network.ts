@@ -8,12 +8,12 @@ import { pageBefore } from "./blocks.ts";
 import { evidenceOf, nodeOfSigner, quorumSetAnswer, readEvidence, signerInMetadata } from "./evidence.ts";
 import { secondsOf } from "./status.ts";
 
-/** Keys that signed blocks, of all sources together: nodes get new ones when their enclave changes. */
+/** The maximum number of block signers across all sources. A node gets a new key whenever its enclave changes. */
 const MAX_SIGNERS = 200;
-/** Blocks of a source in whose metadata nodes are looked for. */
+/** The number of recent blocks per source whose metadata is searched for nodes. */
 const METADATA_BLOCKS = 16n;
 
-/** Who makes the blocks: what nodes say of themselves in metadata, and what those say that are asked. */
+/** Returns the network's nodes and signers, combining block metadata with what polled nodes report. */
 export async function networkAnswer(context: ExplorerContext): Promise<Api.Network> {
   const known = await context.nodes.all();
   const signers = signersOf(context);
@@ -49,7 +49,9 @@ export async function networkAnswer(context: ExplorerContext): Promise<Api.Netwo
   };
 }
 
-/** The last blocks of each source: a copy of a ledger has its blocks, and the nodes' words with them, from several nodes. */
+/**
+ * Returns the latest blocks of each source. A synced ledger gets its blocks, and their metadata, from several nodes.
+ */
 function newestBlocks(sources: readonly EvidenceSource[]) {
   return sources.flatMap((source) => {
     const count = (source.lastBlock() ?? -1n) + 1n;
@@ -85,7 +87,7 @@ function asked(node: KnownNode): Api.NetworkNode {
   };
 }
 
-/** What several sources have of one key is told once. */
+/** Returns the block signers, deduplicated across sources. */
 function signersOf(context: ExplorerContext): Api.Signer[] {
   const sourceOf = new Map(context.sources.map((source) => [source.id, source]));
   const signers = new Map<string, Api.Signer>();
@@ -107,7 +109,10 @@ function signersOf(context: ExplorerContext): Api.Signer[] {
   return [...signers.values()].sort((a, b) => (BigInt(a.lastBlock) < BigInt(b.lastBlock) ? 1 : -1));
 }
 
-/** What sources have of a key apart from metadata: a watcher keeps evidence, and metadata only where it keeps whole blocks. */
+/**
+ * Returns the evidence that sources store for a key outside metadata. A watcher always stores evidence, but stores
+ * metadata only with whole blocks.
+ */
 function shownFor(sources: readonly EvidenceSource[], signer: Uint8Array): Api.Evidence | null {
   for (const source of sources) {
     const shown = source.evidence?.(signer);
@@ -117,7 +122,7 @@ function shownFor(sources: readonly EvidenceSource[], signer: Uint8Array): Api.E
   return null;
 }
 
-/** Who signed each of the last blocks, or of those before one. */
+/** Returns the signers of one page of blocks, newest first. */
 export function signedBlocks(
   context: ExplorerContext,
   page: Parameters<typeof pageBefore>[1],

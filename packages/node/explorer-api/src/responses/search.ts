@@ -6,14 +6,17 @@ import type { Place } from "../index/explorer-index.ts";
 
 const KEY_LENGTH = 32;
 const MAX_U64 = 2n ** 64n - 1n;
-/** Of different things that begin with the same 12 bytes; there is one, unless somebody went to great lengths. */
+/**
+ * The maximum number of candidates that share a 12-byte prefix. There is only one unless a collision was created
+ * deliberately.
+ */
 const MAX_PLACES = 32;
 
 type Understood =
   | { readonly kind: "number"; readonly value: bigint }
   | { readonly kind: "bytes"; readonly value: Uint8Array };
 
-/** Finds whatever has this number, hash or key, written as people copy it from anywhere. */
+/** Finds blocks, outputs and key images by index, hash or key, accepting commonly pasted formats. */
 export function search(context: ExplorerContext, query: string): Api.SearchAnswer {
   const understood = understand(query);
   if (understood === undefined) return { understood: null, results: [] };
@@ -25,7 +28,7 @@ export function search(context: ExplorerContext, query: string): Api.SearchAnswe
   return { understood: bytesToHex(understood.value), results: placesOf(context, understood.value) };
 }
 
-/** A block's index, or the 32 bytes of a hash or key, in hex or base64. */
+/** Parses a query as a block index or as 32 bytes in hex or base64. */
 function understand(query: string): Understood | undefined {
   const text = query.replace(/[\s"'`]/g, "");
   const digits = text.replace(/^#/, "").replace(/(?<=\d)[.,_](?=\d{3}(?!\d))/g, "");
@@ -40,7 +43,7 @@ function understand(query: string): Understood | undefined {
       const value = coding.decode(text);
       if (value.length === KEY_LENGTH) return { kind: "bytes", value };
     } catch {
-      // It is written in another way.
+      // Try the next encoding.
     }
   }
   return undefined;
@@ -58,11 +61,11 @@ function placesOf(context: ExplorerContext, bytes: Uint8Array): Api.SearchResult
     const result = resultAt(context, place, bytes);
     if (result !== undefined) results.push(result);
   }
-  // What the ledger has already, and the index not yet, cannot be shown.
+  // Hide results from blocks that are in the ledger but not yet indexed.
   return results.filter(({ blockIndex }) => BigInt(blockIndex) < known);
 }
 
-/** The index knows the first bytes only: the ledger has the rest. */
+/** Checks a candidate against the ledger, because the index stores only a prefix of each hash. */
 function resultAt(
   context: ExplorerContext,
   { kind, index }: Place,

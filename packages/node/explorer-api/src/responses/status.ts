@@ -3,7 +3,7 @@ import type { ExplorerContext } from "../explorer-context.ts";
 import type { KnownNode } from "../network/known-node.ts";
 import { blockSummary } from "./blocks.ts";
 
-/** How far the chain is, and how far what is shown of it. */
+/** Returns the chain's size and how up to date the explorer is. */
 export async function statusAnswer(context: ExplorerContext): Promise<Api.Status> {
   const nodes = await context.nodes.all();
   const { ledger, index, sources, chainId } = context;
@@ -23,12 +23,12 @@ export async function statusAnswer(context: ExplorerContext): Promise<Api.Status
   };
 }
 
-/** @param moment milliseconds since 1970 */
+/** Converts Unix milliseconds to a decimal string of Unix seconds. */
 export function secondsOf(moment: number | undefined): Api.Seconds | null {
   return moment === undefined ? null : `${Math.floor(moment / 1_000)}`;
 }
 
-/** Nodes tell of a block while it is on its way: one more than here is no lag. */
+/** A lead of one block is not lag, because nodes report a block while it is still in transit. */
 const USUAL_LEAD = 1n;
 
 function freshnessOf(inLedger: bigint, inIndex: bigint, nodes: readonly KnownNode[]): Api.Freshness {

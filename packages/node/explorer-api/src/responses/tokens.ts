@@ -8,13 +8,13 @@ import { lesser } from "../lesser.ts";
 import { pageBefore, timeAnswer } from "./blocks.ts";
 import { mintConfigAnswer } from "./mints.ts";
 
-/** Names that the network's tokens go by. The ledger knows their numbers only. */
+/** The symbols and decimals of known tokens. The ledger stores only their ids. */
 const NAMES: ReadonlyMap<bigint, { readonly symbol: string; readonly decimals: number }> = new Map([
   [MOB_TOKEN_ID, { symbol: "MOB", decimals: 12 }],
   [1n, { symbol: "eUSD", decimals: 6 }],
 ]);
 
-/** Tokens that there are, or may be minted. */
+/** Returns all tokens that exist or can be minted. */
 export function tokenList(context: ExplorerContext): Api.TokenList {
   return { tokens: tokenIds(context).map((tokenId) => tokenOf(context, tokenId)) };
 }
@@ -32,7 +32,7 @@ function tokenIds({ index, ledger }: ExplorerContext): bigint[] {
 
 function requireToken(context: ExplorerContext, tokenId: bigint): void {
   if (tokenId === MOB_TOKEN_ID || context.index.eventCount(tokenId) > 0n) return;
-  throw new ExplorerError("NotFound", `token ${tokenId} was never minted, and nobody may mint it`);
+  throw new ExplorerError("NotFound", `token ${tokenId} has never been minted or configured for minting`);
 }
 
 function tokenOf({ index, ledger }: ExplorerContext, tokenId: bigint): Api.Token {
@@ -85,7 +85,7 @@ function atLeastNothing(amount: bigint): bigint {
   return amount < 0n ? 0n : amount;
 }
 
-/** Mints, burns and configurations of a token, newest first. @throws ExplorerError `NotFound` */
+/** Returns a token's mints, burns and configurations, newest first. @throws ExplorerError `NotFound` */
 export function tokenHistory(
   context: ExplorerContext,
   tokenId: bigint,
@@ -111,7 +111,7 @@ export function tokenHistory(
   return { events, next };
 }
 
-/** How a token's supply went, in at most so many points. @throws ExplorerError `NotFound` */
+/** Returns a token's supply over time, in at most `points` samples. @throws ExplorerError `NotFound` */
 export function tokenSeries(context: ExplorerContext, tokenId: bigint, points: number): Api.TokenSeries {
   requireToken(context, tokenId);
   const count = context.index.eventCount(tokenId);
@@ -132,7 +132,7 @@ export function tokenSeries(context: ExplorerContext, tokenId: bigint, points: n
   };
 }
 
-/** At most so many of the positions below a count, evenly spread, the first and the last among them. */
+/** Returns at most `points` evenly spaced positions below `count`, including the first and the last. */
 function thinned(count: bigint, points: number): bigint[] {
   if (count <= BigInt(points)) return Array.from({ length: Number(count) }, (_, i) => BigInt(i));
   const gaps = BigInt(points - 1);

@@ -47,9 +47,9 @@ const governors: SignerSet = {
   threshold: 1,
 };
 
-/** Opens the fees of these chains. */
+/** The view key that opens the fee outputs of sample chains. */
 export const FEE_VIEW_KEY: Scalar = feeAccount.viewPrivateKey;
-/** Signs blocks. */
+/** The public key of the block signer. */
 export const SIGNER: Uint8Array = ed25519PublicKey(BLOCK_SEED);
 export const NODE = "node0.example:8443";
 
@@ -67,7 +67,7 @@ async function evidence(): Promise<AttestationEvidence> {
   return { case: "dcapEvidence", value: { ...quoted, reportData: contents } };
 }
 
-/** Appends blocks to a ledger as a node does, which signs them. */
+/** Appends signed blocks to a ledger, as a node does. */
 export class SampleNode {
   readonly #store: LedgerStore;
   readonly #evidence: AttestationEvidence;
@@ -85,7 +85,7 @@ export class SampleNode {
     return new SampleNode(store, await evidence());
   }
 
-  /** A block with one payment of somebody's, a fee, and what else is wanted. */
+  /** Appends a block with one payment, a fee and any extra outputs. */
   pay({ fee = 7n, others = [] }: { readonly fee?: bigint; readonly others?: readonly TxOut[] } = {}): void {
     const outputs = [
       outputFor(somebody, { value: 3n, tokenId: 0n }),
@@ -99,7 +99,7 @@ export class SampleNode {
     this.pay({ others: [outputFor(burnAddress(), amount, VERSION, note)] });
   }
 
-  /** Lets the governor mint so much of the token, and twice that under all configurations together. */
+  /** Allows the governor to mint up to `mintLimit` of the token, with a total limit of twice that. */
   configure(mintLimit: bigint): void {
     const prefix: MintConfigTxPrefix = {
       tokenId: TOKEN,
@@ -112,7 +112,7 @@ export class SampleNode {
     this.#append({ validatedMintConfigTxs: [{ mintConfigTx, signerSet: governors }] });
   }
 
-  /** Mints so much for each recipient. */
+  /** Mints `amount` to each recipient. */
   mint(amount: bigint, recipients: readonly PublicAddress[] = [somebody]): void {
     const mintTxs = recipients.map(({ viewPublicKey, spendPublicKey }) => {
       const prefix: MintTxPrefix = {

@@ -2,16 +2,16 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { RequestHandler } from "../http/api-handler.ts";
 
-/** A server on this machine with an explorer's API. */
+/** A local server for an explorer API. */
 export interface Served {
-  /** Of the API, without a slash at its end. */
+  /** The API's base URL, without a trailing slash. */
   readonly root: string;
-  /** The answer to a question that has one. */
+  /** Fetches a path and returns its JSON body. Throws on an error status. */
   ask<T>(path: string): Promise<T>;
   close(): Promise<void>;
 }
 
-/** What the API does not answer is 410. */
+/** Starts a server for a handler. Unhandled requests get status 410. */
 export async function serve(handle: RequestHandler): Promise<Served> {
   const server = createServer(async (request, response) => {
     if (!(await handle(request, response))) response.writeHead(410).end();
@@ -22,7 +22,7 @@ export async function serve(handle: RequestHandler): Promise<Served> {
     root,
     async ask<T>(path: string) {
       const response = await fetch(root + path);
-      if (!response.ok) throw new Error(`${path} was answered with ${response.status}`);
+      if (!response.ok) throw new Error(`${path} returned HTTP ${response.status}`);
       return (await response.json()) as T;
     },
     async close() {

@@ -1,8 +1,8 @@
 import type { BlockRange } from "../view-messages.ts";
 
-/** A set of blocks, in as few ranges as there can be. */
+/** A set of block indices, stored as a minimal list of ranges. */
 export class BlockRanges {
-  /** In order, none touching another. */
+  /** The ranges, sorted and non-adjacent. */
   #ranges: readonly BlockRange[] = [];
 
   constructor(ranges: Iterable<BlockRange> = []) {
@@ -48,7 +48,7 @@ export class BlockRanges {
     });
   }
 
-  /** The lowest blocks of the set, so many at most. */
+  /** Returns the lowest `count` blocks of the set, or all of them if there are fewer. */
   lowest(count: bigint): readonly BlockRange[] {
     const lowest: BlockRange[] = [];
     let left = count;

@@ -5,21 +5,21 @@ import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { EnclaveCall } from "./enclave-call.ts";
 import { LedgerClient } from "./ledger-client.ts";
 
-/** A service of Fog, and what its enclave is known by. The transport stays the caller's. */
+/** A Fog service and the information needed to verify its enclave. The caller owns the transport. */
 export type FogEndpoint = Omit<AttestedConnectionOptions, "auth">;
 
-/** What a wallet asks Fog with. */
+/** The Fog clients that a wallet uses. */
 export interface FogServices {
-  /** `Query` of Fog view. */
+  /** The `Query` method of Fog view. */
   readonly queryView: EnclaveCall;
   readonly fogLedger: LedgerClient;
 }
 
-/** Makes attested sessions with Fog's services when they are first asked, and anew where they are lost. */
+/** Returns clients for Fog view and Fog ledger. Attested sessions open on first use and are reestablished if lost. */
 export function connectFog(view: FogEndpoint, ledger: FogEndpoint): FogServices {
   return {
     queryView: viewQuery(view),
-    // Servers may know the sessions of each of their services apart.
+    // Use separate sessions, because servers may track sessions per service.
     fogLedger: new LedgerClient({
       ...ledger,
       checkKeyImages: keyImageCheck(ledger),
@@ -28,19 +28,19 @@ export function connectFog(view: FogEndpoint, ledger: FogEndpoint): FogServices 
   };
 }
 
-/** `Query` of one Fog view, in a session of its own. */
+/** Returns a caller for Fog view's `Query` method, with a dedicated session. */
 export function viewQuery(endpoint: FogEndpoint): EnclaveCall {
   const { auth, query } = createClient(FogViewAPI, endpoint.transport);
   return callIn(new AttestedConnection({ ...endpoint, auth }), query);
 }
 
-/** `CheckKeyImages` of one Fog ledger, in a session of its own. */
+/** Returns a caller for Fog ledger's `CheckKeyImages` method, with a dedicated session. */
 export function keyImageCheck(endpoint: FogEndpoint): EnclaveCall {
   const { auth, checkKeyImages } = createClient(FogKeyImageAPI, endpoint.transport);
   return callIn(new AttestedConnection({ ...endpoint, auth }), checkKeyImages);
 }
 
-/** `GetOutputs` of one Fog ledger, in a session of its own. */
+/** Returns a caller for Fog ledger's `GetOutputs` method, with a dedicated session. */
 export function outputQuery(endpoint: FogEndpoint): EnclaveCall {
   const { auth, getOutputs } = createClient(FogMerkleProofAPI, endpoint.transport);
   return callIn(new AttestedConnection({ ...endpoint, auth }), getOutputs);

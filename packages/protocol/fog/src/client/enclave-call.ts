@@ -5,7 +5,7 @@ export interface CallOptions {
 }
 
 /**
- * Calls one method of an enclave and gives the answer's plaintext. Encrypting, and attesting anew where a session is lost, is
- * its business.
+ * Calls one enclave method and returns the plaintext response. It handles encryption and re-attests if the session is
+ * lost.
  */
 export type EnclaveCall = (request: EnclaveRequest, options?: CallOptions) => Promise<Uint8Array>;

@@ -33,7 +33,7 @@ beforeEach(() => {
   ledger = new MemoryLedgerService();
 });
 
-/** An output and the key image that spends it. Change is addressed to the default subaddress, as Fog knows that one. */
+/** Returns an output and its key image. Change hints use the default subaddress, which is the one Fog searches for. */
 function pay(value: bigint, subaddress = 0n, to = account) {
   const addressee = to.subaddress(subaddress === CHANGE_SUBADDRESS ? 0n : subaddress);
   const { txOut, sharedSecret } = createTxOut({
@@ -59,7 +59,7 @@ const open = (options: Partial<FogAccountOptions> = {}) =>
 
 const told = (snapshot: FogSnapshot) => [snapshot.blockCount, balancesOf(snapshot).get(0n) ?? 0n];
 
-/** The view as somebody changes its answers. */
+/** Wraps the view service to tamper with its responses. */
 const altered =
   (change: (answer: ViewAnswer, searchKeys: readonly Uint8Array[]) => ViewAnswer): EnclaveCall =>
   async (request) => {
@@ -67,7 +67,7 @@ const altered =
     return viewAnswerCodec.encode(change(answer, viewQueryCodec.decode(request.plaintext).searchKeys));
   };
 
-/** What happens to an account and to the servers that tell of it. */
+/** An event that affects an account or the Fog servers. */
 type Step =
   | {
       readonly kind: "block";
@@ -96,7 +96,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe("a Fog account", () => {
-  test("tells balances that are true at the blocks it names, whichever server is behind", async () => {
+  test("reports balances that are correct at the stated block count, whichever server is behind", async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
         view = new MemoryView();
@@ -158,7 +158,7 @@ describe("a Fog account", () => {
     );
   });
 
-  // 06 section 2.18: whoever watches learns a number of records up to a factor of two.
+  // 06 section 2.18: an observer learns the number of records only to within a factor of two.
   test.each([
     [
       [0, 1],
@@ -173,7 +173,7 @@ describe("a Fog account", () => {
       [0, 2, 4, 8],
     ],
     [[14], [0, 2, 4, 8, 16]],
-  ])("asks the same whichever of %j records there are", async (counts, queries) => {
+  ])("sends the same queries for any of %j records", async (counts, queries) => {
     for (const count of counts) {
       view = new MemoryView();
       append(Array.from({ length: count }, () => pay(1n)));
@@ -183,7 +183,7 @@ describe("a Fog account", () => {
     }
   });
 
-  test("is up to date in three round trips after a week and 20 payments", async () => {
+  test("syncs in three round trips after a week and 20 payments", async () => {
     let roundTrips = 0;
     const counting = <Args extends unknown[], T>(call: (...args: Args) => T) => {
       return (...args: Args): T => {
@@ -204,7 +204,7 @@ describe("a Fog account", () => {
         checkKeyImages: counting((keyImages) => client.checkKeyImages(keyImages)),
       },
     });
-    // Each payment spends an output and has change; most blocks are of others, and ingest is started anew.
+    // Each payment spends an output and creates change. Most blocks belong to others, and ingest restarts.
     for (let payment = 0; payment < 20; payment++) {
       if (payment % 10 === 5) view.restart();
       append([pay(1n)], [earlier[payment]!.keyImage]);
@@ -214,7 +214,7 @@ describe("a Fog account", () => {
     expect(roundTrips).toBe(3);
   });
 
-  test("counts what is spent in a later block, and says that it is", async () => {
+  test("counts an output that is spent in a later block, and marks it as spent", async () => {
     const { txOut, keyImage } = pay(3n);
     append([{ txOut }]);
     ledger.append([], [keyImage]);
@@ -224,7 +224,7 @@ describe("a Fog account", () => {
     expect(snapshot.knownBlockCount).toBe(2n);
   });
 
-  test("keeps what it told while a subaddress is searched for", async () => {
+  test("keeps its snapshot while searching for a new subaddress", async () => {
     append([pay(1n), pay(10n, 7n)]);
     let isBroken = false;
     const queryView: EnclaveCall = async (request) => {
@@ -241,7 +241,7 @@ describe("a Fog account", () => {
     expect(told(await wallet.sync())).toEqual([1n, 11n]);
   });
 
-  test("goes on where a call failed", async () => {
+  test("resumes after a failed call", async () => {
     append(Array.from({ length: 5 }, () => pay(1n)));
     let calls = 0;
     const queryView: EnclaveCall = async (request) => {
@@ -254,7 +254,7 @@ describe("a Fog account", () => {
     expect(told(await wallet.sync())).toEqual([1n, 5n]);
   });
 
-  test("does not take a search key that was not looked up for one without a record", async () => {
+  test("does not treat a failed search key lookup as a missing record", async () => {
     append([pay(1n)]);
     const onProblem = vi.fn();
     let code: number = SEARCH_CODES.rateLimited;
@@ -269,7 +269,7 @@ describe("a Fog account", () => {
     expect(told(await wallet.sync())).toEqual([1n, 1n]);
   });
 
-  test("looks in the ledger for what Fog has lost", async () => {
+  test("scans the ledger for records that Fog has lost", async () => {
     append([pay(1n)]);
     const wallet = open({
       queryView: altered((answer) => ({
@@ -286,7 +286,7 @@ describe("a Fog account", () => {
     expect(told(await wallet.sync())).toEqual([3n, 7n]);
   });
 
-  test("tells nothing of blocks whose search keys it cannot make", async () => {
+  test("does not report blocks whose search keys it cannot derive", async () => {
     append([pay(1n)]);
     const queryView = altered((answer) => ({
       ...answer,
@@ -298,11 +298,11 @@ describe("a Fog account", () => {
     view.restart();
     append([pay(2n)]);
     expect(told(await wallet.sync())).toEqual([1n, 1n]);
-    // A program that knows goes on from there.
+    // A client that supports the version resumes from there.
     expect(told(await open({ stored: wallet.store() }).sync())).toEqual([1n, 1n]);
   });
 
-  test("reads missed blocks in smaller parts where they are too much at once", async () => {
+  test("reads missed blocks in smaller batches if a response is too large", async () => {
     view.lose();
     for (let block = 0n; block < 5n; block++) append([pay(1n)]);
     view.replace();
@@ -346,14 +346,14 @@ describe("a Fog account", () => {
     expect(ranges.map((range) => [range.startBlock, range.endBlock])).toEqual(read);
   });
 
-  test("is opened again by nobody but its owner", async () => {
+  test("can be restored only by its owner", async () => {
     append([pay(1n)]);
     const wallet = open();
     await wallet.sync();
     const stored = wallet.store();
     expect(told(open({ stored }).snapshot)).toEqual([1n, 1n]);
     expect(told(open({ stored, account: account.withFog(undefined) }).snapshot)).toEqual([1n, 1n]);
-    // What only saves time is damaged, as it is absent in what earlier versions stored.
+    // Corrupt the cache of opened outputs, which state from earlier versions does not have at all.
     const damaged = stored.with(-1, stored.at(-1)! ^ 1);
     expect(open({ stored: damaged }).snapshot).toEqual(open({ stored }).snapshot);
     const refusal = expect.objectContaining({ code: "StoredState" });

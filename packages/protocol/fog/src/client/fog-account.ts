@@ -25,31 +25,31 @@ import { TxOutSearch } from "./tx-out-search.ts";
 /** The change subaddress of the network's first wallets. */
 const FORMER_CHANGE_SUBADDRESS = 1n;
 
-/** How many are asked about at once: as many as servers answer, for each request costs a round trip. */
+/** The batch sizes. They match the servers' limits, because each request costs a round trip. */
 const MAX_KEY_IMAGES = 2000;
 const MAX_BLOCKS = 100n;
 
 export interface FogAccountOptions {
   readonly account: AccountKey;
-  /** `Query` of Fog view. */
+  /** The `Query` method of Fog view. */
   readonly queryView: EnclaveCall;
   readonly ledger: Pick<LedgerClient, "blocks" | "checkKeyImages">;
-  /** Those whose outputs are the account's; what comes into the table later counts from the next `sync`. */
+  /** The subaddresses whose outputs belong to the account. Later additions take effect at the next `sync`. */
   readonly subaddresses?: SubaddressTable;
-  /** What `store` gave. */
+  /** State previously returned by `store`. */
   readonly stored?: Uint8Array;
   /** Resets the stored `recoveredBlockCount` to 0, because the scan starts over. Adopted outputs are kept. */
   readonly restartsRecovery?: boolean;
   /**
-   * Told which subaddresses were ever paid, before a balance is. Gives whether it has asked to `searchFor` others because of that:
-   * what was paid to them is then found first.
+   * Called with all subaddresses that have ever been paid, before a balance is reported. Return true after calling
+   * `searchFor` with more subaddresses, and their payments are found first.
    */
   readonly onPaid?: (subaddressIndices: ReadonlySet<bigint>) => boolean;
   /** Selects outputs that are not money. They are reported as `markers`, and their key images are never queried. */
   readonly isMarker?: MarkerTest;
   /** Returns true for outputs that the caller has kept since `prune`, so that they are not added a second time. */
   readonly isPruned?: (publicKey: Uint8Array) => boolean;
-  /** Told of what is wrong with servers or records, and does not end a call. */
+  /** Called for server or record problems that do not fail the call. */
   readonly onProblem?: (problem: FogError) => void;
 }
 
@@ -62,12 +62,12 @@ export interface RecoveredOutputs {
   readonly blockCount: BlockCount;
 }
 
-/** What an account has, true at one number of blocks. */
+/** An account's state, consistent at one block count. */
 export interface FogSnapshot {
   readonly blockCount: BlockCount;
   /**
-   * All that it received in these blocks, oldest first. What is `spent` in a later block already still belongs to the balance, and
-   * cannot be paid with.
+   * All outputs received in these blocks, oldest first. An output that is `spent` in a later block still counts toward
+   * the balance, but cannot be used for payments.
    */
   readonly txOuts: readonly ReceivedTxOut[];
   /** The outputs in these blocks that `isMarker` selected. */
@@ -76,20 +76,20 @@ export interface FogSnapshot {
   readonly unclaimed: readonly UnclaimedTxOut[];
   /** The block count of the last scan whose outputs are included; 0 if none was passed to `adopt`. */
   readonly recoveredBlockCount: BlockCount;
-  /** How many blocks any server was heard to have: where these are many more, one of them does not keep up. */
+  /** The highest block count that any server reported. If it is far above `blockCount`, a server is lagging. */
   readonly knownBlockCount: BlockCount;
-  /** How far each service is, as of its last answer. */
+  /** The block count of each service, as of its last response. */
   readonly heights: FogHeights;
 }
 
-/** Numbers of blocks. */
+/** The block counts of the Fog services. */
 interface FogHeights {
-  /** Without those that Fog view has missed and the ledger was not read for yet. */
+  /** Fog view's block count, up to the first missed block that has not yet been scanned from the ledger. */
   readonly view: BlockCount;
   readonly ledger: BlockCount;
 }
 
-/** Sums of what is unspent at the snapshot's blocks, by token id, in smallest units. */
+/** Returns the unspent balance per token id at the snapshot's block count, in each token's smallest unit. */
 export function balancesOf({
   blockCount,
   txOuts,
@@ -103,8 +103,8 @@ export function balancesOf({
 }
 
 /**
- * An account as Fog knows it (07 section 2.14): its outputs come from Fog view, whether they are spent from Fog ledger, and
- * what is told is true at one number of blocks, whichever of the two is behind.
+ * Tracks an account through Fog (07 section 2.14). Outputs come from Fog view and their spent status from Fog ledger.
+ * Snapshots are consistent at one block count, even if either service lags.
  */
 export class FogAccount {
   readonly #options: FogAccountOptions;
@@ -152,7 +152,7 @@ export class FogAccount {
     this.#settle();
   }
 
-  /** What was known at the end of the last `sync`. */
+  /** The snapshot from the last `sync`. */
   get snapshot(): FogSnapshot {
     return this.#snapshot;
   }
@@ -163,8 +163,8 @@ export class FogAccount {
   }
 
   /**
-   * Searches for what is paid to a subaddress's own address too, from the next `sync` on. Unasked that is the default one, to
-   * which change is addressed as well. Each costs two search keys whenever there are new blocks.
+   * Also searches for payments to this subaddress, starting with the next `sync`. Initially only the default subaddress
+   * is searched, which also covers change. Each subaddress costs two search keys whenever there are new blocks.
    */
   searchFor(subaddressIndex: bigint): void {
     this.#recognise(subaddressIndex);
@@ -210,9 +210,10 @@ export class FogAccount {
   }
 
   /**
-   * Asks Fog for what is new. When it fails, the snapshot stays, and what was found counts the next time.
+   * Fetches updates from Fog and returns the new snapshot. If it fails, the snapshot is unchanged and any progress
+   * carries over to the next call.
    *
-   * @throws FogError `BadAnswer`; what the calls throw
+   * @throws FogError `BadAnswer`, or any error from the underlying calls.
    */
   sync(options: CallOptions = {}): Promise<FogSnapshot> {
     return this.#syncs.run(() => this.#askForNews(options));
@@ -231,7 +232,10 @@ export class FogAccount {
     return this.#snapshot;
   }
 
-  /** All that is known, to go on from in another process. It holds no key, but tells what the account received: keep it safe. */
+  /**
+   * Serializes the account's state, to resume in another process. It contains no keys but reveals what the account
+   * received, so store it securely.
+   */
   store(): Uint8Array {
     const stored = {
       search: this.#search.state,
@@ -242,14 +246,14 @@ export class FogAccount {
     return encodeStoredAccount(this.#options.account, stored);
   }
 
-  /** Looks for outputs in the blocks that Fog has no records of. Without them the snapshot ends before. */
+  /** Scans the blocks that Fog has no records for. The snapshot cannot advance past them until they are scanned. */
   async #readMissedBlocks(options: CallOptions): Promise<void> {
     const missed = this.#search.missedBlocks;
     for (let count = MAX_BLOCKS; missed.first !== undefined; ) {
       try {
         const blocks = await this.#options.ledger.blocks(missed.lowest(count), options);
         const read = blocks.filter(({ index }) => missed.has(index));
-        // The others are still to come to the server's ledger.
+        // The server's ledger does not have the remaining blocks yet.
         if (read.length === 0) return;
         for (const block of read) {
           this.#scan(block);
@@ -275,7 +279,7 @@ export class FogAccount {
 
   async #checkKeyImages(options: CallOptions): Promise<void> {
     const keyImages = this.#txOuts.keyImagesToCheck();
-    // Without any too: it tells how far the ledger is.
+    // Query even with no key images, to learn the ledger's block count.
     for (let start = 0; start === 0 || start < keyImages.length; start += MAX_KEY_IMAGES) {
       const some = keyImages.slice(start, start + MAX_KEY_IMAGES);
       const answer = await this.#options.ledger.checkKeyImages(some, options);
@@ -286,8 +290,8 @@ export class FogAccount {
   }
 
   /**
-   * The number of blocks at which outputs and spends are both known (07 section 2.14.4). A block that is missing still is not
-   * counted in, as the reference does.
+   * Updates the snapshot to the highest block count at which both outputs and spends are known (07 section 2.14.4).
+   * Unlike in the reference, a block that is still missing is not counted.
    */
   #settle(): void {
     const bounds = [this.#search.missedBlocks.first, this.#txOuts.completeBlockCount];

@@ -22,7 +22,7 @@ beforeEach(() => {
   ledger.append([output(), output(), output()]);
 });
 
-test("outputs come in the order asked, and are asked for in one that tells nothing", async () => {
+test("returns outputs in the requested order, but queries them in an order that reveals nothing", async () => {
   const asked: (readonly bigint[])[] = [];
   const call: EnclaveCall = async (request) => {
     asked.push(getOutputsRequestCodec.decode(request.plaintext).indices);
@@ -38,7 +38,7 @@ test("outputs come in the order asked, and are asked for in one that tells nothi
   expect(asked).toEqual([[0n, 1n, 2n]]);
 });
 
-test("outputs are asked for again until their proofs are of one state of the ledger", async () => {
+test("retries until all proofs refer to the same ledger state", async () => {
   const before = await ledger.client.provenTxOuts([0n]);
   ledger.append([output()]);
   let calls = 0;
@@ -54,7 +54,7 @@ test("outputs are asked for again until their proofs are of one state of the led
   await expect(provenTxOuts(call, [0n, 1n])).rejects.toMatchObject({ code: "Behind" });
 });
 
-test("outputs that are not there yet, or not what is proven, are no outputs", async () => {
+test("rejects outputs that do not exist yet or do not match their proofs", async () => {
   await expect(ledger.client.provenTxOuts([0n, 3n])).rejects.toMatchObject({ code: "Behind" });
   const [other] = await ledger.client.provenTxOuts([1n]);
   const swapped: EnclaveCall = async (request) => {
@@ -70,7 +70,7 @@ test("outputs that are not there yet, or not what is proven, are no outputs", as
   );
 });
 
-test("an output that was made is found by its public key", async () => {
+test("finds a sent output by its public key", async () => {
   const made = output();
   ledger.append([made]);
   expect(await ledger.client.findTxOuts([output().publicKey, made.publicKey])).toEqual({

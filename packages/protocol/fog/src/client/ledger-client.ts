@@ -31,14 +31,14 @@ import { readAnswer } from "./read-answer.ts";
 /** The block that spent an output. */
 export interface Spending {
   readonly blockIndex: BlockIndex;
-  /** Unix seconds, where the server knows. */
+  /** The block's time in Unix seconds, if the server knows it. */
   readonly time: bigint | undefined;
 }
 
 export interface KeyImageReply extends LedgerStanding {
   /**
-   * By key image, in hex: by what it was spent, or undefined for one that was spent in no block below `blockCount`. Those that
-   * the server could not look up are missing.
+   * Maps each key image, in hex, to the block that spent it, or to undefined if it is unspent below `blockCount`. Key
+   * images that the server could not look up are omitted.
    */
   readonly spendings: ReadonlyMap<string, Spending | undefined>;
 }
@@ -46,17 +46,17 @@ export interface KeyImageReply extends LedgerStanding {
 /** The outputs of a block. */
 export interface BlockOutputs {
   readonly index: bigint;
-  /** Place of the first of `outputs` in the ledger. */
+  /** The global index of the first of `outputs`. */
   readonly firstTxOutIndex: bigint;
   readonly outputs: readonly TxOut[];
-  /** When the block was made, Unix seconds, or `NO_TIMESTAMP`. */
+  /** The block's time in Unix seconds, or `NO_TIMESTAMP`. */
   readonly timestamp: bigint;
 }
 
 export interface TxOutPlaces {
-  /** Number of blocks that the server looked in at least. */
+  /** A lower bound on the number of blocks that the server searched. */
   readonly blockCount: BlockCount;
-  /** Indices of the blocks that hold the outputs, in the order asked; undefined for those that are in none. */
+  /** The block index of each output, in request order, or undefined if the output was not found. */
   readonly blockIndices: readonly (bigint | undefined)[];
 }
 
@@ -65,11 +65,14 @@ export interface LedgerClientOptions extends CallSettings {
   readonly checkKeyImages: EnclaveCall;
   /** `GetOutputs` */
   readonly getOutputs: EnclaveCall;
-  /** For what is asked without an enclave. */
+  /** The transport for calls that do not involve an enclave. */
   readonly transport: Transport;
 }
 
-/** Asks Fog ledger (07 sections 2.8 to 2.10). Every call throws FogError `BadAnswer`, and what the service's call throws. */
+/**
+ * A client for Fog ledger (07 sections 2.8 to 2.10). Every method can throw FogError `BadAnswer` or an error from the
+ * underlying call.
+ */
 export class LedgerClient {
   readonly #options: LedgerClientOptions;
   readonly #blocks: Client<typeof FogBlockAPI>;
@@ -81,7 +84,7 @@ export class LedgerClient {
     this.#txOuts = createClient(FogUntrustedTxOutApi, options.transport);
   }
 
-  /** Whether key images (32 bytes each) are spent. Asked for none, it tells how far the ledger has come. */
+  /** Returns whether 32-byte key images are spent. With an empty list, it returns only the ledger's progress. */
   async checkKeyImages(keyImages: readonly Uint8Array[], options?: CallOptions): Promise<KeyImageReply> {
     const queries = keyImages.map((keyImage) => ({ keyImage, startBlock: 0n }));
     const request = { plaintext: checkKeyImagesRequestCodec.encode({ queries }) };
@@ -97,15 +100,16 @@ export class LedgerClient {
   }
 
   /**
-   * Outputs with their proofs, all of one state of the ledger, in the order asked. The server's host sees their indices.
+   * Returns outputs in request order, with membership proofs for a single ledger state. The server's host can see the
+   * indices.
    *
-   * @throws FogError `Behind` where the server does not have all of them yet; RangeError for more than 2000
+   * @throws FogError `Behind` if the server does not have them all yet, or RangeError for more than 2000 outputs.
    */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
     return provenTxOuts(this.#options.getOutputs, indices, options);
   }
 
-  /** Those blocks of the ranges that the server has. */
+  /** Returns the blocks in the given ranges that the server has. */
   async blocks(ranges: readonly BlockRange[], options?: CallOptions): Promise<readonly BlockOutputs[]> {
     const request = { ranges: ranges.map(({ startBlock, endBlock }) => ({ startBlock, endBlock })) };
     const { blocks } = await this.#blocks.getBlocks(request, callOptions(this.#options, options?.signal));
@@ -113,8 +117,8 @@ export class LedgerClient {
   }
 
   /**
-   * Finds outputs by their public keys (32 bytes each). To be asked only for those that one has made: whoever asks for what was
-   * received tells the server whose it is.
+   * Finds outputs by their 32-byte public keys. Use this only for outputs that the caller created: querying received
+   * outputs reveals their owner to the server.
    */
   async findTxOuts(publicKeys: readonly Uint8Array[], options?: CallOptions): Promise<TxOutPlaces> {
     const request = { txOutPubkeys: publicKeys.map((data) => ({ data })) };
@@ -133,7 +137,9 @@ export class LedgerClient {
   }
 }
 
-/** Unix seconds, where Fog knows them; the first records have zero. */
+/**
+ * Returns a Fog timestamp in Unix seconds, or undefined if it is unknown. The earliest records use zero for unknown.
+ */
 export function timeOf(timestamp: bigint): bigint | undefined {
   return timestamp === NO_TIMESTAMP || timestamp === 0n ? undefined : timestamp;
 }
@@ -141,13 +147,20 @@ export function timeOf(timestamp: bigint): bigint | undefined {
 function outputsOf({ index, globalTxoCount, outputs, timestamp }: BlockData): BlockOutputs {
   const firstTxOutIndex = globalTxoCount - BigInt(outputs.length);
   if (firstTxOutIndex < 0n) {
-    throw new FogError("BadAnswer", `Fog ledger counts fewer outputs than block ${index} holds`);
+    throw new FogError(
+      "BadAnswer",
+      `Fog ledger's cumulative output count is less than the number of outputs in block ${index}`,
+    );
   }
   try {
     const txOuts = outputs.map((output, i) => txOutFromApi(output, `output ${i}`));
     return { index, firstTxOutIndex, outputs: txOuts, timestamp };
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new FogError("BadAnswer", `block ${index} of Fog ledger is malformed: ${cause.message}`, cause);
+    throw new FogError(
+      "BadAnswer",
+      `Fog ledger returned a malformed block ${index}: ${cause.message}`,
+      cause,
+    );
   }
 }

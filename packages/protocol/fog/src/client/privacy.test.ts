@@ -10,7 +10,7 @@ import { FogAccount } from "./fog-account.ts";
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(5));
 const recipient = account.defaultSubaddress;
 
-/** A Fog with so many outputs of the account in one block. */
+/** Creates a Fog with the given number of the account's outputs in one block. */
 function fogWith(outputs: number) {
   const view = new MemoryView();
   const ledger = new MemoryLedgerService();
@@ -24,7 +24,7 @@ function fogWith(outputs: number) {
   return { view, ledger };
 }
 
-/** How often Fog view is asked, and for how many search keys, until an account has found its outputs. */
+/** Returns the number of search keys in each Fog view query until the account has found its outputs. */
 async function queriesFor(outputs: number): Promise<readonly number[]> {
   const { view, ledger } = fogWith(outputs);
   const { txOuts } = await new FogAccount({ account, queryView: view.query, ledger: ledger.client }).sync();
@@ -37,12 +37,12 @@ test.each([
   [0, 1],
   [2, 5],
   [6, 13],
-])("who watches the network cannot tell %i new outputs from %i", async (few, many) => {
+])("a network observer cannot distinguish %i new outputs from %i", async (few, many) => {
   expect(await queriesFor(few)).toEqual(await queriesFor(many));
 });
 
 // T12.
-test("nothing that Fog is asked holds a key of the account", async () => {
+test("no Fog request contains an account key", async () => {
   const { view, ledger } = fogWith(2);
   const asked: string[] = [];
   const queryView: EnclaveCall = (request, options) => {

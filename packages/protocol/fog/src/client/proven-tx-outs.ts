@@ -23,19 +23,19 @@ export interface ProvenTxOut {
   readonly proof: TxOutMembershipProof;
 }
 
-/** A server proves one output after the other, and blocks may come in between: how often to ask then. */
+/** The retry limit. A server proves outputs one at a time, so a new block can leave the proofs with different roots. */
 const MAX_ATTEMPTS = 5;
 
-/** As `LedgerClient.provenTxOuts`. */
+/** Implements `LedgerClient.provenTxOuts`. */
 export async function provenTxOuts(
   getOutputs: EnclaveCall,
   indices: readonly bigint[],
   options?: CallOptions,
 ): Promise<readonly ProvenTxOut[]> {
-  // All at once and in ascending order: nothing tells what is to be spent from what it hides among.
+  // Request everything at once and in ascending order, so that real inputs cannot be distinguished from mixins.
   const ascending = [...new Set(indices)].sort((a, b) => (a < b ? -1 : 1));
   if (ascending.length > MAX_REQUESTED_OUTPUTS) {
-    throw new RangeError(`more than ${MAX_REQUESTED_OUTPUTS} outputs cannot be asked for together`);
+    throw new RangeError(`cannot request more than ${MAX_REQUESTED_OUTPUTS} outputs at once`);
   }
   const plaintext = getOutputsRequestCodec.encode({ indices: ascending, merkleRootBlock: 0n });
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
@@ -48,14 +48,14 @@ export async function provenTxOuts(
     );
     return indices.map((index) => found.get(index)!);
   }
-  throw new FogError("Behind", "the ledger grows faster than Fog ledger proves what it holds");
+  throw new FogError("Behind", "the ledger is growing too fast for Fog ledger to return consistent proofs");
 }
 
 function requireAll(indices: readonly bigint[], results: readonly OutputResult[]): void {
   for (const [i, index] of indices.entries()) {
     const result = results[i];
     if (result?.index !== index) {
-      throw new FogError("BadAnswer", "Fog ledger answered with other outputs than it was asked for");
+      throw new FogError("BadAnswer", "Fog ledger returned different outputs from those requested");
     }
     if (result.code === OUTPUT_CODES.doesNotExist) {
       throw new FogError("Behind", `Fog ledger does not have output ${index} yet`);
@@ -66,7 +66,7 @@ function requireAll(indices: readonly bigint[], results: readonly OutputResult[]
   }
 }
 
-/** Whether all outputs are proven to be in one state of the ledger, as a transaction demands. */
+/** Returns whether all proofs refer to the same ledger state, as a transaction requires. */
 function haveOneRoot(results: readonly OutputResult[]): boolean {
   const [first] = results;
   if (first === undefined) return true;
@@ -75,6 +75,10 @@ function haveOneRoot(results: readonly OutputResult[]): boolean {
     return results.every(({ output, proof }) => isMembershipProofValid(output, proof, hash));
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new FogError("BadAnswer", `a proof of Fog ledger does not hold: ${cause.message}`, cause);
+    throw new FogError(
+      "BadAnswer",
+      `Fog ledger returned an invalid membership proof: ${cause.message}`,
+      cause,
+    );
   }
 }

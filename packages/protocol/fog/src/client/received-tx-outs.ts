@@ -20,12 +20,12 @@ import { type KeyImageReply, type Spending, timeOf } from "./ledger-client.ts";
 
 const NO_BYTES = new Uint8Array(0);
 
-/** An output that the account can spend, or could. */
+/** An output owned by the account, spent or unspent. */
 export interface ReceivedTxOut extends RecoveredTxOut {
-  /** Place in the ledger, counted over all blocks. */
+  /** The output's index across the whole ledger. */
   readonly globalIndex: bigint;
   readonly blockIndex: BlockIndex;
-  /** Of its block, in Unix seconds. */
+  /** The block's time in Unix seconds. */
   readonly time: bigint | undefined;
   readonly subaddressIndex: bigint;
   /** 32 bytes. */
@@ -41,22 +41,22 @@ export interface UnclaimedTxOut extends Omit<ReceivedTxOut, "subaddressIndex" | 
 
 export type MarkerTest = (txOut: RecoveredTxOut, subaddressIndex: bigint) => boolean;
 
-/** What the account's keys tell of an output, at some cost. */
+/** The values derived from an output with the account's keys. They are expensive to compute. */
 export interface OpenedTxOut extends UnmaskedAmount, Pick<RecoveredTxOut, "sharedSecret"> {
   /** 32 bytes. */
   readonly commitment: Uint8Array;
-  /** 32 bytes: of the subaddress that it is for. */
+  /** The spend public key of the recipient subaddress, 32 bytes. */
   readonly spendPublicKey: Uint8Array;
-  /** 32 bytes; empty where the subaddress is not known yet. */
+  /** The 32-byte key image, or empty if the subaddress is not known yet. */
   readonly keyImage: Uint8Array;
 }
 
-/** A record, and what the ledger was last heard to say of its output. */
+/** An output record and its last known spent status. */
 export interface RecordedTxOut {
   readonly record: TxOutRecord;
-  /** Found out again where it is absent. */
+  /** The derived values. They are recomputed if absent. */
   readonly opened?: OpenedTxOut | undefined;
-  /** It is in no block below this one that it was spent. */
+  /** The output is known to be unspent in all blocks below this index. */
   readonly unspentBefore: bigint;
   readonly spent: Spending | undefined;
 }
@@ -72,16 +72,16 @@ interface OwnedEntry extends Pick<ReceivedTxOut, "subaddressIndex" | "keyImage">
   readonly entry: Entry;
 }
 
-/** What was paid to an account, and what of it is known to be spent (07 section 2.14.1). */
+/** The outputs paid to an account and their spent status (07 section 2.14.1). */
 export class ReceivedTxOuts {
   readonly #account: AccountKey;
   readonly #subaddresses: SubaddressTable;
   readonly #onProblem: (problem: FogError) => void;
-  /** By public key, in hex. */
+  /** All entries, by public key in hex. */
   readonly #entries = new Map<string, Entry>();
-  /** Those for subaddresses that are not in the table, or not yet. */
+  /** The entries whose subaddress is not in the table yet. */
   readonly #unclaimed = new Set<Entry>();
-  /** All others, by key image, in hex. */
+  /** The owned entries, by key image in hex. */
   readonly #owned = new Map<string, OwnedEntry>();
   readonly #markers = new Set<TxOutRecord>();
   readonly #isMarker: MarkerTest | undefined;
@@ -100,12 +100,12 @@ export class ReceivedTxOuts {
     for (const { record, ...known } of stored) this.add(record, known);
   }
 
-  /** Takes a record unless it is there already, or no output of the account: anybody can have such records made. */
+  /** Adds a record unless it is a duplicate or does not belong to the account. Any sender can cause such records. */
   add(record: TxOutRecord, known: Partial<Omit<RecordedTxOut, "record">> = {}): void {
     const publicKey = bytesToHex(record.publicKey);
     const opened = this.#entries.has(publicKey) ? undefined : (known.opened ?? this.#open(record));
     if (opened === undefined) return;
-    // No block spends its own outputs.
+    // An output cannot be spent in the block that creates it.
     const { unspentBefore = record.blockIndex + 1n, spent } = known;
     const entry = { record, opened, unspentBefore, spent };
     this.#entries.set(publicKey, entry);
@@ -140,7 +140,7 @@ export class ReceivedTxOuts {
     }
   }
 
-  /** Finds the outputs of subaddresses that have come into the table. */
+  /** Claims the outputs of subaddresses that have been added to the table. */
   claim(): void {
     for (const entry of this.#unclaimed) this.#claim(entry);
   }
@@ -164,19 +164,19 @@ export class ReceivedTxOuts {
     return keyImageOf(recoverOnetimePrivateKey(sharedSecret, spendPrivateKey));
   }
 
-  /** Indices of those that were ever paid. */
+  /** The indices of all subaddresses that have ever been paid. */
   get paidSubaddresses(): ReadonlySet<bigint> {
     return new Set([...this.#owned.values()].map(({ subaddressIndex }) => subaddressIndex));
   }
 
-  /** Key images (32 bytes each) of what may be unspent, oldest first. */
+  /** Returns the 32-byte key images of outputs not known to be spent, oldest first. */
   keyImagesToCheck(): readonly Uint8Array[] {
     return this.#unspent()
       .sort((a, b) => (a.entry.record.globalIndex < b.entry.record.globalIndex ? -1 : 1))
       .map(({ keyImage }) => keyImage);
   }
 
-  /** Notes what the ledger says of key images. */
+  /** Records the spent status that the ledger reported. */
   note({ blockCount, spendings }: KeyImageReply): void {
     for (const [keyImage, spent] of spendings) {
       const entry = this.#owned.get(keyImage)?.entry;
@@ -186,14 +186,14 @@ export class ReceivedTxOuts {
         continue;
       }
       if (spent.blockIndex < entry.unspentBefore) {
-        const reason = `an output was spent in block ${spent.blockIndex}, which it was said not to have been`;
+        const reason = `it reports an output as spent in block ${spent.blockIndex}, but earlier reported it as unspent there`;
         this.#onProblem(new FogError("BadAnswer", `Fog ledger contradicts itself: ${reason}`));
       }
       entry.spent = spent;
     }
   }
 
-  /** In the blocks below, whatever was spent is known to be; undefined where nothing is left to be spent. */
+  /** The block count below which all spends are known, or undefined if there are no unspent outputs. */
   get completeBlockCount(): BlockCount | undefined {
     return this.#unspent()
       .map(({ entry }) => entry.unspentBefore)
@@ -207,7 +207,7 @@ export class ReceivedTxOuts {
     return [...this.#owned.values()].filter(({ entry }) => entry.spent === undefined);
   }
 
-  /** The account's outputs in the blocks below `blockCount`, oldest first. */
+  /** Returns the account's outputs in the blocks below `blockCount`, oldest first. */
   before(blockCount: BlockCount): readonly ReceivedTxOut[] {
     return [...this.#owned.values()]
       .filter(({ entry }) => entry.record.blockIndex < blockCount)

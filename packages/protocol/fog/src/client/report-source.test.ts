@@ -25,19 +25,19 @@ beforeEach(() => {
   source = new ReportSource({ ...server.trust, connect });
 });
 
-test("reports are fetched once for all addresses of a Fog, while their keys last", async () => {
+test("reports are fetched once for all addresses of a Fog, until their keys expire", async () => {
   const resolver = await source.resolverFor([address, account.subaddress(1n), plain], 90n);
   expect(resolver.resolve(address).expiry).toBe(100n);
   await source.resolverFor([address], 100n);
   expect(dialled).toEqual(["insecure-fog://localhost:3225/"]);
   server.reports = [{ ...report, publicKeyExpiry: 150n }];
   expect((await source.resolverFor([address], 101n)).resolve(address).expiry).toBe(150n);
-  // There may be no key that lasts as long as is wanted.
+  // There may be no key that is valid for as long as requested.
   expect((await source.resolverFor([address], 200n)).resolve(address).expiry).toBe(150n);
   expect(dialled).toHaveLength(3);
 });
 
-test("reports that do not hold are fetched again for the next payment", async () => {
+test("invalid reports are refetched for the next payment", async () => {
   server.reports = [await server.reportOf(new Uint8Array(32).fill(255), 100n)];
   const refusing = await source.resolverFor([address], 90n);
   expect(() => refusing.resolve(address)).toThrow(expect.objectContaining({ code: "IngestReport" }));
@@ -45,12 +45,12 @@ test("reports that do not hold are fetched again for the next payment", async ()
   expect((await source.resolverFor([address], 90n)).resolve(address).expiry).toBe(100n);
 });
 
-test("nobody is asked about addresses without Fog", async () => {
+test("no server is queried for addresses without Fog", async () => {
   await source.resolverFor([plain], 1n);
   expect(dialled).toEqual([]);
 });
 
-test("says why there is no report", async () => {
+test("explains why no report is available", async () => {
   server.reports = [];
   await expect(source.resolverFor([address], 1n)).rejects.toMatchObject({ code: "NoReports" });
   const mute = new ReportSource({ ...server.trust, connect: () => createRouterTransport(() => {}) });

@@ -12,13 +12,13 @@ import type { CallOptions } from "./enclave-call.ts";
 
 export interface ReportSourceOptions extends ReportResolverOptions {
   /**
-   * Makes a transport to the report server at a URL, which is of the form `fog://host:443/` or `insecure-fog://host:3225/`.
-   * It is used for one call, and then disposed of where it can be.
+   * Creates a transport to the report server at a URL such as `fog://host:443/` or `insecure-fog://host:3225/`. The
+   * transport is used for one call and then disposed of, if it is disposable.
    */
   readonly connect: (reportUrl: string) => Transport & Partial<Disposable>;
 }
 
-/** Fetches the reports of the Fogs that are paid to, and keeps them for as long as their keys last (07 section 2.6). */
+/** Fetches the Fog reports of payment recipients and caches them until their keys expire (07 section 2.6). */
 export class ReportSource {
   readonly #connect: ReportSourceOptions["connect"];
   readonly #resolver: ReportResolver;
@@ -29,10 +29,10 @@ export class ReportSource {
   }
 
   /**
-   * Finds keys for hints to these addresses; those without Fog need none. A key that was fetched before is used again as long as
-   * all checks allow it, unless it expires before the tombstone block that is wanted.
+   * Returns a resolver with the hint keys for these addresses. Addresses without Fog need none. A cached key is reused
+   * if it passes all checks and does not expire before `tombstoneBlock`.
    *
-   * @throws FogError `Url`, `Rpc`, `NoReports`. All other checks are made when the resolver is asked.
+   * @throws FogError `Url`, `Rpc` or `NoReports`. All other checks run when the resolver is used.
    */
   async resolverFor(
     addresses: readonly PublicAddress[],
@@ -76,7 +76,7 @@ export class ReportSource {
       if (!(cause instanceof ConnectError || cause instanceof WireError)) throw cause;
       throw new FogError(
         "Rpc",
-        `the Fog server at ${url} cannot be asked for its key: ${cause.message}`,
+        `cannot fetch the key from the Fog server at ${url}: ${cause.message}`,
         cause,
       );
     } finally {

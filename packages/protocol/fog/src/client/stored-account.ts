@@ -9,7 +9,7 @@ import type { Spending } from "./ledger-client.ts";
 import type { OpenedTxOut, RecordedTxOut } from "./received-tx-outs.ts";
 import type { KnownInvocation, SearchState } from "./tx-out-search.ts";
 
-/** What is known of an account, without any of its keys. */
+/** The persisted state of an account. It contains no keys. */
 export interface StoredAccount {
   readonly search: SearchState;
   readonly txOuts: readonly RecordedTxOut[];
@@ -20,13 +20,16 @@ export interface StoredAccount {
 
 interface Envelope extends StoredAccount {
   readonly version: number;
-  /** `OpenedTxOuts` for who has the view key: nonce (12 bytes) and AES-256-GCM ciphertext. Later than version 1 began, and optional. */
+  /**
+   * `OpenedTxOuts`, encrypted under the view key: a 12-byte nonce followed by AES-256-GCM ciphertext. It is optional
+   * because early version 1 state lacks it.
+   */
   readonly opened: Uint8Array;
-  /** Short hash of the default address without its Fog, 16 bytes: whose it is. */
+  /** The 16-byte short hash of the default address without Fog, which identifies the owner. */
   readonly addressHash: Uint8Array;
 }
 
-/** A later version that older programs cannot read has another number. */
+/** The format version. It changes only if older clients cannot read the new format. */
 const VERSION = 1;
 
 const NONCE_LENGTH = 12;
@@ -76,7 +79,7 @@ const envelopeCodec: Codec<Envelope> = message("StoredAccount", {
   recoveredBlockCount: f.uint64(7),
 });
 
-/** In the order of the records. */
+/** The opened outputs, in the same order as the records. */
 interface OpenedTxOuts {
   readonly txOuts: readonly StoredOpening[];
 }
@@ -102,7 +105,10 @@ const openedCodec: Codec<OpenedTxOuts> = message("OpenedTxOuts", {
 
 const versionCodec = message<Pick<Envelope, "version">>("StoredAccount", { version: f.uint32(1) });
 
-/** Whoever reads it learns what the account received and spent, though not the amounts: keep it as safe as they are. */
+/**
+ * Serializes an account's state. The result reveals which outputs the account received and spent, though not their
+ * amounts, so store it securely.
+ */
 export function encodeStoredAccount(account: AccountKey, stored: StoredAccount): Uint8Array {
   return envelopeCodec.encode({
     ...stored,
@@ -112,7 +118,7 @@ export function encodeStoredAccount(account: AccountKey, stored: StoredAccount):
   });
 }
 
-/** What opening all outputs again would take long for, so that only who has the view key can read it. */
+/** Encrypts the opened outputs, which are slow to recompute, under a key derived from the view key. */
 function seal(account: AccountKey, txOuts: readonly RecordedTxOut[]): Uint8Array {
   const openings = txOuts.flatMap(({ opened }) => opened ?? []);
   if (openings.length !== txOuts.length || txOuts.length === 0) return NO_BYTES;
@@ -123,7 +129,7 @@ function seal(account: AccountKey, txOuts: readonly RecordedTxOut[]): Uint8Array
   return concat(nonce, aesGcm.encrypt(openingKeyOf(account), nonce, NO_BYTES, plaintext));
 }
 
-/** Nothing where it was not stored, or does not fit: the outputs are then opened again. */
+/** Decrypts the opened outputs. Returns an empty list if they are missing or invalid, so that they are recomputed. */
 function unseal(account: AccountKey, sealed: Uint8Array, count: number): readonly OpenedTxOut[] {
   if (sealed.length === 0) return [];
   try {
@@ -144,12 +150,14 @@ function openingKeyOf({ viewPrivateKey }: AccountKey): Uint8Array {
 /** @throws FogError `StoredState` */
 export function decodeStoredAccount(account: AccountKey, bytes: Uint8Array): StoredAccount {
   const refusal = (reason: string, cause?: unknown) =>
-    new FogError("StoredState", `what is stored of the account cannot be used: ${reason}`, cause);
+    new FogError("StoredState", `the stored account state cannot be used: ${reason}`, cause);
   try {
     const { version } = versionCodec.decode(bytes);
-    if (version !== VERSION) throw refusal(`it has format ${version}, and this program knows ${VERSION}`);
+    if (version !== VERSION)
+      throw refusal(`it has format ${version}, but this version supports format ${VERSION}`);
     const { addressHash, txOuts, opened, ...rest } = envelopeCodec.decode(bytes);
-    if (compareBytes(addressHash, addressHashOf(account)) !== 0) throw refusal("it is of another account");
+    if (compareBytes(addressHash, addressHashOf(account)) !== 0)
+      throw refusal("it belongs to another account");
     const openings = unseal(account, opened, txOuts.length);
     return { ...rest, txOuts: txOuts.map((txOut, i) => ({ ...txOut, opened: openings[i] })) };
   } catch (cause) {

@@ -9,26 +9,26 @@ import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { type RngPosition, UserRng } from "./user-rng.ts";
 import { queryView, type ViewReply } from "./view-client.ts";
 
-/** How many search keys are asked for at once. */
+/** The maximum number of search keys per query. */
 const MAX_SEARCH_KEYS = 500;
 
-/** How many of each user's are asked for first. */
+/** The initial number of search keys queried per user. */
 const FIRST_SEARCH_KEYS = 2;
 
 /**
- * The same for whoever was away for more blocks than these, so that what came in a week takes one query. Servers know anyway which
- * blocks are new to a wallet, so this tells them nothing.
+ * The initial number of search keys for a wallet that is more than `blocks` behind, so that a week of payments takes
+ * one query. This leaks nothing, because servers already know which blocks are new to a wallet.
  */
 const LONG_AWAY = { blocks: 100n, searchKeys: 32 };
 
-/** An invocation, and how far its search keys were asked for. */
+/** An ingest invocation and the search progress within it. */
 export interface KnownInvocation extends RngRecord {
-  /** Undefined while it goes on. */
+  /** The invocation's last block, or undefined while it is active. */
   readonly lastBlock: bigint | undefined;
   readonly users: readonly (RngPosition & { readonly subaddressIndex: bigint })[];
 }
 
-/** All that a search knows. */
+/** The complete state of a search. */
 export interface SearchState {
   readonly subaddresses: readonly bigint[];
   readonly lastEventId: bigint;
@@ -47,7 +47,7 @@ const NOTHING_KNOWN: SearchState = {
 
 interface FollowedInvocation {
   readonly record: RngRecord;
-  /** One for each subaddress; none where search keys are made in a way that is not known here. */
+  /** One RNG per subaddress, or none if the search key algorithm is not supported. */
   readonly users: UserRng[];
 }
 
@@ -58,17 +58,17 @@ export interface TxOutSearchOptions {
 }
 
 /**
- * Finds the records of what was paid to an account (06 section 2.18). Whoever watches learns how many there were up to a factor
- * of two, and cannot tell one from none.
+ * Finds the records of outputs paid to an account (06 section 2.18). An observer learns their number only to within a
+ * factor of two, and cannot distinguish one from none.
  */
 export class TxOutSearch {
   readonly #options: TxOutSearchOptions;
   readonly #subaddresses: Set<bigint>;
-  /** By egress key, in hex. */
+  /** The invocations, by egress key in hex. */
   readonly #invocations = new Map<string, FollowedInvocation>();
-  /** Last blocks of the invocations that have ended, by id. */
+  /** The last block of each decommissioned invocation, by id. */
   readonly #ended = new Map<bigint, bigint>();
-  /** Blocks that Fog has no records of. Whoever looks for their outputs in the ledger takes them out. */
+  /** The blocks that Fog has no records for. The caller removes them after scanning them from the ledger. */
   readonly missedBlocks: BlockRanges;
   #lastEventId: bigint;
   #blockCount: BlockCount;
@@ -86,12 +86,12 @@ export class TxOutSearch {
     }
   }
 
-  /** All records of the blocks below are found, but for those of `missedBlocks`. */
+  /** The block count below which all records have been found, except in `missedBlocks`. */
   get blockCount(): BlockCount {
     return this.#blockCount;
   }
 
-  /** Blocks that Fog was heard to know of, whether it has their records or not. */
+  /** The number of blocks that Fog knows about, whether or not it has their records. */
   get knownBlockCount(): BlockCount {
     return this.#knownBlockCount;
   }
@@ -110,7 +110,7 @@ export class TxOutSearch {
     };
   }
 
-  /** Searches for what is paid to this subaddress too. Until that is done, no block counts as known. */
+  /** Adds a subaddress to the search. `blockCount` resets to 0 until the next poll completes. */
   searchFor(subaddressIndex: bigint): void {
     if (this.#subaddresses.has(subaddressIndex)) return;
     this.#subaddresses.add(subaddressIndex);
@@ -121,10 +121,10 @@ export class TxOutSearch {
   }
 
   /**
-   * Asks for what is new, and gives the records of each reply. At the end `blockCount` goes up as far as Fog has come; where a
-   * call fails it stays, and what was given so far counts all the same.
+   * Queries for new records and yields those in each response. On completion, `blockCount` advances to Fog's block
+   * count. If a call fails, `blockCount` is unchanged but the records already yielded remain valid.
    *
-   * @throws FogError `BadAnswer`; what the calls throw
+   * @throws FogError `BadAnswer`, or any error from the underlying calls.
    */
   async *poll(options: CallOptions): AsyncGenerator<readonly TxOutRecord[]> {
     let { blockCount } = await this.#query([], options);
@@ -134,7 +134,7 @@ export class TxOutSearch {
     let isComplete = true;
     const isLongAway = blockCount - this.#blockCount > LONG_AWAY.blocks;
     let wanted = isLongAway ? LONG_AWAY.searchKeys : FIRST_SEARCH_KEYS;
-    // At least once: the first reply can have been too early for an event that the last blocks came after.
+    // Query at least once more, because the first response may have missed an event that precedes its latest blocks.
     do {
       const users = asking();
       const count = Math.min(wanted, Math.max(Math.floor(MAX_SEARCH_KEYS / users.length), 1));
@@ -159,8 +159,8 @@ export class TxOutSearch {
   }
 
   /**
-   * Asks for new events with every query, not with the first alone: a server may read events before it counts its blocks, and an
-   * invocation or a missed block from in between would be overlooked.
+   * Sends one query. Every query requests new events, because a server may read events before it counts blocks, and an
+   * invocation or missed block added in between would otherwise be overlooked.
    */
   async #query(searchKeys: readonly Uint8Array[], options: CallOptions): Promise<ViewReply> {
     const query = { searchKeys, lastEventId: this.#lastEventId, startBlock: this.#blockCount };
@@ -192,7 +192,7 @@ export class TxOutSearch {
     this.#invocations.set(key, { record, users: this.#usersOf(record, this.#subaddresses, positions) });
   }
 
-  /** None where the invocation's search keys cannot be made here. */
+  /** Returns one RNG per subaddress, or none if the invocation's search keys cannot be derived. */
   #usersOf(
     record: RngRecord,
     subaddresses: Iterable<bigint>,
@@ -205,7 +205,7 @@ export class TxOutSearch {
       });
     } catch (cause) {
       if (!(cause instanceof CryptoError || cause instanceof CurveError)) throw cause;
-      const reason = "Fog makes search keys in a way that this program does not know; nothing later is told";
+      const reason = "Fog uses an unsupported search key algorithm, so later blocks cannot be synced";
       this.#options.onProblem(new FogError("BadAnswer", reason, cause));
       return [];
     }

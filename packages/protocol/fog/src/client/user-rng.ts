@@ -7,36 +7,39 @@ import type { BlockRange, RngRecord } from "../view-messages.ts";
 import { greater } from "./block-ranges.ts";
 import type { SearchOutcome, ViewReply } from "./view-client.ts";
 
-/** A subaddress, as Fog knows it. */
+/** A subaddress, which Fog treats as a separate user. */
 export interface FogUser {
   readonly subaddressIndex: bigint;
-  /** Of the subaddress. */
+  /** The subaddress's view private key. */
   readonly viewPrivateKey: Scalar;
 }
 
-/** How far the search keys of a user were asked for. */
+/** The search progress of one user. */
 export interface RngPosition {
-  /** Number of search keys that are done with. */
+  /** The number of search keys consumed. */
   readonly index: bigint;
-  /** Block of the last record found; before that, the first block of the invocation. */
+  /** The block of the last record found or, initially, the invocation's first block. */
   readonly blockIndex: BlockIndex;
-  /** Nothing more will come. */
+  /** Whether this RNG will produce no more records. */
   readonly isOver: boolean;
 }
 
-/** What a reply held for a user. */
+/** The results for one user in one response. */
 interface Taken {
   readonly records: readonly TxOutRecord[];
-  /** Where a record is missing: the blocks that it may be of. */
+  /** The block ranges that may contain a missing record. */
   readonly missedBlocks: readonly BlockRange[];
   readonly problems: readonly FogError[];
-  /** Whether all keys asked for had records, so that there may be more. */
+  /** Whether every queried key had a record, so that there may be more. */
   readonly hasMore: boolean;
-  /** Whether the server told of every key if there is a record. */
+  /** Whether the server looked up every key successfully. */
   readonly isComplete: boolean;
 }
 
-/** The search keys that a user shares with an egress key, and the boxes with the user's records (06 sections 2.3 and 2.4). */
+/**
+ * Generates the search keys shared by a user and an egress key, and decrypts the user's records (06 sections 2.3 and
+ * 2.4).
+ */
 export class UserRng {
   readonly #source: RngRecord;
   readonly #user: FogUser;
@@ -44,7 +47,7 @@ export class UserRng {
   #blockIndex: BlockIndex;
   #isOver: boolean;
 
-  /** @throws CryptoError `UnknownVersion` where search keys are made in a way that is not known here; CurveError */
+  /** @throws CryptoError `UnknownVersion` if the search key algorithm is not supported, or CurveError. */
   constructor(source: RngRecord, user: FogUser, position?: RngPosition) {
     const { egressKey, startBlock } = source;
     this.#source = source;
@@ -75,16 +78,16 @@ export class UserRng {
     return { index: this.#keys.index, blockIndex: this.#blockIndex, isOver: this.#isOver };
   }
 
-  /** The search keys that come next, 16 bytes each. */
+  /** Returns the next `count` search keys, 16 bytes each. */
   upcoming(count: number): readonly Uint8Array[] {
     return this.#keys.upcoming(count);
   }
 
   /**
-   * Takes the records that a reply holds. One that cannot be opened is passed over.
+   * Extracts this user's records from a response, skipping any that cannot be decrypted.
    *
-   * @param asked what `upcoming` gave
-   * @param lastBlock of the invocation, where it has ended
+   * @param asked The keys returned by `upcoming`.
+   * @param lastBlock The invocation's last block, if it has ended.
    */
   take(asked: readonly Uint8Array[], reply: ViewReply, lastBlock: bigint | undefined): Taken {
     const records: TxOutRecord[] = [];
@@ -98,7 +101,7 @@ export class UserRng {
       if (outcome.kind !== "found") continue;
       const record = this.#open(outcome.payload, problems);
       if (i > done) {
-        // Keys are used in order. While the server is loading blocks, the record that is missing will still come.
+        // Keys are used in order. If the server is still loading blocks, the missing record will arrive later.
         if (record === undefined || record.blockIndex >= reply.blockCount) break;
         missedBlocks.push({ startBlock: this.#blockIndex, endBlock: record.blockIndex + 1n });
       }
@@ -112,7 +115,8 @@ export class UserRng {
     const isComplete = rest.every(({ kind }) => kind !== "failed");
     if (!isComplete) problems.push(new FogError("BadAnswer", "Fog view did not look up all search keys"));
     const isEmpty = rest.length > 0 && rest.every(({ kind }) => kind === "notFound");
-    // A part of the last block can be of this invocation though the server counts that block to the next one.
+    // Part of the last block can belong to this invocation even though the server attributes that block to the next
+    // one.
     const isAfterEnd =
       lastBlock !== undefined && reply.blockCount > greater(lastBlock + 1n, this.#source.startBlock);
     if (isEmpty && isAfterEnd) this.#isOver = true;
@@ -124,7 +128,7 @@ export class UserRng {
       return txOutRecordCodec.decode(cryptoBoxOpen(this.#user.viewPrivateKey, payload));
     } catch (cause) {
       if (!(cause instanceof CryptoError || cause instanceof WireError)) throw cause;
-      problems.push(new FogError("BadAnswer", "a record of Fog view cannot be opened", cause));
+      problems.push(new FogError("BadAnswer", "cannot decrypt a record from Fog view", cause));
       return undefined;
     }
   }

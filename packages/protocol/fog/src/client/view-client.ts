@@ -15,16 +15,20 @@ import { readAnswer } from "./read-answer.ts";
 export type SearchOutcome =
   | { readonly kind: "found" /** A record, encrypted to its owner. */; readonly payload: Uint8Array }
   | { readonly kind: "notFound" }
-  /** The server did not look, or not to the end. */
+  /** The server did not complete the lookup. */
   | { readonly kind: "failed" };
 
-/** An answer of Fog view, whichever of the two forms its results have. */
+/** A Fog view response, normalized across the two result formats. */
 export interface ViewReply extends Omit<ViewAnswer, "results" | "formerResults"> {
-  /** By search key, in hex. */
+  /** The outcomes, by search key in hex. */
   readonly outcomes: ReadonlyMap<string, SearchOutcome>;
 }
 
-/** Asks Fog view (06 section 2.13). @throws FogError `BadAnswer`; what the call throws */
+/**
+ * Queries Fog view (06 section 2.13).
+ *
+ * @throws FogError `BadAnswer`, or any error from the underlying call.
+ */
 export async function queryView(
   call: EnclaveCall,
   { searchKeys, ...aad }: ViewQuery & ViewQueryAad,
@@ -32,12 +36,15 @@ export async function queryView(
 ): Promise<ViewReply> {
   const request = { plaintext: viewQueryCodec.encode({ searchKeys }), aad: viewQueryAadCodec.encode(aad) };
   const { results, formerResults, ...reply } = readAnswer(viewAnswerCodec, await call(request, options));
-  // Older servers give the second form only.
+  // Older servers return only the legacy format.
   const outcomes =
     results.length > 0
       ? results.map(({ searchKey, code, ciphertext, payloadLength }) => {
           if (payloadLength > ciphertext.length) {
-            throw new FogError("BadAnswer", "a record in Fog's answer is longer than the field it stands in");
+            throw new FogError(
+              "BadAnswer",
+              "a record in the Fog response is longer than its ciphertext field",
+            );
           }
           return [bytesToHex(searchKey), outcomeOf(code, ciphertext.subarray(0, payloadLength))] as const;
         })

@@ -15,12 +15,12 @@ import {
 } from "../key-image-messages.ts";
 import { getOutputsRequestCodec, getOutputsResponseCodec, OUTPUT_CODES } from "../output-messages.ts";
 
-/** Fog ledger in memory, for tests of clients: it answers as the protocol says (07 sections 2.8 to 2.10). */
+/** An in-memory Fog ledger for client tests (07 sections 2.8 to 2.10). */
 export class MemoryLedgerService {
   readonly #blocks: { readonly firstTxOutIndex: bigint; readonly outputs: readonly TxOut[] }[] = [];
   readonly #txOuts: { readonly txOut: TxOut; readonly blockIndex: bigint }[] = [];
   readonly #tree = new MerkleTree();
-  /** Blocks by the key images that they spent, in hex. */
+  /** Maps each spent key image, in hex, to its block index. */
   readonly #spent = new Map<string, bigint>();
   readonly services: LedgerClientOptions = {
     checkKeyImages: async ({ plaintext }) => this.#checkKeyImages(plaintext),

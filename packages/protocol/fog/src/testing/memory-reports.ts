@@ -18,13 +18,13 @@ import type { ReportResolverOptions } from "../report-resolver.ts";
 
 const { mrEnclave, mrSigner } = simulatedMeasurement(new Uint8Array(32).fill(1), 1);
 
-/** A report server in memory, for tests of whoever pays to Fog: with certificates and evidence that hold. */
+/** An in-memory report server with valid certificates and evidence, for testing payments to Fog addresses. */
 export class MemoryReports {
   readonly #now: Date;
-  /** Vouches for the enclave behind the reports. */
+  /** The attestation authority for the reports' enclave. */
   readonly authority: DevelopmentAuthority;
   readonly signer: ReportSigner;
-  /** What it answers. */
+  /** The reports to serve. */
   reports: readonly FogReport[] = [];
 
   private constructor(now: Date, authority: DevelopmentAuthority, signer: ReportSigner) {
@@ -41,23 +41,23 @@ export class MemoryReports {
     );
   }
 
-  /** Whom to trust, so that the reports hold. */
+  /** The resolver options under which these reports verify. */
   get trust(): ReportResolverOptions {
     const identity = { kind: "mrEnclave", mrEnclave, configAdvisories: [], hardeningAdvisories: [] } as const;
     return { identities: [identity], root: this.authority.root, time: () => this.#now };
   }
 
-  /** The same enclave as its SIGSTRUCT states it. */
+  /** The SIGSTRUCT of the reports' enclave. */
   get sigStruct(): Uint8Array {
     return simulatedSigStruct({ mrEnclave, productId: 1, securityVersion: 10 });
   }
 
-  /** The Fog of accounts whose addresses vouch for this server. */
+  /** Returns the Fog parameters for accounts that use this server. */
   fogAt(reportUrl: string, reportId = ""): FogInfo {
     return { reportUrl, reportId, authoritySpki: parseCertificate(this.signer.chain.at(-1)!).spki };
   }
 
-  /** A report about an ingest enclave with this ingress public key (32 bytes). */
+  /** Creates a report for an ingest enclave with the given 32-byte ingress public key. */
   async reportOf(
     ingressPublicKey: Uint8Array,
     publicKeyExpiry: bigint,
@@ -87,7 +87,7 @@ export class MemoryReports {
     };
   }
 
-  /** The service, to be put into a server. */
+  /** Registers the service on a router. */
   readonly routes = (router: ConnectRouter): void => {
     router.service(ReportAPI, {
       getReports: () => {

@@ -30,43 +30,43 @@ type UserEvent =
 interface Invocation {
   readonly id: bigint;
   readonly egressKey: Scalar;
-  /** Search keys made so far, by user, in hex. */
+  /** The number of search keys generated so far, by user key in hex. */
   readonly counters: Map<string, bigint>;
   lastBlock: bigint;
 }
 
-/** Length of the records of today's block versions, encrypted. */
+/** The length of an encrypted record in current block versions. */
 const PAYLOAD_LENGTH = 237;
 
 /**
- * Fog's ingest and view in memory, for tests of clients: they answer as the protocol says (06 sections 2.2 to 2.13), but hide
- * nothing from whoever holds them.
+ * In-memory Fog ingest and view services for client tests. They follow the protocol (06 sections 2.2 to 2.13) but
+ * provide no privacy.
  */
 export class MemoryView {
   #ingressKey = Scalar.random();
   #invocation: Invocation | undefined;
   #invocations = 0n;
   readonly #events: UserEvent[] = [];
-  /** By search key, in hex. */
+  /** The encrypted records, by search key in hex. */
   readonly #payloads = new Map<string, Uint8Array>();
   #txOutCount = 0n;
-  /** Blocks that were appended, scanned or not. */
+  /** The number of blocks appended, whether scanned or not. */
   #knownBlockCount = 0n;
-  /** Those that are scanned, or told to be missed. */
+  /** The number of blocks that were scanned or reported as missed. */
   #blockCount = 0n;
-  /** How often it was asked, and for how many search keys. */
+  /** The number of search keys in each query received. */
   readonly queries: number[] = [];
 
   constructor() {
     this.restart();
   }
 
-  /** What hints are to be encrypted to. */
+  /** The key that hints are encrypted to. */
   get ingressPublicKey(): Point {
     return Point.multiplyBase(this.#ingressKey);
   }
 
-  /** Ends an invocation and begins another, which makes search keys anew. */
+  /** Ends the current invocation and starts another with new search keys. */
   restart(): void {
     if (this.#invocation !== undefined) {
       const { id: invocationId, lastBlock } = this.#invocation;
@@ -80,14 +80,14 @@ export class MemoryView {
     this.#events.push({ rng: { ...rng, startBlock: this.#knownBlockCount } });
   }
 
-  /** Loses the ingress key: no block is scanned until `replace`. */
+  /** Simulates losing the ingress key. No blocks are scanned until `replace` is called. */
   lose(): void {
     const { id: invocationId, lastBlock } = this.#invocation!;
     this.#events.push({ ended: { invocationId, lastBlock } });
     this.#invocation = undefined;
   }
 
-  /** Goes on with a new ingress key, and tells users which blocks were missed. */
+  /** Resumes with a new ingress key and reports the missed blocks to users. */
   replace(): void {
     this.#ingressKey = Scalar.random();
     this.restart();
@@ -112,7 +112,7 @@ export class MemoryView {
     this.#blockCount = this.#knownBlockCount;
   }
 
-  /** Whoever the hint names, or nobody. */
+  /** Returns the user key in an output's hint, or a random key if the hint cannot be decrypted. */
   #userOf({ eFogHint }: TxOut): Point {
     const hint = cryptoBoxDecrypt(this.#ingressKey, eFogHint);
     const user = hint.authentic ? Point.tryDecode(hint.plaintext.subarray(0, 32)) : undefined;

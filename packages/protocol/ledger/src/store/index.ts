@@ -1,2 +1,2 @@
-// The store has a package of its own, for Node.js; this entry was released and hands it on.
+// The store is a separate Node.js package. This entry point re-exports it for compatibility.
 export * from "@mobilecoin-ts/ledger-store";

@@ -7,7 +7,7 @@ import type { BlockData } from "../block-data.ts";
 
 const recipient = AccountKey.fromRootEntropy(new Uint8Array(32)).defaultSubaddress;
 
-/** A cheap valid block after `previous` (the origin block without one) that depends on nothing but its index. */
+/** Returns a cheap, valid block after `previous`, or an origin block if there is none. It depends only on its index. */
 export function numberedBlock(previous: Block | undefined): BlockData {
   const index = previous === undefined ? 0 : Number(previous.index) + 1;
   const seed = new Uint8Array(32);

@@ -10,11 +10,11 @@ export interface SampleChainOptions {
   readonly blockCount: number;
   readonly version?: BlockVersion;
   readonly outputsPerBlock?: number;
-  /** Different seeds give different chains. */
+  /** The seed that determines the chain. */
   readonly seed?: number;
 }
 
-/** A short chain for tests, origin block first. */
+/** Returns a short chain for tests, starting with the origin block. */
 export function sampleChain({
   blockCount,
   version,
@@ -35,7 +35,10 @@ export function sampleChain({
   ];
 }
 
-/** The same block with other header fields or contents, its hashes recomputed; signature and metadata are kept. */
+/**
+ * Returns a copy of a block with changed header fields or contents. Hashes are recomputed; the signature and metadata
+ * are kept.
+ */
 export function rebuilt(
   data: BlockData,
   fields: Partial<Block>,
