@@ -10,7 +10,7 @@ export const DEFAULT_TOPOLOGY = "dense3";
 export const DEVNET_BLOCK_VERSION = blockVersion(4);
 
 /** The settings requested for a network that may already exist. */
-export interface PlanWishes {
+export interface PlanOptions {
   readonly topology?: string;
   readonly blockVersion?: BlockVersion;
 }
@@ -21,7 +21,7 @@ export interface PlanWishes {
  *
  * @throws DevnetError `UnknownTopology`, `TopologyDiffers` or `BlockVersionLowered`.
  */
-export function choosePlan(dataDir: string, { topology, blockVersion: version }: PlanWishes): NetworkPlan {
+export function choosePlan(dataDir: string, { topology, blockVersion: version }: PlanOptions): NetworkPlan {
   if (!hasNetworkPlan(dataDir)) {
     return makeNetworkPlan(dataDir, topology ?? DEFAULT_TOPOLOGY, version ?? DEVNET_BLOCK_VERSION);
   }

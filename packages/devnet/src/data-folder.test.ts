@@ -14,7 +14,7 @@ import { dirname, join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { authorityFolder, requireDevnetFolder, takeFolder } from "./data-folder.ts";
+import { authorityFolder, claimDirectory, requireDevnetFolder } from "./data-folder.ts";
 import { Devnet } from "./devnet.ts";
 import { writeOriginBlocks } from "./devnet-ledger.ts";
 import { readNetworkPlan } from "./network-file.ts";
@@ -40,7 +40,7 @@ const filesIn = (path: string) =>
 
 /** Creates all the files that a network has before its nodes start. */
 async function makeNetwork(): Promise<void> {
-  takeFolder(folder);
+  claimDirectory(folder);
   const plan = await settleNetworkPlan(makeNetworkPlan(folder, "single", blockVersion(4)), true);
   await loadOrCreateDevelopmentAuthority(authorityFolder(folder));
   await writeOriginBlocks(plan);

@@ -49,7 +49,7 @@ const CLUTTER: ReadonlySet<string> = new Set([
 /**
  * Files allowed in a data directory without a network: accounts created earlier, and files that `removeNetwork` keeps.
  */
-const BESIDE_A_NETWORK: ReadonlyMap<string, RegExp> = new Map([
+const ALLOWED_WITHOUT_NETWORK: ReadonlyMap<string, RegExp> = new Map([
   ["accounts", /\.(?:json|subaddresses)$/i],
   ["attestation", new RegExp(`^(?:${DEVELOPMENT_KEY_FILE}|${DEVELOPMENT_CERTIFICATE_FILE})`)],
   ["seal", /^seal-root/],
@@ -80,7 +80,7 @@ export function requireDevnetFolder(dataDir: string): void {
 }
 
 /** Creates the directory if necessary and marks it as belonging to a local network. */
-export function takeFolder(dataDir: string): void {
+export function claimDirectory(dataDir: string): void {
   requireDevnetFolder(dataDir);
   mkdirSync(dataDir, { recursive: true });
   const mark = join(dataDir, MARK_FILE);
@@ -89,7 +89,7 @@ export function takeFolder(dataDir: string): void {
 
 function isOurs(dataDir: string, name: string): boolean {
   if (CLUTTER.has(name)) return true;
-  const files = BESIDE_A_NETWORK.get(name);
+  const files = ALLOWED_WITHOUT_NETWORK.get(name);
   const path = join(dataDir, name);
   return (
     files !== undefined && statSync(path).isDirectory() && namesIn(path).every((file) => files.test(file))

@@ -7,7 +7,7 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { expect, test } from "vitest";
 import { DEVNET_BLOCK_VERSION } from "./choose-plan.ts";
 import { devnetAccount } from "./devnet-accounts.ts";
-import { levelLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
+import { syncLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
 import { makeNetworkPlan, nodeLedgerFolder } from "./network-plan.ts";
 
 test("nodes stopped at different heights restart with the longest ledger, and a forked ledger is left unchanged", async () => {
@@ -42,7 +42,7 @@ test("nodes stopped at different heights restart with the longest ledger, and a 
       await using store = LedgerStore.open(folders[i]!);
       for (const block of blocks) store.appendBlock(block);
     }
-    await levelLedgers(plan);
+    await syncLedgers(plan);
     expect(await lastBlocks()).toEqual([second.block, second.block, second.block, other.block]);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -27,7 +27,7 @@ export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
  * node has a block. The consensus state for that block is then lost, and the other nodes do not trust a single peer, so
  * the network would deadlock. A ledger that has forked from the longest one is left unchanged.
  */
-export async function levelLedgers(plan: NetworkPlan): Promise<void> {
+export async function syncLedgers(plan: NetworkPlan): Promise<void> {
   const stores = plan.nodes.map((node) => LedgerStore.open(nodeLedgerFolder(node)));
   try {
     const longest = stores.reduce((best, store) => (store.blockCount() > best.blockCount() ? store : best));

@@ -6,15 +6,15 @@ import type { FogAccess } from "@mobilecoin-ts/sdk";
 import { type BlockVersion, blockVersion } from "@mobilecoin-ts/transaction";
 import { choosePlan } from "./choose-plan.ts";
 import { ControlServer } from "./control-server.ts";
-import { authorityFolder, takeFolder, usingFolder } from "./data-folder.ts";
-import { levelLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
+import { authorityFolder, claimDirectory, usingFolder } from "./data-folder.ts";
+import { syncLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
 import { DevnetError } from "./error.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
 import { fogAccessOf, fogUrisOf, openFog, readFogTrust } from "./fog/fog-access.ts";
 import { settledUrls } from "./fog/service-urls.ts";
 import { openDatabase, startFog } from "./fog/start-fog.ts";
 import type { Faucet } from "./gateway/faucet.ts";
-import { openDoor } from "./gateway/start-gateway.ts";
+import { startGateway } from "./gateway/start-gateway.ts";
 import { NetworkAccess } from "./network-access.ts";
 import type { NetworkCommand, NetworkRules } from "./network-command.ts";
 import { DEVNET_CHAIN_ID, hasNetworkPlan } from "./network-file.ts";
@@ -145,7 +145,7 @@ export class Devnet implements AsyncDisposable {
   }
 
   static async #start(dataDir: string, options: DevnetOptions): Promise<Devnet> {
-    takeFolder(dataDir);
+    claimDirectory(dataDir);
     await requireFree(dataDir);
     const opening: { devnet?: Devnet } = {};
     await using parts = new AsyncDisposableStack();
@@ -176,7 +176,7 @@ export class Devnet implements AsyncDisposable {
     const { mrEnclave } = simulatedMeasurement(sha256, consensusEnclave.productId);
     writeTrustedEnclave(dataDir, { ...consensusEnclave, mrEnclave }, options.enclaveSigStruct);
     await writeOriginBlocks(settled);
-    await levelLedgers(settled);
+    await syncLedgers(settled);
     const withFog = options.fog ?? settled.services !== undefined;
     // Opening the database takes as long as starting the nodes, so do both concurrently.
     const database = withFog ? openDatabase(dataDir, options.databaseUrl) : undefined;
@@ -195,7 +195,7 @@ export class Devnet implements AsyncDisposable {
       fog = parts.use(await startFog(plan, ledger, await database, options));
       await walletService;
       faucet = parts.use(
-        await openDoor(plan, fog, {
+        await startGateway(plan, fog, {
           webApps,
           status: async () => opening.devnet?.status() ?? [],
           onWarning: options.onWarning,

@@ -18,7 +18,7 @@ import {
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
-import { type ServiceUrls, USUAL_APP_URL } from "./fog/service-urls.ts";
+import { DEFAULT_APP_URL, type ServiceUrls } from "./fog/service-urls.ts";
 import type { NetworkPlan, NodePlan } from "./network-plan.ts";
 import { replaceFile } from "./replace-file.ts";
 import { topologyOf } from "./topology.ts";
@@ -66,7 +66,7 @@ const serviceUrls: Shape<ServiceUrls> = struct<ServiceUrls>({
   fogView: ["fogView", text],
   fogLedger: ["fogLedger", text],
   fogIngest: ["fogIngest", text],
-  app: ["app", withDefault(text, () => USUAL_APP_URL)],
+  app: ["app", withDefault(text, () => DEFAULT_APP_URL)],
   faucet: ["faucet", optional(text)],
   wallet: ["wallet", optional(text)],
   explorer: ["explorer", optional(text)],

@@ -31,7 +31,7 @@ export const markOwnCall: Interceptor = (next) => (request) => {
 };
 
 /** Returns an interceptor that applies the currently active faults to a node's proposal responses. */
-export function faultyAnswers(faults: () => NodeFaults, blockCount: () => bigint): Interceptor {
+export function faultInterceptor(faults: () => NodeFaults, blockCount: () => bigint): Interceptor {
   return (next) => async (request) => {
     // Compare by name, because servers create their own method descriptors.
     const isProposal = request.method.name === ConsensusClientAPI.method.clientTxPropose.name;

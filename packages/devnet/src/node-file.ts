@@ -19,7 +19,7 @@ function path(dataDir: string): string {
 }
 
 /** How long a node may take to respond before it is considered busy, in milliseconds. */
-const PATIENCE = 10_000;
+const PROBE_TIMEOUT_MS = 10_000;
 
 /** Locks a data directory by creating its node file. Returns false if the file already exists. */
 export function takeNodeFile(dataDir: string, file: NodeFile): boolean {
@@ -72,7 +72,7 @@ async function answers({ port, token }: NodeFile): Promise<boolean> {
   try {
     const response = await fetch(`http://127.0.0.1:${port}/`, {
       headers: { authorization: `Bearer ${token}` },
-      signal: AbortSignal.timeout(PATIENCE),
+      signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
     });
     await response.body?.cancel();
     return response.status === 200;

@@ -20,10 +20,10 @@ import { findNode } from "./node-file.ts";
 
 /** The polling interval and timeout while another process starts or stops the network, in milliseconds. */
 const PAUSE_MS = 200;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** The number of retries against a network that appears to be up but is unreachable, as happens during shutdown. */
-const MOST_IN_VAIN = 3;
+const MAX_RETRIES = 3;
 
 /**
  * A network that may or may not be running. Reads go directly to its ledgers. Transactions go to the process that hosts
@@ -97,15 +97,15 @@ export class OnDemandNetwork implements LedgerAccess {
    * started.
    */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
-    const end = performance.now() + PATIENCE_MS;
-    for (let inVain = 0; ; inVain = (await this.#isUp()) ? inVain + 1 : 0) {
+    const end = performance.now() + TIMEOUT_MS;
+    for (let retryCount = 0; ; retryCount = (await this.#isUp()) ? retryCount + 1 : 0) {
       const ledger = await this.#joined();
       try {
         return await ledger.propose(tx, options);
       } catch (error) {
         const isUnreached = error instanceof SdkError && error.data.taken === "no" && this.#own === undefined;
         const isOver = options?.signal?.aborted === true || performance.now() > end;
-        if (!isUnreached || isOver || inVain === MOST_IN_VAIN) throw error;
+        if (!isUnreached || isOver || retryCount === MAX_RETRIES) throw error;
         // The network may use different ports once it is up.
         this.#foreign = undefined;
       }
@@ -153,8 +153,8 @@ export class OnDemandNetwork implements LedgerAccess {
         return this.#open();
       }
     });
-    const wasQuicker = failure instanceof DevnetError && failure.code === "LedgerInUse";
-    if (failure === undefined || wasQuicker) return ledger;
+    const lostRace = failure instanceof DevnetError && failure.code === "LedgerInUse";
+    if (failure === undefined || lostRace) return ledger;
     const reason = failure instanceof Error ? failure.message : String(failure);
     throw new SdkError("NodeUnavailable", `the network could not be started: ${reason}`, {
       cause: failure,

@@ -4,7 +4,7 @@ import { requireDevnetFolder, usingFolder } from "./data-folder.ts";
 import { requireFree } from "./node-file.ts";
 
 /** Patterns for all configuration and state files of a network, relative to the data directory. */
-const MADE_BY_NETWORKS: readonly RegExp[] = [
+const NETWORK_FILES: readonly RegExp[] = [
   /^(?:(?:network|tokens|trusted-identities)\.json|(?:consensus|fog-(?:ingest|view|ledger))-enclave\.css)(?:\.next)?$/,
   /^governors\/token-\d+\.pem$/,
   /^nodes\/[^/]+\/(?:network\.toml|sealed-block-signing-key)(?:\.next)?$/,
@@ -17,7 +17,7 @@ const MADE_BY_NETWORKS: readonly RegExp[] = [
 ];
 
 /** The subdirectories that contain those files. */
-const FOLDERS_OF_NETWORKS = ["explorer", "fog", "governors", "nodes", "wallet-service"];
+const NETWORK_DIRECTORIES = ["explorer", "fog", "governors", "nodes", "wallet-service"];
 
 /**
  * Deletes a network's configuration and state, keeping accounts and any unrelated files. Returns the unrelated files
@@ -31,9 +31,9 @@ export function removeNetwork(dataDir: string): Promise<readonly string[]> {
     await requireFree(dataDir);
     if (!existsSync(dataDir)) return [];
     // Delete the network file last, so that a partially cleared directory is still recognized.
-    const kept = FOLDERS_OF_NETWORKS.flatMap((name) => clear(dataDir, join(dataDir, name)));
+    const kept = NETWORK_DIRECTORIES.flatMap((name) => clear(dataDir, join(dataDir, name)));
     for (const name of readdirSync(dataDir)) {
-      if (isMade(name)) rmSync(join(dataDir, name));
+      if (isNetworkPath(name)) rmSync(join(dataDir, name));
     }
     return kept;
   });
@@ -47,7 +47,7 @@ function clear(dataDir: string, folder: string): string[] {
   const kept = readdirSync(folder).flatMap((name) => {
     const path = join(folder, name);
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return clear(dataDir, path);
-    if (!isMade(relative(dataDir, path).replaceAll(sep, "/"))) return [path];
+    if (!isNetworkPath(relative(dataDir, path).replaceAll(sep, "/"))) return [path];
     rmSync(path);
     return [];
   });
@@ -56,6 +56,6 @@ function clear(dataDir: string, folder: string): string[] {
   return kept;
 }
 
-function isMade(path: string): boolean {
-  return MADE_BY_NETWORKS.some((pattern) => pattern.test(path));
+function isNetworkPath(path: string): boolean {
+  return NETWORK_FILES.some((pattern) => pattern.test(path));
 }

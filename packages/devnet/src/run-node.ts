@@ -24,7 +24,7 @@ import {
   nodeLedgerFolder,
   peerResponderId,
 } from "./network-plan.ts";
-import { faultyAnswers, type NodeFaults } from "./node-faults.ts";
+import { faultInterceptor, type NodeFaults } from "./node-faults.ts";
 import type { NodeHost, NodeStatus } from "./node-host.ts";
 import { Publisher } from "./publisher.ts";
 import { devnetConfig } from "./tokens-file.ts";
@@ -34,7 +34,7 @@ import { readStatedEnclave } from "./trusted-enclave.ts";
 const BEHIND_GRACE_MS = 2_000;
 
 /** Allows any origin: nothing here has value, and apps under development can be served from anywhere. */
-export const ANY_PAGE: CorsPolicy = { origins: "*" };
+export const ANY_ORIGIN: CorsPolicy = { origins: "*" };
 
 /**
  * Runs a local node in this process, with its enclave in a worker thread, and publishes its blocks.
@@ -84,9 +84,9 @@ export async function runNode(
     peerListenUri: new ServiceUri("consensusPeer", `insecure-mcp://127.0.0.1:${node.peerPort}/`),
     clientListenUri: new ServiceUri("consensusClient", `insecure-mc://127.0.0.1:${node.clientPort}/`),
     adminListenUri: new ServiceUri("admin", `insecure-mca://127.0.0.1:${node.adminPort}/`),
-    cors: ANY_PAGE,
+    cors: ANY_ORIGIN,
     clientInterceptors: [
-      faultyAnswers(
+      faultInterceptor(
         () => faults,
         () => store.blockCount(),
       ),

@@ -12,7 +12,7 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { DEVNET_CHAIN_ID } from "../network-file.ts";
-import { ANY_PAGE } from "../run-node.ts";
+import { ANY_ORIGIN } from "../run-node.ts";
 import { type FogEnclaves, writeTrustedFog } from "../trusted-enclave.ts";
 import { FaultyReports } from "./faulty-reports.ts";
 import type { FogFault } from "./fog-fault.ts";
@@ -110,7 +110,7 @@ export class DevnetFog implements AsyncDisposable {
     const shared = {
       site: options.site,
       chainId: DEVNET_CHAIN_ID,
-      cors: ANY_PAGE,
+      cors: ANY_ORIGIN,
       mapCapacity: MAP_CAPACITY,
       pollIntervalMs: POLL_INTERVAL_MS,
     };
@@ -136,7 +136,7 @@ export class DevnetFog implements AsyncDisposable {
       database: reports,
       signer,
       chainId: DEVNET_CHAIN_ID,
-      cors: ANY_PAGE,
+      cors: ANY_ORIGIN,
       listen: listenAt("fogReport", "insecure-fog", urls.fogReport),
       logger: logger.child({ module: "report" }),
       metrics: metrics["fog-report"],

@@ -53,7 +53,7 @@ export class IngestCluster {
       if (!this.#servers.has(number)) await this.#startServer(number);
     }
     await activated(this.#newest);
-    await this.#giveUpLostKeys();
+    await this.#reportLostKeys();
   }
 
   /** Activates a new server with a new key. The previous server keeps scanning until its key expires. */
@@ -101,7 +101,7 @@ export class IngestCluster {
    * Reports keys that no server holds as lost, because wallets would otherwise wait for them forever. Also removes
    * servers whose keys are finished.
    */
-  async #giveUpLostKeys(): Promise<void> {
+  async #reportLostKeys(): Promise<void> {
     const { database, folder } = this.#options;
     const held = new Map(
       [...this.#servers].map(([number, server]) => [bytesToHex(server.ingressPublicKey), number]),

@@ -34,7 +34,7 @@ const FIRST_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
 };
 
 /** The gateway URL assumed for networks created before the gateway existed. */
-export const USUAL_APP_URL = `http://localhost:${FIRST_PORTS.app}`;
+export const DEFAULT_APP_URL = `http://localhost:${FIRST_PORTS.app}`;
 
 export function portOf(url: string): number {
   return Number(new URL(url).port);

@@ -5,7 +5,7 @@ import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePorts } from "../ports.ts";
-import { openAppDoor } from "./app-gateway.ts";
+import { startAppGateway } from "./app-gateway.ts";
 import type { FaucetPayment } from "./faucet.ts";
 import { FaucetRequests } from "./faucet-requests.ts";
 
@@ -25,7 +25,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, "index.html"), "the wallet");
   writeFileSync(join(folder, "files/main-1.js"), "program");
   const [port = 0] = await freePorts(1);
-  door = await openAppDoor({
+  door = await startAppGateway({
     port,
     network: async () => "{}",
     faucet: new FaucetRequests({ pay: async (payment) => BigInt(paid.push(payment)) }, FOG),

@@ -9,10 +9,10 @@ import {
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
 import { jsonApp, parseBody, readBody, reply } from "../json-api.ts";
-import type { FaucetAnswer, FaucetRequests } from "./faucet-requests.ts";
-import { DOOR_PAGE_POLICY, doorPage, requestOfForm } from "./landing-page.ts";
+import type { FaucetRequests, FaucetResponse } from "./faucet-requests.ts";
+import { LANDING_PAGE_POLICY, landingPage, requestOfForm } from "./landing-page.ts";
 
-export interface AppDoorOptions {
+export interface AppGatewayOptions {
   /** The port to listen on, on the loopback interface. */
   readonly port: number;
   /** Returns the network in the SDK's JSON format. */
@@ -31,11 +31,11 @@ export interface AppDoorOptions {
  *
  * @throws ServiceError `Listen`
  */
-export async function openAppDoor(options: AppDoorOptions): Promise<AsyncDisposable> {
+export async function startAppGateway(options: AppGatewayOptions): Promise<AsyncDisposable> {
   const { port, network, faucet, explorer, metrics, webApps } = options;
-  const showPage = (c: HttpContext, answer?: FaucetAnswer): Response => {
-    c.env.outgoing.setHeader("content-security-policy", DOOR_PAGE_POLICY);
-    const page = doorPage({ hasWebApps: webApps !== undefined }, answer);
+  const showPage = (c: HttpContext, answer?: FaucetResponse): Response => {
+    c.env.outgoing.setHeader("content-security-policy", LANDING_PAGE_POLICY);
+    const page = landingPage({ hasWebApps: webApps !== undefined }, answer);
     return send(c, answer?.status ?? 200, "text/html; charset=utf-8", page);
   };
   const app = jsonApp("GET /network.json and POST /faucet; see / for more");

@@ -14,7 +14,7 @@ const POLL_INTERVAL_MS = 100;
 /**
  * Serves the explorer API over all node ledgers. The explorer is loaded and its index is built on the first request.
  */
-export class ExplorerDoor implements AsyncDisposable {
+export class ExplorerRoutes implements AsyncDisposable {
   readonly metrics = new MetricsRegistry();
   readonly #plan: NetworkPlan;
   readonly #ledger: NetworkAccess;

@@ -6,8 +6,8 @@ import { z } from "zod";
 import type { Faucet, FaucetPayment } from "./faucet.ts";
 
 /** The limits per request and per day, in the smallest unit of any token. For MOB, they are 10,000 and 10 million. */
-const MOST_AT_ONCE = 10_000n * 10n ** 12n;
-const MOST_IN_A_DAY = 1_000n * MOST_AT_ONCE;
+const MAX_PER_REQUEST = 10_000n * 10n ** 12n;
+const MAX_PER_DAY = 1_000n * MAX_PER_REQUEST;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -20,7 +20,7 @@ const REQUEST = z.object({
 });
 
 /** A faucet response: an HTTP status and a JSON body. */
-export interface FaucetAnswer {
+export interface FaucetResponse {
   readonly status: number;
   readonly body: object;
 }
@@ -41,17 +41,17 @@ export class FaucetRequests {
   readonly #now: () => number;
   /** The amount paid since the current day started, by token. */
   readonly #given = new Map<bigint, bigint>();
-  #dayBegan: number;
+  #dayStart: number;
 
   constructor(faucet: Pick<Faucet, "pay">, fog: FogInfo, now: () => number = Date.now) {
     this.#faucet = faucet;
     this.#fog = fog;
     this.#now = now;
-    this.#dayBegan = now();
+    this.#dayStart = now();
   }
 
   /** Validates a request and pays it. */
-  async answer(request: unknown): Promise<FaucetAnswer> {
+  async answer(request: unknown): Promise<FaucetResponse> {
     try {
       const payment = this.#read(request);
       this.#count(payment);
@@ -95,13 +95,13 @@ export class FaucetRequests {
 
   /** Counts a payment against the limits. @throws Refusal if it exceeds one. */
   #count({ amount, tokenId }: FaucetPayment): void {
-    if (amount > MOST_AT_ONCE) throw new Refusal(400, "amount exceeds the limit per request (10000 MOB)");
-    if (this.#now() - this.#dayBegan > DAY_MS) {
-      this.#dayBegan = this.#now();
+    if (amount > MAX_PER_REQUEST) throw new Refusal(400, "amount exceeds the limit per request (10000 MOB)");
+    if (this.#now() - this.#dayStart > DAY_MS) {
+      this.#dayStart = this.#now();
       this.#given.clear();
     }
     const given = (this.#given.get(tokenId) ?? 0n) + amount;
-    if (given > MOST_IN_A_DAY) {
+    if (given > MAX_PER_DAY) {
       throw new Refusal(429, "the faucet has reached its daily limit; restart the network to reset it");
     }
     this.#given.set(tokenId, given);

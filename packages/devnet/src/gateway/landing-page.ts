@@ -1,12 +1,12 @@
-import type { FaucetAnswer } from "./faucet-requests.ts";
+import type { FaucetResponse } from "./faucet-requests.ts";
 
 /** The optional links on the home page. */
-export interface DoorLinks {
+export interface LandingPageLinks {
   readonly hasWebApps: boolean;
 }
 
 /** The page's content security policy, which allows only its inline styles and its form. */
-export const DOOR_PAGE_POLICY =
+export const LANDING_PAGE_POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'";
 
 const STYLE = `
@@ -32,7 +32,7 @@ const WEB_APPS = `
  *
  * @param answer The faucet's response, if the form was submitted.
  */
-export function doorPage({ hasWebApps }: DoorLinks, answer?: FaucetAnswer): string {
+export function landingPage({ hasWebApps }: LandingPageLinks, answer?: FaucetResponse): string {
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -46,7 +46,7 @@ export function doorPage({ hasWebApps }: DoorLinks, answer?: FaucetAnswer): stri
 <dt><a href="/network.json">network.json</a></dt><dd>The configuration that apps need to connect</dd>
 </dl>
 <h2 id="faucet">Get coins</h2>
-${answer === undefined ? "" : `<p role="status">${toldBy(answer)}</p>`}
+${answer === undefined ? "" : `<p role="status">${statusMessage(answer)}</p>`}
 <form method="post" action="/faucet">
 <label for="address">Address</label><input id="address" name="address" autocomplete="off" required>
 <label for="amount">Amount</label><input id="amount" name="amount" inputmode="decimal" autocomplete="off" value="100">
@@ -57,7 +57,7 @@ ${answer === undefined ? "" : `<p role="status">${toldBy(answer)}</p>`}
 `;
 }
 
-function toldBy({ status, body }: FaucetAnswer): string {
+function statusMessage({ status, body }: FaucetResponse): string {
   if (status === 200) return "Paid: the funds are now visible to the wallet.";
   const reason = "error" in body ? String(body.error) : "unknown error";
   return `Not paid: ${reason.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)}.`;

@@ -6,17 +6,17 @@ import { portOf } from "../fog/service-urls.ts";
 import { NetworkAccess } from "../network-access.ts";
 import type { NetworkPlan } from "../network-plan.ts";
 import { markOwnCall } from "../node-faults.ts";
-import { ExplorerDoor } from "./explorer-routes.ts";
+import { ExplorerRoutes } from "./explorer-routes.ts";
 import { Faucet } from "./faucet.ts";
 import { servedNetwork } from "./served-network.ts";
 import { waitForFog } from "./wait-for-fog.ts";
 
 /** A running gateway, through which apps use a network with Fog. */
-export interface OpenDoor extends AsyncDisposable {
+export interface Gateway extends AsyncDisposable {
   readonly faucet: Faucet;
 }
 
-export interface DoorOptions {
+export interface GatewayOptions {
   /** The directory of the web apps to serve, if any. */
   readonly webApps: string | undefined;
   /** Returns the status of each node. */
@@ -30,11 +30,11 @@ export interface DoorOptions {
  *
  * @throws ServiceError `Listen`.
  */
-export async function openDoor(
+export async function startGateway(
   plan: NetworkPlan,
   fog: DevnetFog,
-  { webApps, status, onWarning }: DoorOptions,
-): Promise<OpenDoor> {
+  { webApps, status, onWarning }: GatewayOptions,
+): Promise<Gateway> {
   const { services } = plan;
   if (services === undefined) throw new Error("the network plan has no URLs for the Fog services");
   await using parts = new AsyncDisposableStack();
@@ -42,12 +42,12 @@ export async function openDoor(
   const seen = parts.use(await SeenBlocks.open(services, ledger, plan.dataDir, fog));
   await waitForFog(seen, ledger.store.blockCount() - 1n, { onWarning });
   const faucet = new Faucet(plan, ledger, seen);
-  const explorer = parts.use(new ExplorerDoor(plan, ledger, status));
+  const explorer = parts.use(new ExplorerRoutes(plan, ledger, status));
   // Loaded here so that nodes and commands that only use a network do not wait for Hono and zod.
-  const { openAppDoor } = await import("./app-gateway.ts");
+  const { startAppGateway } = await import("./app-gateway.ts");
   const { FaucetRequests } = await import("./faucet-requests.ts");
   parts.use(
-    await openAppDoor({
+    await startAppGateway({
       port: portOf(services.app),
       network: async () => formatNetwork(await servedNetwork(plan, fog.info)),
       faucet: new FaucetRequests(faucet, fog.info),

@@ -6,7 +6,7 @@ import type { SeenBlocks } from "../fog/seen-blocks.ts";
  * How long startup waits for Fog to read the ledger, in milliseconds. Fog reads the rest of a long ledger in the
  * background.
  */
-const PATIENCE_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
 interface WaitOptions {
   readonly onWarning: ((warning: string) => void) | undefined;
@@ -21,7 +21,7 @@ interface WaitOptions {
 export async function waitForFog(
   seen: Pick<SeenBlocks, "until">,
   blockIndex: BlockIndex,
-  { onWarning, patienceMs = PATIENCE_MS }: WaitOptions,
+  { onWarning, patienceMs = TIMEOUT_MS }: WaitOptions,
 ): Promise<void> {
   const signal = AbortSignal.timeout(patienceMs);
   try {

@@ -9,7 +9,7 @@ import { readNetworkPlan } from "../network-file.ts";
 import type { ProposalRefusal } from "../node-faults.ts";
 
 /** The default amount for `fund`: 1000 MOB. */
-const USUAL_AMOUNT = 1_000n * 10n ** 12n;
+const DEFAULT_AMOUNT = 1_000n * 10n ** 12n;
 
 /** A fault that can be injected into a test network. */
 export type TestFault =
@@ -67,7 +67,7 @@ export class TestNetwork implements AsyncDisposable {
    * @param amount The amount in the token's smallest unit. Defaults to 1000 MOB.
    * @throws DevnetError `NodeRefused` with the reason.
    */
-  async fund(to: PublicAddress | string, amount = USUAL_AMOUNT, tokenId = 0n): Promise<bigint> {
+  async fund(to: PublicAddress | string, amount = DEFAULT_AMOUNT, tokenId = 0n): Promise<bigint> {
     const code = typeof to === "string" ? to : encodePrintable({ kind: "publicAddress", address: to });
     return this.#block(await commandDevnet(this.#dataDir, { command: "pay", to: code, amount, tokenId }));
   }

@@ -1,7 +1,7 @@
 import type { EvidenceSource } from "./evidence/evidence-source.ts";
 import type { ExplorerIndex } from "./index/explorer-index.ts";
 import type { LedgerReader } from "./index/indexer.ts";
-import type { HeardNodes } from "./network/heard-nodes.ts";
+import type { NodeStatusCache } from "./network/heard-nodes.ts";
 
 /** The data from which responses are built. Everything except the nodes is read synchronously. */
 export interface ExplorerContext {
@@ -11,7 +11,7 @@ export interface ExplorerContext {
   /** Returns the number of blocks that are in both the ledger and the index. */
   readonly blockCount: () => bigint;
   readonly sources: readonly EvidenceSource[];
-  readonly nodes: HeardNodes;
+  readonly nodes: NodeStatusCache;
   /** Whether the fee recipient's view key is known. */
-  readonly tellsFees: boolean;
+  readonly hasFeeViewKey: boolean;
 }

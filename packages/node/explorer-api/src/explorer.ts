@@ -8,7 +8,7 @@ import { LiveBlocks, type LiveBlocksOptions } from "./http/live-blocks.ts";
 import { ExplorerIndex } from "./index/explorer-index.ts";
 import { extendIndex, extendSigners, isOfChain, type LedgerReader, subjectOf } from "./index/indexer.ts";
 import { lesser } from "./lesser.ts";
-import { HeardNodes } from "./network/heard-nodes.ts";
+import { NodeStatusCache } from "./network/heard-nodes.ts";
 import type { KnownNode } from "./network/known-node.ts";
 import { blockSummary } from "./responses/blocks.ts";
 import { soon } from "./soon.ts";
@@ -37,9 +37,9 @@ export interface ExplorerOptions {
 }
 
 const POLL_INTERVAL_MS = 500;
-const MAX_KEPT_ANSWERS = 256;
+const MAX_CACHED_RESPONSES = 256;
 /** How long `open` waits for the index to catch up, in milliseconds. */
-const FIRST_LOOK_MS = 3_000;
+const INITIAL_SYNC_MS = 3_000;
 
 /** The explorer API for a ledger. It maintains an index and handles HTTP requests. */
 export class Explorer implements AsyncDisposable {
@@ -79,8 +79,8 @@ export class Explorer implements AsyncDisposable {
       index,
       blockCount: () => lesser(index.blockCount(), ledger().blockCount()),
       sources,
-      nodes: new HeardNodes(options.nodes ?? (async () => []), logger),
-      tellsFees: feeViewKey !== undefined,
+      nodes: new NodeStatusCache(options.nodes ?? (async () => []), logger),
+      hasFeeViewKey: feeViewKey !== undefined,
     };
     const live = parts.use(
       new LiveBlocks({
@@ -89,20 +89,20 @@ export class Explorer implements AsyncDisposable {
         summary: (blockIndex) => blockSummary(context, blockIndex),
       }),
     );
-    const firstLook = Promise.withResolvers<void>();
+    const initialSync = Promise.withResolvers<void>();
     parts.use(
       new PeriodicTask(
         async (signal) => {
           await extendIndex(index, ledger, feeViewKey, signal);
           live.announce();
           await extendSigners(index, sources, signal);
-          firstLook.resolve();
+          initialSync.resolve();
         },
         { name: "explorer index", intervalMs: options.pollIntervalMs ?? POLL_INTERVAL_MS, logger },
       ),
     );
     // Wait for the nodes too, so that permanently cached responses include their names.
-    await soon(Promise.all([firstLook.promise, context.nodes.all()]), FIRST_LOOK_MS);
+    await soon(Promise.all([initialSync.promise, context.nodes.all()]), INITIAL_SYNC_MS);
     metrics?.gauge({
       name: "explorer_blocks",
       help: "Number of blocks that can be queried",
@@ -113,7 +113,7 @@ export class Explorer implements AsyncDisposable {
       help: "Number of blocks in the underlying ledger",
       collect: (gauge) => gauge.set(Number(ledger().blockCount())),
     });
-    const { isPermanent = true, maxKeptAnswers = MAX_KEPT_ANSWERS } = options;
+    const { isPermanent = true, maxKeptAnswers = MAX_CACHED_RESPONSES } = options;
     const handle = apiHandler({
       context,
       live,

@@ -67,13 +67,13 @@ export function isDenied(error: unknown): boolean {
   return statusOf(error) === 403 || statusOf(error) === 401;
 }
 
-const PASSING_REFUSALS = [408, 409, 425, 429];
+const TRANSIENT_STATUSES = [408, 409, 425, 429];
 
 /** Returns whether an error may be transient: a connection failure, or a busy or failing server. */
-export function mayPass(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   if (!(error instanceof LedgerError)) return true;
   const status = statusOf(error);
-  if (status !== undefined) return status >= 500 || PASSING_REFUSALS.includes(status);
+  if (status !== undefined) return status >= 500 || TRANSIENT_STATUSES.includes(status);
   return error.code === "ReqwestError";
 }
 

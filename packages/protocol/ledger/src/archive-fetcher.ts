@@ -1,6 +1,6 @@
 import { growingPause, sleep } from "@mobilecoin-ts/runtime";
 import { archiveAddress } from "./archive-address.ts";
-import { mayPass, retryAfterMsOf } from "./archive-fault.ts";
+import { isTransient, retryAfterMsOf } from "./archive-fault.ts";
 import { inOnePart, type OpenArchiveFile, openOverHttp, readWhole } from "./archive-http.ts";
 import { DEFAULT_MERGE_BUCKETS } from "./archive-path.ts";
 import { ArchiveReader, type ReadBlockOptions } from "./archive-reader.ts";
@@ -42,7 +42,7 @@ export interface ArchiveFetcherOptions {
 
 const ATTEMPTS = 6;
 /** The number of attempts for errors that are unlikely to be transient, such as denied access or a damaged file. */
-const LASTING_ATTEMPTS = 2;
+const PERMANENT_ERROR_ATTEMPTS = 2;
 const FIRST_PAUSE_MS = 200;
 /** The longest retry delay that the fetcher accepts from a busy archive. */
 const MAX_PAUSE_MS = 20_000;
@@ -133,7 +133,7 @@ export class ArchiveFetcher {
     { signal }: { readonly signal?: AbortSignal },
   ): Promise<T | undefined> {
     const faults = new Map<ArchiveReader, unknown>();
-    let left = this.#inTurn();
+    let left = this.#rotatedArchives();
     for (let attempt = 1; ; attempt++) {
       for (const archive of left) {
         faults.delete(archive);
@@ -148,21 +148,19 @@ export class ArchiveFetcher {
         }
       }
       if (faults.size === 0) return undefined;
-      left = left.filter(
-        (archive) => faults.has(archive) && this.#isWorthAsking(faults.get(archive), attempt),
-      );
+      left = left.filter((archive) => faults.has(archive) && this.#shouldRetry(faults.get(archive), attempt));
       if (left.length === 0) throw oneOf([...faults.values()]);
       const asked = left.map((archive) => retryAfterMsOf(faults.get(archive)));
       await this.#pause(Math.max(growingPause(attempt, FIRST_PAUSE_MS), ...asked), signal);
     }
   }
 
-  #isWorthAsking(fault: unknown, attempt: number): boolean {
+  #shouldRetry(fault: unknown, attempt: number): boolean {
     if (retryAfterMsOf(fault) > MAX_PAUSE_MS) return false;
-    return attempt < Math.min(this.#attempts, mayPass(fault) ? this.#attempts : LASTING_ATTEMPTS);
+    return attempt < Math.min(this.#attempts, isTransient(fault) ? this.#attempts : PERMANENT_ERROR_ATTEMPTS);
   }
 
-  #inTurn(): readonly ArchiveReader[] {
+  #rotatedArchives(): readonly ArchiveReader[] {
     const start = this.#turn++ % this.#archives.length;
     const turned = [...this.#archives.slice(start), ...this.#archives.slice(0, start)];
     return turned.toSorted((a, b) => (this.#failures.get(a) ?? 0) - (this.#failures.get(b) ?? 0));

@@ -97,8 +97,8 @@ export class MergedFile {
   /** The index of the next block to arrive. */
   #next: bigint;
   #ended = false;
-  #askers = 0;
-  #askedAt = performance.now();
+  #waiters = 0;
+  #lastRequestedAt = performance.now();
   #change = Promise.withResolvers<void>();
 
   /** @param onEnd Called once when the download ends. `isSound` is true if the file was valid and not truncated. */
@@ -124,7 +124,7 @@ export class MergedFile {
     return this.#waiting.has(index) || (!this.#ended && index >= this.#next);
   }
 
-  get isUsedUp(): boolean {
+  get isExhausted(): boolean {
     return this.#ended && this.#waiting.size === 0;
   }
 
@@ -135,7 +135,7 @@ export class MergedFile {
    * @returns The bytes, or undefined if the file does not provide the block.
    */
   async take(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<Uint8Array | undefined> {
-    this.#askers += 1;
+    this.#waiters += 1;
     this.#changed();
     try {
       while (!this.#waiting.has(index) && this.covers(index)) {
@@ -143,8 +143,8 @@ export class MergedFile {
         onProgress?.();
       }
     } finally {
-      this.#askers -= 1;
-      this.#askedAt = performance.now();
+      this.#waiters -= 1;
+      this.#lastRequestedAt = performance.now();
     }
     return this.#drop(index);
   }
@@ -175,7 +175,7 @@ export class MergedFile {
   /** Waits while the buffer is full. Returns false if no block has been requested recently. */
   async #isWanted(): Promise<boolean> {
     for (;;) {
-      if (this.#askers > 0) {
+      if (this.#waiters > 0) {
         // The waiting caller needs a later block, so drop the oldest ones.
         for (const index of this.#waiting.keys()) {
           if (this.#waitingBytes <= MAX_WAITING_BYTES) break;
@@ -183,7 +183,7 @@ export class MergedFile {
         }
         return true;
       }
-      const leftMs = this.#askedAt + UNWANTED_AFTER_MS - performance.now();
+      const leftMs = this.#lastRequestedAt + UNWANTED_AFTER_MS - performance.now();
       if (leftMs <= 0) return false;
       if (this.#waitingBytes <= MAX_WAITING_BYTES) return true;
       await Promise.race([this.#change.promise, new Promise((resolve) => setTimeout(resolve, leftMs))]);

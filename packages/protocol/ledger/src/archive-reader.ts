@@ -151,7 +151,7 @@ export class ArchiveReader {
     if (!this.#merged.some((file) => file.covers(index))) await this.#search(index, signal);
     const file = this.#merged.find((candidate) => candidate.covers(index));
     const bytes = await file?.take(index, signal, onProgress);
-    this.#merged = this.#merged.filter(({ isUsedUp }) => !isUsedUp);
+    this.#merged = this.#merged.filter(({ isExhausted }) => !isExhausted);
     if (bytes === undefined) return undefined;
     try {
       const data = decodeArchiveBlock(bytes);
@@ -211,7 +211,7 @@ function decodeReceived(bytes: Uint8Array, url: URL): BlockData {
   try {
     return decodeArchiveBlock(bytes);
   } catch (cause) {
-    const other = whatItIs(bytes);
+    const other = describeNonBlock(bytes);
     if (other === undefined) throw invalid(url, "it is not a valid archive block", cause);
     // This response is not a block at all, so it does not count as an invalid block.
     throw refused("NotAnArchive", url, other);
@@ -219,7 +219,7 @@ function decodeReceived(bytes: Uint8Array, url: URL): BlockData {
 }
 
 /** Describes content that servers commonly return instead of a block, or returns undefined. */
-function whatItIs(bytes: Uint8Array): string | undefined {
+function describeNonBlock(bytes: Uint8Array): string | undefined {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) {
     return "it is compressed with gzip, but the server did not set Content-Encoding";
   }

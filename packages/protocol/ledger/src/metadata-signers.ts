@@ -72,10 +72,10 @@ interface SignerEntry extends BlockIndexRange {
 }
 
 /** The reason that a string is not a valid key. It is used as the cause of the configuration error. */
-class KeyRefusal extends Error {
+class InvalidKeyError extends Error {
   readonly code: "InvalidPemTag" | "InvalidPubKeyValue";
 
-  constructor(code: KeyRefusal["code"], cause?: unknown) {
+  constructor(code: InvalidKeyError["code"], cause?: unknown) {
     super(code, { cause });
     this.code = code;
   }
@@ -105,7 +105,7 @@ export function parseMetadataSigners(
     for (const { publicKey, ...range } of entries) signers.add(publicKey, range);
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;
-    const code = error.cause instanceof KeyRefusal ? error.cause.code : "InvalidConfig";
+    const code = error.cause instanceof InvalidKeyError ? error.cause.code : "InvalidConfig";
     throw refuse(code, error.message, error);
   }
   return signers;
@@ -161,7 +161,7 @@ function keyShape(readFile: ReadTextFile): Shape<Uint8Array> {
         return key;
       } catch (cause) {
         const reason = "is not a PEM file, PEM text or an Ed25519 key of 64 hex digits";
-        throw refuseValue(reason, new KeyRefusal("InvalidPubKeyValue", cause));
+        throw refuseValue(reason, new InvalidKeyError("InvalidPubKeyValue", cause));
       }
     },
     bytesToHex,
@@ -171,11 +171,17 @@ function keyShape(readFile: ReadTextFile): Shape<Uint8Array> {
 function keyOfPem(pem: string): Uint8Array {
   const label = /-----BEGIN ([^-]+)-----/.exec(pem)?.[1];
   if (label !== undefined && label !== "PUBLIC KEY") {
-    throw refuseValue(`has the PEM label ${label}, expected PUBLIC KEY`, new KeyRefusal("InvalidPemTag"));
+    throw refuseValue(
+      `has the PEM label ${label}, expected PUBLIC KEY`,
+      new InvalidKeyError("InvalidPemTag"),
+    );
   }
   try {
     return decodeEd25519PublicDer(decodePem("PUBLIC KEY", pem));
   } catch (cause) {
-    throw refuseValue("is not a PEM-encoded Ed25519 public key", new KeyRefusal("InvalidPubKeyValue", cause));
+    throw refuseValue(
+      "is not a PEM-encoded Ed25519 public key",
+      new InvalidKeyError("InvalidPubKeyValue", cause),
+    );
   }
 }

@@ -119,7 +119,7 @@ export class ChainVerifier {
     rootElements: 0,
   };
 
-  constructor({ parent, tree, history = new RememberedChain() }: ChainVerifierOptions = {}) {
+  constructor({ parent, tree, history = new InMemoryHistory() }: ChainVerifierOptions = {}) {
     this.#parent = parent;
     this.#tree = tree;
     this.#history = history;
@@ -238,7 +238,7 @@ export class ChainVerifier {
 }
 
 /** An in-memory history that records every key image and public key it is queried for. */
-class RememberedChain implements ChainHistory {
+class InMemoryHistory implements ChainHistory {
   readonly #keyImages = new Set<string>();
   readonly #publicKeys = new Set<string>();
 
@@ -280,7 +280,7 @@ function repeated({ code, index }: Repetition): LedgerError<"chain"> {
  */
 export async function verifyChain(
   blocks: AsyncIterable<BlockData> | Iterable<BlockData>,
-  { signal, onProgress, history = new RememberedChain() }: VerifyChainOptions = {},
+  { signal, onProgress, history = new InMemoryHistory() }: VerifyChainOptions = {},
 ): Promise<ChainSummary> {
   let verifier = new ChainVerifier({ history });
   let fault: LedgerError | undefined;

@@ -4,7 +4,7 @@ import { type HttpContext, httpApp, nodeListener, nodeRoute, send } from "@mobil
 import type * as Api from "../api-types.ts";
 import { ExplorerError, type ExplorerErrorCode } from "../error.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
-import { type EncodedAnswer, JSON_TYPE, KeptAnswers } from "./kept-answers.ts";
+import { type EncodedResponse, JSON_TYPE, ResponseCache } from "./kept-answers.ts";
 import { EVENTS_PATH, type LiveBlocks } from "./live-blocks.ts";
 import { API_ROOT, openApiDocument } from "./openapi.ts";
 import { type Answer, ROUTES } from "./routes.ts";
@@ -45,7 +45,7 @@ export const PREFLIGHT_HEADERS = {
 /** Returns the handler for the paths under `/api/v1/`. */
 export function apiHandler(options: ApiHandlerOptions): RequestHandler {
   const { context, live, isPermanent, logger = silentLogger, metrics } = options;
-  const kept = new KeptAnswers(options.maxKeptAnswers, context);
+  const kept = new ResponseCache(options.maxKeptAnswers, context);
   const requests = metrics?.counter({
     name: "explorer_requests_total",
     help: "Requests to the API, by route and status",
@@ -113,7 +113,7 @@ function parametersOf(c: HttpContext): ReadonlyMap<string, string> {
 
 function sendAnswer(
   c: HttpContext,
-  { bytes, type, tag, isFinal }: EncodedAnswer,
+  { bytes, type, tag, isFinal }: EncodedResponse,
   isPermanent: boolean,
 ): void {
   const { incoming, outgoing } = c.env;

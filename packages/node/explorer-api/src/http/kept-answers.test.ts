@@ -1,12 +1,12 @@
 import { expect, test, vi } from "vitest";
 import type { ExplorerContext } from "../explorer-context.ts";
-import { KeptAnswers } from "./kept-answers.ts";
+import { ResponseCache } from "./kept-answers.ts";
 import type { Answer } from "./routes.ts";
 
 test("a response requested concurrently is built once per block", async () => {
   let count = 1n;
   const context: Pick<ExplorerContext, "blockCount" | "sources"> = { blockCount: () => count, sources: [] };
-  const answers = new KeptAnswers(8, context);
+  const answers = new ResponseCache(8, context);
   const make = vi.fn(async (): Promise<Answer> => ({ body: { count: `${count}` }, isFinal: false }));
   const ask = () => answers.get("/status", true, make);
   const [first, second] = await Promise.all([ask(), ask()]);
@@ -17,7 +17,7 @@ test("a response requested concurrently is built once per block", async () => {
 });
 
 test("a failed response is rebuilt on the next request", async () => {
-  const answers = new KeptAnswers(8, { blockCount: () => 1n, sources: [] });
+  const answers = new ResponseCache(8, { blockCount: () => 1n, sources: [] });
   await expect(answers.get("/status", true, () => Promise.reject(new Error("failed")))).rejects.toThrow(
     "failed",
   );

@@ -71,15 +71,15 @@ export class LiveBlocks implements Disposable {
     response.write("retry: 2000\n\n");
     this.#listeners.set(response, known === undefined || known >= count ? count - 1n : known + 1n);
     response.once("close", () => this.#listeners.delete(response));
-    this.#tell(response);
+    this.#sendNewBlocks(response);
   }
 
   /** Sends any new blocks to all listeners. */
   announce(): void {
-    for (const listener of this.#listeners.keys()) this.#tell(listener);
+    for (const listener of this.#listeners.keys()) this.#sendNewBlocks(listener);
   }
 
-  #tell(listener: ServerResponse): void {
+  #sendNewBlocks(listener: ServerResponse): void {
     const count = this.#options.blockCount();
     const known = this.#listeners.get(listener) ?? count;
     const first = count - known > MAX_MISSED ? count - MAX_MISSED : known;

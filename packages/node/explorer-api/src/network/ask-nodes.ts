@@ -19,7 +19,7 @@ export interface AskedNodesOptions {
 
 const TIME_LIMIT_MS = 3_000;
 /** How long to wait for a node before using its last known state, in milliseconds. */
-const PATIENCE_MS = 200;
+const MAX_WAIT_MS = 200;
 
 type HeardNode = KnownNode & { readonly heardAt: number };
 
@@ -31,7 +31,7 @@ interface AskedNode {
   /** Whether the last query failed. It ensures that an outage is logged only once. */
   isSilent: boolean;
   /** The pending query, which resolves when the node responds or the wait expires. */
-  underWay: Promise<void> | undefined;
+  pendingResult: Promise<void> | undefined;
 }
 
 /** Polls nodes for their status over gRPC. Only the connection authenticates their responses. */
@@ -47,7 +47,7 @@ export class AskedNodes implements Disposable {
       transport: grpcTransport(uri, { ...options, timeoutMs: TIME_LIMIT_MS }),
       last: undefined,
       isSilent: false,
-      underWay: undefined,
+      pendingResult: undefined,
     }));
   }
 
@@ -65,20 +65,20 @@ export class AskedNodes implements Disposable {
   }
 
   #askOne(node: AskedNode): Promise<void> {
-    if (node.underWay === undefined) {
+    if (node.pendingResult === undefined) {
       const isKnown = node.last !== undefined || node.isSilent;
-      const answered = this.#hear(node).finally(() => {
-        node.underWay = undefined;
+      const answered = this.#poll(node).finally(() => {
+        node.pendingResult = undefined;
       });
-      node.underWay = isKnown ? soon(answered, PATIENCE_MS) : answered;
+      node.pendingResult = isKnown ? soon(answered, MAX_WAIT_MS) : answered;
     }
-    return node.underWay;
+    return node.pendingResult;
   }
 
-  async #hear(node: AskedNode): Promise<void> {
+  async #poll(node: AskedNode): Promise<void> {
     const { uri, transport } = node;
     try {
-      const told = uri.kind === "admin" ? await askAsOperator(transport) : await askAsClient(transport);
+      const told = uri.kind === "admin" ? await queryAdminApi(transport) : await queryClientApi(transport);
       node.last = { ...told, heardAt: wallClock.now() };
       node.isSilent = false;
     } catch (error) {
@@ -104,7 +104,7 @@ function merged(before: KnownNode | undefined, after: KnownNode): KnownNode {
   return { ...after, ...before, ...Object.fromEntries(told) };
 }
 
-async function askAsClient(transport: Transport): Promise<KnownNode> {
+async function queryClientApi(transport: Transport): Promise<KnownNode> {
   const [config, response] = await Promise.all([
     createClient(ConsensusClientAPI, transport).getNodeConfig({}),
     createClient(BlockchainAPI, transport).getLastBlockInfo({}),
@@ -120,7 +120,7 @@ async function askAsClient(transport: Transport): Promise<KnownNode> {
   };
 }
 
-async function askAsOperator(transport: Transport): Promise<KnownNode> {
+async function queryAdminApi(transport: Transport): Promise<KnownNode> {
   const { id, configJson } = await createClient(AdminAPI, transport).getInfo({});
   return readNodeInfo(id, configJson);
 }

@@ -1,6 +1,6 @@
 import { silentLogger } from "@mobilecoin-ts/service";
 import { afterEach, expect, test, vi } from "vitest";
-import { HeardNodes } from "./heard-nodes.ts";
+import { NodeStatusCache } from "./heard-nodes.ts";
 import type { KnownNode } from "./known-node.ts";
 
 afterEach(() => {
@@ -11,7 +11,7 @@ test("slow nodes are queried once, and the cache lifetime starts when they respo
   vi.useFakeTimers();
   const answer = Promise.withResolvers<readonly KnownNode[]>();
   const ask = vi.fn(() => answer.promise);
-  const heard = new HeardNodes(ask, silentLogger);
+  const heard = new NodeStatusCache(ask, silentLogger);
   const first = heard.all();
   vi.advanceTimersByTime(3_000);
   const second = heard.all();

@@ -4,18 +4,18 @@ import type { Logger } from "@mobilecoin-ts/service";
 import type { KnownNode } from "./known-node.ts";
 
 /** How long the nodes' responses are cached after they arrive, in milliseconds. */
-const KEPT_MS = 1_000;
+const CACHE_TTL_MS = 1_000;
 /** The maximum number of signing keys whose nodes are remembered. */
 const MAX_SIGNERS = 256;
 
 /** Caches the nodes' reported state, so that the polling rate does not depend on the number of clients. */
-export class HeardNodes {
+export class NodeStatusCache {
   readonly #ask: () => Promise<readonly KnownNode[]>;
   readonly #logger: Logger;
   readonly #bySigner = new LruMap<string>(MAX_SIGNERS);
   #last: Promise<readonly KnownNode[]> = Promise.resolve([]);
   /** The cache expiry on the system clock. It is infinite while a query is pending. */
-  #keptUntil = 0;
+  #expiresAt = 0;
 
   constructor(ask: () => Promise<readonly KnownNode[]>, logger: Logger) {
     this.#ask = ask;
@@ -24,14 +24,14 @@ export class HeardNodes {
 
   /** Returns all nodes, or an empty list if the query fails. */
   all(): Promise<readonly KnownNode[]> {
-    if (systemClock.now() >= this.#keptUntil) {
-      this.#keptUntil = Number.POSITIVE_INFINITY;
-      this.#last = this.#hear();
+    if (systemClock.now() >= this.#expiresAt) {
+      this.#expiresAt = Number.POSITIVE_INFINITY;
+      this.#last = this.#poll();
     }
     return this.#last;
   }
 
-  async #hear(): Promise<readonly KnownNode[]> {
+  async #poll(): Promise<readonly KnownNode[]> {
     try {
       const nodes = await this.#ask();
       for (const { blockSigningKey: key, responderId } of nodes) {
@@ -42,7 +42,7 @@ export class HeardNodes {
       this.#logger.warn({ err: error }, "could not query the nodes");
       return [];
     } finally {
-      this.#keptUntil = systemClock.now() + KEPT_MS;
+      this.#expiresAt = systemClock.now() + CACHE_TTL_MS;
     }
   }
 

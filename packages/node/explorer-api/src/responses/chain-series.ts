@@ -53,7 +53,7 @@ function sumsBefore(
 function spanBetween(context: ExplorerContext, before: Sums, after: Sums): Api.ChainSpan {
   const firstBlock = before.blockCount;
   const lastBlock = after.blockCount - 1n;
-  const isTold = context.tellsFees && before.hiddenFees === after.hiddenFees;
+  const areFeesKnown = context.hasFeeViewKey && before.hiddenFees === after.hiddenFees;
   return {
     firstBlock: `${firstBlock}`,
     lastBlock: `${lastBlock}`,
@@ -63,7 +63,7 @@ function spanBetween(context: ExplorerContext, before: Sums, after: Sums): Api.C
     version: context.ledger().block(lastBlock).version,
     outputCount: `${after.outputs - before.outputs}`,
     keyImageCount: `${after.keyImages - before.keyImages}`,
-    fees: isTold ? feesBetween(before, after) : null,
+    fees: areFeesKnown ? feesBetween(before, after) : null,
   };
 }
 

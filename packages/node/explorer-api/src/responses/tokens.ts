@@ -64,14 +64,14 @@ function supplyOf(tokenId: bigint, { minted, burned }: Pick<TokenEventRow, "mint
 function mintingAnswer({ configs, mintConfigTx }: ActiveMintConfigs, sinceBlock: bigint): Api.ActiveMinting {
   const { totalMintLimit } = mintConfigTx.prefix;
   const minted = configs.reduce((sum, { totalMinted }) => sum + totalMinted, 0n);
-  const left = atLeastNothing(totalMintLimit - minted);
+  const left = clampToZero(totalMintLimit - minted);
   return {
     sinceBlock: `${sinceBlock}`,
     totalMintLimit: `${totalMintLimit}`,
     minted: `${minted}`,
     left: `${left}`,
     configs: configs.map(({ mintConfig, totalMinted }) => {
-      const own = atLeastNothing(mintConfig.mintLimit - totalMinted);
+      const own = clampToZero(mintConfig.mintLimit - totalMinted);
       return {
         ...mintConfigAnswer(mintConfig),
         minted: `${totalMinted}`,
@@ -81,7 +81,7 @@ function mintingAnswer({ configs, mintConfigTx }: ActiveMintConfigs, sinceBlock:
   };
 }
 
-function atLeastNothing(amount: bigint): bigint {
+function clampToZero(amount: bigint): bigint {
   return amount < 0n ? 0n : amount;
 }
 

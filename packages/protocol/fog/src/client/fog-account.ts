@@ -216,10 +216,10 @@ export class FogAccount {
    * @throws FogError `BadAnswer`, or any error from the underlying calls.
    */
   sync(options: CallOptions = {}): Promise<FogSnapshot> {
-    return this.#syncs.run(() => this.#askForNews(options));
+    return this.#syncs.run(() => this.#fetchUpdates(options));
   }
 
-  async #askForNews(options: CallOptions): Promise<FogSnapshot> {
+  async #fetchUpdates(options: CallOptions): Promise<FogSnapshot> {
     do {
       this.#txOuts.claim();
       for await (const records of this.#search.poll(options)) {
@@ -261,8 +261,8 @@ export class FogAccount {
         }
       } catch (error) {
         options.signal?.throwIfAborted();
-        const isTooMuch = error instanceof ConnectError && error.code === Code.ResourceExhausted;
-        if (!isTooMuch || count === 1n) {
+        const isTooLarge = error instanceof ConnectError && error.code === Code.ResourceExhausted;
+        if (!isTooLarge || count === 1n) {
           return this.#options.onProblem?.(new FogError("Behind", "missed blocks cannot be read yet", error));
         }
         count /= 2n;

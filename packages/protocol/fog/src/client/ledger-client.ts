@@ -26,7 +26,7 @@ import {
 import type { BlockRange } from "../view-messages.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { type ProvenTxOut, provenTxOuts } from "./proven-tx-outs.ts";
-import { readAnswer } from "./read-answer.ts";
+import { decodeResponse } from "./read-answer.ts";
 
 /** The block that spent an output. */
 export interface Spending {
@@ -89,7 +89,7 @@ export class LedgerClient {
     const queries = keyImages.map((keyImage) => ({ keyImage, startBlock: 0n }));
     const request = { plaintext: checkKeyImagesRequestCodec.encode({ queries }) };
     const answer = await this.#options.checkKeyImages(request, options);
-    const { results, ...standing } = readAnswer(checkKeyImagesResponseCodec, answer);
+    const { results, ...standing } = decodeResponse(checkKeyImagesResponseCodec, answer);
     const isKnown = ({ code }: KeyImageResult) =>
       code === KEY_IMAGE_CODES.spent || code === KEY_IMAGE_CODES.notSpent;
     const spendings = results.filter(isKnown).map(({ keyImage, code, spentAt, timestamp }) => {

@@ -14,7 +14,7 @@ import {
   type OutputResult,
 } from "../output-messages.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
-import { readAnswer } from "./read-answer.ts";
+import { decodeResponse } from "./read-answer.ts";
 
 /** An output with the proof that the ledger holds it at `index`. */
 export interface ProvenTxOut {
@@ -40,7 +40,7 @@ export async function provenTxOuts(
   const plaintext = getOutputsRequestCodec.encode({ indices: ascending, merkleRootBlock: 0n });
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     const answer = await getOutputs({ plaintext }, options);
-    const { results } = readAnswer(getOutputsResponseCodec, answer);
+    const { results } = decodeResponse(getOutputsResponseCodec, answer);
     requireAll(ascending, results);
     if (!haveOneRoot(results)) continue;
     const found = new Map(

@@ -2,7 +2,7 @@ import { type Codec, WireError } from "@mobilecoin-ts/wire";
 import { FogError } from "../error.ts";
 
 /** Decodes an enclave's response. @throws FogError `BadAnswer` */
-export function readAnswer<T>(codec: Codec<T>, plaintext: Uint8Array): T {
+export function decodeResponse<T>(codec: Codec<T>, plaintext: Uint8Array): T {
   try {
     return codec.decode(plaintext);
   } catch (cause) {

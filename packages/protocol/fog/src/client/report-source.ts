@@ -45,14 +45,14 @@ export class ReportSource {
     );
     await Promise.all(
       [...byUrl].map(async ([url, sharing]) => {
-        if (sharing.every((address) => this.#lasts(address, tombstoneBlock))) return;
+        if (sharing.every((address) => this.#isValidUntil(address, tombstoneBlock))) return;
         this.#resolver.add(url, await this.#fetch(url, options));
       }),
     );
     return this.#resolver;
   }
 
-  #lasts(address: PublicAddress, tombstoneBlock: bigint): boolean {
+  #isValidUntil(address: PublicAddress, tombstoneBlock: bigint): boolean {
     try {
       return this.#resolver.resolve(address).expiry >= tombstoneBlock;
     } catch (error) {

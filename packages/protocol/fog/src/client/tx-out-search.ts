@@ -19,7 +19,7 @@ const FIRST_SEARCH_KEYS = 2;
  * The initial number of search keys for a wallet that is more than `blocks` behind, so that a week of payments takes
  * one query. This leaks nothing, because servers already know which blocks are new to a wallet.
  */
-const LONG_AWAY = { blocks: 100n, searchKeys: 32 };
+const CATCH_UP = { blocks: 100n, searchKeys: 32 };
 
 /** An ingest invocation and the search progress within it. */
 export interface KnownInvocation extends RngRecord {
@@ -37,7 +37,7 @@ export interface SearchState {
   readonly invocations: readonly KnownInvocation[];
 }
 
-const NOTHING_KNOWN: SearchState = {
+const INITIAL_STATE: SearchState = {
   subaddresses: [DEFAULT_SUBADDRESS],
   lastEventId: 0n,
   blockCount: 0n,
@@ -74,7 +74,7 @@ export class TxOutSearch {
   #blockCount: BlockCount;
   #knownBlockCount = 0n;
 
-  constructor(options: TxOutSearchOptions, state: SearchState = NOTHING_KNOWN) {
+  constructor(options: TxOutSearchOptions, state: SearchState = INITIAL_STATE) {
     this.#options = options;
     this.#subaddresses = new Set(state.subaddresses);
     this.#lastEventId = state.lastEventId;
@@ -132,8 +132,8 @@ export class TxOutSearch {
     const done = new Set<UserRng>();
     const asking = () => this.#users().filter((user) => !user.isOver && !done.has(user));
     let isComplete = true;
-    const isLongAway = blockCount - this.#blockCount > LONG_AWAY.blocks;
-    let wanted = isLongAway ? LONG_AWAY.searchKeys : FIRST_SEARCH_KEYS;
+    const isCatchingUp = blockCount - this.#blockCount > CATCH_UP.blocks;
+    let wanted = isCatchingUp ? CATCH_UP.searchKeys : FIRST_SEARCH_KEYS;
     // Query at least once more, because the first response may have missed an event that precedes its latest blocks.
     do {
       const users = asking();

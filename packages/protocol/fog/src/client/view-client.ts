@@ -10,7 +10,7 @@ import {
   viewQueryCodec,
 } from "../view-messages.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
-import { readAnswer } from "./read-answer.ts";
+import { decodeResponse } from "./read-answer.ts";
 
 export type SearchOutcome =
   | { readonly kind: "found" /** A record, encrypted to its owner. */; readonly payload: Uint8Array }
@@ -35,7 +35,7 @@ export async function queryView(
   options?: CallOptions,
 ): Promise<ViewReply> {
   const request = { plaintext: viewQueryCodec.encode({ searchKeys }), aad: viewQueryAadCodec.encode(aad) };
-  const { results, formerResults, ...reply } = readAnswer(viewAnswerCodec, await call(request, options));
+  const { results, formerResults, ...reply } = decodeResponse(viewAnswerCodec, await call(request, options));
   // Older servers return only the legacy format.
   const outcomes =
     results.length > 0
