@@ -5,14 +5,14 @@ import { referencePage } from "./reference/page.ts";
 import { systemdFiles } from "./systemd.ts";
 import { toYaml } from "./yaml.ts";
 
-/** Where nothing else is kept. */
+/** Glob patterns that match only generated files. */
 export const GENERATED = [
   "deploy/systemd/*",
   "deploy/kubernetes/*/*.yaml",
   "deploy/monitoring/**/*.{yaml,json}",
 ];
 
-/** All files that are made from code, by their paths in the repository. */
+/** Returns the contents of every generated file, keyed by its path in the repository. */
 export function deploymentFiles(): ReadonlyMap<string, string> {
   const files = new Map([...systemdFiles()].map(([name, text]) => [`deploy/systemd/${name}`, text]));
   for (const [example, settings] of Object.entries(EXAMPLES)) {

@@ -1,11 +1,11 @@
-/** A kind of server that systemd keeps running. */
+/** A kind of server that runs as a systemd service. */
 export interface ServerKind {
-  /** What its unit is called, after `mobilecoin-`. */
+  /** The unit name, without the `mobilecoin-` prefix. */
   readonly unit: string;
-  /** The words after `mobilecoin`. */
+  /** The subcommand that follows `mobilecoin`. */
   readonly command: string;
   readonly description: string;
-  /** Whether it has an enclave, which on SGX hardware needs the processor's devices. */
+  /** True if the server has an enclave, which needs access to the SGX devices when it runs on hardware. */
   readonly hasEnclave: boolean;
 }
 
@@ -13,16 +13,16 @@ function kind(command: string, description: string, hasEnclave = false): ServerK
   return { unit: command.replace(" serve", ""), command, description, hasEnclave };
 }
 
-/** Every server there is. */
+/** Every server that has a systemd unit. */
 export const SERVERS: readonly ServerKind[] = [
   kind("consensus-node", "MobileCoin consensus node", true),
-  kind("ledger-distribution", "publisher of MobileCoin blocks"),
-  kind("ledger-sync", "follower of a MobileCoin ledger"),
-  kind("watcher serve", "watcher of MobileCoin nodes"),
+  kind("ledger-distribution", "MobileCoin block publisher"),
+  kind("ledger-sync", "MobileCoin ledger sync"),
+  kind("watcher serve", "MobileCoin watcher"),
   kind("explorer", "MobileCoin explorer"),
   kind("wallet-service", "MobileCoin wallet service"),
   kind("mobilecoind", "mobilecoind"),
-  kind("admin-http-gateway", "metrics and admin page of a MobileCoin server"),
+  kind("admin-http-gateway", "MobileCoin admin and metrics gateway"),
   kind("fog-ingest-server", "MobileCoin Fog ingest server", true),
   kind("fog-report-server", "MobileCoin Fog report server"),
   kind("fog-view", "MobileCoin Fog view server", true),
@@ -31,5 +31,5 @@ export const SERVERS: readonly ServerKind[] = [
   kind("fog-ledger", "MobileCoin Fog ledger server", true),
   kind("fog-ledger-router", "MobileCoin Fog ledger router", true),
   kind("key-image-store", "MobileCoin Fog key image store", true),
-  kind("fog-overseer", "overseer of MobileCoin Fog ingest servers"),
+  kind("fog-overseer", "MobileCoin Fog overseer"),
 ];

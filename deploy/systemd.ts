@@ -1,6 +1,6 @@
 import { SERVERS, type ServerKind } from "./servers.ts";
 
-/** The units' files, by name. */
+/** Returns the contents of the systemd files, keyed by file name. */
 export function systemdFiles(): ReadonlyMap<string, string> {
   return new Map([
     ["mobilecoin.sysusers.conf", 'u mobilecoin - "MobileCoin servers" /var/lib/mobilecoin\n'],
@@ -9,8 +9,8 @@ export function systemdFiles(): ReadonlyMap<string, string> {
   ]);
 }
 
-/** Drop-in for units whose enclave runs on SGX hardware. */
-const SGX = `# For /etc/systemd/system/mobilecoin-KIND@.service.d/, on machines with SGX: the enclave needs the processor's devices.
+/** The drop-in for units whose enclave runs on SGX hardware. */
+const SGX = `# On SGX machines, install this in /etc/systemd/system/mobilecoin-KIND@.service.d/ to give the enclave access to the SGX devices.
 [Service]
 PrivateDevices=no
 DevicePolicy=closed
@@ -21,7 +21,7 @@ BindReadOnlyPaths=-/var/run/aesmd
 `;
 
 function unitOf({ command, description, hasEnclave }: ServerKind): string {
-  const devices = hasEnclave ? "# On SGX hardware: sgx.conf\n" : "";
+  const devices = hasEnclave ? "# On SGX hardware, override this with the sgx.conf drop-in.\n" : "";
   return `[Unit]
 Description=${description} %i
 Wants=network-online.target
@@ -41,7 +41,7 @@ LimitNOFILE=65536
 
 Restart=always
 RestartSec=5
-# The server ends its enclave itself, after the calls in work.
+# The server stops its own enclave after in-flight requests have finished.
 KillMode=mixed
 TimeoutStopSec=60
 
@@ -69,7 +69,7 @@ SystemCallArchitectures=native
 SystemCallFilter=@system-service
 SystemCallFilter=~@privileged @resources
 SystemCallErrorNumber=EPERM
-# Not MemoryDenyWriteExecute: Node.js compiles while it runs.
+# MemoryDenyWriteExecute is omitted because Node.js uses a JIT compiler.
 
 [Install]
 WantedBy=multi-user.target

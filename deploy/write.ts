@@ -1,4 +1,4 @@
-/** `npm run deployment`: writes all files of deployments, and pages of the manual, that are made from code. */
+/** Implements `npm run deployment`, which writes all generated deployment files and manual pages. */
 import { globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 
-/** One file of YAML, of one or several documents. */
+/** Serializes one or more documents as a single YAML file. */
 export function toYaml(...documents: readonly object[]): string {
   return documents
     .map((document) => stringify(document, { aliasDuplicateObjects: false, lineWidth: 0 }))

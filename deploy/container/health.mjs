@@ -1,5 +1,5 @@
-// Asks the container's server by the gRPC health service whether it serves, and ends with 0 if so. Where it listens is said by
-// MC_CLIENT_LISTEN_URI, or by the first argument; servers that listen nowhere count as healthy while they run.
+// Queries the gRPC health service of the container's server, and exits with 0 if it is serving. The address comes from
+// the first argument or MC_CLIENT_LISTEN_URI. A server without a listen URI counts as healthy while it is running.
 import { request as plain } from "node:http";
 import { request as secure } from "node:https";
 
@@ -15,10 +15,10 @@ const question = (isPlain ? plain : secure)({
   method: "POST",
   headers: { "content-type": "application/json" },
   timeout: 8_000,
-  // The certificate is for the name that clients dial.
+  // The certificate is issued for the public host name, not for the loopback address.
   rejectUnauthorized: false,
 });
-question.on("error", fail).on("timeout", () => fail(new Error("no answer")));
+question.on("error", fail).on("timeout", () => fail(new Error("the health check timed out")));
 question.on("response", async (answer) => {
   let text = "";
   for await (const part of answer) text += part;

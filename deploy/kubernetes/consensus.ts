@@ -4,7 +4,7 @@ import type { ConsensusNode, Settings } from "./settings.ts";
 const PORTS = { client: 3223, peer: 8443 };
 const APP = "consensus-node";
 
-/** Where a node publishes its blocks. */
+/** Returns the URL of the archive to which a node publishes its blocks. */
 export function archiveOf({ archive }: Settings, node: ConsensusNode): string {
   const { bucket, region, endpoint } = archive;
   return `s3://${bucket}/${node.name}?region=${region}&endpoint=${endpoint}`;

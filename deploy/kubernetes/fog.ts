@@ -85,7 +85,7 @@ function migrations(settings: Settings): Job {
   };
 }
 
-/** Keep the chain beside a server that reads it. */
+/** Returns the sidecars that maintain a ledger and a watcher database for a server that reads blocks. */
 function followers(settings: Settings): Container[] {
   const mounts = { blocks: "/blocks" };
   const follow = (server: Server): Container => ({ ...container(settings, server), restartPolicy: "Always" });
@@ -204,11 +204,11 @@ interface ShardedService {
   readonly store: string;
   readonly storeScheme: string;
   readonly program: string;
-  /** Its stores, and routers, read the chain; else stores read the database. */
+  /** True if the routers and stores read the ledger. Otherwise the stores read the recovery database. */
   readonly readsBlocks: boolean;
 }
 
-/** Routers that wallets call, and a store for each range of blocks. */
+/** Returns the manifests for the wallet-facing routers and for one store per block range. */
 function sharded(settings: Settings, kind: ShardedService): object[] {
   const { name, port, readsBlocks } = kind;
   const { host, shards, capacity } = settings.fog;

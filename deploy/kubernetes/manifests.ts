@@ -3,7 +3,7 @@ import { fogObjects } from "./fog.ts";
 import type { Settings } from "./settings.ts";
 import { storageObjects } from "./storage.ts";
 
-/** The manifests of a deployment, in the order in which they are applied, by the names of their files. */
+/** Returns a deployment's manifests, keyed by file name, in the order in which they must be applied. */
 export function manifests(settings: Settings): ReadonlyMap<string, readonly object[]> {
   const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: settings.namespace } };
   const backups = {

@@ -14,33 +14,36 @@ import type { Ingress } from "kubernetes-types/networking/v1.js";
 import type { PodDisruptionBudget } from "kubernetes-types/policy/v1.js";
 import type { Settings } from "./settings.ts";
 
-/** Of the image's ordinary user. */
+/** The id of the image's unprivileged user. */
 const USER_ID = 10_001;
 const ADMIN_PORT = 8000;
 const ADMIN_URI = "insecure-mca://127.0.0.1:8001/";
-/** Has a server answer the gateway beside it. */
+/** The environment that makes a server's admin API available to its gateway sidecar. */
 export const ADMIN = { MC_ADMIN_LISTEN_URI: ADMIN_URI };
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** A server of this project, as one container of its pod. */
+/** A MobileCoin server that runs as one container in a pod. */
 export interface Server {
   readonly name: string;
-  /** The words after `mobilecoin`. */
+  /** The subcommand and arguments that follow `mobilecoin`. */
   readonly command: string;
   readonly env: Variables;
-  /** Secrets whose entries are variables. */
+  /** The secrets whose entries become environment variables. */
   readonly secrets?: readonly string[];
   readonly ports?: Readonly<Record<string, number>>;
   readonly mounts?: Readonly<Record<string, string>>;
-  /** Answers the gRPC health service. */
+  /** The port that serves the gRPC health service. */
   readonly healthPort?: number;
-  /** How long it may take to begin to answer. */
+  /** The maximum startup time, in minutes. Defaults to 5. */
   readonly startMinutes?: number;
   readonly memory: string;
-  /** Program of its enclave, as `mobilecoin enclave manifest --program` names it. */
+  /** The enclave program, as passed to `mobilecoin enclave manifest --program`. */
   readonly enclave?: string;
-  /** Where simulated enclaves keep what stands in for the processor's key: beside what is sealed with it. */
+  /**
+   * The directory in which a simulated enclave stores its substitute for the CPU's sealing key. It belongs on the same
+   * volume as the sealed data.
+   */
   readonly sealFolder?: string;
 }
 
@@ -77,7 +80,11 @@ export function container(settings: Settings, server: Server): Container {
   };
 }
 
-/** @param volume its name, and behind a slash the folder in it */
+/**
+ * Returns a volume mount.
+ *
+ * @param volume The volume name, optionally followed by a slash and a subdirectory.
+ */
 function mountOf(volume: string, mountPath: string): VolumeMount {
   const [name = "", subPath] = volume.split("/");
   return { name, mountPath, ...(subPath === undefined ? {} : { subPath }) };
@@ -111,7 +118,7 @@ function enclaveMounts({ enclaves }: Settings): VolumeMount[] {
   return [{ name: "attestation", mountPath: "/attestation" }];
 }
 
-/** The server's metrics and admin page. */
+/** Returns the sidecar that serves a server's metrics and admin page. */
 export function adminGateway(settings: Settings): Container {
   return container(settings, {
     name: "admin",
@@ -130,11 +137,11 @@ export interface PodOptions {
   readonly app: string;
   readonly name: string;
   readonly containers: readonly Container[];
-  /** Run beside the others from before they start. */
+  /** The sidecars, which start before the main containers and keep running alongside them. */
   readonly helpers?: readonly Container[];
   readonly volumes?: readonly Volume[];
   readonly hasEnclave?: boolean;
-  /** Whether it ends once it has succeeded. */
+  /** True if the pod exits once it has succeeded. */
   readonly isJob?: boolean;
 }
 
@@ -159,7 +166,7 @@ export function pod(settings: Settings, options: PodOptions): PodTemplateSpec {
       ...(isJob ? { restartPolicy: "OnFailure" } : {}),
       terminationGracePeriodSeconds: 60,
       automountServiceAccountToken: false,
-      // Else variables such as REDIS_PORT are there for each service of the namespace.
+      // Otherwise Kubernetes injects variables such as REDIS_PORT for every service in the namespace.
       enableServiceLinks: false,
       securityContext: {
         runAsNonRoot: true,
@@ -191,7 +198,7 @@ const SGX_MACHINES: Pick<PodSpec, "nodeSelector" | "tolerations"> = {
   tolerations: [{ key: "dcap", operator: "Equal", value: "true", effect: "NoSchedule" }],
 };
 
-/** No two on one machine, and spread over zones where there are several. */
+/** Returns scheduling rules that put each of an app's pods on a different machine and spread them across zones. */
 function apart(app: string): Pick<PodSpec, "affinity" | "topologySpreadConstraints"> {
   const labelSelector = { matchLabels: { app } };
   return {
@@ -213,7 +220,10 @@ function apart(app: string): Pick<PodSpec, "affinity" | "topologySpreadConstrain
   };
 }
 
-/** The authority that all simulated enclaves have in common, readable by this user alone, as they insist. */
+/**
+ * Returns an init container that copies the development attestation root shared by all simulated enclaves. The enclaves
+ * require its files to be readable only by their owner.
+ */
 function ownAuthority(settings: Settings): Container {
   return {
     name: "authority",
@@ -226,7 +236,7 @@ function ownAuthority(settings: Settings): Container {
   };
 }
 
-/** A disk of its own for each pod, which outlives it. */
+/** Returns a claim template that gives each pod its own persistent volume. */
 function disk({ storageClass }: Settings, name: string, storage: string): PersistentVolumeClaim {
   return {
     apiVersion: "v1",
@@ -242,7 +252,7 @@ function disk({ storageClass }: Settings, name: string, storage: string): Persis
 
 export interface SetOptions extends PodOptions {
   readonly replicas?: number;
-  /** Size, by name. */
+  /** The size of each persistent volume, keyed by volume name. */
   readonly disks: Readonly<Record<string, string>>;
 }
 
@@ -263,7 +273,7 @@ export function statefulSet(settings: Settings, options: SetOptions): StatefulSe
   };
 }
 
-/** Of servers that keep nothing: a new one answers before an old one ends. */
+/** Returns a Deployment for stateless servers, which are replaced one pod at a time. */
 export function deployment(settings: Settings, options: PodOptions, replicas: number): Deployment {
   const { name, app } = options;
   return {
@@ -272,7 +282,7 @@ export function deployment(settings: Settings, options: PodOptions, replicas: nu
     metadata: { name, labels: { app } },
     spec: {
       replicas,
-      // One more needs a machine more, as no two share one.
+      // A surge pod would need an extra machine, because no two of these pods share one.
       strategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
       selector: { matchLabels: { app, instance: name } },
       template: pod(settings, options),
@@ -280,7 +290,9 @@ export function deployment(settings: Settings, options: PodOptions, replicas: nu
   };
 }
 
-/** Calls of one client go to one pod, with which it has its session. */
+/**
+ * Returns a Service. Unless it is headless, it routes each client to the same pod, which holds that client's session.
+ */
 export function service(
   name: string,
   ports: Readonly<Record<string, number>>,
@@ -300,7 +312,7 @@ export function service(
   };
 }
 
-/** No more than one of them is taken away on purpose at a time. */
+/** Returns a disruption budget that allows only one of an app's pods to be evicted at a time. */
 export function oneAtATime(app: string): PodDisruptionBudget {
   return {
     apiVersion: "policy/v1",
@@ -316,7 +328,9 @@ export interface Route {
   readonly port: string;
 }
 
-/** TLS ends here. A cookie leads a wallet to the server that it has its session with. */
+/**
+ * Returns an Ingress that terminates TLS and uses a cookie to route each wallet to the server that holds its session.
+ */
 export function ingress(name: string, host: string, routes: readonly Route[]): Ingress {
   return {
     apiVersion: "networking.k8s.io/v1",

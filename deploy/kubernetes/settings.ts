@@ -1,34 +1,37 @@
-/** What differs between deployments. Edit the examples below, and write the manifests anew. */
+/**
+ * The settings that vary between deployments. Edit the examples below, then run `npm run deployment` to regenerate the
+ * manifests.
+ */
 export interface Settings {
   readonly namespace: string;
-  /** Name of the network that servers and clients tell each other. */
+  /** The network name that servers and clients exchange to confirm that they are on the same chain. */
   readonly chainId: string;
   readonly image: string;
-  /** Simulated enclaves are for practice: public networks refuse them. */
+  /** The enclave type. Simulated enclaves are for testing only, and public networks reject them. */
   readonly enclaves: "simulated" | "sgx";
   readonly storageClass: string;
   readonly blockVersion: number;
-  /** Consensus nodes that run in this cluster. */
+  /** The consensus nodes that run in this cluster. */
   readonly nodes: readonly ConsensusNode[];
-  /** Bucket with a folder of blocks for each node, and where S3 is answered. */
+  /** The S3 bucket that holds one directory of blocks per node, with its region and endpoint. */
   readonly archive: { readonly bucket: string; readonly region: string; readonly endpoint: string };
   readonly fog: FogSettings;
 }
 
 export interface ConsensusNode {
   readonly name: string;
-  /** As wallets dial it. */
+  /** The host name that wallets connect to. */
   readonly clientHost: string;
-  /** As other nodes dial it. */
+  /** The host name that other nodes connect to. */
   readonly peerHost: string;
 }
 
 interface FogSettings {
-  /** As wallets dial it. */
+  /** The host name that wallets connect to. */
   readonly host: string;
-  /** Blocks of each store, the first and the first behind the last, without a gap. */
+  /** The block range of each store, as `start-end` with an exclusive end. The ranges must be contiguous. */
   readonly shards: readonly string[];
-  /** Outputs, or key images, that a store has room for. */
+  /** The capacity of each store, in outputs or key images. */
   readonly capacity: number;
 }
 
@@ -38,7 +41,7 @@ const NODES = [1, 2, 3].map((n) => ({
   peerHost: `peer${n}.example.com`,
 }));
 
-/** By the name of their folder of manifests. */
+/** The example deployments, keyed by the name of their manifest directory. */
 export const EXAMPLES: Readonly<Record<string, Settings>> = {
   simulated: {
     namespace: "mobilecoin",

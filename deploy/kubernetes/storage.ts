@@ -8,7 +8,7 @@ const POSTGRES = "docker.io/library/postgres:17";
 const OBJECT_STORE = "docker.io/chrislusf/seaweedfs:4.18";
 const DATABASE = "recovery-database";
 
-/** A database and an object store in the cluster, for those who have none elsewhere. */
+/** Returns the manifests for an in-cluster database and object store, for operators who have no external ones. */
 export function storageObjects(settings: Settings): readonly object[] {
   return [...database(settings), backups(settings), ...objectStore(settings)];
 }
@@ -44,7 +44,7 @@ function database(settings: Settings): object[] {
   ];
 }
 
-/** Each night; the last seven are kept. */
+/** Returns a CronJob that dumps the recovery database every night and retains the last seven dumps. */
 function backups(settings: Settings): CronJob {
   const name = `${DATABASE}-backup`;
   const script = `set -e

@@ -1,17 +1,19 @@
-/** What Prometheus watches for, and what its operator is told then. */
+/** A Prometheus alerting rule and its runbook entry. */
 interface Alert {
   readonly name: string;
-  /** PromQL; alerts while it gives something. */
+  /** The PromQL expression. The alert is active while it returns any series. */
   readonly when: string;
-  /** For how long: `5m`. */
+  /** The time for which the condition must hold before the alert fires, such as `5m`. */
   readonly lasting: string;
-  /** Whether somebody has to be woken. */
+  /** The severity. A critical alert should page the on-call operator. */
   readonly severity: "critical" | "warning";
-  /** What happened, one sentence; may name labels: `{{ $labels.instance }}`. */
+  /** A one-sentence description of the problem. It may include labels, such as `{{ $labels.instance }}`. */
   readonly summary: string;
-  /** Markdown, for the manual: what it means, and what to do. Links are from `docs/operators`. */
+  /**
+   * The runbook entry in Markdown, which explains the alert and how to respond. Links are relative to `docs/operators`.
+   */
   readonly todo: string;
-  /** Series under which it alerts within half an hour, in promtool's notation, at a value a minute. */
+  /** Sample series that trigger the alert within half an hour, in promtool's notation with one value per minute. */
   readonly example: Readonly<Record<string, string>>;
 }
 

@@ -12,10 +12,10 @@ export const ALERTS: readonly AlertGroup[] = [
   explorerAlerts,
 ];
 
-/** Where the manual is; whoever has it elsewhere says so in Prometheus' `external_labels`. */
+/** The base URL of the manual. Operators can override it with `manual` in Prometheus's `external_labels`. */
 const MANUAL = "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}";
 
-/** Prometheus' file of alerting rules. */
+/** Returns the contents of the Prometheus alerting rules file. */
 export function alertRules(): object {
   return {
     groups: ALERTS.map(({ name, alerts }) => ({
@@ -34,7 +34,7 @@ export function alertRules(): object {
   };
 }
 
-/** For `promtool test rules`: each alert fires on its example, and none on a network that is well. */
+/** Returns the input for `promtool test rules`, which checks that each alert fires on its sample series. */
 export function alertTests(rulesFile: string): object {
   return {
     rule_files: [rulesFile],
@@ -56,31 +56,31 @@ export function alertTests(rulesFile: string): object {
 
 const INTRODUCTION = `# Alerts
 
-Prometheus reads these from [\`alerts.yaml\`](../../deploy/monitoring/alerts.yaml); [monitoring](monitoring.md) says how. Numbers suit
-a network with a block every few seconds; adapt them to yours.
+This page is the runbook for the Prometheus rules in [\`alerts.yaml\`](../../deploy/monitoring/alerts.yaml). See [Monitoring](monitoring.md) to
+load them. The thresholds assume a block every few seconds, so adjust them for your network.
 
-What no metric tells, and is worth a look of its own each hour:
+Metrics do not cover the following conditions. Check them separately every hour:
 
-| Look | If it fails |
+| Check | Action |
 |---|---|
-| \`mobilecoin fog-report-cli\` with an address of your users | nobody can pay them: see the report server, then the active ingest server |
-| how long the certificates of the report chain are good | [renew them](tasks/02-certificates.md) when 30 days are left |
-| \`GET /status\` of the overseer | enable it, unless somebody works on the cluster |
+| Run \`mobilecoin fog-report-cli\` with one of your users' addresses | If it fails, your users cannot be paid. Check the report server, then the active ingest server. |
+| Check the expiry dates in the report certificate chain | [Renew the certificates](tasks/02-certificates.md) 30 days before they expire. |
+| Request \`GET /status\` from the overseer | If the overseer is disabled, enable it, unless the cluster is under maintenance. |
 `;
 
-/** The page of the manual that alerts link to. */
+/** Returns the runbook page that the alerts link to. */
 export function alertsPage(): string {
   const groups = ALERTS.map(({ title, alerts }) => {
     const entries = alerts.map(
       ({ name, severity, lasting, summary, todo }) =>
-        `### ${name}\n\n**${inWords(summary)}** (${severity}, ${lasting === "0m" ? "at once" : `after ${lasting}`}). ${todo}\n`,
+        `### ${name}\n\n**${inWords(summary)}** (${severity}, ${lasting === "0m" ? "fires immediately" : `fires after ${lasting}`}). ${todo}\n`,
     );
     return `## ${title}\n\n${entries.join("\n")}`;
   });
   return [INTRODUCTION, ...groups].join("\n");
 }
 
-/** A summary with words in the place of what Prometheus fills in. */
+/** Returns the summary with its Prometheus template expressions replaced by readable placeholders. */
 function inWords(summary: string): string {
   return summary
     .replace(/\{\{ \$labels\.remote_responder_id \}\}/g, "ARCHIVE")

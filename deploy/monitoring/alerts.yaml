@@ -7,7 +7,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} {{ $labels.instance }} does not answer Prometheus"
+          summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#serverisdown"
       - alert: CallsFail
         expr: sum by (network, job, instance) (rate({__name__=~".+_grpc_num_status_code",status_code=~"2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS"}[5m])) / sum by (network, job, instance) (rate({__name__=~".+_grpc_num_status_code"}[5m])) > 0.1
@@ -15,7 +15,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} {{ $labels.instance }} fails {{ $value | humanizePercentage }} of all calls"
+          summary: "{{ $labels.job }} {{ $labels.instance }} is failing {{ $value | humanizePercentage }} of requests"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#callsfail"
       - alert: EvidenceIsOld
         expr: time() - {__name__=~"(consensus_scp|fog_ingest|fog_view|fog_ledger)_gauge",op="enclave_attestation_evidence_timestamp"} > 72000
@@ -23,7 +23,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The enclave of {{ $labels.instance }} has had no new evidence for {{ $value | humanizeDuration }}
+          summary: The attestation evidence of {{ $labels.instance }} has not been refreshed for {{ $value | humanizeDuration }}
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#evidenceisold"
   - name: mobilecoin-consensus
     rules:
@@ -33,7 +33,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Payments wait at {{ $labels.instance }}, and no block has come for five minutes
+          summary: "{{ $labels.instance }} has pending transactions, but no new block for five minutes"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nonewblocks"
       - alert: NodeIsBehind
         expr: max by (network) (consensus_scp_gauge{op="cur_slot_num"}) - on (network) group_right () consensus_scp_gauge{op="cur_slot_num"} > 5
@@ -49,7 +49,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} refuses payments"
+          summary: "{{ $labels.instance }} is not accepting transactions"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noderefusespayments"
       - alert: PeersHaveUnknownKeys
         expr: consensus_scp_gauge{op="peers_with_unknown_keys"} > 0
@@ -57,7 +57,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} does not know the key of {{ $value }} of its peers"
+          summary: "{{ $labels.instance }} does not recognize the signing key of {{ $value }} of its peers"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#peershaveunknownkeys"
       - alert: NodeIsNearlyFull
         expr: consensus_scp_gauge{op="cur_num_pending_values"} > 400
@@ -65,7 +65,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} payments wait at {{ $labels.instance }}, which refuses more than 500"
+          summary: "{{ $labels.instance }} has {{ $value }} pending transactions, close to its limit of 500"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisnearlyfull"
       - alert: PaymentsTakeLong
         expr: histogram_quantile(0.9, sum by (network, instance, le) (rate(pending_value_processing_time_bucket[10m]))) > 20
@@ -73,7 +73,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: One payment of ten at {{ $labels.instance }} takes over 20 seconds to get into a block
+          summary: The p90 time from submission to block at {{ $labels.instance }} is over 20 seconds
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#paymentstakelong"
   - name: mobilecoin-fog
     rules:
@@ -83,7 +83,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "No ingest server is active: users see no new payments"
+          summary: No ingest server is active, so users cannot see new payments
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingestserverisactive"
       - alert: TwoIngestServersAreActive
         expr: sum by (network) (fog_ingest_gauge{op="mode_is_active"}) > 1
@@ -115,7 +115,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The published key for hints is good for {{ $value }} more blocks; nobody can pay your users after that
+          summary: The published ingress key expires in {{ $value }} blocks, after which your users cannot be paid
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#reportsrunout"
       - alert: ViewIsStuck
         expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - on (network) group_right () fog_view_gauge{op="highest_processed_block_count"} > 5
@@ -123,7 +123,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value }} blocks behind: users find payments late"
+          summary: "{{ $labels.instance }} is {{ $value }} blocks behind, so users see payments late"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewisstuck"
       - alert: ViewRecordsAreQueued
         expr: min_over_time(fog_view_gauge{op="db_fetcher_num_queued_records"}[10m]) > 0
@@ -131,7 +131,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has had records waiting for its enclave for ten minutes"
+          summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewrecordsarequeued"
       - alert: FogStoreDoesNotAnswer
         expr: rate({__name__=~"fog_(view|ledger)_router_bulk_query_retry"}[5m]) > 0.1
@@ -139,7 +139,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has to ask its stores again and again"
+          summary: "{{ $labels.instance }} is repeatedly retrying queries to its stores"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoredoesnotanswer"
       - alert: OverseerIsBlind
         expr: increase(fog_overseer{op="unresponsive_node_count"}[5m]) > 10
@@ -147,7 +147,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An ingest server does not answer the overseer, which does nothing until it does
+          summary: An ingest server is not responding to the overseer, so automatic failover is suspended
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#overseerisblind"
   - name: mobilecoin-archives
     rules:
@@ -157,7 +157,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} blocks still to publish"
+          summary: "{{ $labels.instance }} has {{ $value }} unpublished blocks"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archiveisbehind"
       - alert: ArchiveCannotBeRead
         expr: watcher_peer_gauge{op="is_readable"} == 0
@@ -173,7 +173,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The watcher lacks {{ $value }} blocks of {{ $labels.remote_responder_id }}
+          summary: The watcher is {{ $value }} blocks behind on {{ $labels.remote_responder_id }}
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherisbehind"
       - alert: ArchivesBreakARule
         expr: increase(watcher{op="violations"}[15m]) > 0
@@ -181,7 +181,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: An archive holds what no honest node publishes
+          summary: An archive contains data that an honest node would not publish
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archivesbreakarule"
   - name: mobilecoin-wallet-service
     rules:
@@ -191,7 +191,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The wallet service {{ $labels.instance }} is {{ $value }} blocks behind: deposits are seen late"
+          summary: The wallet service {{ $labels.instance }} is {{ $value }} blocks behind, so deposits are detected late
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#depositsareseenlate"
       - alert: WalletServiceIsNotReady
         expr: wallet_service_ready == 0
@@ -223,7 +223,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} payments of {{ $labels.instance }} ended without being paid"
+          summary: "{{ $value }} payments from {{ $labels.instance }} failed"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#withdrawalsfail"
       - alert: WithdrawalsWait
         expr: min_over_time(wallet_service_pending_payments[10m]) > 0 and changes(wallet_service_network_blocks[10m]) > 5
@@ -231,7 +231,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Payments of {{ $labels.instance }} wait while blocks come
+          summary: Payments from {{ $labels.instance }} remain pending although new blocks are being produced
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#withdrawalswait"
       - alert: NetworkDoesNotAnswer
         expr: increase(wallet_service_network_failures_total[10m]) > 10
@@ -239,7 +239,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Nodes or archives do not answer the wallet service {{ $labels.instance }}
+          summary: Nodes or archives are not responding to the wallet service {{ $labels.instance }}
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#networkdoesnotanswer"
       - alert: WrongApiKeys
         expr: rate(wallet_service_calls_total{outcome="refused"}[5m]) > 0.1
@@ -247,7 +247,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Somebody calls the wallet service {{ $labels.instance }} without the right API key
+          summary: The wallet service {{ $labels.instance }} is receiving requests without a valid API key
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#wrongapikeys"
   - name: mobilecoin-explorer
     rules:
@@ -257,7 +257,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The explorer {{ $labels.instance }} shows {{ $value }} blocks less than there are
+          summary: The index of the explorer {{ $labels.instance }} is {{ $value }} blocks behind its ledger
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#explorerindexisbehind"
       - alert: ExplorerLedgerStandsStill
         expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - on (network) group_right () explorer_ledger_blocks > 10
@@ -273,5 +273,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The explorer {{ $labels.instance }} could not answer a request
+          summary: The explorer {{ $labels.instance }} failed a request with an internal error
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#explorerfails"

@@ -11,8 +11,8 @@ export const consensusAlerts: AlertGroup = {
       when: `${gauge("cur_num_pending_values")} > 0 and on (network, instance) changes(${gauge("cur_slot_num")}[5m]) == 0`,
       lasting: "2m",
       severity: "critical",
-      summary: "Payments wait at {{ $labels.instance }}, and no block has come for five minutes",
-      todo: "Nodes find no quorum. See which are down or behind (`NodeIsBehind`, `ServerIsDown`), and whether `PeersHaveUnknownKeys` is on. The network goes on by itself once a quorum of nodes reach each other.",
+      summary: "{{ $labels.instance }} has pending transactions, but no new block for five minutes",
+      todo: "The nodes cannot reach a quorum. Find out which nodes are down or behind (`ServerIsDown`, `NodeIsBehind`), and check whether `PeersHaveUnknownKeys` is firing. The network resumes automatically once a quorum of nodes can communicate.",
       example: {
         [gauge("cur_num_pending_values", ',instance="a"')]: "3x30",
         [gauge("cur_slot_num", ',instance="a"')]: "9x30",
@@ -24,7 +24,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network",
-      todo: "The node fetches blocks from its `tx_source_urls`: look whether they answer, at the node's disk, and for `ArchiveIsBehind`. It refuses payments meanwhile.",
+      todo: "The node rejects transactions until it has caught up from the archives in its `tx_source_urls`. Check that those archives are reachable, that the node's disk is healthy, and whether `ArchiveIsBehind` is firing.",
       example: {
         [gauge("cur_slot_num", ',instance="a"')]: "100+1x30",
         [gauge("cur_slot_num", ',instance="b"')]: "90x30",
@@ -35,8 +35,8 @@ export const consensusAlerts: AlertGroup = {
       when: `${gauge("is_serving")} == 0`,
       lasting: "5m",
       severity: "critical",
-      summary: "{{ $labels.instance }} refuses payments",
-      todo: "It is behind the network, or hears from no quorum. Take it out of the load balancer, which health checks do by themselves, and look at its log.",
+      summary: "{{ $labels.instance }} is not accepting transactions",
+      todo: "The node is behind the network or is not receiving messages from a quorum. Remove it from the load balancer, unless health checks have already done so, and check its log.",
       example: { [gauge("is_serving", ',instance="a"')]: "0x30" },
     },
     {
@@ -44,8 +44,8 @@ export const consensusAlerts: AlertGroup = {
       when: `${gauge("peers_with_unknown_keys")} > 0`,
       lasting: "5m",
       severity: "warning",
-      summary: "{{ $labels.instance }} does not know the key of {{ $value }} of its peers",
-      todo: "A peer signs its messages by another key than `network.toml` names, so it is not heard. `mobilecoin admin-http-gateway` shows both keys under `status`, `peers_with_unknown_keys`: ask that node's operator which one is right, correct the file, and restart.",
+      summary: "{{ $labels.instance }} does not recognize the signing key of {{ $value }} of its peers",
+      todo: "A peer signs its messages with a different key from the one in `network.toml`, so the node ignores them. `mobilecoin admin-http-gateway` shows both keys in `status`, under `peers_with_unknown_keys`. Ask the peer's operator which key is correct, update the file and restart the node.",
       example: { [gauge("peers_with_unknown_keys", ',instance="a"')]: "1x30" },
     },
     {
@@ -53,8 +53,8 @@ export const consensusAlerts: AlertGroup = {
       when: `${gauge("cur_num_pending_values")} > 400`,
       lasting: "2m",
       severity: "warning",
-      summary: "{{ $value }} payments wait at {{ $labels.instance }}, which refuses more than 500",
-      todo: "Blocks hold a hundred payments each. If blocks come and the number stays, somebody sends more than the network takes; if none come, see `NoNewBlocks`.",
+      summary: "{{ $labels.instance }} has {{ $value }} pending transactions, close to its limit of 500",
+      todo: "Each block holds up to 100 transactions. If blocks are being produced but the backlog does not shrink, clients are submitting transactions faster than the network can process them. If no blocks are being produced, see `NoNewBlocks`.",
       example: { [gauge("cur_num_pending_values", ',instance="a"')]: "450x30" },
     },
     {
@@ -62,8 +62,8 @@ export const consensusAlerts: AlertGroup = {
       when: "histogram_quantile(0.9, sum by (network, instance, le) (rate(pending_value_processing_time_bucket[10m]))) > 20",
       lasting: "10m",
       severity: "warning",
-      summary: "One payment of ten at {{ $labels.instance }} takes over 20 seconds to get into a block",
-      todo: "A node of the quorum is slow, or connections between nodes are. Compare the nodes' processors, and the rounds of nomination and ballots in the dashboard.",
+      summary: "The p90 time from submission to block at {{ $labels.instance }} is over 20 seconds",
+      todo: "A node in the quorum is slow, or latency between nodes is high. Compare the nodes' CPU usage, and check the nomination rounds and ballot counter on the consensus dashboard.",
       example: {
         'pending_value_processing_time_bucket{instance="a",le="20"}': "0x40",
         'pending_value_processing_time_bucket{instance="a",le="25"}': "0+5x40",

@@ -1,43 +1,45 @@
-/** Curves over time. */
+/** A time series panel. */
 export interface Panel {
   readonly title: string;
   readonly description?: string;
-  /** As Grafana names it: `s`, `bytes`, `reqps`. */
+  /** The Grafana unit id, such as `s`, `bytes` or `reqps`. */
   readonly unit: string;
-  /** PromQL by what a curve is called. */
+  /** The PromQL queries, keyed by legend label. */
   readonly queries: Readonly<Record<string, string>>;
-  /** Whether there is nothing to see as long as nothing fails. */
+  /** True if the panel is expected to be empty while nothing is failing. */
   readonly isQuietWhenWell?: boolean;
 }
 
 export interface Dashboard {
-  /** Of the file. */
+  /** The file name, without its extension. */
   readonly name: string;
   readonly title: string;
   readonly rows: readonly { readonly title: string; readonly panels: readonly Panel[] }[];
 }
 
-/** A metric of each server of the chosen network. */
+/** Restricts a metric selector to the network selected in the dashboard. */
 export function chosen(selector: string): string {
   return selector.endsWith("}") ? selector.replace(/\}$/, ",$network}") : `${selector}{$network}`;
 }
 
-/** How fast a counter rises. */
+/** Returns a query for a counter's per-second rate. */
 export function perSecond(counter: string, labels?: string): string {
   return `rate(${counter}{${labels === undefined ? "" : `${labels},`}$network}[$__rate_interval])`;
 }
 
-/** What so many of all observations stay below. */
+/** Returns a query for the `part` quantile (0 to 1) of a histogram, grouped by `labels`. */
 export function quantile(part: number, histogram: string, ...labels: readonly string[]): string {
   return `histogram_quantile(${part}, sum by (${["le", ...labels].join(", ")}) (${perSecond(`${histogram}_bucket`)}))`;
 }
 
-/** A query for the servers of some networks, a regular expression. */
+/** Restricts a query to the networks that match the regular expression `networks`. */
 function limited(query: string, networks: string): string {
   return query.replaceAll(/(?<=[{,])\$network\}/g, () => `network=~"${networks}"}`);
 }
 
-/** All queries as Prometheus takes them, without Grafana's variables. */
+/**
+ * Returns a dashboard's queries with Grafana's variables substituted, so that they can be sent directly to Prometheus.
+ */
 export function queriesOf({ title, rows }: Dashboard, interval: string) {
   return rows
     .flatMap(({ panels }) => panels)
@@ -54,7 +56,7 @@ const WIDTH = 8;
 const HEIGHT = 7;
 const COLUMNS = 24 / WIDTH;
 
-/** A dashboard as Grafana imports it. */
+/** Returns a dashboard in Grafana's import format. */
 export function grafanaDashboard({ name, title, rows }: Dashboard): object {
   const panels: object[] = [];
   let y = 0;
@@ -87,7 +89,7 @@ export function grafanaDashboard({ name, title, rows }: Dashboard): object {
           query: { query: "label_values(up, network)", refId: "network" },
           refresh: 2,
           includeAll: true,
-          // Servers without the label too.
+          // Also match servers that have no `network` label.
           allValue: ".*",
           current: { text: "All", value: "$__all" },
         },

@@ -3,16 +3,16 @@ import { chosen, type Dashboard, type Panel, perSecond, quantile } from "./dashb
 const scp = (op: string) => chosen(`consensus_scp_gauge{op="${op}"}`);
 const ingest = (op: string) => chosen(`fog_ingest_gauge{op="${op}"}`);
 
-/** Calls of a group of metrics by method, their errors, and how long they take. */
+/** Returns panels for a service's request rate, error rate and latency, broken down by method. */
 function calls(service: string, program: string): Panel[] {
   return [
     {
-      title: "Calls by method",
+      title: "Requests by method",
       unit: "reqps",
       queries: { "{{method}}": `sum by (method) (${perSecond(`${service}_num_req`)})` },
     },
     {
-      title: "Failed calls by status",
+      title: "Failed requests by status",
       unit: "reqps",
       queries: {
         "{{method}} {{status_code}}": `sum by (method, status_code) (${perSecond(`${program}_grpc_num_status_code`, 'status_code!="0-OK"')}) > 0`,
@@ -20,7 +20,7 @@ function calls(service: string, program: string): Panel[] {
       isQuietWhenWell: true,
     },
     {
-      title: "Time to answer, 95 of 100 calls",
+      title: "Request latency (p95)",
       unit: "s",
       queries: { "{{method}}": quantile(0.95, `${service}_duration`, "method") },
     },
@@ -32,41 +32,41 @@ const consensus: Dashboard = {
   title: "MobileCoin: consensus",
   rows: [
     {
-      title: "The network",
+      title: "Network",
       panels: [
         {
           title: "Blocks",
-          description: "Nodes whose line is lower than the others are behind.",
+          description: "A node whose line is below the others is behind.",
           unit: "none",
           queries: { "{{instance}}": scp("cur_slot_num") },
         },
         {
-          title: "Transactions in blocks",
+          title: "Transaction throughput",
           unit: "ops",
           queries: { "{{instance}}": perSecond("consensus_scp", 'op="tx_externalized_count"') },
         },
         {
-          title: "From submission to block",
-          description: "Half of all payments, and 95 of 100.",
+          title: "Time from submission to block",
+          description: "The median and the 95th percentile across all transactions.",
           unit: "s",
           queries: {
-            half: quantile(0.5, "pending_value_processing_time"),
-            "95 of 100": quantile(0.95, "pending_value_processing_time"),
+            p50: quantile(0.5, "pending_value_processing_time"),
+            p95: quantile(0.95, "pending_value_processing_time"),
           },
         },
         {
-          title: "Payments that wait for a block",
-          description: "A node refuses more than 500.",
+          title: "Pending transactions",
+          description: "A node rejects new transactions when 500 are pending.",
           unit: "none",
           queries: { "{{instance}}": scp("cur_num_pending_values") },
         },
         {
-          title: "Accepts payments",
+          title: "Accepting transactions",
           unit: "bool_yes_no",
           queries: { "{{instance}}": scp("is_serving") },
         },
         {
-          title: "Refused transactions by reason",
+          title: "Rejected transactions by reason",
           unit: "ops",
           queries: {
             "{{err}}": `sum by (err) (${perSecond("consensus_service_tx_validation_errors")})`,
@@ -76,11 +76,11 @@ const consensus: Dashboard = {
       ],
     },
     {
-      title: "Agreement",
+      title: "Consensus protocol",
       panels: [
         {
-          title: "Rounds of nomination",
-          description: "Many rounds: nodes do not hear from each other.",
+          title: "Nomination rounds",
+          description: "A high count means that nodes are not receiving each other's messages.",
           unit: "none",
           queries: { "{{instance}}": scp("cur_slot_nomination_round") },
         },
@@ -90,28 +90,28 @@ const consensus: Dashboard = {
           queries: { "{{instance}}": scp("cur_slot_ballot_counter") },
         },
         {
-          title: "Messages that wait to be read",
+          title: "Queued messages",
           unit: "none",
           queries: { "{{instance}}": scp("byzantine_ledger_msg_queue_size") },
         },
         {
-          title: "Time to check a transaction, 95 of 100",
+          title: "Transaction validation time (p95)",
           unit: "s",
           queries: { "{{op}}": quantile(0.95, "consensus_scp_duration", "op") },
         },
         {
-          title: "Time to append a block, 95 of 100",
+          title: "Block append time (p95)",
           unit: "s",
           queries: { "{{instance}}": quantile(0.95, "ledger_db_duration", "instance") },
         },
         {
-          title: "Size of the ledger",
+          title: "Ledger size",
           unit: "bytes",
           queries: { "{{instance}}": chosen('ledger_db_gauge{op="db_file_size"}') },
         },
       ],
     },
-    { title: "Calls", panels: calls("consensus_service", "consensus_service") },
+    { title: "Requests", panels: calls("consensus_service", "consensus_service") },
   ],
 };
 
@@ -123,8 +123,8 @@ const fog: Dashboard = {
       title: "Payments to users",
       panels: [
         {
-          title: "Blocks that users can see",
-          description: "Ledger, ingest and view should be one line.",
+          title: "Blocks visible to users",
+          description: "The ledger, ingest and view lines should overlap.",
           unit: "none",
           queries: {
             ledger: 'max(ledger_db_gauge{op="num_blocks",$network})',
@@ -133,7 +133,7 @@ const fog: Dashboard = {
           },
         },
         {
-          title: "Blocks until the published key runs out",
+          title: "Blocks until the published key expires",
           unit: "none",
           queries: {
             blocks:
@@ -142,22 +142,22 @@ const fog: Dashboard = {
         },
         {
           title: "Active ingest servers",
-          description: "One, but while keys are rotated.",
+          description: "Exactly one server should be active, except during key rotation.",
           unit: "none",
           queries: { "{{instance}}": ingest("mode_is_active") },
         },
         {
-          title: "Records that wait for view's enclave",
+          title: "Records queued for the view enclave",
           unit: "none",
           queries: { "{{instance}}": chosen('fog_view_gauge{op="db_fetcher_num_queued_records"}') },
         },
         {
-          title: "Time for a block, 95 of 100",
+          title: "Block processing time (p95)",
           unit: "s",
           queries: { "ingest {{op}}": quantile(0.95, "fog_ingest_duration", "op") },
         },
         {
-          title: "Time to find a user's records, 95 of 100",
+          title: "Query latency (p95)",
           unit: "s",
           queries: {
             view: quantile(0.95, "fog_view_router_bulk_query_requests"),
@@ -166,9 +166,9 @@ const fog: Dashboard = {
         },
       ],
     },
-    { title: "Calls: view", panels: calls("fog_view_service", "fog_view_router") },
-    { title: "Calls: ledger", panels: calls("fog_ledger_service", "ledger_router") },
-    { title: "Calls: report", panels: calls("fog_report_service", "report_server") },
+    { title: "View requests", panels: calls("fog_view_service", "fog_view_router") },
+    { title: "Ledger requests", panels: calls("fog_ledger_service", "ledger_router") },
+    { title: "Report requests", panels: calls("fog_report_service", "report_server") },
   ],
 };
 
@@ -180,7 +180,7 @@ const around: Dashboard = {
       title: "Archives",
       panels: [
         {
-          title: "Blocks that are still to publish",
+          title: "Unpublished blocks",
           unit: "none",
           queries: {
             "{{instance}}":
@@ -188,14 +188,14 @@ const around: Dashboard = {
           },
         },
         {
-          title: "Last block of each archive",
+          title: "Latest block per archive",
           unit: "none",
           queries: {
             "{{remote_responder_id}}": 'watcher_peer_gauge{op="watcher_blocks_synced",$network}',
           },
         },
         {
-          title: "Broken rules",
+          title: "Violations",
           unit: "none",
           queries: { "{{instance}}": chosen('watcher{op="violations"}') },
         },
@@ -214,12 +214,12 @@ const around: Dashboard = {
           },
         },
         {
-          title: "Payments that wait",
+          title: "Pending payments",
           unit: "none",
           queries: { "{{instance}}": chosen("wallet_service_pending_payments") },
         },
         {
-          title: "Deposits and payments an hour",
+          title: "Deposits and payments per hour",
           unit: "none",
           queries: {
             deposits: "sum(increase(wallet_service_deposits_total{$network}[1h]))",
@@ -246,7 +246,7 @@ const around: Dashboard = {
           queries: { "{{status}}": `sum by (status) (${perSecond("explorer_requests_total")})` },
         },
         {
-          title: "Who listens to new blocks",
+          title: "Event stream subscribers",
           unit: "none",
           queries: { "{{instance}}": chosen("explorer_listeners") },
         },
@@ -256,7 +256,7 @@ const around: Dashboard = {
       title: "Processes",
       panels: [
         {
-          title: "Processor",
+          title: "CPU usage",
           unit: "percentunit",
           queries: { "{{job}} {{instance}}": perSecond("process_cpu_seconds_total") },
         },
@@ -266,7 +266,7 @@ const around: Dashboard = {
           queries: { "{{job}} {{instance}}": chosen("process_resident_memory_bytes") },
         },
         {
-          title: "Delay of the event loop, 99 of 100",
+          title: "Event loop lag (p99)",
           unit: "s",
           queries: { "{{job}} {{instance}}": chosen("nodejs_eventloop_lag_p99_seconds") },
         },

@@ -6,7 +6,7 @@ import { scrapeConfig } from "./scrape-config.ts";
 
 const FOLDER = "deploy/monitoring";
 
-/** What Prometheus and Grafana read, and the page that alerts link to, by their paths in the repository. */
+/** Returns the Prometheus and Grafana files and the alert runbook, keyed by their paths in the repository. */
 export function monitoringFiles(): ReadonlyMap<string, string> {
   return new Map([
     [`${FOLDER}/prometheus.yaml`, toYaml(scrapeConfig())],

@@ -3,7 +3,7 @@ import type { AlertGroup } from "./alert.ts";
 const ingest = (op: string, labels = "") => `fog_ingest_gauge{op="${op}"${labels}}`;
 const view = (op: string, labels = "") => `fog_view_gauge{op="${op}"${labels}}`;
 
-/** Blocks of the network: whichever ledger has most. */
+/** A query for the network's block count, which is the highest count of any ledger. */
 export const NETWORK_BLOCKS = 'max by (network) (ledger_db_gauge{op="num_blocks"})';
 const ledger = (labels: string) => `ledger_db_gauge{op="num_blocks",${labels}}`;
 
@@ -16,8 +16,8 @@ export const fogAlerts: AlertGroup = {
       when: `sum by (network) (${ingest("mode_is_active")}) == 0`,
       lasting: "1m",
       severity: "critical",
-      summary: "No ingest server is active: users see no new payments",
-      todo: "[Fail over](tasks/04-fail-over.md) to the backup. If it has not the key, [recover from its loss](tasks/07-lost-key.md).",
+      summary: "No ingest server is active, so users cannot see new payments",
+      todo: "[Fail over](tasks/04-fail-over.md) to the backup. If the backup does not have the ingress key, [recover from the lost key](tasks/07-lost-key.md).",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
@@ -26,7 +26,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $value }} ingest servers are active at the same time",
-      todo: "While [keys are rotated](tasks/06-rotate-key.md) that is right. Otherwise stop all but one.",
+      todo: "This is expected during [key rotation](tasks/06-rotate-key.md). At any other time, stop all but one of the active servers.",
       example: {
         [ingest("mode_is_active", ',instance="a"')]: "1x30",
         [ingest("mode_is_active", ',instance="b"')]: "1x30",
@@ -38,7 +38,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "10m",
       severity: "warning",
       summary: "No idle ingest server has a copy of the ingress key",
-      todo: "[Add a backup](tasks/05-add-backup.md) at once: if the active server is lost now, its key is lost.",
+      todo: "[Add a backup](tasks/05-add-backup.md) immediately. If the active server is lost now, the ingress key is lost with it.",
       example: { [ingest("mode_is_idle", ',instance="a"')]: "0x30" },
     },
     {
@@ -47,7 +47,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "Ingest is {{ $value }} blocks behind the ledger",
-      todo: "Look at the ingest server's log, at its source of blocks and at the recovery database; [messages](messages.md#ingest-servers) says what each line asks for.",
+      todo: "Check the ingest server's log, its block source and the recovery database. [Log messages](messages.md#ingest-servers) explains how to respond to each message.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_processed_block_index", ',instance="a"')]: "90x30",
@@ -59,8 +59,8 @@ export const fogAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary:
-        "The published key for hints is good for {{ $value }} more blocks; nobody can pay your users after that",
-      todo: "The active ingest server publishes no new reports: look at its log and at the recovery database. The limit of 5 suits an expiry window of 10; raise it with the window.",
+        "The published ingress key expires in {{ $value }} blocks, after which your users cannot be paid",
+      todo: "The active ingest server is not publishing new reports. Check its log and the recovery database. The threshold of 5 blocks assumes an expiry window of 10, so raise it if you use a larger window.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_published_pubkey_expiry", ',instance="a"')]: "103x30",
@@ -71,8 +71,8 @@ export const fogAlerts: AlertGroup = {
       when: `${NETWORK_BLOCKS} - on (network) group_right () ${view("highest_processed_block_count")} > 5`,
       lasting: "2m",
       severity: "critical",
-      summary: "{{ $labels.instance }} is {{ $value }} blocks behind: users find payments late",
-      todo: "If ingest is not behind, a key that was promised to senders is scanned by nobody: [a lost key](tasks/07-lost-key.md). The log names the key.",
+      summary: "{{ $labels.instance }} is {{ $value }} blocks behind, so users see payments late",
+      todo: "If ingest is up to date, the view server is waiting for blocks to be scanned with a published key that no server is using. Its log identifies the key. See [Recover from a lost key](tasks/07-lost-key.md).",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",
@@ -83,8 +83,8 @@ export const fogAlerts: AlertGroup = {
       when: `min_over_time(${view("db_fetcher_num_queued_records")}[10m]) > 0`,
       lasting: "5m",
       severity: "warning",
-      summary: "{{ $labels.instance }} has had records waiting for its enclave for ten minutes",
-      todo: "The store's processor does not keep up; at a start that is usual. [Scale](tasks/08-scale.md) if it lasts.",
+      summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes",
+      todo: "The store cannot load records as fast as they arrive. This is normal at startup. If it persists, [add shards](tasks/08-scale.md).",
       example: { [view("db_fetcher_num_queued_records", ',instance="v"')]: "500x40" },
     },
     {
@@ -92,8 +92,8 @@ export const fogAlerts: AlertGroup = {
       when: 'rate({__name__=~"fog_(view|ledger)_router_bulk_query_retry"}[5m]) > 0.1',
       lasting: "5m",
       severity: "critical",
-      summary: "{{ $labels.instance }} has to ask its stores again and again",
-      todo: "The router's log names the store. Repair it, or take it out of `--shard-uris` if another one has its blocks.",
+      summary: "{{ $labels.instance }} is repeatedly retrying queries to its stores",
+      todo: "The router's log identifies the failing store. Repair it, or remove it from `--shard-uris` if another store covers its blocks.",
       example: { 'fog_view_router_bulk_query_retry{instance="r"}': "0+60x30" },
     },
     {
@@ -101,8 +101,8 @@ export const fogAlerts: AlertGroup = {
       when: 'increase(fog_overseer{op="unresponsive_node_count"}[5m]) > 10',
       lasting: "2m",
       severity: "warning",
-      summary: "An ingest server does not answer the overseer, which does nothing until it does",
-      todo: "Repair the server, or start the overseer without it in `--ingest-cluster-uris`. Its log names the server. That the overseer is enabled, `GET /status` says.",
+      summary: "An ingest server is not responding to the overseer, so automatic failover is suspended",
+      todo: "The overseer's log identifies the server. Repair it, or remove it from `--ingest-cluster-uris` and restart the overseer. The overseer starts disabled, so enable it again and confirm with `GET /status`.",
       example: { 'fog_overseer{op="unresponsive_node_count",instance="o"}': "0+12x30" },
     },
   ],

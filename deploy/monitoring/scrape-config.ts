@@ -1,13 +1,13 @@
-/** A kind of server, and where its metrics are. */
+/** A Prometheus scrape job for one kind of server. */
 export interface ScrapeJob {
   readonly job: string;
-  /** Ports of this machine. */
+  /** The localhost ports to scrape. */
   readonly ports: readonly number[];
-  /** `/metrics` unless given. */
+  /** The metrics path. Defaults to `/metrics`. */
   readonly path?: string;
 }
 
-/** A local network's own servers, by the port of its door. */
+/** Returns the scrape jobs for the devnet servers whose metrics are served by the gateway on `port`. */
 export function doorJobs(port: number): ScrapeJob[] {
   return ["fog-ingest", "fog-view", "fog-ledger", "fog-report", "explorer"].map((job) => ({
     job,
@@ -24,12 +24,14 @@ const USUAL_PORTS: readonly ScrapeJob[] = [
 
 export interface ScrapeOptions {
   readonly jobs?: readonly ScrapeJob[];
-  /** File of the alerts. */
+  /** The path of the alerting rules file. Defaults to `alerts.yaml`. */
   readonly rules?: string;
   readonly intervalSeconds?: number;
 }
 
-/** Prometheus' configuration for a local network, the usual one unless told otherwise. */
+/**
+ * Returns the Prometheus configuration for a devnet. It uses the devnet's default ports unless `options.jobs` is set.
+ */
 export function scrapeConfig(options: ScrapeOptions = {}): object {
   const { jobs = USUAL_PORTS, rules = "alerts.yaml", intervalSeconds = 15 } = options;
   const interval = `${intervalSeconds}s`;

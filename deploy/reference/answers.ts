@@ -1,20 +1,20 @@
-/** What somebody who has set something for the reference finds here. */
+/** The mobilecoin-ts equivalent of one or more settings of the reference implementation. */
 export interface Answer {
   readonly names: readonly string[];
-  /** Commands that take it by the same name. */
+  /** The commands that accept the setting under the same name. */
   readonly same?: readonly string[];
   readonly text?: string;
 }
 
 export type SettingKind = "variable" | "flag" | "port" | "path" | "probe";
 
-/** Every setting of the reference's deployment files, once. */
+/** Every setting in the reference's deployment files. Each appears exactly once. */
 export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
   variable: [
     {
       names: ["MC_CHAIN_ID"],
       same: ["consensus-node", "fog-report-server", "fog-view-router", "mobilecoind"],
-      text: "ingest servers read it neither there nor here",
+      text: "Ingest servers ignore it, as they do in the reference",
     },
     same("MC_ADMIN_LISTEN_URI", "consensus-node", "fog-ingest-server", "fog-view-router", "key-image-store"),
     same(
@@ -59,7 +59,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
     {
       names: ["MC_LEDGER_DB_MIGRATE"],
       same: ["mobilecoind"],
-      text: "does nothing: ledgers of this format need no migration",
+      text: "It has no effect, because this ledger format needs no migration",
     },
     { names: ["MC_FOG_INGEST_ENCLAVE_CSS"], same: ["mobilecoind"] },
     { names: ["MC_LISTEN_HOST", "MC_LISTEN_PORT"], same: ["mobilecoind-json", "admin-http-gateway"] },
@@ -70,28 +70,28 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "POSTGRES_MAX_CONNECTIONS",
         "POSTGRES_MAX_LIFETIME",
       ],
-      text: "without `MC_` before it, the reference's servers do not read it either; here as there it is `MC_POSTGRES_…`",
+      text: "Ignored, as in the reference. Both implementations read `MC_POSTGRES_…`, with the `MC_` prefix",
     },
     {
       names: ["FOGDB_DATABASE", "FOGDB_HOST", "FOGDB_PASSWORD", "FOGDB_SSL_OPTIONS", "FOGDB_USER"],
-      text: "parts of `DATABASE_URL`, which the chart puts together",
+      text: "Used only by the Helm chart, which builds `DATABASE_URL` from them",
     },
     {
       names: ["AWS_ACCESS_KEY_ID", "AWS_REGION", "AWS_SECRET_ACCESS_KEY"],
-      text: "read by `ledger-distribution` and by whatever reads `s3://` archives",
+      text: "Read by `ledger-distribution` and by every command that reads `s3://` archives",
     },
-    { names: ["RUST_LOG", "MC_LOG"], text: "say what is logged, for every server" },
+    { names: ["RUST_LOG", "MC_LOG"], text: "Both set the log filter on every server" },
     {
       names: ["MC_LOG_UDP_JSON"],
-      text: "see [logs](../../packages/node/service/README.md); collect standard output where it is not read",
+      text: "See [logging](../../packages/node/service/README.md). If a command does not read this variable, collect its standard output instead",
     },
     {
       names: ["MC_BRANCH"],
-      text: "marks the reference's log messages only; its value is that of `MC_CHAIN_ID`",
+      text: "Used only to tag the reference's log messages. Its value is the same as `MC_CHAIN_ID`",
     },
     {
       names: ["CONSENSUS_SERVICE_SENTRY_DSN", "LEDGER_DISTRIBUTION_SENTRY_DSN", "MC_SENTRY_DSN"],
-      text: "nothing is reported to Sentry; watch the logs and [alerts](alerts.md)",
+      text: "Sentry is not supported. Use the logs and [alerts](alerts.md) instead",
     },
     {
       names: [
@@ -101,47 +101,47 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "OTEL_RESOURCE_ATTRIBUTES",
         "OTEL_SERVICE_NAME",
       ],
-      text: "no traces are made, nor sent to Jaeger or OpenTelemetry; metrics are at port 8000",
+      text: "Tracing with Jaeger or OpenTelemetry is not supported. Metrics are served on port 8000",
     },
     {
       names: ["RUST_BACKTRACE", "RUST_LOG_STYLE", "ROCKET_CLI_COLORS", "PATH"],
-      text: "for programs in Rust; errors are logged with their stack always, and without colours",
+      text: "Relevant only to the Rust programs. Errors are always logged with a stack trace and without color",
     },
     {
       names: ["DOTENV_CONFIG_FILE"],
-      text: "systemd: `/etc/mobilecoin/NAME.env`; containers: `--env-file`; Kubernetes: `envFrom`",
+      text: "Use `/etc/mobilecoin/NAME.env` with systemd, `--env-file` with containers, or `envFrom` with Kubernetes",
     },
     {
       names: ["MC_LEDGER_FROM_ARCHIVE_ONLY"],
-      text: "run `ledger-from-archive` in place of the node until its ledger is there",
+      text: "Run `ledger-from-archive` instead of the node until the ledger has been downloaded",
     },
     {
       names: ["MC_LEDGER_DB_URL", "MC_WATCHER_DB_URL"],
-      text: "files of databases are not downloaded: `ledger-from-archive` makes a ledger from archives and verifies it, `watcher` its own",
+      text: "Database files are not downloaded. `ledger-from-archive` builds and verifies a ledger from archives, and `watcher` builds its own database",
     },
     {
       names: ["ORIGIN_LEDGER_PATH"],
-      text: "`MC_ORIGIN_BLOCK_PATH` of `consensus-node`: it copies from there by itself",
+      text: "Set `MC_ORIGIN_BLOCK_PATH` for `consensus-node`, which copies the ledger from that path automatically",
     },
     {
       names: ["INITIAL_KEYS_SEED", "INITIALIZE_LEDGER", "MC_KEYFILE"],
-      text: "test money: `sample-keys` and `generate-sample-ledger`, run before; `mobilecoin devnet` has a faucet",
+      text: "To create test funds, run `sample-keys` and `generate-sample-ledger` first, or use the faucet in `mobilecoin devnet`",
     },
     {
       names: ["CLIENT_AUTH_TOKEN_SECRET"],
-      text: "`MC_CLIENT_AUTH_TOKEN_SECRET` at servers; clients' tokens are made by `mc-util-grpc-token-generator`",
+      text: "Set `MC_CLIENT_AUTH_TOKEN_SECRET` on servers, and create client tokens with `mc-util-grpc-token-generator`",
     },
     {
       names: ["ES_HOST", "ES_INDEX", "ES_PASSWORD", "ES_PORT", "ES_USERNAME", "LOGSTASH_HOST", "LOG_BRANCH"],
-      text: "the image ships no logs; whatever collects standard output does",
+      text: "The image has no log shipper. Collect standard output instead",
     },
     {
       names: ["GRPC_INSECURE", "GRPC_SERVER_ENDPOINT", "HTTP_SERVER_LISTEN", "ENTRYPOINT_DEBUG"],
-      text: "no gateway is needed: each server answers JSON over HTTP at its own port, with and without `/gw`",
+      text: "No gateway is needed. Each server serves JSON over HTTP on its own port, with or without the `/gw` prefix",
     },
     {
       names: ["ENV_HOSTNAME", "MY_POD_NAME", "POD_NAME", "POD_NAMESPACE"],
-      text: "parts of responder ids; `POD_NAME` in the manifests",
+      text: "Used to build responder ids. The manifests use `POD_NAME`",
     },
     {
       names: [
@@ -173,7 +173,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "VIEW_ENCLAVE_CSS",
         "VIEW_SIGSTRUCT_URI",
       ],
-      text: "for the reference's test client, which runs against these servers unchanged and is not part of this package",
+      text: "Used by the reference's test client, which works unchanged against these servers but is not part of this package",
     },
     {
       names: [
@@ -207,7 +207,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "TARGET_DIR",
         "VIEW_ENCLAVE_PRIVKEY",
       ],
-      text: "build the reference's programs and images; here `npm run package` and the Containerfile do",
+      text: "Used to build the reference's programs and images. Use `npm run package` and the Containerfile instead",
     },
     {
       names: [
@@ -257,7 +257,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "SAMPLE_KEYS_NUM",
         "WORK_DIR",
       ],
-      text: "the scripts' own; `mobilecoin devnet` runs such a network, and its `network.json` says where everything is",
+      text: "Internal to the reference's scripts. `mobilecoin devnet` runs an equivalent network and lists its endpoints in `network.json`",
     },
   ],
   flag: [
@@ -306,7 +306,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
     { names: ["--txs"], same: ["generate-sample-ledger"] },
     {
       names: ["--insecure-mobilecoind"],
-      text: "a slip of `mobilecoind.sh`, which no program takes: `--listen-uri insecure-mobilecoind://…` is meant",
+      text: "A mistake in `mobilecoind.sh` that no program accepts. Use `--listen-uri insecure-mobilecoind://…`",
     },
     {
       names: [
@@ -317,12 +317,15 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "-http-server-listen",
         "-logtostderr",
       ],
-      text: "no gateway is needed: each server answers JSON over HTTP at its own port",
+      text: "No gateway is needed. Each server serves JSON over HTTP on its own port",
     },
-    { names: ["-addr"], text: "of `grpc_health_probe`: Kubernetes asks itself, by `grpc` probes" },
+    {
+      names: ["-addr"],
+      text: "A `grpc_health_probe` flag. The manifests use native Kubernetes `grpc` probes instead",
+    },
     {
       names: ["--agent", "--reporter"],
-      text: "no traces are made, nor sent to Jaeger",
+      text: "Tracing with Jaeger is not supported",
     },
     {
       names: [
@@ -351,26 +354,29 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "--vault",
         "--web",
       ],
-      text: "of build tools, other people's programs and the scripts themselves",
+      text: "These flags belong to build tools, third-party programs or the scripts themselves",
     },
   ],
   port: [
-    { names: ["3222", "3223", "3225", "3226", "3228", "8443", "8090"], text: "the same in the manifests" },
+    { names: ["3222", "3223", "3225", "3226", "3228", "8443", "8090"], text: "Unchanged in the manifests" },
     {
       names: ["3229", "9090"],
       text: "mobilecoind and its JSON gateway use the same variables. If clients reach them by a DNS name with dots, such as a cluster's full service name, list it in `MC_ALLOWED_HOST`",
     },
     {
       names: ["8000", "8001"],
-      text: "admin page with metrics, and the admin API on loopback: the same in the manifests",
+      text: "Unchanged in the manifests. Port 8000 serves the admin page and metrics, and port 8001 serves the admin API on loopback",
     },
     {
       names: ["8222", "8223", "8225", "8228", "8200"],
-      text: "JSON gateways: the server's own port answers JSON too; lead these there",
+      text: "The reference's JSON gateway ports. Forward them to each server's own port, which also serves JSON",
     },
-    { names: ["5775", "5778", "6831", "6832", "14271"], text: "Jaeger's agent: no traces are made" },
-    { names: ["16666"], text: "log shipper: see `MC_LOG_UDP_JSON`" },
-    { names: ["9091"], text: "faucet: `mobilecoin devnet` has one" },
+    {
+      names: ["5775", "5778", "6831", "6832", "14271"],
+      text: "Jaeger agent ports. Tracing is not supported",
+    },
+    { names: ["16666"], text: "The log shipper's port. See `MC_LOG_UDP_JSON`" },
+    { names: ["9091"], text: "The faucet's port. `mobilecoin devnet` includes a faucet" },
     {
       names: [
         "3200",
@@ -399,34 +405,34 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "7800",
         "31337",
       ],
-      text: "the local network's: `mobilecoin devnet` has its nodes at 3200, 3300 and 3400 too; `network.json` names the rest",
+      text: "Local network ports. `mobilecoin devnet` also uses 3200, 3300 and 3400 for its nodes, and lists its other ports in `network.json`",
     },
   ],
   path: [
-    { names: ["/config", "/ledger"], text: "the same in the manifests" },
+    { names: ["/config", "/ledger"], text: "Unchanged in the manifests" },
     {
       names: ["/sealed"],
-      text: "the same in the manifests, and on a disk: a node keeps its signing key when its pod is replaced",
+      text: "Unchanged in the manifests. It is on a persistent volume, so a node retains its signing key when its pod is replaced",
     },
     {
       names: ["/certs"],
-      text: "the same in the manifests for Fog's report server; nodes get TLS from the ingress",
+      text: "Unchanged in the manifests for the Fog report server. For consensus nodes, the Kubernetes Ingress terminates TLS",
     },
-    { names: ["/var/run/aesmd"], text: "the same in the manifests for SGX" },
+    { names: ["/var/run/aesmd"], text: "Unchanged in the SGX manifests" },
     {
       names: ["/data", "/data/ledger", "/data/mobilecoind", "/data/watcher"],
-      text: "wherever the variables say",
+      text: "Set these paths with the corresponding environment variables",
     },
     {
       names: ["/ingest-run-data", "/var/run/ingest-state-file"],
-      text: "`/state/ingest`, on a disk: the ingress key outlives the pod",
+      text: "Replaced by `/state/ingest` on a persistent volume, so that the ingress key outlives the pod",
     },
     {
       names: ["/etc/supervisor/conf.d"],
-      text: "each server has a container of its own, so nothing supervises",
+      text: "Not needed, because each server runs in its own container",
     },
-    { names: ["/tmp"], text: "the same; all else of the image is read-only" },
-    { names: ["/usr/local/sbin"], text: "first folder of `PATH`" },
+    { names: ["/tmp"], text: "Unchanged. The rest of the image is read-only" },
+    { names: ["/usr/local/sbin"], text: "The first directory in `PATH`" },
     {
       names: [
         "/keys",
@@ -435,13 +441,13 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "/tmp/sample_data/keys/account_keys_700.json",
         "/wallet-seeds",
       ],
-      text: "keys of test accounts and minters, which no server here reads",
+      text: "Keys for test accounts and minters, which no server reads",
     },
   ],
   probe: [
     {
       names: ["livenessProbe", "readinessProbe", "startupProbe"],
-      text: "`grpc` probes of the same ports; a node that is still starting has two hours, as there",
+      text: "The manifests use `grpc` probes on the same ports. As in the reference, a node has two hours to start",
     },
   ],
 };

@@ -8,17 +8,18 @@ const TITLES = {
   probe: "Probes",
 } as const;
 
-const INTRODUCTION = `# The reference's deployment files, setting by setting
+const INTRODUCTION = `# Migrating the reference's deployment settings
 
-For whoever runs the reference by its Helm charts, its images or its scripts for local networks: what each variable, flag, port and path that
-they set is here. \`mobilecoin install-names --to /usr/local/bin\` gives scripts the programs by the names they call.
+If you run the reference implementation with its Helm charts, images or local network scripts, this page gives the mobilecoin-ts equivalent of
+each variable, flag, port and path that they set. Run \`mobilecoin install-names --to /usr/local/bin\` to install the commands under the program
+names that your existing scripts call.
 `;
 
-/** The manual's page on what becomes of the reference's settings. */
+/** Returns the manual page that maps the reference's settings to their equivalents. */
 export function referencePage(): string {
   const tables = Object.entries(TITLES).map(
     ([kind, title]) =>
-      `\n## ${title}\n\n| Set | Here |\n|---|---|\n${rowsOf(ANSWERS[kind as keyof typeof TITLES])}`,
+      `\n## ${title}\n\n| Reference setting | In mobilecoin-ts |\n|---|---|\n${rowsOf(ANSWERS[kind as keyof typeof TITLES])}`,
   );
   return INTRODUCTION + tables.join("");
 }
@@ -28,8 +29,8 @@ function rowsOf(answers: readonly Answer[]): string {
 }
 
 function describe({ same, text }: Answer): string {
-  const parts = same === undefined ? [] : [`the same: ${codes(same)}`];
-  return [...parts, ...(text === undefined ? [] : [text])].join("; ");
+  const parts = same === undefined ? [] : [`Supported by ${codes(same)}`];
+  return `${[...parts, ...(text === undefined ? [] : [text])].join(". ")}.`;
 }
 
 function codes(names: readonly string[]): string {
