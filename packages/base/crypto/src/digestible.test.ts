@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bytesToHex, u64le, utf8 } from "./bytes.ts";
-import { type Digestible, d, digest32 } from "./digestible.ts";
+import { d, digest32 } from "./digestible.ts";
+import type { Digestible } from "./schema-types.ts";
 import { Transcript } from "./transcript.ts";
 
 function hex<T>(context: string, schema: Digestible<T>, value: T): string {

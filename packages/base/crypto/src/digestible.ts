@@ -7,35 +7,14 @@ import {
   from,
   list,
   option,
-  type Prepare,
   property,
   transparent,
   variants,
 } from "./prepared-schema.ts";
 import { bool, bytes, long, omissible, signed, unsigned } from "./primitive-schema.ts";
 import { within } from "./schema-parts.ts";
+import type { Digestible, FieldRule } from "./schema-types.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
-
-/**
- * A schema that defines how values of type T are written to a transcript, including names, order and omission rules (01
- * section 2.4).
- *
- * `full` always writes a node. `mayOmit` may write nothing if the value is empty.
- */
-export interface Digestible<T> {
-  readonly full: (transcript: Transcript, context: string | Uint8Array, value: T) => void;
-  readonly mayOmit: (transcript: Transcript, context: string | Uint8Array, value: T) => void;
-  /** Prepares this schema for nesting inside another. Every schema built with `d` has it. */
-  readonly prepare?: Prepare<T>;
-}
-
-/** Overrides for a field's default behavior, which is to be omitted when empty. */
-export interface FieldRule {
-  /** Writes the field even if it is empty. */
-  readonly neverOmit?: true;
-  /** A non-empty value for which the field is omitted. */
-  readonly omitWhen?: string | number | bigint | boolean;
-}
 
 type Snake<Name extends string> = Name extends `${infer First}${infer Rest}`
   ? `${First extends Lowercase<First> ? First : `_${Lowercase<First>}`}${Snake<Rest>}`
@@ -50,9 +29,6 @@ type FieldOf<T, Key extends keyof T & string> =
  * case.
  */
 export type StructField<T> = { [Key in keyof T & string]-?: FieldOf<T, Key> }[keyof T & string];
-
-/** An enum variant, as `[name]`, or `[name, schema]` if it has a payload. */
-export type VariantCase<T> = readonly [name: string, payload?: Digestible<T>];
 
 /** The label and length of the digest challenge. */
 const DIGEST = concat(utf8("digest32"), u32le(32));

@@ -26,15 +26,7 @@ export {
   type MaskedOpening,
   negotiateCryptoBoxVersion,
 } from "./crypto-box.ts";
-export {
-  appendDigestible,
-  type Digestible,
-  d,
-  digest32,
-  type FieldRule,
-  type StructField,
-  type VariantCase,
-} from "./digestible.ts";
+export { appendDigestible, d, digest32, type StructField } from "./digestible.ts";
 export {
   checkEd25519PublicKey,
   ED25519_KEY_LENGTH,
@@ -88,6 +80,7 @@ export {
 } from "./noise/handshake.ts";
 export { NoiseSymmetricState } from "./noise/symmetric-state.ts";
 export { decodePem, decodePemBlocks, encodePem, type PemLabel } from "./pem.ts";
+export type { Digestible, FieldRule, VariantCase } from "./schema-types.ts";
 export {
   parseSchnorrkelSignature,
   SCHNORRKEL_SIGNATURE_LENGTH,

@@ -1,6 +1,7 @@
-import { type Digestible, d } from "./digestible.ts";
+import { d } from "./digestible.ts";
 import { ed25519PublicDigestible } from "./key-digestible.ts";
 import type { SignerSet } from "./multi-sig.ts";
+import type { Digestible } from "./schema-types.ts";
 
 /** The hashing schema for a multi-signature, which is a list of 64-byte Ed25519 signatures. */
 export const multiSigDigestible: Digestible<readonly Uint8Array[]> = d.from(

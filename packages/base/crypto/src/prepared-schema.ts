@@ -1,17 +1,12 @@
 import { concat, lowBytes, utf8 } from "./bytes.ts";
-import type { Digestible, FieldRule, VariantCase } from "./digestible.ts";
 import { CryptoError } from "./error.ts";
 import { encodeLabel } from "./label.ts";
 import { joined, none, type Part, type Write, within } from "./schema-parts.ts";
+import type { Digestible, FieldRule, Mode, Prepare, VariantCase } from "./schema-types.ts";
 import { prepareMessage } from "./strobe.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
 
 /* The schemas for composite values, used by digestible.ts. */
-
-type Mode = "full" | "mayOmit";
-
-/** Returns the parts that a schema writes for a value under a context, in order. */
-export type Prepare<T> = (context: Uint8Array, mode: Mode) => readonly Part<T>[];
 
 const SEQ = utf8("seq");
 const LEN = utf8("len");

@@ -1,8 +1,8 @@
 import { concat, lowBytes, requireUnsigned, utf8 } from "./bytes.ts";
-import type { Digestible } from "./digestible.ts";
 import { CryptoError } from "./error.ts";
-import { type Prepare, schema } from "./prepared-schema.ts";
+import { schema } from "./prepared-schema.ts";
 import { type Content, none } from "./schema-parts.ts";
+import type { Digestible, Prepare } from "./schema-types.ts";
 import { prepareMessage } from "./strobe.ts";
 
 const PRIM = utf8("prim");

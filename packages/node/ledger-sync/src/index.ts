@@ -8,11 +8,8 @@ export {
 } from "./error.ts";
 export { type NetworkStateOptions, NetworkStateTracker } from "./network/network-state.ts";
 export { networkOfPeers, parseQuorumSet } from "./network/quorum-set-json.ts";
-export {
-  type ArchiveDestination,
-  type OpenDestinationOptions,
-  openDestination,
-} from "./publish/destination.ts";
+export type { ArchiveDestination } from "./publish/archive-destination.ts";
+export { type OpenDestinationOptions, openDestination } from "./publish/destination.ts";
 export { fileDestination } from "./publish/file-destination.ts";
 export { LedgerPublisher, type LedgerPublisherOptions, type StartFrom } from "./publish/ledger-publisher.ts";
 export type { S3Credentials } from "./s3/s3-store.ts";

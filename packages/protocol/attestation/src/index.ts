@@ -56,8 +56,8 @@ export {
   DevelopmentAuthority,
   type DevelopmentAuthoritySecrets,
 } from "./simulation/development-authority.ts";
+export type { Measurement } from "./simulation/enclave-measurement.ts";
 export {
-  type Measurement,
   type SimulatedReportFields,
   simulatedMeasurement,
   simulatedReportBody,

@@ -1,8 +1,9 @@
 import * as runtime from "@mobilecoin-ts/runtime";
 
 /**
- * The clock interface that this package's options originally accepted. They also accept a `Clock` from
- * `@mobilecoin-ts/runtime`.
+ * The clock interface that this package's options originally accepted.
+ *
+ * @deprecated Pass a `Clock` from `@mobilecoin-ts/runtime`, which has `now` and `sleep`.
  */
 export interface Clock {
   /** Returns the time in milliseconds since the Unix epoch. */

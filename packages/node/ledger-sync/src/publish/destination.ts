@@ -5,19 +5,9 @@ import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { LedgerSyncError, type LedgerSyncErrorCodes } from "../error.ts";
 import { type S3Credentials, s3LocationOf } from "../s3/s3-store.ts";
+import type { ArchiveDestination } from "./archive-destination.ts";
 import { fileDestination } from "./file-destination.ts";
 import { S3Destination } from "./s3-destination.ts";
-
-/** A location that archive files are written to. Paths are relative and use forward slashes. */
-export interface ArchiveDestination {
-  /** The name to use in logs. It contains no credentials. */
-  readonly name: string;
-  exists(path: string, signal?: AbortSignal): Promise<boolean>;
-  /** Returns the contents of a file, or undefined if it does not exist. */
-  read(path: string, signal?: AbortSignal): Promise<Uint8Array | undefined>;
-  /** Writes a file atomically. */
-  write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void>;
-}
 
 export interface OpenDestinationOptions {
   /**

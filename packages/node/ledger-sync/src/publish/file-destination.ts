@@ -1,7 +1,7 @@
 import { access, mkdir, open, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { LedgerSyncError } from "../error.ts";
-import type { ArchiveDestination } from "./destination.ts";
+import type { ArchiveDestination } from "./archive-destination.ts";
 
 /**
  * Returns a destination that writes to a directory. Writes are atomic, and if a file survives a power failure, so do

@@ -14,7 +14,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { archiveSource } from "../sources/contents-source.ts";
 import { FakeClock } from "../testing/fake-clock.ts";
 import { sampleChain } from "../testing/sample-chain.ts";
-import { type ArchiveDestination, openDestination } from "./destination.ts";
+import type { ArchiveDestination } from "./archive-destination.ts";
+import { openDestination } from "./destination.ts";
 import { LedgerPublisher } from "./ledger-publisher.ts";
 
 const chain = sampleChain(9);

@@ -14,7 +14,7 @@ import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, OpMetrics, silentLogger } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
-import type { ArchiveDestination } from "./destination.ts";
+import type { ArchiveDestination } from "./archive-destination.ts";
 import { writeFileAtomically } from "./file-destination.ts";
 import { firstMissing } from "./first-missing.ts";
 

@@ -4,7 +4,7 @@ import { LedgerSyncError } from "../error.ts";
 import { RetryingStore, type RetryingStoreOptions } from "../s3/patient-store.ts";
 import { isDenial } from "../s3/s3-fault.ts";
 import { abortOptions, s3LocationOf } from "../s3/s3-store.ts";
-import type { ArchiveDestination } from "./destination.ts";
+import type { ArchiveDestination } from "./archive-destination.ts";
 
 export interface S3DestinationOptions extends RetryingStoreOptions {
   /** The ACL for uploaded files. None is set by default, because new buckets do not accept ACLs. */

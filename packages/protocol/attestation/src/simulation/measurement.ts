@@ -1,14 +1,9 @@
 import { concat, utf8 } from "@mobilecoin-ts/crypto";
 import { sha256 } from "@noble/hashes/sha2.js";
+import type { Measurement } from "./enclave-measurement.ts";
 import { SIMULATED_MR_SIGNER } from "./simulated-signer.ts";
 
 const MEASUREMENT_DOMAIN = utf8("mobilecoin-ts simulated enclave");
-
-/** The identity of a program and its signer in a report. Each value is 32 bytes. */
-export interface Measurement {
-  readonly mrEnclave: Uint8Array;
-  readonly mrSigner: Uint8Array;
-}
 
 /**
  * Returns the measurement of a simulated enclave. It is derived from the bundle's 32-byte SHA-256 hash and the product

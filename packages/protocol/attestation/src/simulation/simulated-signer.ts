@@ -8,7 +8,7 @@ import {
   SIGSTRUCT_HEADER_2,
   SIGSTRUCT_LENGTH,
 } from "../verify/sigstruct.ts";
-import type { Measurement } from "./measurement.ts";
+import type { Measurement } from "./enclave-measurement.ts";
 
 /**
  * The prime factors of the key that signs simulated enclaves. It is a 3072-bit RSA key with exponent 3, as SGX

@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { Wallet } from "../wallet/wallet.ts";

@@ -7,8 +7,8 @@ import type {
   ProposeOptions,
   ProposeOutcome,
   ProvenTxOut,
-  ScannedBlock,
 } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 

@@ -1,9 +1,10 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { CallOptions, ProvenTxOut } from "@mobilecoin-ts/fog/client";
-import type { BlockCount, BlockIndex, FogResolver, Tx, TxOut } from "@mobilecoin-ts/transaction";
+import type { BlockCount, BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
+import type { ScannedBlock } from "./scanned-block.ts";
 
 export type { ProvenTxOut };
 
@@ -25,23 +26,6 @@ export interface NetworkState extends LedgerHeights {
   readonly minimumFees: ReadonlyMap<bigint, bigint>;
   /** Set if no node reported `minimumFees`. Transactions then omit the fee map digest, because nodes reject one that differs from theirs. */
   readonly areFeesAssumed?: boolean;
-}
-
-/** The public part of a block that a wallet scans. */
-export interface ScannedBlock {
-  readonly index: bigint;
-  /** The global index of the first element of `outputs`. */
-  readonly firstTxOutIndex: bigint;
-  readonly outputs: readonly TxOut[];
-  /**
-   * The serialized outputs, if the source has them. Wallets then decode only the fields that they need from other
-   * accounts' outputs.
-   */
-  readonly encodedOutputs?: readonly Uint8Array[];
-  /** The key images spent in this block, 32 bytes each. */
-  readonly keyImages: readonly Uint8Array[];
-  /** The time at which the block was signed, in Unix seconds, if known. */
-  readonly signedAt: bigint | undefined;
 }
 
 /** A node's response to a proposed transaction. */

@@ -1,7 +1,8 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { missingBlock } from "./call-failure.ts";
-import type { LedgerAccess, PaymentAccess, ScannedBlock } from "./ledger-access.ts";
+import type { LedgerAccess, PaymentAccess } from "./ledger-access.ts";
+import type { ScannedBlock } from "./scanned-block.ts";
 
 /** Looks up outputs of other accounts. It queries the network if that is supported, and scans the blocks otherwise. */
 export class OutputLookup {

@@ -1,4 +1,4 @@
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, KEY_LENGTH } from "./check-outputs.ts";
 import type { OutputChecker } from "./output-checker.ts";
 

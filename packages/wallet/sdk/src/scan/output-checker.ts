@@ -1,6 +1,6 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { sleep } from "@mobilecoin-ts/runtime";
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs } from "./check-outputs.ts";
 import { scannableOutputs } from "./scannable-outputs.ts";
 

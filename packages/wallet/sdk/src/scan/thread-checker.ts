@@ -1,4 +1,4 @@
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckReply, type CheckRequest, readCheckReply } from "./check-messages.ts";
 import type { CheckedOutputs } from "./check-outputs.ts";
 import { type CheckOptions, checkHere, type OutputChecker } from "./output-checker.ts";

@@ -1,7 +1,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { NO_TIMESTAMP } from "@mobilecoin-ts/fog";
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 
 const MAX_BLOCKS = 100n;
 /**

@@ -1,7 +1,7 @@
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 
 /** The outputs of one block. */
 export type BlockOutputs = Pick<ScannedBlock, "firstTxOutIndex" | "outputs">;

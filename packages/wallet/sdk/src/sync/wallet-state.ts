@@ -2,7 +2,7 @@ import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import type { ScannedBlock } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";

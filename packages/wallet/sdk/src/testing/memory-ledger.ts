@@ -11,13 +11,8 @@ import {
   txOutMerkleLeaf,
   validateTransaction,
 } from "@mobilecoin-ts/transaction";
-import type {
-  LedgerAccess,
-  NetworkState,
-  ProposeOutcome,
-  ProvenTxOut,
-  ScannedBlock,
-} from "../network/ledger-access.ts";
+import type { LedgerAccess, NetworkState, ProposeOutcome, ProvenTxOut } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 
 /** The simulated outcome of a proposal. */
 type Fate =

@@ -1,6 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { type Balance, type Freshness, NO_BALANCE, type Snapshot } from "../sync/snapshot.ts";
-import type { PageTxOut, ReceivedSnapshot } from "./served-wallet.ts";
+import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
 
 /**
  * The page's view of a `Snapshot`. Balances are available synchronously. Members that need the full output list query

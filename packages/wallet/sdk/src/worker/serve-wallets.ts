@@ -9,7 +9,8 @@ import { fieldsOf } from "./fields-of.ts";
 import { type ChannelEnd, Link } from "./link.ts";
 import type { PageWalletOptions } from "./page-wallet.ts";
 import { readCode } from "./read-code.ts";
-import { type SentSnapshot, WALLET_WANTED } from "./served-wallet.ts";
+import type { SentSnapshot } from "./sent-snapshot.ts";
+import { WALLET_WANTED } from "./served-wallet.ts";
 
 /** The target that receives a page's messages, normally the worker's global scope. */
 export interface MessageTarget {

@@ -1,27 +1,9 @@
-import type { Snapshot } from "../sync/snapshot.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { WalletEvent } from "../wallet/wallet-events.ts";
 import type { FromWorker, PageWallet } from "./page-wallet.ts";
+import type { ReceivedSnapshot } from "./sent-snapshot.ts";
 
 /** The message that a page posts to a worker, with a port, to request a wallet. */
 export const WALLET_WANTED = "mobilecoin-wallet";
-
-/** An output without the blinding factor of its commitment. */
-export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
-  readonly amount: Pick<WalletTxOut["amount"], "value" | "tokenId">;
-}
-
-/** A snapshot as the worker sends it. Large lists are fetched on demand. */
-export interface SentSnapshot extends Pick<Snapshot, "blockCount" | "freshness" | "coverage" | "balances"> {
-  readonly outputs: () => readonly PageTxOut[];
-  readonly balancesBySubaddress: Snapshot["balancesBySubaddress"];
-  readonly activity: Snapshot["activity"];
-  readonly paidRequests: Snapshot["paidRequests"];
-  readonly at: (blockCount: bigint) => SentSnapshot;
-}
-
-/** A `SentSnapshot` as the page receives it. */
-export type ReceivedSnapshot = FromWorker<SentSnapshot>;
 
 type Received<T> = T extends { readonly snapshot: unknown }
   ? Omit<T, "snapshot"> & { readonly snapshot: ReceivedSnapshot }

@@ -11,10 +11,13 @@ test("warm-up nodes agree in memory on successive slots", async () => {
   for (const node of nodes) node.close();
 });
 
-test("warm-up stops when real work arrives, even if it has not started", async () => {
-  const practice = new WarmUp(silentLogger);
-  practice.begin();
-  practice.end();
-  practice.end();
-  await practice.close();
+test("only an idle node warms up", async () => {
+  const [busy, idle] = [{ hasWarmedUp: false }, { hasWarmedUp: false }];
+  const [interrupted, running] = [new WarmUp(silentLogger, busy), new WarmUp(silentLogger, idle)];
+  interrupted.begin();
+  running.begin();
+  interrupted.end();
+  await expect.poll(() => idle.hasWarmedUp).toBe(true);
+  await Promise.all([interrupted.close(), running.close()]);
+  expect(busy.hasWarmedUp).toBe(false);
 });

@@ -9,7 +9,7 @@ const BEGIN_AFTER_MS = 500;
 const SLOTS = 60;
 
 /** Whether warm-up has already run. Compiled code is shared by the whole process. */
-let hasWarmedUp = false;
+const THIS_PROCESS = { hasWarmedUp: false };
 
 /**
  * Warms up the JIT compiler by having a few in-memory nodes agree on dummy values until real work arrives. Without it,
@@ -17,10 +17,12 @@ let hasWarmedUp = false;
  */
 export class WarmUp {
   readonly #log: NodeLog;
+  readonly #process: typeof THIS_PROCESS;
   readonly #ending = new AbortController();
   #done: Promise<void> | undefined;
 
-  constructor(log: NodeLog) {
+  constructor(log: NodeLog, process = THIS_PROCESS) {
+    this.#process = process;
     this.#log = log;
   }
 
@@ -44,8 +46,8 @@ export class WarmUp {
   async #run(): Promise<void> {
     const { signal } = this.#ending;
     await pause(systemClock, BEGIN_AFTER_MS, signal);
-    if (signal.aborted || hasWarmedUp) return;
-    hasWarmedUp = true;
+    if (signal.aborted || this.#process.hasWarmedUp) return;
+    this.#process.hasWarmedUp = true;
     const nodes = warmUpNetwork(signal);
     try {
       for (let slot = 0; slot < SLOTS && !signal.aborted; slot++) {

@@ -10,7 +10,6 @@ import type {
   AssignedAddress,
   BuiltTransaction,
   ClaimOptions,
-  EngineHeights,
   FinishedTransaction,
   Outflow,
   Page,
@@ -23,9 +22,9 @@ import type {
   TxoFilter,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { AccountPayments } from "../payments/account-payments.ts";
+import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
-import { type AccountContext, AccountWallet } from "./account-wallet.ts";
+import { AccountWallet } from "./account-wallet.ts";
 import { type AssignedAddresses, addressOf } from "./assigned-addresses.ts";
 import { listTxos } from "./list-txos.ts";
 import { accountIdOf } from "./txo-id.ts";
@@ -35,13 +34,9 @@ const U64_LIMIT = 1n << 64n;
 /** The most subaddresses that a wallet over Fog accepts in one range. */
 const MAX_FOG_RANGE = 1000n;
 
-export interface ManagedAccountContext extends AccountContext {
-  /** Queries the network, and returns the last known heights if it is unreachable. */
-  readonly currentHeights: () => Promise<EngineHeights>;
+export interface ManagedAccountContext extends PaymentsContext {
   /** The fees of payments, by token id. */
   readonly fees: () => ReadonlyMap<bigint, bigint>;
-  /** @throws WalletServiceError `TxoNotFound` */
-  readonly publicKeyOf: (txoId: string) => Uint8Array;
   readonly openAddresses: (owner: {
     readonly id: string;
     readonly keys: AccountKeys;

@@ -3,15 +3,16 @@ import { type PaymentOutput, SdkError, type UnsignedPayment } from "@mobilecoin-
 import { keyImagesOf, type Tx, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
 import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
 import type { OwnTxo } from "../accounts/account-txos.ts";
-import type { AccountWallet } from "../accounts/account-wallet.ts";
-import type { ManagedAccount, ManagedAccountContext } from "../accounts/managed-account.ts";
+import type { AccountContext, AccountWallet } from "../accounts/account-wallet.ts";
 import { walletOrderOf } from "../accounts/order-options.ts";
 import { receivedTxo } from "../accounts/txo-views.ts";
 import type {
   BuiltTransaction,
   ClaimOptions,
+  EngineHeights,
   FinishedTransaction,
   Outflow,
+  ServiceAccount,
   ServiceOrder,
   SubmitOptions,
   TransactionLog,
@@ -27,12 +28,26 @@ import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from
 /** Errors that more blocks can resolve. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
 
+/** The parts of an account that its payments use. */
+interface PayingAccount
+  extends Omit<Spender, "otherSubaddresses">,
+    Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "nextBlockIndex" | "requiresSpendSubaddress"> {
+  readonly opened: AccountWallet;
+}
+
+export interface PaymentsContext extends AccountContext {
+  /** Queries the network, and returns the last known heights if it is unreachable. */
+  readonly currentHeights: () => Promise<EngineHeights>;
+  /** @throws WalletServiceError `TxoNotFound` */
+  readonly publicKeyOf: (txoId: string) => Uint8Array;
+}
+
 /** Implements the payment methods of `ServiceAccount` on the SDK's payment pipeline. */
 export class AccountPayments {
-  readonly #account: ManagedAccount;
-  readonly #context: ManagedAccountContext;
+  readonly #account: PayingAccount;
+  readonly #context: PaymentsContext;
 
-  constructor(account: ManagedAccount, context: ManagedAccountContext) {
+  constructor(account: PayingAccount, context: PaymentsContext) {
     this.#account = account;
     this.#context = context;
   }

@@ -1,0 +1,18 @@
+import type { TxOut } from "@mobilecoin-ts/transaction";
+
+/** The public part of a block that a wallet scans. */
+export interface ScannedBlock {
+  readonly index: bigint;
+  /** The global index of the first element of `outputs`. */
+  readonly firstTxOutIndex: bigint;
+  readonly outputs: readonly TxOut[];
+  /**
+   * The serialized outputs, if the source has them. Wallets then decode only the fields that they need from other
+   * accounts' outputs.
+   */
+  readonly encodedOutputs?: readonly Uint8Array[];
+  /** The key images spent in this block, 32 bytes each. */
+  readonly keyImages: readonly Uint8Array[];
+  /** The time at which the block was signed, in Unix seconds, if known. */
+  readonly signedAt: bigint | undefined;
+}
