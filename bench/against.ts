@@ -9,13 +9,13 @@ import type { MeasureOptions } from "./harness.ts";
 export interface AgainstResult {
   readonly name: string;
   readonly microseconds: number;
-  /** Our cost by that of the other commit, from rounds in turns. */
+  /** The cost in this commit divided by the cost in the other commit, from alternating rounds. */
   readonly cost: number;
 }
 
 /**
- * Measures cases of this commit and of another in turns, each in a process of its own. Cases that the other does not have are
- * left out.
+ * Measures each case in this commit and in another, alternating between two processes. Skips cases that the other
+ * commit lacks.
  */
 export async function measureAgainst(
   revision: string,
@@ -75,7 +75,7 @@ class Contestant implements AsyncDisposable {
     const [answer] = (await Promise.race([
       once(this.#process, "message"),
       this.#ended.then(() => {
-        throw new Error("a process that measures ended by itself; the reason is above");
+        throw new Error("a benchmark process exited unexpectedly; see its output above");
       }),
     ])) as [Answer];
     return answer.seconds;

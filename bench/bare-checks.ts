@@ -1,4 +1,4 @@
-/** A thread that does nothing but check outputs, which lie in memory, against a view key. */
+/** A worker thread that only checks in-memory outputs against a view key. It is the baseline for the scan benchmark. */
 import { parentPort } from "node:worker_threads";
 import { AccountKey } from "@mobilecoin-ts/account";
 import {

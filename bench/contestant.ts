@@ -1,11 +1,11 @@
 /**
- * Measures cases of the commit that it was put into (`against.ts`): told a name, it answers with the seconds of one operation, or
- * with nothing where there is no such case.
+ * Measures cases in the commit that `against.ts` copies this file into. For each case name it receives, it responds
+ * with the seconds per operation, or with undefined if the case does not exist.
  */
 import * as payments from "./payment-cases.ts";
 import * as points from "./point-cases.ts";
 
-/** What `against.ts` sends. */
+/** A request from `against.ts`. */
 export interface Question {
   readonly name: string;
   readonly milliseconds: number;
@@ -39,5 +39,5 @@ process.on("message", (question: Question) => {
   const answer: Answer = { seconds: measure(question) };
   process.send?.(answer);
 });
-// The first message from here says that the cases are made.
+// The first message signals that the cases are ready.
 process.send?.({ seconds: undefined } satisfies Answer);

@@ -1,34 +1,37 @@
-/** One thing to measure: our function and, where another library can do the same work, that library's. */
+/** A benchmark case: our implementation, and any baseline libraries that can do the same work. */
 export interface BenchCase {
   readonly name: string;
-  /** How many operations one call of `ours` (or of a rival) performs; 1 unless it works on a batch. */
+  /** The number of operations in one call of `ours` or of a baseline. Defaults to 1. */
   readonly operations?: number;
   readonly ours: () => unknown;
   readonly rivals?: Readonly<Partial<Record<Rival, () => unknown>>>;
 }
 
-/** `simd`: the curve kernel's form for this engine, where another is measured. */
+/** The name of a baseline. `simd` is this engine's curve kernel, the baseline for the fallback kernels. */
 export type Rival = "noble" | "sodium" | "simd";
 
 export interface BenchResult {
   readonly name: string;
   readonly opsPerSecond: number;
-  /** How many times as fast as the rival, from rounds interleaved in this run. */
+  /** The speedup over each baseline, from interleaved rounds in this run. */
   readonly versus: Readonly<Partial<Record<Rival, number>>>;
-  /** Cost of one operation in variable-base multiplications of libsodium's WebAssembly build, of this run. */
+  /** The cost of one operation, in variable-base multiplications of libsodium's WebAssembly build in this run. */
   readonly sodiumMultiplications: number;
-  /** Field multiplications and squarings one operation executes, counted by the instrumented kernel. */
+  /** The number of field multiplications and squarings per operation, counted by the instrumented kernel. */
   readonly fieldMultiplications?: number;
 }
 
 export interface MeasureOptions {
-  /** Interleaved rounds; each contestant's figure is its fastest round, which other work on the machine disturbs least. */
+  /**
+   * The number of interleaved rounds. Each implementation's fastest round counts, because background load affects it
+   * least.
+   */
   readonly rounds: number;
-  /** Shortest duration of one round of one contestant, in milliseconds. */
+  /** The minimum duration of one round for one implementation, in milliseconds. */
   readonly roundMilliseconds: number;
 }
 
-/** Calls needed to fill one round, found by doubling; also warms the code up. */
+/** Returns the number of calls that fill one round, found by doubling. This also warms up the code. */
 function calibrate(run: () => unknown, milliseconds: number): number {
   for (let calls = 1; ; calls *= 2) {
     const start = performance.now();
@@ -38,7 +41,10 @@ function calibrate(run: () => unknown, milliseconds: number): number {
   }
 }
 
-/** Fastest observed seconds per call of each contestant, rounds interleaved so that drift hits all alike. */
+/**
+ * Returns each implementation's fastest time per call, in seconds. Rounds are interleaved so that drift affects all of
+ * them equally.
+ */
 export function measureInterleaved(
   contestants: ReadonlyMap<string, () => unknown>,
   options: MeasureOptions,

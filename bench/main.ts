@@ -1,6 +1,6 @@
 /**
- * `npm run bench`: measures side by side, in one run, with `@noble/curves` and libsodium's WebAssembly build, and counts
- * field multiplications. `--json` prints one JSON object instead of the table.
+ * `npm run bench`: benchmarks this implementation against `@noble/curves` and libsodium's WebAssembly build in one run,
+ * and counts field multiplications. `--json` prints one JSON object instead of the table.
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -35,18 +35,18 @@ const { values: options } = parseArgs({
 if (options.help) {
   process.stdout.write(
     "usage: npm run bench [-- OPTIONS]\n\n" +
-      "  --only PREFIX     only cases whose names start so: --only point.\n" +
-      "  --against COMMIT  instead, what each costs as a part of what it cost in another commit\n" +
-      "  --rounds N        how many turns each contestant takes (9): more where the machine is shared\n" +
-      "  --quick           short rounds: for a first look, too noisy to quote\n" +
-      "  --json            one JSON object (use npm run -s)\n",
+      "  --only PREFIX     run only the cases whose names start with PREFIX, such as point.\n" +
+      "  --against COMMIT  report each case's cost relative to another commit\n" +
+      "  --rounds N        the number of rounds per implementation (default: 9); use more on a shared machine\n" +
+      "  --quick           use short rounds; the results are too noisy to quote\n" +
+      "  --json            print one JSON object (use npm run -s)\n",
   );
   process.exit(0);
 }
 
 const rounds = Number(options.rounds ?? (options.quick ? 3 : 9));
 if (!Number.isSafeInteger(rounds) || rounds < 1) {
-  process.stderr.write(`--rounds takes a whole number above 0, not "${options.rounds}"\n`);
+  process.stderr.write(`--rounds must be a positive integer, got "${options.rounds}"\n`);
   process.exit(2);
 }
 const measure: MeasureOptions = { rounds, roundMilliseconds: options.quick ? 40 : 150 };
@@ -79,7 +79,7 @@ if (options.count) {
 }
 await ledger.close();
 
-/** Field multiplications of one operation, in a kernel that counts them. */
+/** Returns the number of field multiplications per operation. Requires the instrumented kernel. */
 function count({ ours, operations = 1 }: BenchCase): number {
   ours();
   const before = fieldMultiplications() ?? 0;
@@ -87,7 +87,7 @@ function count({ ours, operations = 1 }: BenchCase): number {
   return Math.round(((fieldMultiplications() ?? 0) - before) / operations);
 }
 
-/** The counting kernel is another module, so it runs in another process. */
+/** Counts field multiplications in a child process, because the instrumented kernel is a different module. */
 function countInChild(): Readonly<Record<string, number>> {
   process.stderr.write("counting field multiplications ...\n");
   const counting = fileURLToPath(new URL("../packages/base/curve/scripts/counting.ts", import.meta.url));
@@ -97,7 +97,7 @@ function countInChild(): Readonly<Record<string, number>> {
     ["--import", counting, fileURLToPath(import.meta.url), "--count", ...only],
     { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] },
   );
-  if (child.status !== 0) throw new Error("field multiplications could not be counted");
+  if (child.status !== 0) throw new Error("failed to count field multiplications");
   return JSON.parse(child.stdout);
 }
 
@@ -134,7 +134,8 @@ function round(value: number): number {
 function againstLines(results: readonly AgainstResult[]): string {
   return results
     .map(
-      ({ name, microseconds, cost }) => `${name}: ${round(microseconds)} µs, ${cost} times the cost there\n`,
+      ({ name, microseconds, cost }) =>
+        `${name}: ${round(microseconds)} µs, ${cost} times the other commit's cost\n`,
     )
     .join("");
 }
@@ -143,8 +144,8 @@ function scanLines(scans: readonly ScanFigure[]): string {
   return scans
     .map(
       ({ name, outputsPerSecond, time, processorTime }) =>
-        `${name}: ${outputsPerSecond} outputs a second; of the bare checks, ${time} times the time and ` +
-        `${processorTime} times the processor time\n`,
+        `${name}: ${outputsPerSecond} outputs per second; relative to bare checks, ${time} times the elapsed time and ` +
+        `${processorTime} times the CPU time\n`,
     )
     .join("");
 }

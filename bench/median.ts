@@ -1,4 +1,4 @@
-/** The middle one; of an even number the upper. @param values not empty */
+/** Returns the median of a non-empty list. If the length is even, returns the upper of the two middle values. */
 export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1]!;
 }

@@ -115,13 +115,17 @@ export function rangeProofCases(): BenchCase[] {
       name: `rangeproof.verify.batch${BATCH}`,
       operations: BATCH,
       ours: () => {
-        if (verifyRangeBatch(batch).length > 0) throw new Error("a range proof of the bench does not hold");
+        if (verifyRangeBatch(batch).length > 0)
+          throw new Error("a benchmark range proof failed verification");
       },
     },
   ];
 }
 
-/** A payment of two inputs to two outputs over a ledger of a million outputs, and proofs from that ledger. */
+/**
+ * Returns cases for a two-input, two-output payment on a ledger of a million outputs, and for that ledger's membership
+ * proofs.
+ */
 export function transactionCases(): BenchCase[] {
   const rings = [0, 1].map((input) =>
     Array.from({ length: RING_SIZE }, (_, i) =>
@@ -206,7 +210,10 @@ export function scanCases(): BenchCase[] {
 
 const OUTPUTS_PER_BLOCK = 10;
 
-/** Every append needs a new block, so making it (random keys, two hashes) is part of what is measured. */
+/**
+ * Returns the ledger append case. Every append needs a new block, so the time includes building it (random keys and two
+ * hashes).
+ */
 export function ledgerCases(): { readonly cases: BenchCase[]; readonly close: () => Promise<void> } {
   const folder = mkdtempSync(join(tmpdir(), "bench-ledger-"));
   const store = LedgerStore.open(folder, { create: true });

@@ -2,7 +2,7 @@ import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { forms } from "../packages/base/curve/src/forms.react-native.ts";
 import type { BenchCase } from "./harness.ts";
 
-/** The forms of the curve kernel for engines without SIMD and without WebAssembly, against the one for this engine. */
+/** Returns cases that compare the non-SIMD and pure JavaScript curve kernels with this engine's kernel. */
 export function plainCases(): BenchCase[] {
   const scalar = Scalar.random().toBytes();
   const encoded = Point.multiplyBase(Scalar.random()).encode();

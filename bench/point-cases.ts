@@ -4,7 +4,10 @@ import { noble, sodium } from "./rivals.ts";
 
 const MULTISCALAR_SIZES = [128, 512, 4096];
 
-/** Operations on points, bytes in and bytes out except for sums and encoding, whose inputs are decoded before. */
+/**
+ * Returns the point operation cases. Inputs and outputs are bytes, except that multiscalar multiplication and encoding
+ * take decoded points.
+ */
 export function pointCases(): BenchCase[] {
   const secret = Scalar.random().toBytes();
   const other = Scalar.random().toBytes();

@@ -12,7 +12,7 @@ function littleEndian(bytes: Uint8Array): bigint {
   return bytes.reduceRight((value, byte) => (value << 8n) | BigInt(byte), 0n);
 }
 
-/** The operations of `@noble/curves` that ours are compared with, bytes in and bytes out. */
+/** The baseline operations from `@noble/curves`, with bytes as input and output. */
 export const noble = {
   multiplySecret: (scalar: Uint8Array, point: Uint8Array) =>
     NoblePoint.fromBytes(point).multiply(littleEndian(scalar)).toBytes(),
@@ -26,12 +26,12 @@ export const noble = {
       .toBytes(),
   decode: (point: Uint8Array) => NoblePoint.fromBytes(point),
   hash: (uniform: Uint8Array) => ristretto255_hasher.deriveToCurve!(uniform),
-  /** An encoder of one point, already decoded. */
+  /** Decodes a point and returns a function that encodes it. */
   encoder: (point: Uint8Array) => {
     const decoded = NoblePoint.fromBytes(point);
     return () => decoded.toBytes();
   },
-  /** A multiscalar multiplication over decoded points. */
+  /** Decodes the points and returns a function that runs a multiscalar multiplication on them. */
   multiscalar: (scalars: readonly Uint8Array[], points: readonly Uint8Array[]) => {
     const decoded = points.map((point) => NoblePoint.fromBytes(point));
     const numbers = scalars.map(littleEndian);

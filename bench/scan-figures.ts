@@ -1,4 +1,4 @@
-/** What a wallet without Fog takes to read a ledger, beside the bare checks of its outputs. */
+/** The cost of scanning a ledger with a non-Fog wallet, relative to bare checks of the same outputs. */
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-
 export interface ScanFigure {
   readonly name: string;
   readonly outputsPerSecond: number;
-  /** Time, and processor time, as multiples of what as many threads take for the bare checks. */
+  /** The elapsed time and CPU time, relative to bare checks on the same number of threads. */
   readonly time: number;
   readonly processorTime: number;
 }
@@ -24,7 +24,7 @@ const OUTPUTS_PER_BLOCK = 10;
 const THREADS = [1, 2];
 const ROUNDS = 2;
 
-/** A ledger on disk that is only read. */
+/** A read-only ledger on disk. */
 class BenchLedger extends StoreAccess {
   readonly store: LedgerStore;
   override readonly scanThreads;
@@ -40,11 +40,11 @@ class BenchLedger extends StoreAccess {
   }
 
   async propose(): Promise<ProposeOutcome> {
-    throw new Error("nothing is paid here");
+    throw new Error("the benchmark ledger does not accept transactions");
   }
 }
 
-/** @param sizes numbers of outputs, the largest last */
+/** Measures scanning at each ledger size. `sizes` lists output counts in ascending order. */
 export async function scanFigures(sizes: readonly number[]): Promise<ScanFigure[]> {
   const folder = mkdtempSync(join(tmpdir(), "bench-scan-"));
   const store = LedgerStore.open(folder, { create: true });
@@ -61,7 +61,7 @@ export async function scanFigures(sizes: readonly number[]): Promise<ScanFigure[
   }
 }
 
-/** Appends blocks of strangers' outputs until there are so many. */
+/** Appends blocks of unrelated outputs until the ledger has `size` outputs. */
 function fill(store: LedgerStore, size: number): void {
   const template = createTxOut({
     blockVersion: blockVersion(4),
@@ -108,10 +108,10 @@ async function scanFigure(store: LedgerStore, size: number, threads: number): Pr
   };
 }
 
-/** Milliseconds. */
+/** A measured cost, in milliseconds. */
 interface Cost {
   readonly time: number;
-  /** Of all threads together. */
+  /** The total CPU time of all threads. */
   readonly processorTime: number;
 }
 
@@ -121,7 +121,7 @@ function leastOf(a: Cost, b: Cost): Cost {
   return { time: Math.min(a.time, b.time), processorTime: Math.min(a.processorTime, b.processorTime) };
 }
 
-/** What it takes some threads to check so many outputs each, all at the same time. */
+/** Measures `threads` concurrent threads that each check `count` outputs. */
 async function bareChecks(count: number, threads: number): Promise<Cost> {
   const workers = Array.from(
     { length: threads },

@@ -1,6 +1,6 @@
 /**
- * 32 bytes that are spread as evenly as a hash and made much quicker: another for each index (below 2^32) of a series, and in other
- * series others.
+ * Returns 32 bytes that are distributed as evenly as a hash but are much faster to compute. The result is distinct for
+ * each series and each index below 2^32.
  */
 export function scatteredKey(series: number, index: number): Uint8Array {
   const words = new Uint32Array(8);

@@ -1,4 +1,6 @@
-/** `npm run bench:cores`: what a node gains by a second core, and by simulation what bounds it on more. */
+/**
+ * `npm run bench:cores`: measures a node's gain from a second core, and simulates more cores to find its bottleneck.
+ */
 import { execFileSync } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
@@ -13,21 +15,24 @@ import type { Payment } from "./network/prepared-ledger.ts";
 
 const USAGE = `usage: npm run -s bench:cores -- [--seed N]
 
-Loads a node on one core and on two, measures what each of its threads does for a payment in networks of 1, 3 and 5 nodes, and
-simulates nodes with these times on 1 to 64 cores. Needs Linux, taskset and two processors; takes two minutes.
+Loads a node on one core and on two, and measures each thread's CPU time per payment in networks of 1, 3 and 5 nodes. Then uses
+those times to simulate nodes with 1 to 64 cores. Requires Linux, taskset and two cores, and takes about two minutes.
 `;
 
-/** Payments: until code is compiled; of each round on so many cores; and for what each stage costs. */
+/**
+ * The payment counts for JIT warm-up, for each round, and for measuring stage costs. `ROUNDS` lists each round's core
+ * count.
+ */
 const WARM_UP = 120;
 const ROUND = 80;
 const ROUNDS = [2, 1, 1, 2];
 const STAGES_MEASURED = 160;
-/** Enough for blocks of many payments, as they are where nodes have all they can do. */
+/** Enough connections to produce the large blocks of a saturated network. */
 const CONNECTIONS = 32;
 
 const SIZES = [1, 3, 5];
 const SIMULATED_CORES = [1, 2, 4, 8, 16, 32, 64];
-/** From so much of the time on, something is what the others wait for. */
+/** The utilization at which a resource counts as the bottleneck. */
 const ALWAYS_BUSY = 0.9;
 
 const PROCESSORS = availableParallelism();
@@ -41,14 +46,16 @@ if (values.help) {
 }
 const seed = Number(values.seed);
 if (!/^\d+$/.test(values.seed) || process.platform !== "linux" || PROCESSORS < 2) {
-  process.stderr.write(`--seed takes a whole number, and this needs Linux and two processors\n`);
+  process.stderr.write(
+    `--seed must be a non-negative integer, and this benchmark requires Linux and at least two cores\n`,
+  );
   process.exit(2);
 }
 
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const print = (line = ""): void => void process.stdout.write(`${line}\n`);
 
-/** Has the nodes and their clients, which are in this process, share so many cores. */
+/** Pins the nodes and this process, which runs their clients, to the first `cores` cores. */
 function useCores({ processes }: MeasuredNetwork, cores: number): void {
   for (const pid of [process.pid, ...nodeProcesses(processes)]) {
     execFileSync("taskset", ["--all-tasks", "--cpu-list", "--pid", `0-${cores - 1}`, `${pid}`]);
@@ -77,7 +84,7 @@ async function measureGrowth(network: MeasuredNetwork, payments: readonly Paymen
   });
 }
 
-/** On a machine of its own, with clients elsewhere. */
+/** Simulates a node on a dedicated machine with remote clients. */
 function simulateOn(cores: number, size: number, costs: NodeCosts): Promise<SimulatedLoad> {
   return simulateNode({
     costs,
@@ -96,14 +103,14 @@ function boundOf({ busy }: SimulatedLoad): string {
   return share === 0 ? name : `${name} (${(100 * share).toFixed(0)}%)`;
 }
 
-/** Payments a second if something took no time: what helps most. */
+/** Finds the stage whose removal would raise throughput the most, and describes the resulting throughput. */
 async function bestRelief(cores: number, size: number, costs: NodeCosts): Promise<string> {
   let best = { perSecond: 0, what: "" };
   for (const stage of STAGES) {
     for (const place of PLACES) {
       const relieved = { ...costs, [place]: { ...costs[place], [stage]: 0 } };
       const { perSecond } = await simulateOn(cores, size, relieved);
-      if (perSecond > best.perSecond) best = { perSecond, what: `"${stage}" of "${place}"` };
+      if (perSecond > best.perSecond) best = { perSecond, what: `"${stage}" on "${place}"` };
     }
   }
   return `${best.perSecond.toFixed(0)} if ${best.what} took no time`;
@@ -122,7 +129,7 @@ for (const size of SIZES) {
   });
 }
 
-print("Payments a second of one node, whose clients share its cores");
+print("Payments per second on one node, with clients on the same cores");
 for (const { cores, perSecond, clientMs } of growth) {
   const simulated = await simulateNode({
     costs: costs.get(1)!,
@@ -135,10 +142,10 @@ for (const { cores, perSecond, clientMs } of growth) {
     clientMs,
   });
   const text = `measured ${perSecond.toFixed(1)}, simulated ${simulated.perSecond.toFixed(1)}`;
-  print(`  on ${cores}: ${text}; ${clientMs.toFixed(1)} ms of a payment are the client's`);
+  print(`  cores: ${cores}; ${text}; the client uses ${clientMs.toFixed(1)} ms per payment`);
 }
 
-print("\nProcessor time of a node's threads for a payment, ms");
+print("\nCPU time per payment for each of a node's threads, in ms");
 for (const [size, of] of costs) {
   print(`  ${`nodes: ${size}`.padEnd(12)}${PLACES.map((place) => place.padStart(9)).join("")}`);
   for (const stage of STAGES) {
@@ -147,9 +154,7 @@ for (const [size, of] of costs) {
   print(`  ${"V8's helpers".padEnd(12)}${of.helpers.toFixed(2).padStart(9)}`);
 }
 
-print(
-  `\nSimulated (seed ${seed}): payments a second by processors of each node, and what is busy all the time`,
-);
+print(`\nSimulated (seed ${seed}): cores per node, payments per second and bottleneck`);
 for (const [size, of] of costs) {
   print(`  nodes: ${size}`);
   for (const cores of SIMULATED_CORES) {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { fogPayments } from "./fog/fog-payments.ts";
 
-test("balances over Fog are right while its servers stop, lag, change keys and restart", async () => {
+test("Fog balances stay correct while servers stop, lag, rotate keys and restart", async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "fog-payments-"));
   const { wrong, ...report } = await fogPayments({ dataDir, payments: 20, accounts: 5, seed: 18 }).finally(
     () => rmSync(dataDir, { recursive: true, force: true }),

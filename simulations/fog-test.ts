@@ -1,4 +1,4 @@
-/** `npm run fog-test`: accounts with Fog are paid while everything about Fog goes wrong. */
+/** `npm run fog-test`: pays Fog accounts while injecting faults into every Fog service. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,14 +9,13 @@ import { fogPayments } from "./fog/fog-payments.ts";
 
 const USAGE = `usage: npm run -s fog-test [-- --payments N] [--accounts N] [--seed N] [--database URL] [--json]
 
-Pays accounts with Fog on a local network whose Fog servers stop, lag behind each other, change keys and restart. Every balance
-that a wallet tells has to be right for the block it names, and in the end every payment is found.
-
-  --payments N    how many (default 1000, which takes some minutes)
-  --accounts N    how many are paid (default 50)
-  --seed N        what goes wrong when (default: another each time)
-  --database URL  PostgreSQL server for Fog's records; its connections are broken now and then
-  --json          one JSON value with the result
+Pays Fog accounts on a local network whose Fog servers stop, lag, rotate keys and restart. Every balance that a wallet reports
+must be correct for the block it is synced to, and every payment must eventually be found.
+  --payments N    the number of payments (default: 1000, which takes several minutes)
+  --accounts N    the number of recipient accounts (default: 50)
+  --seed N        selects the faults and their timing (default: random)
+  --database URL  store Fog's records on this PostgreSQL server, and drop its connections occasionally
+  --json          print the result as one JSON value
 `;
 
 const { values } = parseArgs({
@@ -60,14 +59,14 @@ if (values.json) process.stdout.write(`${JSON.stringify({ ...report, events, wro
 else {
   const happened = Object.entries(events).map(([name, count]) => `${name} ${count} times`);
   process.stdout.write(
-    `${report.payments} payments in ${report.blocks} blocks, ${report.checks} balances asked for\n` +
+    `${report.payments} payments in ${report.blocks} blocks, ${report.checks} balance checks\n` +
       `${happened.join(", ")}\n` +
-      (wrong.length === 0 ? "all as it must be\n" : `WRONG:\n  ${wrong.join("\n  ")}\n`),
+      (wrong.length === 0 ? "all checks passed\n" : `FAILED:\n  ${wrong.join("\n  ")}\n`),
   );
 }
 process.exit(interrupted.signal.aborted ? 130 : wrong.length > 0 ? 1 : 0);
 
-/** Ends all connections but this one, as a server does that is shut down. */
+/** Terminates all other connections to the database, as a server shutdown would. */
 async function dropConnections(url: string): Promise<void> {
   const client = new pg.Client({ connectionString: url });
   await client.connect();
@@ -81,6 +80,6 @@ async function dropConnections(url: string): Promise<void> {
 function wholeNumber(name: "payments" | "accounts" | "seed", least: number): number {
   const text = values[name];
   if (/^\d{1,9}$/.test(text) && Number(text) >= least) return Number(text);
-  process.stderr.write(`--${name} takes a whole number from ${least} on, not "${text}"\n`);
+  process.stderr.write(`--${name} must be an integer of at least ${least}, got "${text}"\n`);
   process.exit(2);
 }

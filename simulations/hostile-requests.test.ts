@@ -18,7 +18,7 @@ test("a node withstands hostile requests while a wallet pays", async () => {
   const common = SHOT_KINDS.filter(({ weight }) => weight >= 20).map(({ name }) => name);
   expect(Object.keys(report.answers)).toEqual(expect.arrayContaining(common));
   expect(report.answers.unauthenticated).toEqual({ "grpc:16": expect.any(Number) });
-  // One before the attack, one at least while it goes on.
+  // Expect one payment before the hostile requests and at least one during them.
   expect(report.payments.confirmed).toBeGreaterThanOrEqual(2);
   expect(report.payments.handshakes).toBe(1);
 });
@@ -39,7 +39,7 @@ test("wallet services withstand hostile requests on every port while clients rea
   expect(report.payments.confirmed).toBeGreaterThanOrEqual(4);
 });
 
-test("names what is wrong with an argument", () => {
+test("reports an invalid argument", () => {
   const script = fileURLToPath(new URL("./hostile-requests.ts", import.meta.url));
   for (const args of [["--requests", "0"], ["--seed", "x"], ["--from=-1"], ["--target", "x"]]) {
     const { status, stderr } = spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });

@@ -49,7 +49,7 @@ if (
   requests < 1
 ) {
   process.stderr.write(
-    `--requests takes a whole number from 1 on, --seed, --from and --patience one from 0 on\n\n${USAGE}`,
+    `--requests must be a positive integer; --seed, --from and --patience must be non-negative integers\n\n${USAGE}`,
   );
   process.exit(2);
 }

@@ -1,6 +1,7 @@
 /**
- * `npm run install-test`: the README's quick start as it is typed there, and every form of the package, installed and used on the
- * oldest Node.js that it is for and on the newest. Also pays from Bun, Deno and workerd, and checks the error on Node.js 20.
+ * `npm run install-test`: follows the README's quick start verbatim, then installs and uses every form of the package
+ * on the oldest and newest supported Node.js versions. Also pays from Bun, Deno and workerd, and checks the error on
+ * Node.js 20.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -45,9 +46,9 @@ if (values.only === undefined || values.only === "quick-start") {
     steps.push(seconds);
     process.stdout.write(`${seconds.toFixed(1).padStart(7)} s  ${typed}\n`);
   });
-  if (said !== PAID) throw new Error(`the first program said ${said}`);
+  if (said !== PAID) throw new Error(`unexpected output from the first program: ${said}`);
   const inEmptyFolder = steps.slice(1).reduce((sum, seconds) => sum + seconds, 0);
-  process.stdout.write(`From an empty folder to the first payment: ${Math.round(inEmptyFolder)} s\n`);
+  process.stdout.write(`From an empty directory to the first payment: ${Math.round(inEmptyFolder)} s\n`);
   if (values.only !== undefined) process.exit();
 }
 

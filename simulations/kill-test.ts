@@ -1,4 +1,7 @@
-/** `npm run kill-test [-- --kills N]`: kills a process that appends blocks, and checks what is left every time. */
+/**
+ * `npm run kill-test [-- --kills N]`: repeatedly kills a process that appends blocks, and checks the ledger after each
+ * kill.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,7 +20,7 @@ if (values.help) {
 }
 const kills = Number(values.kills);
 if (!Number.isInteger(kills) || kills < 1) {
-  process.stderr.write(`--kills takes a whole number from 1 on, not "${values.kills}"\n`);
+  process.stderr.write(`--kills must be a positive integer, got "${values.kills}"\n`);
   process.exit(2);
 }
 
@@ -33,7 +36,7 @@ try {
   });
   process.stdout.write(
     `${result.kills} kills survived: ${result.blockCount} blocks, the whole chain verified; ` +
-      `${result.blocksAhead} times the last block was stored before it was reported\n`,
+      `in ${result.blocksAhead} cases the last block was stored but not yet reported\n`,
   );
 } catch (error) {
   process.stderr.write(`kill test failed: ${error instanceof Error ? error.message : String(error)}\n`);

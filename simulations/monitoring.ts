@@ -1,4 +1,6 @@
-/** `npm run monitoring-test`: alerts and dashboards on a real Prometheus and a running network. */
+/**
+ * `npm run monitoring-test`: tests the alerts and dashboards against a real Prometheus server and a running network.
+ */
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -18,12 +20,12 @@ import { ObservedNetwork } from "./monitoring/observed-network.ts";
 
 const USAGE = `usage: npm run -s monitoring-test
 
-Has each alert fire on an example, then runs a local network with Fog, wallet service, explorer, watcher and distribution, pays, and
-puts every query of the dashboards and alerts to a Prometheus that reads all of their metrics. Fails for queries that give nothing.
-Needs the programs prometheus and promtool.
+Checks that each alert fires on its example. Then starts a local network with Fog, the wallet service, the explorer, a watcher and
+ledger distribution, sends payments, and runs every dashboard and alert query on a Prometheus server that scrapes them all. Fails
+if a dashboard query unexpectedly returns no data, or if an alert fires. Requires prometheus and promtool.
 `;
 
-/** On, and right: a local network has one ingest server. */
+/** This alert is expected to fire, because a local network has only one ingest server. */
 const EXPECTED_ALERT = "NoIngestBackup";
 
 const { values } = parseArgs({ options: { help: { type: "boolean", short: "h", default: false } } });
@@ -41,14 +43,14 @@ try {
   const { status, stdout, stderr, error } = spawnSync("promtool", ["test", "rules", tests], {
     encoding: "utf8",
   });
-  if (error !== undefined) throw new Error("promtool cannot be run; install Prometheus", { cause: error });
+  if (error !== undefined) throw new Error("cannot run promtool; install Prometheus", { cause: error });
   if (status !== 0) failures.push(`alerts that do not fire on their example:\n${stdout}${stderr}`);
   else say("each alert fires on its example");
   await tryQueries();
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
-process.stdout.write(failures.length === 0 ? "all queries give something\n" : `${failures.join("\n")}\n`);
+process.stdout.write(failures.length === 0 ? "all queries passed\n" : `${failures.join("\n")}\n`);
 process.exitCode = failures.length === 0 ? 0 : 1;
 
 async function tryQueries(): Promise<void> {
@@ -79,17 +81,17 @@ async function tryQueries(): Promise<void> {
       return answer.data.result;
     };
     const down = await ask("up == 0");
-    if (down.length > 0) failures.push(`servers that do not answer: ${JSON.stringify(down)}`);
+    if (down.length > 0) failures.push(`unreachable servers: ${JSON.stringify(down)}`);
     const queries = DASHBOARDS.flatMap((dashboard) => queriesOf(dashboard, "10s"));
     for (const { title, query, isQuietWhenWell } of queries) {
       const found = await ask(query);
-      if (found.length === 0 && !isQuietWhenWell) failures.push(`${title}: ${query} gives nothing`);
+      if (found.length === 0 && !isQuietWhenWell) failures.push(`${title}: ${query} returned no data`);
     }
-    say(`${queries.length} queries of dashboards asked`);
+    say(`ran ${queries.length} dashboard queries`);
     for (const { name, when } of ALERTS.flatMap(({ alerts }) => alerts)) {
       const found = await ask(when);
       if (found.length > 0 && name !== EXPECTED_ALERT)
-        failures.push(`${name} is on, and the network is well: ${JSON.stringify(found)}`);
+        failures.push(`${name} is firing on a healthy network: ${JSON.stringify(found)}`);
     }
   } finally {
     prometheus.kill("SIGTERM");

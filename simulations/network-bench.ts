@@ -1,4 +1,4 @@
-/** `npm run bench:network`: how many payments local networks confirm, how soon, and what each costs a node. */
+/** `npm run bench:network`: measures the throughput, latency and per-payment node cost of local networks. */
 import { parseArgs } from "node:util";
 import { type ComparedNetworks, compareNetworks } from "./network/compare-networks.ts";
 import { type ComparedSize, compareSizes } from "./network/compare-sizes.ts";
@@ -6,16 +6,14 @@ import { type NetworkFigures, networkBench } from "./network/network-bench.ts";
 
 const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT] [--lone] [--runs N] [--json]
 
-Starts networks whose nodes are processes of their own on this machine, pays one by one and under load, and prints
-payments a second, times from proposing to being in a ledger, and processor time per payment and node as a ratio to
-decoding and validating a payment in the same run, on all processors at once, and where that time goes. Clients and
-nodes share the machine's processors.
-
-  --nodes LIST      sizes of the networks (default 1,3,5)
-  --against COMMIT  instead, the same payments on networks of another commit and of this, and the ratios
-  --lone            only lone payments; without --against, the ratio of each size to the one before it
-  --runs N          with --against or --lone: all networks so often in turns, and the medians (default 1)
-  --json            one JSON value with all figures
+Starts networks on this machine with one process per node, and submits payments one at a time and then under load. Prints the
+throughput, the latency from proposal to ledger, the CPU time per payment and node, and a breakdown of that time. CPU time is also
+shown relative to decoding and validating one payment, measured on all cores in the same run. Clients and nodes share the cores.
+  --nodes LIST      the network sizes (default: 1,3,5)
+  --against COMMIT  submit the same payments to networks built from that commit and from this one, and print the ratios
+  --lone            measure only single payments; without --against, print each size's ratio to the previous size
+  --runs N          with --against or --lone, print the medians of N alternating runs (default: 1)
+  --json            print all results as one JSON value
 `;
 
 const { values } = parseArgs({
@@ -34,12 +32,14 @@ if (values.help) {
 }
 const sizes = values.nodes.split(",").map(Number);
 if (sizes.some((size) => !Number.isInteger(size) || size < 1 || size > 25)) {
-  process.stderr.write(`--nodes takes numbers from 1 to 25 with commas, not "${values.nodes}"\n`);
+  process.stderr.write(
+    `--nodes must be a comma-separated list of integers from 1 to 25, got "${values.nodes}"\n`,
+  );
   process.exit(2);
 }
 const runs = Number(values.runs);
 if (!Number.isInteger(runs) || runs < 1) {
-  process.stderr.write(`--runs takes a whole number from 1 on, not "${values.runs}"\n`);
+  process.stderr.write(`--runs must be a positive integer, got "${values.runs}"\n`);
   process.exit(2);
 }
 
@@ -80,31 +80,31 @@ function describe({ nodes, load, lone, memory, cpu }: NetworkFigures): string {
   return [
     title(nodes),
     `  load      ${load.perSecond.toFixed(1)} payments/s (${load.payments} in ${load.blocks} blocks), median ${ms(load.medianMs)}, 99th percentile ${ms(load.p99Ms)}`,
-    `  lone      accepted after ${ms(lone.acceptedMs)}, in a ledger after ${ms(lone.confirmedMs)} (slowest of ${lone.payments}: ${ms(lone.slowestMs)}), in all after ${ms(lone.everywhereMs)}`,
-    `  memory    ${megabytes(memory)} of the largest node's own after the load`,
-    `  processor ${cpu.perPaymentAndNodeMs.toFixed(1)} ms per payment and node, ${cpu.ratio.toFixed(2)} times bare validation (${cpu.bareValidationMs.toFixed(1)} ms)`,
+    `  single    accepted after ${ms(lone.acceptedMs)}, in one ledger after ${ms(lone.confirmedMs)} (slowest of ${lone.payments}: ${ms(lone.slowestMs)}), in all ledgers after ${ms(lone.everywhereMs)}`,
+    `  memory    ${megabytes(memory)} of private memory in the largest node after the load`,
+    `  CPU time  ${cpu.perPaymentAndNodeMs.toFixed(1)} ms per payment and node, ${cpu.ratio.toFixed(2)} times bare validation (${cpu.bareValidationMs.toFixed(1)} ms)`,
     `            ${Object.entries(cpu.parts)
       .map(([part, share]) => `${part} ${(100 * share).toFixed(0)}%`)
       .join(", ")}`,
   ].join("\n");
 }
 
-/** @param before the size that is printed before this one */
+/** Formats a comparison between commits. `before` holds the results for the previous network size. */
 function describeComparison(
   { nodes, ours, theirs, ratios }: ComparedNetworks,
   before?: ComparedNetworks,
 ): string {
   const times = (ratio?: number): string => (ratio === undefined ? "unknown" : `${ratio.toFixed(2)} times`);
   const line = (name: string, our: string, their: string, ratio: number | undefined): string =>
-    `  ${name}  ${our}, theirs ${their}: ${times(ratio)}`;
+    `  ${name}  ${our}, other commit ${their}: ${times(ratio)}`;
   const perSecond = (value = 0): string => `${value.toFixed(1)} payments/s`;
   const growth =
     before === undefined
       ? ""
-      : `; ${times(ours.loneMs / before.ours.loneMs)} ours with ${title(before.nodes)}`;
+      : `; ${times(ours.loneMs / before.ours.loneMs)} this commit's latency with ${title(before.nodes)}`;
   return [
     title(nodes),
-    line("lone  ", ms(ours.loneMs), ms(theirs.loneMs), ratios.lone) + growth,
+    line("single", ms(ours.loneMs), ms(theirs.loneMs), ratios.lone) + growth,
     ...(ours.perSecond === undefined
       ? []
       : [line("load  ", perSecond(ours.perSecond), perSecond(theirs.perSecond), ratios.perSecond)]),
@@ -112,11 +112,11 @@ function describeComparison(
   ].join("\n");
 }
 
-/** @param before the size that is printed before this one */
+/** Formats the results for one network size. `before` holds the results for the previous size. */
 function describeSize({ nodes, loneMs, growth }: ComparedSize, before?: ComparedSize): string {
   const lines = [
     title(nodes),
-    `  lone    ${ms(loneMs.median)} (runs: ${loneMs.runs.map(Math.round).join(" ")})`,
+    `  single  ${ms(loneMs.median)} (runs: ${loneMs.runs.map(Math.round).join(" ")})`,
   ];
   if (growth !== undefined && before !== undefined) {
     const runs = growth.runs.map((ratio) => ratio.toFixed(2)).join(" ");

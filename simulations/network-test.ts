@@ -1,17 +1,18 @@
-/** `npm run network-test`: a network of processes under load, with nodes killed and cut off; looks for forks and losses. */
+/**
+ * `npm run network-test`: kills and partitions the nodes of a loaded network, and checks for forks and lost payments.
+ */
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 import { networkTest } from "./network/network-test.ts";
 
 const USAGE = `usage: npm run -s network-test [-- --runs N] [--topology NAME] [--json]
 
-Eight clients pay over a network whose nodes are processes of their own. Two nodes are killed (SIGKILL) and started
-again in turn, one is cut off and let in again. Then all nodes must be at the same blocks, and every payment that a
-node accepted must be in all ledgers.
-
-  --runs N         how often (default 1)
-  --topology NAME  dense5 unless given
-  --json           one JSON value with the result of every run
+Eight clients send payments to a network with one process per node. Two nodes are killed (SIGKILL) and restarted, one after the
+other, and a third is partitioned and reconnected. Afterwards, all nodes must have the same blocks, and every accepted payment
+must be in every ledger.
+  --runs N         the number of runs (default: 1)
+  --topology NAME  the network topology (default: dense5)
+  --json           print the results of all runs as one JSON value
 `;
 
 const { values } = parseArgs({
@@ -28,7 +29,7 @@ if (values.help) {
 }
 const runs = Number(values.runs);
 if (!Number.isInteger(runs) || runs < 1) {
-  process.stderr.write(`--runs takes a whole number from 1 on, not "${values.runs}"\n`);
+  process.stderr.write(`--runs must be a positive integer, got "${values.runs}"\n`);
   process.exit(2);
 }
 
@@ -43,7 +44,7 @@ for (let run = 1; run <= runs && !interrupted.signal.aborted; run++) {
     signal: interrupted.signal,
   });
   results.push({ ...result, blocks: Number(result.blocks) });
-  const verdict = result.failures.length === 0 ? "as it must be" : `FAILED: ${result.failures.join("; ")}`;
+  const verdict = result.failures.length === 0 ? "passed" : `FAILED: ${result.failures.join("; ")}`;
   process.stderr.write(
     `run ${run}: ${result.accepted} payments accepted, ${result.confirmed} in all ledgers, ${result.blocks} blocks, ${result.seconds.toFixed(0)} s: ${verdict}\n`,
   );

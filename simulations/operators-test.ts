@@ -1,13 +1,13 @@
 /**
- * `npm run operators-test`: all commands of the operators' manual, as they are written, also those that every run of the suite has no
- * time for. `MOBILECOIN_TEST_POSTGRES` names a database server.
+ * `npm run operators-test`: runs every command in the operator manual verbatim, including those that are too slow for
+ * the regular test suite. `MOBILECOIN_TEST_POSTGRES` specifies the database server.
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
 if (process.env.MOBILECOIN_TEST_POSTGRES === undefined) {
   process.stderr.write(
-    "Name a PostgreSQL server for databases of its own: MOBILECOIN_TEST_POSTGRES=postgres://user@host/postgres\n",
+    "This test needs a PostgreSQL server on which it can create databases. Set MOBILECOIN_TEST_POSTGRES=postgres://user@host/postgres\n",
   );
   process.exit(2);
 }

@@ -1,17 +1,16 @@
-/** `npm run payment-test`: two devices of one account pay while answers are lost, nodes die and fees change. */
+/** `npm run payment-test`: two devices pay from one account while responses are lost, nodes crash and fees change. */
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 import { simulatePayments } from "./payments/simulate-payments.ts";
 
 const USAGE = `usage: npm run -s payment-test [-- --payments N] [--seed N] [--json]
 
-Two devices of one account pay the invoices of a shop over a network that loses requests and answers, whose nodes die with
-what they hold, and which changes its fees. Transactions, ledger and validation are real, time is not. Then every payment
-that was confirmed must be in the ledger once, and none that failed.
-
-  --payments N   how many (default 1000, which takes some minutes)
-  --seed N       what goes wrong when (default: another each time)
-  --json         one JSON value with the result
+Two devices that share an account pay a shop's invoices over a network that drops requests and responses, loses pending
+transactions in node crashes, and changes its fees. Transactions, the ledger and validation are real; time is simulated.
+Afterwards, every confirmed payment must be in the ledger exactly once, and no failed payment may be in it.
+  --payments N   the number of payments (default: 1000, which takes several minutes)
+  --seed N       selects the faults and their timing (default: random)
+  --json         print the result as one JSON value
 `;
 
 const { values } = parseArgs({
@@ -45,11 +44,11 @@ if (values.json) {
   process.stdout.write(`${JSON.stringify({ ...report, faults, wrong }, undefined, 2)}\n`);
 } else {
   process.stdout.write(
-    `${report.confirmed} payments confirmed, ${report.failed} given up, ${report.madeAgain} failures made good by paying again; ` +
+    `${report.confirmed} payments confirmed, ${report.failed} abandoned, ${report.madeAgain} retries; ` +
       `${report.blocks} blocks\n` +
-      `${faults.requestsLost} requests and ${faults.answersLost} answers lost, ${faults.nodesKilled} nodes killed, ` +
+      `${faults.requestsLost} requests and ${faults.answersLost} responses lost, ${faults.nodesKilled} nodes killed, ` +
       `fees changed ${faults.rulesChanged} times\n` +
-      (wrong.length === 0 ? "all as it must be\n" : `WRONG:\n  ${wrong.join("\n  ")}\n`),
+      (wrong.length === 0 ? "all checks passed\n" : `FAILED:\n  ${wrong.join("\n  ")}\n`),
   );
 }
 process.exitCode = interrupted.signal.aborted ? 130 : wrong.length > 0 ? 1 : 0;
@@ -57,6 +56,6 @@ process.exitCode = interrupted.signal.aborted ? 130 : wrong.length > 0 ? 1 : 0;
 function wholeNumber(name: string, text: string, least: number): number {
   const value = Number(text);
   if (/^\d+$/.test(text) && value >= least && Number.isSafeInteger(value)) return value;
-  process.stderr.write(`--${name} takes a whole number from ${least} on, not "${text}"\n`);
+  process.stderr.write(`--${name} must be an integer of at least ${least}, got "${text}"\n`);
   process.exit(2);
 }

@@ -1,7 +1,7 @@
 /**
- * What commands have in common that run a simulation for each of many seeds, in as many threads as there are processors. Progress
- * goes to standard error. Exit status 1 when a run went wrong, 2 on a bad argument, 130 when interrupted (what was run until then is
- * reported).
+ * The shared driver for commands that run a simulation over many seeds, with one thread per core. Progress goes to
+ * standard error. The exit status is 1 if a run failed, 2 for an invalid argument, and 130 if interrupted, in which
+ * case the completed runs are still reported.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
@@ -18,13 +18,13 @@ export interface SeedRun {
 }
 
 export interface SeedTrial<Run extends SeedRun> {
-  /** As it is called by `npm run`. */
+  /** The name of the npm script. */
   readonly command: string;
-  /** A thread that takes a seed and answers with its run. */
+  /** A worker thread that receives a seed and responds with the result of its run. */
   readonly worker: URL;
-  /** Numbers that runs add up to, by name, in the order of the report. */
+  /** Returns a run's counters, in report order. They are summed over all runs. */
   readonly counts: (run: Run) => Readonly<Record<string, number>>;
-  /** What went wrong in a run; undefined when all was well. */
+  /** Describes a run's failure, or returns undefined if it passed. */
   readonly describeFailure: (run: Run) => string | undefined;
 }
 
@@ -62,7 +62,7 @@ function readOptions(command: string): SeedOptions {
   return { first, count, threads: Math.min(count, integer("workers", workers, 1, MAX_WORKERS)), json };
 }
 
-/** Runs the seeds that the command line asks for, and sets the exit status. */
+/** Runs the seeds specified on the command line, and sets the exit status. */
 export function runSeeds<Run extends SeedRun>(trial: SeedTrial<Run>): void {
   const { first, count, threads, json } = readOptions(trial.command);
   const start = performance.now();
@@ -118,7 +118,7 @@ export function runSeeds<Run extends SeedRun>(trial: SeedTrial<Run>): void {
   const progress = setInterval(() => {
     const slow = [...running.values()].join(", ");
     process.stderr.write(
-      `${runs} of ${count} runs, ${secondsSince()} s; ${wrong.length} went wrong; now at ${slow}\n`,
+      `${runs} of ${count} runs, ${secondsSince()} s; ${wrong.length} failed; current seeds: ${slow}\n`,
     );
   }, PROGRESS_MS);
 
@@ -136,7 +136,7 @@ export function runSeeds<Run extends SeedRun>(trial: SeedTrial<Run>): void {
       feed(worker);
     });
     worker.on("error", (error) => {
-      process.stderr.write(`${trial.command}: seed ${running.get(worker)} ended in ${error.stack}\n`);
+      process.stderr.write(`${trial.command}: seed ${running.get(worker)} crashed: ${error.stack}\n`);
       process.exit(1);
     });
     feed(worker);

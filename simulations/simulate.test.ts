@@ -7,7 +7,7 @@ const simulate = (...args: string[]): SpawnSyncReturns<string> =>
   spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });
 
 describe("npm run simulate", () => {
-  test("reports as JSON, the same whatever the number of threads", () => {
+  test("prints the same JSON report for any number of threads", () => {
     const report = (workers: string) => {
       const { stdout, status } = simulate("--seeds", "12", "--from", "30", "--workers", workers, "--json");
       expect(status).toBe(0);
@@ -30,7 +30,7 @@ describe("npm run simulate", () => {
     expect(report("3")).toEqual(one);
   });
 
-  test("names what is wrong with an argument", () => {
+  test("reports an invalid argument", () => {
     for (const args of [["--seeds", "0"], ["--from", "x"], ["--workers", "0"], ["--what"]]) {
       const { status, stderr } = simulate(...args);
       expect(status).toBe(2);
@@ -38,14 +38,14 @@ describe("npm run simulate", () => {
     }
   });
 
-  test("reports what was run when it is interrupted", async () => {
+  test("reports the completed runs when interrupted", async () => {
     const child = spawn(process.execPath, [script, "--seeds", "100000", "--workers", "1", "--json"]);
     let output = "";
     child.stdout.on("data", (chunk) => {
       output += chunk;
     });
     const ended = new Promise((resolve) => child.once("close", resolve));
-    // The first word of its progress: it is well under way.
+    // The first progress output shows that the simulation is running.
     child.stderr.once("data", () => child.kill("SIGINT"));
     expect(await ended).toBe(130);
     expect(JSON.parse(output)).toMatchObject({ interrupted: true });

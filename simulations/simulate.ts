@@ -1,4 +1,4 @@
-/** `npm run -s simulate -- --seeds N`: runs simulated consensus networks, one for each seed; options as in `run-seeds.ts`. */
+/** `npm run -s simulate -- --seeds N`: simulates one consensus network per seed. See `run-seeds.ts` for the options. */
 import type { SimulationResult } from "../packages/protocol/scp/src/simulator/simulation.ts";
 import { runSeeds, type SeedRun } from "./run-seeds.ts";
 

@@ -1,4 +1,4 @@
-/** `npm run bench:apps`: the web wallet as its user has it, over a local network with Fog, on a slow processor. */
+/** `npm run bench:apps`: measures the web wallet on a local network with Fog, scaled to a slow CPU. */
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
@@ -10,14 +10,14 @@ import { median } from "../median.ts";
 
 const USAGE = `usage: npm run -s bench:apps -- [--runs N] [--json]
 
-Opens the web wallet of a local network, unlocks it, pays, and says what that takes of a slow phone: medians of N runs (5). Needs a
-Chromium (CHROMIUM_PATH).
+Opens the web wallet on a local network, unlocks it and sends a payment. Prints the estimated times on a slow phone, as medians of
+N runs (default: 5). Requires Chromium (set CHROMIUM_PATH).
 `;
 
-/** How many times slower the processor is to be. */
+/** The slowdown factor of the simulated CPU. */
 const SLOWDOWN = 4;
 
-/** What is asked of the wallet, in the figures' units. */
+/** The performance targets, in each measurement's unit. */
 const MARKS: Readonly<Record<string, number>> = {
   "first-load": 400,
   "unlock.balance": 2000,
@@ -25,10 +25,10 @@ const MARKS: Readonly<Record<string, number>> = {
   "page.longest-task": 50,
 };
 
-/** Long enough for a page to have started, milliseconds. */
+/** The time allowed for the page to start, in milliseconds. */
 const STARTED_AFTER_MS = 3_000;
 
-/** The same for one of its places. */
+/** The time allowed for a screen to render, in milliseconds. */
 const PLACE_SHOWN_AFTER_MS = 1_000;
 
 const PASSPHRASE = "plum rocket window tango";
@@ -79,7 +79,7 @@ for (let run = 0; run < Number(options.runs); run++) {
   await page.goto(`${apps.wallet}#/`);
   const opened = await measure(page, async () => {
     await page.reload();
-    // Looking for something in a new page costs the page's own thread more than anything that the wallet does.
+    // Wait instead of querying: the first query in a new page uses more main-thread time than the wallet itself.
     await page.waitForTimeout(STARTED_AFTER_MS);
   });
   note("start", opened);
@@ -134,7 +134,7 @@ else {
   }
 }
 
-/** What a page loads meanwhile, as servers compress it. */
+/** Returns the total compressed size, in bytes, of everything that the page loads during `work`. */
 async function bytesLoaded(loading: Page, work: () => Promise<unknown>): Promise<number> {
   const urls = new Set<string>();
   loading.on("request", (request) => urls.add(request.url()));

@@ -1,4 +1,4 @@
-/** `npm run bench:browser`: a wallet in a page, over a local network with Fog, on a slow processor. */
+/** `npm run bench:browser`: measures a browser wallet on a local network with Fog, scaled to a slow CPU. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,14 +14,14 @@ import { measureStep, runStep, type StepTimes } from "./measured-page.ts";
 
 const USAGE = `usage: npm run -s bench:browser -- [--runs N] [--json]
 
-Opens a wallet that IndexedDB knows, in a worker of a page, and prepares payments: medians of N runs (5). Needs a Chromium
-(CHROMIUM_PATH).
+Opens a wallet from IndexedDB in a web worker and prepares payments. Prints the medians of N runs (default: 5). Requires Chromium
+(set CHROMIUM_PATH).
 `;
 
-/** How many times slower the processor is to be. */
+/** The slowdown factor of the simulated CPU. */
 const SLOWDOWN = 4;
 
-/** A function of page.ts, and the figure that it gives, if any. */
+/** A function exported by page.ts, and the name of its measurement if it is timed. */
 interface Step {
   readonly step: string;
   readonly name?: string;
@@ -76,7 +76,7 @@ try {
     }
   };
   await measure(OPENING);
-  // Later, for what is prepared is kept, and opening reads it.
+  // Measure payments last, because prepared payments are stored and would slow down opening.
   await measure(PAYING);
 
   const longestTask = Math.max(...[...times.values()].flat().map(({ longestTaskMs }) => longestTaskMs));

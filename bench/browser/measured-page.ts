@@ -1,36 +1,36 @@
 import type { Page } from "playwright-core";
 
 export interface StepTimes {
-  /** What workers took of the processor. */
+  /** The CPU time of the workers. */
   readonly workerMs: number;
-  /** What the page's own thread took of it. */
+  /** The CPU time of the page's main thread. */
   readonly pageMs: number;
-  /** The most that the page's own thread took of it at one go. */
+  /** The CPU time of the longest task on the page's main thread. */
   readonly longestTaskMs: number;
 }
 
-/** What is read here of an event of a browser's trace. */
+/** The fields of a Chromium trace event that the benchmark uses. */
 interface TraceEvent {
   readonly name: string;
   readonly pid: number;
   readonly tid: number;
-  /** Of the processor, microseconds. */
+  /** The CPU time, in microseconds. */
   readonly tdur?: number;
   readonly args?: { readonly name?: string };
 }
 
-/** Calls a function of page.ts, and measures it. */
+/** Calls a function exported by page.ts and returns its CPU times. */
 export function measureStep(page: Page, step: string, account: object): Promise<StepTimes> {
   return measure(page, () => runStep(page, step, account));
 }
 
-/** Measures what work takes of the processor: neither other programs nor waiting for the network count. */
+/** Returns the CPU time that `work` uses, which excludes other processes and network waits. */
 export async function measure(page: Page, work: () => Promise<unknown>): Promise<StepTimes> {
   const browser = page.context().browser();
   if (browser === null) throw new Error("the page has no browser to trace");
   await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] });
   await work();
-  // As Chromium writes them.
+  // The trace is in Chromium's trace event format.
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as {
     readonly traceEvents: readonly TraceEvent[];
   };
@@ -53,7 +53,7 @@ export async function measure(page: Page, work: () => Promise<unknown>): Promise
   };
 }
 
-/** Calls a function of page.ts. */
+/** Calls a function exported by page.ts. */
 export function runStep(page: Page, step: string, account: object): Promise<unknown> {
   return page.evaluate(`import("/page.js").then((page) => page.${step}(${JSON.stringify(account)}))`);
 }

@@ -1,8 +1,8 @@
-/** What the measured page does, step by step. */
+/** The steps that the benchmark runs inside the page. */
 import { openWallet, type PageWallet, parseTokenAmount } from "@mobilecoin-ts/sdk/worker";
 
 export interface PageAccount {
-  /** URL of the door that the network has for apps. */
+  /** The URL of the network's app gateway. */
   readonly door: string;
   readonly words: string;
 }
@@ -12,7 +12,7 @@ export async function open({ door, words }: PageAccount): Promise<void> {
   wallet = await openWallet({ account: words, network: `${door}/network.json`, store: "wallet" });
 }
 
-/** Gives the account a hundred outputs and more. */
+/** Funds the account with more than 100 outputs. */
 export async function fund({ door }: PageAccount): Promise<void> {
   const address = await wallet.encodePrintable({ kind: "publicAddress", address: wallet.address });
   const body = JSON.stringify({ address, amount: "1000" });
@@ -29,7 +29,7 @@ export async function sync(): Promise<void> {
   await wallet.sync();
 }
 
-/** What the worker does by itself after that, in whatever time it has. */
+/** Runs the warm-up that the worker normally performs when it is idle after a sync. */
 export async function warmUp(): Promise<void> {
   await wallet.warmUp();
 }

@@ -1,4 +1,4 @@
-/** `npm run bench:explorer`: whether the explorer answers as fast with a long chain as with a short one. */
+/** `npm run bench:explorer`: checks whether the explorer responds as quickly on a long chain as on a short one. */
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -13,8 +13,8 @@ import { keyOf, writeChain } from "./synthetic-chain.ts";
 
 const USAGE = `usage: npm run -s bench:explorer -- [--blocks N] [--json]
 
-Asks the explorer's API the same of a chain of a thousand blocks and of one of N (1000000), in turns, and prints the median times
-and their ratio. A million blocks take about a gigabyte in the folder for temporary files, which is deleted at the end.
+Alternates the same explorer API requests between a chain of 1000 blocks and one of N blocks (default: 1000000), and prints the
+median times and their ratio. A million blocks use about 1 GB in the temporary directory, which is freed on exit.
 `;
 
 const SHORT = 1_000;
@@ -33,7 +33,7 @@ if (options.help || !Number.isSafeInteger(long) || long < SHORT) {
   process.exit(options.help ? 0 : 2);
 }
 
-/** What is asked, each time of another block. */
+/** The requests to time. Each round uses a different block. */
 const questions: Readonly<Record<string, (block: number, blockCount: number) => string>> = {
   "first page": () => "/blocks",
   status: () => "/status",
@@ -49,9 +49,9 @@ const questions: Readonly<Record<string, (block: number, blockCount: number) => 
   "token history": () => "/tokens/1/history",
 };
 
-/** An explorer over a chain that was made for it. */
+/** Generates a chain of `blockCount` blocks and starts an explorer on it. */
 async function explorerOf(folder: string, blockCount: number) {
-  process.stderr.write(`making a chain of ${blockCount} blocks ...\n`);
+  process.stderr.write(`generating a chain of ${blockCount} blocks ...\n`);
   const paths = { ledger: join(folder, `ledger-${blockCount}`), index: join(folder, `index-${blockCount}`) };
   await writeChain(paths, blockCount);
   const ledger = LedgerStore.open(paths.ledger, { readOnly: true });
@@ -63,12 +63,12 @@ async function explorerOf(folder: string, blockCount: number) {
   return {
     blockCount,
     bytes,
-    /** Milliseconds until the whole answer is there. */
+    /** Returns the time until the full response has arrived, in milliseconds. */
     async time(question: string): Promise<number> {
       const start = performance.now();
       const response = await fetch(root + question);
       await response.arrayBuffer();
-      if (!response.ok) throw new Error(`${question} was answered with ${response.status}`);
+      if (!response.ok) throw new Error(`request ${question} failed with status ${response.status}`);
       return performance.now() - start;
     },
     async close() {
@@ -91,7 +91,7 @@ try {
       for (const [i, { blockCount, time }] of explorers.entries()) {
         const block = Math.floor(Math.random() * blockCount);
         const asked = question(block, blockCount);
-        // The first time, parts of the files may still have to come from the disk.
+        // The first request is not counted, because it may have to read from disk.
         await time(asked);
         times[i]!.push(await time(asked));
       }

@@ -15,12 +15,12 @@ import {
 import { integerKey, LedgerTables } from "../../packages/node/ledger-store/src/tables.ts";
 import { scatteredKey } from "../scattered-key.ts";
 
-/** The one source that such a chain has signatures from. */
+/** The only signature source of a synthetic chain. */
 const SOURCE = "ledger";
 
-/** Blocks in one transaction. */
+/** The number of blocks per database transaction. */
 const BATCH = 10_000;
-/** One block in so many mints a token, and another one pays a fee that can be told. */
+/** In every group of this many blocks, one mints a token and another pays a fee whose amount is visible. */
 const EVENTS = 4;
 const SIGNER = ed25519PublicKey(new Uint8Array(32));
 const FEE = { position: 0, purpose: "fee", tokenId: 0n, value: 400_000_000n } as const;
@@ -28,14 +28,14 @@ const GENESIS_TIME = 1_600_000_000n;
 
 const NAMED = ["contentsHash", "id", "keyImage", "publicKey", "targetKey"] as const;
 
-/** The 32 bytes by which something in the block with this index is found. */
+/** Returns the 32-byte search key of the given kind for the block at `index`. */
 export function keyOf(what: (typeof NAMED)[number], index: number): Uint8Array {
   return scatteredKey(NAMED.indexOf(what), index);
 }
 
 /**
- * A ledger and its index with one payment a block, written straight into their tables: nothing of it would verify, and all of
- * it is where the explorer looks.
+ * Writes a ledger with one payment per block, and its index, directly into their tables. The data would not pass
+ * verification, but it fills every table that the explorer reads.
  */
 export async function writeChain(
   { ledger, index }: { readonly ledger: string; readonly index: string },
@@ -63,7 +63,7 @@ export async function writeChain(
       Array.from({ length }, (_, i) => indexedBlock(from + i)),
     );
   }
-  // A signer's row is the same for one block as for all.
+  // A signer has a single row, regardless of how many blocks it signed.
   const signed = [{ signer: SIGNER, lastBlock: BigInt(blockCount - 1) }];
   explorerIndex.addSigned([{ source: SOURCE, from: 0n, next: BigInt(blockCount), signed }]);
 }

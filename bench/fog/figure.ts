@@ -1,11 +1,11 @@
-/** One line of a bench's result. */
+/** One measurement in a benchmark's results. */
 export interface Figure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
 }
 
-/** Prints figures one below the other, to three significant digits. */
+/** Prints one measurement per line, to three significant digits. */
 export function printFigures(figures: readonly Figure[]): void {
   const width = Math.max(...figures.map(({ name }) => name.length));
   for (const { name, value, unit } of figures) {

@@ -11,10 +11,10 @@ import type { Figure } from "./figure.ts";
 
 const BLOCKS = 50;
 
-/** Outputs a block: those of ten payments. */
+/** The number of outputs per block, equivalent to ten payments. */
 const OUTPUTS = 20;
 
-/** Blocks that a server scans and stores a second, whose outputs belong to so many users. */
+/** Measures how many blocks per second an ingest server scans and stores if the outputs belong to `users` users. */
 export async function ingestFigure(users: number): Promise<Figure> {
   const folder = mkdtempSync(join(tmpdir(), "fog-bench-"));
   try {
@@ -34,7 +34,7 @@ export async function ingestFigure(users: number): Promise<Figure> {
       },
       pollIntervalMs: 5,
     });
-    // More users than outputs are no more work: each output then has one of its own.
+    // Once every output has its own user, additional users add no work.
     const accounts = Array.from({ length: Math.min(users, BLOCKS * OUTPUTS) }, () => new FogUser());
     for (let block = 0; block < BLOCKS; block++) {
       chain.add(
@@ -43,7 +43,7 @@ export async function ingestFigure(users: number): Promise<Figure> {
         ),
       );
     }
-    // It begins with the blocks that come after; these are there at once.
+    // Start the key at block 1, so that all of the blocks above are ready to be scanned immediately.
     const first = 1n;
     await database.newIngressKey(server.ingressPublicKey, first);
     const start = performance.now();

@@ -1,4 +1,4 @@
-/** `npm run bench:fog`: what Fog's maps, services and enclaves manage, each measured by itself. */
+/** `npm run bench:fog`: measures Fog's maps, services and enclaves in isolation. */
 import { parseArgs } from "node:util";
 import { type Figure, printFigures } from "./figure.ts";
 import { ingestFigure } from "./ingest-figures.ts";
@@ -8,12 +8,11 @@ import { viewFigures } from "./view-figures.ts";
 
 const USAGE = `usage: npm run -s bench:fog -- [--only PREFIX] [--quick] [--json]
 
-Measures look-ups and inserts of the oblivious map, queries of Fog view, blocks that ingest scans, and the time from a
-block to the balance that shows it. Nothing else should run meanwhile.
-
-  --only PREFIX  only figures whose names start so: --only map.
-  --quick        small maps and few payments: for a first look
-  --json         one JSON object
+Measures oblivious map lookups and inserts, Fog view queries, ingest throughput, and the delay from a block to the updated
+balance. Run it on an idle machine.
+  --only PREFIX  run only the benchmarks whose names start with PREFIX, such as map.
+  --quick        use small maps and few payments, for a rough result
+  --json         print one JSON object
 `;
 
 const { values: options } = parseArgs({
@@ -32,7 +31,7 @@ if (options.help) {
 const seconds = options.quick ? 1 : 5;
 const sizes = options.quick ? [16] : [16, 20, 22];
 
-/** What is measured, by the beginning of its figures' names. */
+/** The benchmarks, each with the prefix that selects it. */
 const parts: readonly (readonly [string, () => Figure[] | Promise<Figure[]>])[] = [
   ...sizes.map((size) => [`map.${size}`, () => mapFigures(size, seconds)] as const),
   ...sizes.map((size) => [`ingest.access.${size}`, () => [ingestAccessFigure(size, seconds)]] as const),

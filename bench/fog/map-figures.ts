@@ -1,22 +1,24 @@
 import { type LookUpAnswers, ObliviousMap, outsideMemory } from "@mobilecoin-ts/oblivious";
 import type { Figure } from "./figure.ts";
 
-/** What one memory of WebAssembly holds; larger maps keep their lower levels outside, encrypted. */
+/**
+ * The largest capacity that fits in one WebAssembly memory. Larger maps store their lower levels outside it, encrypted.
+ */
 const MOST_INSIDE = 2 ** 20;
 
-/** Fog view's records: what the reference's map was measured with, too. */
+/** The size of a Fog view record. The reference implementation's map was benchmarked with these sizes too. */
 const VIEW = { keySize: 16, valueSize: 240 };
-/** The counters of ingest's users. */
+/** The size of a per-user counter in Fog ingest. */
 const USERS = { keySize: 32, valueSize: 8 };
 
-/** How full a map is made at most, and with how many entries: what an operation costs depends on the map's size alone. */
+/** The maximum load factor and entry count. The cost of an operation depends only on the map's capacity. */
 const LOAD = 0.7;
 const MOST_ENTRIES = 50_000;
 
 /**
- * Look-ups and inserts in maps that were made for 2^`exponent` records, and the use of a user's counter.
+ * Measures lookup time, insert time and memory for a map with a capacity of 2^`exponent` records.
  *
- * @param seconds for which each is repeated
+ * @param seconds How long to repeat the lookups.
  */
 export function mapFigures(exponent: number, seconds: number): Figure[] {
   const capacity = 2 ** exponent;
@@ -33,10 +35,10 @@ export function mapFigures(exponent: number, seconds: number): Figure[] {
   const missing = new Uint8Array(VIEW.valueSize);
   let found: LookUpAnswers | undefined;
   const readMs = repeated(seconds, (i) => {
-    // Half of the keys are there.
+    // Half of the keys exist in the map.
     found = records.lookUp(keyOf(i % 2 === 0 ? i % entries : capacity + i, VIEW.keySize), missing);
   });
-  if (found === undefined) throw new Error("nothing was looked up");
+  if (found === undefined) throw new Error("no lookups were performed");
   return [
     { name: `map.read.${size}`, value: readMs, unit: "ms" },
     { name: `map.insert.${size}`, value: insertMs, unit: "ms" },
@@ -44,7 +46,10 @@ export function mapFigures(exponent: number, seconds: number): Figure[] {
   ];
 }
 
-/** The access that every output costs an ingest enclave whose table was made for 2^`exponent` outputs. */
+/**
+ * Measures the counter access that an ingest enclave performs for each output, in a map with a capacity of
+ * 2^`exponent`.
+ */
 export function ingestAccessFigure(exponent: number, seconds: number): Figure {
   const capacity = 2 ** exponent;
   const users = new ObliviousMap({
@@ -57,7 +62,7 @@ export function ingestAccessFigure(exponent: number, seconds: number): Figure {
   return { name: `ingest.access.2^${exponent}`, value, unit: "ms" };
 }
 
-/** Milliseconds an insert. */
+/** Inserts `entries` records and returns the milliseconds per insert. */
 function fill(map: ObliviousMap, entries: number, { keySize, valueSize }: typeof VIEW): number {
   const value = new Uint8Array(valueSize).fill(7);
   const start = performance.now();

@@ -5,7 +5,10 @@ import { Devnet, devnetAccount, devnetFogAccount } from "@mobilecoin-ts/devnet";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import type { Figure } from "./figure.ts";
 
-/** From a block in a node's ledger to the balance that a wallet over Fog shows, on a local network, payment after payment. */
+/**
+ * Measures the delay from a block reaching a node's ledger to a Fog wallet showing the new balance, over sequential
+ * payments on a local network.
+ */
 export async function paymentFigures(payments: number): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), "fog-bench-"));
   try {

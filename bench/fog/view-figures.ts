@@ -8,16 +8,17 @@ import type { Figure } from "./figure.ts";
 
 const RECORDS_A_BLOCK = 1000;
 
-/** Phones that ask at the same time. */
+/** The number of wallets that query concurrently. */
 const WALLETS = 8;
 
-/** Search keys of a phone's usual query. */
+/** The number of search keys in a typical wallet query. */
 const KEYS = 10;
 
 /**
- * Queries that one process with all of Fog view answers a second, from attested request to decrypted answer.
+ * Measures the query throughput and latency of a single-process Fog view server, from attested request to decrypted
+ * response.
  *
- * @param records in the store
+ * @param records The number of records in the store.
  */
 export async function viewFigures(records: number, seconds: number): Promise<Figure[]> {
   await using database = await RecoveryDatabase.embedded();
@@ -39,7 +40,7 @@ export async function viewFigures(records: number, seconds: number): Promise<Fig
         const from = (times.length * KEYS + i) % (keys.length - KEYS);
         const asked = performance.now();
         const { results } = await wallet.ask(keys.slice(from, from + KEYS));
-        if (results.length !== KEYS) throw new Error("an answer has a result for each search key");
+        if (results.length !== KEYS) throw new Error("expected one result per search key in the response");
         times.push(performance.now() - asked);
       }
     }),

@@ -6,11 +6,14 @@ import { TABLE_NAMES, type TableName } from "../../packages/node/ledger-store/sr
 
 const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
-/** The tables of a ledger for those who write a great deal at once: nothing is on the disk for sure before the end. */
+/** A bulk writer for a ledger's tables. Writes are not durable until `close` resolves. */
 export class BulkTables {
   readonly #folder: string;
   readonly #root: RootDatabase<Uint8Array, Uint8Array>;
-  /** Of whatever is written: the library takes longer to find out where new memory is than to store what is there. */
+  /**
+   * A reusable buffer for values. The lmdb library takes longer to resolve a new buffer's address than to store its
+   * contents.
+   */
   readonly #value = new Uint8Array(65_536);
   readonly #tables: ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>>;
 
@@ -31,7 +34,7 @@ export class BulkTables {
     this.#root.transactionSync(change);
   }
 
-  /** Only inside `write`. */
+  /** Stores an entry. Must be called inside `write`. */
   put(name: TableName, key: Uint8Array, value: Uint8Array): void {
     this.#value.set(value);
     this.#tables.get(name)!.putSync(key, this.#value.subarray(0, value.length));

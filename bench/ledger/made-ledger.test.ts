@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { LedgerTables, TABLE_NAMES } from "../../packages/node/ledger-store/src/tables.ts";
 import { growLedger, nextBlock } from "./made-ledger.ts";
 
-test("a ledger written in bulk has in each table what one has that got the same blocks one by one", async () => {
+test("a bulk-written ledger has the same tables as one that appended the same blocks individually", async () => {
   const folder = mkdtempSync(join(tmpdir(), "made-ledger-"));
   const [made, appended] = [join(folder, "made"), join(folder, "appended")];
   try {

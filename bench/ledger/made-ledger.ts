@@ -30,7 +30,7 @@ import { contentsOf, type MadePart, OUTPUTS_PER_BLOCK, TEMPLATE } from "./made-o
 import { madeParts } from "./part-makers.ts";
 import { ScatteredEntries } from "./scattered-entries.ts";
 
-/** Of all blocks but the first: the last version whose blocks need no metadata. */
+/** The version of every block after the origin block. It is the last version that does not require metadata. */
 const BLOCK_VERSION = 2;
 const GENESIS_TIME = 1_600_000_000n;
 
@@ -43,11 +43,11 @@ const signingKey = createPrivateKey({
 });
 
 /**
- * Lengthens the ledger of a folder, or begins it, to so many outputs, in valid blocks of `OUTPUTS_PER_BLOCK` outputs and as many key
- * images. They are written straight into the tables, one table after the other, which takes little more than their hashes.
+ * Creates or extends the ledger in a directory until it has `outputs` outputs, using valid blocks of
+ * `OUTPUTS_PER_BLOCK` outputs and key images. Writes directly into one table at a time, so hashing dominates the cost.
  *
- * @param outputs more than there are by a multiple of `OUTPUTS_PER_BLOCK`
- * @returns how many outputs there are now: more where there were
+ * @param outputs The target count. It must exceed the current count by a multiple of `OUTPUTS_PER_BLOCK`.
+ * @returns The resulting output count, which is above the target if the ledger was already larger.
  */
 export async function growLedger(
   folder: string,
@@ -69,16 +69,16 @@ export async function growLedger(
     scattered.keyImages.add(part.keyImages);
     scattered.txOutIndexByHash.add(part.outputHashes);
     scattered.txOutIndexByPublicKey.add(part.publicKeys);
-    onProgress(`${end.tree.leafCount} outputs made`);
+    onProgress(`generated ${end.tree.leafCount} outputs`);
   }
   // The origin block spends nothing.
   const firstSpending = Math.max(firstBlock, 1);
-  onProgress("writing where key images are ...");
+  onProgress("writing the key image index ...");
   scattered.keyImages.writeTo(tables, "keyImages", (i) =>
     u64le(BigInt(firstSpending + Math.floor(i / OUTPUTS_PER_BLOCK))),
   );
   for (const table of ["txOutIndexByHash", "txOutIndexByPublicKey"] as const) {
-    onProgress("writing where outputs are ...");
+    onProgress("writing an output index ...");
     scattered[table].writeTo(tables, table, (i) => integerKey(BigInt(from + i)));
   }
   tables.write(() => {
@@ -90,14 +90,14 @@ export async function growLedger(
   return outputs;
 }
 
-/** The next block of a ledger that was made here. */
+/** Builds the next block for a ledger created by `growLedger`. */
 export function nextBlock(store: LedgerStore, outputCount: number): BlockData {
   const contents = contentsOf(Number(store.txOutCount()), outputCount);
   const block = makeChildBlock(store.latestBlock(), BLOCK_VERSION, contents, store.rootElement());
   return { block, contents, signature: signatureOf(block), metadata: undefined };
 }
 
-/** What the next blocks go on from. */
+/** The state of the chain's tip, which new blocks extend. */
 interface ChainEnd {
   latest: Block | undefined;
   readonly tree: MerkleFrontier;
@@ -134,7 +134,7 @@ function writePart(tables: BulkTables, end: ChainEnd, part: MadePart): void {
   }
 }
 
-/** Before its outputs are in the tree. */
+/** Writes a block. Call it before adding the block's outputs to the Merkle tree. */
 function writeBlock(
   tables: BulkTables,
   end: ChainEnd,
@@ -172,7 +172,7 @@ function hashesIn(bytes: Uint8Array): Uint8Array[] {
   return Array.from({ length: bytes.length / 32 }, (_, i) => bytes.subarray(32 * i, 32 * (i + 1)));
 }
 
-/** As `signBlock`, which reads the key each time. */
+/** Signs a block like `signBlock`, but without parsing the key on every call. */
 function signatureOf(block: Block): BlockSignature {
   const signature = new Uint8Array(sign(null, blockSigningDigest(block), signingKey));
   return { signature, signer, signedAt: GENESIS_TIME + block.index };

@@ -1,11 +1,11 @@
-/** Outputs and key images that depend on nothing but their number, so that several threads can make one chain. */
+/** Generates outputs and key images from their index alone, so that several threads can build one chain. */
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { type BlockContents, blockContentsHash } from "@mobilecoin-ts/ledger";
 import { blockVersion, createTxOut, type TxOut, txOutHash } from "@mobilecoin-ts/transaction";
 import { scatteredKey } from "../scattered-key.ts";
 
-/** In what is made at once: signatures and headers are most of what a short block costs. */
+/** The block size for bulk generation. In smaller blocks, signatures and headers dominate the cost. */
 export const OUTPUTS_PER_BLOCK = 50;
 
 const KEY_IMAGES = 0;
@@ -13,7 +13,9 @@ const PUBLIC_KEYS = 1;
 
 const recipient = AccountKey.fromRootEntropy(new Uint8Array(32).fill(1)).defaultSubaddress;
 
-/** A stranger's output. All others are the same but for their public keys. */
+/**
+ * An output that belongs to an unrelated account. All generated outputs are copies of it with different public keys.
+ */
 export const TEMPLATE: TxOut = createTxOut({
   blockVersion: blockVersion(2),
   amount: { value: 1n, tokenId: 0n },
@@ -22,20 +24,24 @@ export const TEMPLATE: TxOut = createTxOut({
   random: (length) => new Uint8Array(length).fill(1),
 }).txOut;
 
-/** Blocks of `OUTPUTS_PER_BLOCK`: what a thread is asked for at a time. */
+/** One unit of work for a thread: a range of blocks with `OUTPUTS_PER_BLOCK` outputs each. */
 export interface ChainPart {
-  /** Number of the first output. */
+  /** The index of the first output. */
   readonly first: number;
   readonly blockCount: number;
-  /** Whether public keys are points, as a wallet that looks at them expects, or any bytes, which no ledger minds. */
+  /**
+   * Whether public keys are valid points, which wallet scanning requires. The ledger itself accepts arbitrary bytes.
+   */
   readonly arePoints: boolean;
 }
 
-/** What a part of a chain needs, but for what depends on the blocks before it: 32 bytes for each output, or block. */
+/**
+ * The data of a chain part that does not depend on earlier blocks. Each array holds 32 bytes per output or per block.
+ */
 export interface MadePart extends ChainPart {
   readonly publicKeys: Uint8Array;
   readonly outputHashes: Uint8Array;
-  /** None in the origin block. */
+  /** The key images. The origin block has none. */
   readonly keyImages: Uint8Array;
   readonly contentsHashes: Uint8Array;
 }
@@ -54,7 +60,10 @@ function keysFrom(series: number, first: number, count: number): Uint8Array[] {
   return Array.from({ length: count }, (_, i) => scatteredKey(series, first + i));
 }
 
-/** A block that makes these outputs and, unless it is the first one, spends as many. */
+/**
+ * Returns the contents of a block that creates `count` outputs and, unless it is the origin block, spends the same
+ * number.
+ */
 export function contentsOf(
   first: number,
   count: number,

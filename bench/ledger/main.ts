@@ -1,4 +1,4 @@
-/** `npm run bench:ledger`: whether a ledger of ten million outputs costs as much an output as one of ten thousand. */
+/** `npm run bench:ledger`: checks whether per-output costs stay constant from ten thousand to ten million outputs. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,13 +9,14 @@ import type { VerifyCost } from "./verify-process.ts";
 
 const USAGE = `usage: npm run -s bench:ledger -- [--outputs LIST] [--steps LIST] [--folder FOLDER | --ledger FOLDER] [--json]
 
-Makes a ledger and measures, at each length of --outputs (10000,100000,1000000,10000000), the steps of --steps (use,verify):
-  use     appending a block of ten outputs, proving that an output is in the ledger, looking through the newest outputs for an
-          account's, and opening the ledger as a node does at its start
-  verify  verifying it whole
-  none    only making it
-Ten million outputs take 10 GB in --folder (that for temporary files), deleted at the end, and some minutes. With --ledger the ledger is
-made in that folder and stays; the next run goes on from it.
+Generates a ledger and runs the steps in --steps (default: use,verify) at each size in --outputs
+(default: 10000,100000,1000000,10000000):
+  use     append a block of ten outputs, build a membership proof, scan the latest outputs for an account, and open the
+          ledger as a node does at startup
+  verify  verify the entire ledger
+  none    only generate the ledger
+Ten million outputs take several minutes and 10 GB in --folder (default: the temporary directory), which is freed on exit. With
+--ledger, the ledger is kept in that directory and the next run extends it.
 `;
 
 const { values: options } = parseArgs({
@@ -36,7 +37,7 @@ const isRight =
 if (options.help || !isRight) {
   if (!options.help)
     process.stderr.write(
-      "--outputs takes growing multiples of 1000, from 10000 on; --steps use, verify, none\n",
+      "--outputs must list increasing multiples of 1000, each at least 10000; --steps accepts use, verify and none\n",
     );
   process.stdout.write(USAGE);
   process.exit(options.help ? 0 : 2);
@@ -78,21 +79,21 @@ const columns: readonly Column[] = [
   useColumn("scan", ({ scanUs }) => `${scanUs.toFixed(0)} µs/output`),
   useColumn("open", ({ openMs }) => `${openMs.toFixed(1)} ms`),
   verifyColumn("verify", ({ seconds }, outputs) => perOutput(seconds, outputs)),
-  verifyColumn("of processors", ({ cpuSeconds }, outputs) => perOutput(cpuSeconds, outputs)),
+  verifyColumn("CPU time", ({ cpuSeconds }, outputs) => perOutput(cpuSeconds, outputs)),
   verifyColumn("private memory", ({ privateBytes }) => megabytes(privateBytes)),
-  verifyColumn("with the file's", ({ peakBytes }) => megabytes(peakBytes)),
+  verifyColumn("with mapped pages", ({ peakBytes }) => megabytes(peakBytes)),
 ];
 
 const folder = options.ledger ?? mkdtempSync(join(options.folder, "bench-ledger-"));
-// Ctrl-C leaves nothing behind: a long ledger fills a disk.
+// Clean up even after Ctrl-C, because a large ledger can fill the disk.
 if (options.ledger === undefined)
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(130));
 const results: LedgerFigures[] = [];
 for (const size of sizes) {
   const outputs = await growLedger(folder, size, showProgress);
-  process.stderr.write(`${outputs} outputs are there\n`);
-  // First, as using the ledger makes it longer.
+  process.stderr.write(`the ledger has ${outputs} outputs\n`);
+  // Verify first, because the "use" step appends blocks.
   const verify = steps.includes("verify") ? await measureVerifying(folder) : undefined;
   const use = steps.includes("use") ? await measureUse(folder) : undefined;
   results.push({ outputs, use, verify });

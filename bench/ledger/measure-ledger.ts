@@ -16,26 +16,28 @@ import type { VerifyCost } from "./verify-process.ts";
 const APPENDED_BLOCKS = 200;
 const APPENDED_OUTPUTS = 10;
 const PROOFS = 5_000;
-/** Few: each brings more of a short ledger into memory. */
+/** The number of cold-cache proofs. It is small because each proof pulls more of a small ledger into the cache. */
 const COLD_PROOFS = 50;
 const OPENINGS = 20;
-/** The newest outputs, as for a wallet that was away for a while. */
+/** The number of recent blocks to scan, as a wallet would after being offline for a while. */
 const SCANNED_BLOCKS = 1_000;
 
-/** What using a ledger takes. */
+/** The costs of common ledger operations. */
 export interface UseFigures {
   readonly fileBytes: number;
-  /** Of a block of ten outputs and ten key images; median. */
+  /** The median time to append a block of ten outputs and ten key images. */
   readonly appendMs: number;
-  /** Of an output, where what that reads is in memory; median. */
+  /** The median time to build a membership proof with a warm page cache. */
   readonly proofUs: number;
-  /** Where nothing of the file is in memory; undefined where the system cannot be made to forget it. */
+  /**
+   * The median time to build a membership proof with a cold page cache, or undefined if the cache cannot be dropped.
+   */
   readonly coldProofUs: number | undefined;
   readonly scanUs: number;
   readonly openMs: number;
 }
 
-/** Measures a ledger that was made here. It has some more blocks afterwards. */
+/** Measures operations on a ledger created by `growLedger`. Appends blocks to it as a side effect. */
 export async function measureUse(folder: string): Promise<UseFigures> {
   const openMs = await openingTime(folder);
   let figures: Omit<UseFigures, "coldProofUs">;
@@ -45,11 +47,11 @@ export async function measureUse(folder: string): Promise<UseFigures> {
     const proofUs = proofTime(store);
     figures = { fileBytes: store.fileSize(), openMs, scanUs, proofUs, appendMs: await appendTime(store) };
   }
-  // Last, as all else would read from the disk after it.
+  // Run this last, because dropping the page cache would slow down the other measurements.
   return { ...figures, coldProofUs: await coldProofTime(folder) };
 }
 
-/** Milliseconds until a node knows where it is. */
+/** Returns the median time to open the ledger and read a node's startup state, in milliseconds. */
 async function openingTime(folder: string): Promise<number> {
   const times: number[] = [];
   for (let i = 0; i < OPENINGS; i++) {
@@ -76,7 +78,7 @@ async function appendTime(store: LedgerStore): Promise<number> {
   return median(times);
 }
 
-/** Microseconds. */
+/** Returns the median time to build a membership proof with a warm cache, in microseconds. */
 function proofTime(store: LedgerStore): number {
   const indices = someOutputs(store, PROOFS);
   const times = indices.map((index) => {
@@ -87,14 +89,14 @@ function proofTime(store: LedgerStore): number {
 }
 
 async function coldProofTime(folder: string): Promise<number | undefined> {
-  // Of GNU's programs: it asks the system to keep nothing of a file in memory.
+  // With these options, GNU dd evicts the file from the page cache.
   const options = [`if=${join(folder, DATA_FILE)}`, "iflag=nocache", "count=0"];
   if (spawnSync("dd", options, { stdio: "ignore" }).status !== 0) return undefined;
   await using store = LedgerStore.open(folder, { readOnly: true });
   return median(someOutputs(store, COLD_PROOFS).map((index) => timeOfProof(store, index)));
 }
 
-/** Anywhere in the ledger. */
+/** Returns `count` random output indices. */
 function someOutputs(store: LedgerStore, count: number): bigint[] {
   const outputs = Number(store.txOutCount());
   return Array.from({ length: count }, () => BigInt(Math.floor(Math.random() * outputs)));
@@ -106,7 +108,7 @@ function timeOfProof(store: LedgerStore, index: bigint): number {
   return (performance.now() - start) * 1000;
 }
 
-/** A ledger on disk that is only read. */
+/** A read-only ledger on disk. */
 class BenchLedger extends StoreAccess {
   readonly store: LedgerStore;
 
@@ -120,11 +122,11 @@ class BenchLedger extends StoreAccess {
   }
 
   async propose(): Promise<ProposeOutcome> {
-    throw new Error("nothing is paid here");
+    throw new Error("the benchmark ledger does not accept transactions");
   }
 }
 
-/** Microseconds an output, in as many threads as a wallet has. */
+/** Returns the scan time per output in microseconds, using a wallet's default number of threads. */
 async function scanTime(store: LedgerStore): Promise<number> {
   const access = new BenchLedger(store);
   const { highestTokenId } = await access.heights();
@@ -138,12 +140,12 @@ async function scanTime(store: LedgerStore): Promise<number> {
       outputs += blocks.reduce((sum, { checked }) => sum + checked.count, 0);
     return ((performance.now() - start) * 1000) / outputs;
   };
-  // Threads start with the first blocks.
+  // Warm up, because the threads start only when the first blocks arrive.
   await scan(end - 100n);
   return scan(end > SCANNED_BLOCKS ? end - BigInt(SCANNED_BLOCKS) : 0n);
 }
 
-/** In a process of its own, whose memory is nothing else's. */
+/** Measures ledger verification in a separate process, to isolate its memory usage. */
 export async function measureVerifying(folder: string): Promise<VerifyCost> {
   const program = fileURLToPath(new URL("./verify-process.ts", import.meta.url));
   const child = spawn(process.execPath, [program, folder], { stdio: ["ignore", "pipe", "inherit"] });

@@ -1,4 +1,4 @@
-/** The program of a thread that makes parts of a chain. */
+/** The entry point of a worker thread that generates chain parts. */
 import { parentPort } from "node:worker_threads";
 import { makePart } from "./made-outputs.ts";
 

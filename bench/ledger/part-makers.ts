@@ -4,14 +4,16 @@ import { Worker } from "node:worker_threads";
 import { type ChainPart, type MadePart, makePart, OUTPUTS_PER_BLOCK } from "./made-outputs.ts";
 
 const BLOCKS_PER_PART = 200;
-/** How many of the newest outputs have points for public keys: as many as are looked through for an account's. */
+/**
+ * The number of recent outputs whose public keys are valid points. It covers the range that the scan benchmark reads.
+ */
 const POINTS = 60_000;
 
-/** Makes the blocks between two numbers of outputs, in as many threads as there are processors. The parts come in order. */
+/** Generates the blocks for outputs `from` to `to`, with one thread per core, and yields the parts in order. */
 export async function* madeParts(from: number, to: number): AsyncGenerator<MadePart> {
   const parts = partsOf(from, to);
   if (parts.length === 1) {
-    // Threads take longer to start.
+    // Starting threads would take longer than generating a single part.
     yield* parts.map(makePart);
     return;
   }
@@ -21,7 +23,7 @@ export async function* madeParts(from: number, to: number): AsyncGenerator<MadeP
   );
   try {
     const underWay: Promise<MadePart>[] = [];
-    /** The part after those under way, by the thread whose turn it is. */
+    /** Assigns the next part to `thread`. */
     const begin = (thread: Worker): void => {
       const part = parts.shift();
       if (part === undefined) return;

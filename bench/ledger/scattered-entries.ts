@@ -3,12 +3,12 @@ import type { BulkTables } from "./bulk-tables.ts";
 
 const KEY_LENGTH = 32;
 const ENTRIES_PER_WRITE = 200_000;
-/** Bits of a key at most by which it is put into a drawer. */
+/** The maximum number of leading key bits that select a bucket. */
 const MAX_DRAWER_BITS = 24;
 
 /**
- * Entries of a table whose keys are hashes or the like. Written one by one as they come, each would change a page of its own; all
- * together they are written in the order of their keys.
+ * A buffer for table entries with uniformly distributed keys, such as hashes. Writing them in arrival order would dirty
+ * one page per entry, so they are collected and written in key order.
  */
 export class ScatteredEntries {
   readonly #keys: Uint8Array;
@@ -20,17 +20,18 @@ export class ScatteredEntries {
     this.#view = new DataView(this.#keys.buffer);
   }
 
-  /** @param keys of 32 bytes each */
+  /** Adds concatenated 32-byte keys. */
   add(keys: Uint8Array): void {
     this.#keys.set(keys, this.#count * KEY_LENGTH);
     this.#count += keys.length / KEY_LENGTH;
   }
 
-  /** @param valueAt of the entry that was added as the first, second, ... (from 0) */
+  /** Writes all entries to `table`. `valueAt` returns an entry's value, given its zero-based insertion position. */
   writeTo(tables: BulkTables, table: TableName, valueAt: (position: number) => Uint8Array): void {
     const sorted = this.#sorted();
-    // Written from the last to the first, three quarters of them leave each page half empty, and the others go between them. So
-    // pages are as full as where entries came by chance: full ones would all have to be split by the next blocks.
+    // The first pass writes three quarters of the entries in descending order, which leaves pages half empty, and the
+    // second inserts the rest. Pages end up as full as with random inserts. Completely full pages would all split
+    // during the next appends.
     for (const isInLast of [false, true]) {
       for (let to = sorted.length; to > 0; to -= ENTRIES_PER_WRITE) {
         tables.write(() => {
@@ -44,10 +45,10 @@ export class ScatteredEntries {
     }
   }
 
-  /** Positions by ascending key: drawer by drawer, and then the few that are not in order within one. */
+  /** Returns the positions in ascending key order, using a bucket sort followed by an insertion sort. */
   #sorted(): Uint32Array {
     const view = this.#view;
-    // About one key in each.
+    // Aim for about one key per bucket.
     const bits = Math.min(Math.ceil(Math.log2(this.#count + 2)), MAX_DRAWER_BITS);
     const drawerOf = (i: number): number => view.getUint32(i * KEY_LENGTH) >>> (32 - bits);
     const starts = new Uint32Array(2 ** bits + 1);

@@ -1,20 +1,20 @@
-/** Verifies the ledger in a folder, and prints what that took. */
+/** Verifies the ledger in a directory and prints the time and memory used. */
 import { readFileSync } from "node:fs";
 import { verifyLedgerFolder } from "@mobilecoin-ts/ledger-store";
 
 export interface VerifyCost {
   readonly seconds: number;
-  /** Of all threads. */
+  /** The CPU time of all threads. */
   readonly cpuSeconds: number;
-  /** At most: what the process had for itself, without the parts of files that it had read. */
+  /** The peak private memory, excluding mapped file pages. */
   readonly privateBytes: number;
-  /** At most, with these. */
+  /** The peak memory, including mapped file pages. */
   readonly peakBytes: number;
 }
 
 const SAMPLE_MS = 50;
 
-/** A line of what Linux tells of this process's memory, bytes; undefined on other systems. */
+/** Returns a memory field of /proc/self/status in bytes, or undefined on systems other than Linux. */
 function statusBytes(name: "RssAnon" | "VmHWM"): number | undefined {
   try {
     const status = readFileSync("/proc/self/status", "utf8");
@@ -46,7 +46,7 @@ const cost: VerifyCost = {
   seconds: (performance.now() - start) / 1000,
   cpuSeconds: (user + system) / 1e6,
   privateBytes: Math.max(mostPrivate, privateBytes()),
-  // On Linux `maxRSS` begins with what the parent had, which has just made the ledger.
+  // On Linux, `maxRSS` is inherited from the parent, which has just generated the ledger.
   peakBytes: statusBytes("VmHWM") ?? process.resourceUsage().maxRSS * 1024,
 };
 clearInterval(sampling);

@@ -1,4 +1,4 @@
-/** `npm run bench:wallet-service`: what an exchange's account costs the wallet service. */
+/** `npm run bench:wallet-service`: measures the wallet service with an exchange-sized account. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -68,13 +68,13 @@ const store = lmdbStore(folder);
 const ledger = ledgerOfStrangers();
 const accountKey = AccountKey.random();
 const addresses = Array.from({ length: SUBADDRESSES }, (_, index) => accountKey.subaddress(BigInt(index)));
-process.stderr.write(`making ${outputs} outputs ...\n`);
+process.stderr.write(`generating ${outputs} outputs ...\n`);
 for (const address of addresses) {
   ledger.fund(address, Array<bigint>(Math.ceil(outputs / SUBADDRESSES)).fill(10n ** 9n));
 }
 const open = () => openEngine({ store, passphrase: "of a bench", network: ledger });
 
-/** How long something takes, and for how long the process answers nobody meanwhile. */
+/** Records how long `work` takes and the longest event loop stall during it. */
 async function timed<T>(name: string, work: () => Promise<T>): Promise<T> {
   process.stderr.write(`measuring ${name} ...\n`);
   const delay = monitorEventLoopDelay({ resolution: 10 });
@@ -86,12 +86,12 @@ async function timed<T>(name: string, work: () => Promise<T>): Promise<T> {
   return result;
 }
 
-/** Processor time of one call. */
+/** Records the average CPU time per call. */
 function cost(name: string, call: (turn: number) => unknown): void {
   const start = process.cpuUsage();
   for (let turn = 0; turn < CALLS; turn++) call(turn);
   const { user, system } = process.cpuUsage(start);
-  figures.push({ name, value: (user + system) / CALLS / 1000, unit: "ms of processor time" });
+  figures.push({ name, value: (user + system) / CALLS / 1000, unit: "ms of CPU time" });
 }
 
 const imported = await open();
@@ -115,7 +115,7 @@ const newest = () => {
     cursor = last.cursor;
   }
 };
-// The account's past is told first.
+// Wait until the feed has reported all historical deposits.
 for (let before: string | undefined; newest() !== before; await sleep(1_000)) before = newest();
 const delays: number[] = [];
 for (let deposit = 0; deposit < DEPOSITS; deposit++) {

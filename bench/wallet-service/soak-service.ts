@@ -8,7 +8,7 @@ import { startWalletService } from "@mobilecoin-ts/wallet-service";
 const [directory = "", planJson = ""] = process.argv.slice(2);
 const plan: NetworkPlan = JSON.parse(planJson);
 const network = await NetworkAccess.open(plan);
-// As in `mobilecoin wallet-service`: logging, metrics, the default scrypt cost and no memory flags.
+// Matches `mobilecoin wallet-service`: logging, metrics, the default scrypt cost and no memory flags.
 const service = await startWalletService({
   ...{ folder: join(directory, "service"), passphrase: "soak test", network },
   ...{ host: "127.0.0.1", port: 0 },

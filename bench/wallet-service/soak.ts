@@ -24,15 +24,15 @@ export interface MemorySample {
   readonly deposits: number;
   readonly withdrawals: number;
   readonly reads: number;
-  /** In MB, after garbage collection. */
+  /** The heap size after garbage collection, in MB. */
   readonly heap: number;
-  /** In MB: buffers and WebAssembly memory. */
+  /** The size of buffers and WebAssembly memory, in MB. */
   readonly external: number;
-  /** In MB. It includes the pages of the memory-mapped ledger and store that the service has read. */
+  /** The resident memory in MB, including the mapped ledger and store pages that the service has read. */
   readonly resident: number;
-  /** In MB: the part of `resident` that is not backed by files. Only Linux reports this separately. */
+  /** The part of `resident` that is not backed by files, in MB. Only Linux reports this separately. */
   readonly anonymous: number;
-  /** In MB: the memory that V8 has committed for the heap, including its unused part. */
+  /** The memory that V8 has committed for the heap, including its unused part, in MB. */
   readonly committed: number;
 }
 

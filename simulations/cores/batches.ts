@@ -1,17 +1,17 @@
 import type { Machine } from "./machine.ts";
 
 export interface BatchRules {
-  /** How many of the payments that wait a batch takes. */
+  /** Returns the batch size for the given number of waiting payments. */
   readonly taken: (waiting: number) => number;
-  /** Payments that a batch waits for after one of several. */
+  /** The number of payments to wait for if the previous batch had more than one. */
   readonly enough: number;
-  /** How long it waits at most, as a part of the time that the one before took. */
+  /** The maximum wait, as a fraction of the previous batch's duration. */
   readonly patience: number;
 }
 
-/** Does something for payments together, one batch after another, in simulated time; gathers them as the node's `AdaptiveBatcher`. */
+/** Processes payments in sequential batches in simulated time, grouping them like the node's `AdaptiveBatcher`. */
 export class Batches {
-  /** For how long a batch was under way, milliseconds. */
+  /** The total time spent processing batches, in milliseconds. */
   busyMs = 0;
   readonly #machine: Machine;
   readonly #rules: BatchRules;
@@ -31,7 +31,7 @@ export class Batches {
     return this.#waiting.length;
   }
 
-  /** Resolves when the batch of this payment is done. */
+  /** Adds a payment, and resolves when its batch has been processed. */
   add(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);

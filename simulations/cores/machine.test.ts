@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Machine } from "./machine.ts";
 
-/** Simulated milliseconds until threads have done their tasks, all given at once. */
+/** Submits all tasks at once and returns the simulated milliseconds until the threads finish them. */
 async function timeOf(cores: number, threads: number, tasks: number, ms: number): Promise<number> {
   const machine = new Machine(cores);
   for (let i = 0; i < threads; i++) {
@@ -12,19 +12,19 @@ async function timeOf(cores: number, threads: number, tasks: number, ms: number)
   return machine.now;
 }
 
-test("a thread does one task after another, however many cores there are", async () => {
+test("a thread runs its tasks sequentially, regardless of the core count", async () => {
   expect(await timeOf(1, 1, 10, 3)).toBeCloseTo(30);
   expect(await timeOf(8, 1, 10, 3)).toBeCloseTo(30);
 });
 
-test("threads gain by cores until each has its own", async () => {
+test("more cores help until every thread has its own", async () => {
   expect(await timeOf(1, 4, 5, 6)).toBeCloseTo(120);
   expect(await timeOf(2, 4, 5, 6)).toBeCloseTo(60);
   expect(await timeOf(4, 4, 5, 6)).toBeCloseTo(30);
   expect(await timeOf(64, 4, 5, 6)).toBeCloseTo(30);
 });
 
-test("a short task does not wait for a long one of another thread", async () => {
+test("a short task does not wait for another thread's long task", async () => {
   const machine = new Machine(1);
   void machine.thread("long").work(1000);
   let done = 0;

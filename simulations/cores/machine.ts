@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 
-/** How long a thread has a core while others wait for one, milliseconds. */
+/** The scheduler's time slice, in milliseconds. */
 const SLICE_MS = 1;
 
 interface Task {
@@ -13,10 +13,10 @@ interface Event {
   readonly happen: () => void;
 }
 
-/** A thread in simulated time: does one task after another, as the program of a JavaScript thread does. */
+/** A simulated thread. Like a JavaScript thread, it runs one task at a time. */
 export class SimulatedThread {
   readonly name: string;
-  /** Processor time it has had, milliseconds. */
+  /** The CPU time used so far, in milliseconds. */
   busyMs = 0;
   readonly #tasks: Task[] = [];
   readonly #onWork: (thread: SimulatedThread) => void;
@@ -26,12 +26,12 @@ export class SimulatedThread {
     this.#onWork = onWork;
   }
 
-  /** Tasks that are not done yet. */
+  /** The number of unfinished tasks. */
   get waiting(): number {
     return this.#tasks.length;
   }
 
-  /** Resolves when it has worked so long on this, after all that it was given before. */
+  /** Queues a task that needs `ms` of CPU time, and resolves when it finishes. */
   work(ms: number): Promise<void> {
     return new Promise((resolve) => {
       this.#tasks.push({ leftMs: ms, resolve });
@@ -39,12 +39,12 @@ export class SimulatedThread {
     });
   }
 
-  /** How long it would now use a core at a stretch. */
+  /** The length of the thread's next time slice. */
   get nextSliceMs(): number {
     return Math.min(SLICE_MS, this.#tasks[0]?.leftMs ?? 0);
   }
 
-  /** Has had a core for so long. */
+  /** Credits `ms` of CPU time to the current task. */
   advance(ms: number): void {
     const task = this.#tasks[0]!;
     this.busyMs += ms;
@@ -56,8 +56,8 @@ export class SimulatedThread {
 }
 
 /**
- * A machine in simulated time, whose threads take turns on its cores. What runs on it is written as async functions, which wait for
- * nothing but its threads, its `sleep` and each other.
+ * A simulated machine that schedules threads on its cores round-robin. Simulated programs are async functions that may
+ * await only its threads, its `sleep` and each other.
  */
 export class Machine {
   readonly threads: SimulatedThread[] = [];
@@ -70,7 +70,7 @@ export class Machine {
     this.#idleCores = cores;
   }
 
-  /** Milliseconds since it began. */
+  /** The simulated time since the start, in milliseconds. */
   get now(): number {
     return this.#now;
   }
@@ -85,10 +85,10 @@ export class Machine {
     return new Promise((resolve) => this.#schedule(ms, resolve));
   }
 
-  /** Lets time pass until there is nothing left to do. */
+  /** Advances simulated time until no work remains. */
   async run(): Promise<void> {
     while (true) {
-      // Until all functions have come to where they wait.
+      // Let every async function run until it blocks.
       await setImmediate();
       this.#giveCores();
       const next = this.#events.shift();

@@ -6,7 +6,7 @@ import type { Payment } from "../network/prepared-ledger.ts";
 import { addTimes, nodeProfiles, type Parts, type Profile } from "../network/profiled-nodes.ts";
 import type { NodeCosts, Place, Stage, StageCosts } from "./simulated-node.ts";
 
-/** Functions of the node, and of its enclave, by the stage that they and what they call belong to. */
+/** Patterns that assign node and enclave functions, along with their callees, to a stage. */
 const FUNCTIONS: Parts = [
   ["validate", /^(validateTransactions|validateHere|validationTask|#checkWellFormed) /],
   ["form", /^(formBlock|#form) /],
@@ -19,10 +19,10 @@ const FUNCTIONS: Parts = [
   ],
 ];
 
-/** Processor time of a node's threads, milliseconds. */
+/** The CPU time of a node's threads, in milliseconds. */
 type ThreadTimes = Readonly<Record<Place | "helpers", number>>;
 
-/** Of all nodes together, as Linux counts it. */
+/** Returns the thread CPU times that Linux reports, summed over all nodes. */
 function threadTimes(pids: readonly number[]): ThreadTimes {
   const times = { main: 0, enclave: 0, workers: 0, helpers: 0 };
   for (const pid of pids) {
@@ -30,7 +30,7 @@ function threadTimes(pids: readonly number[]): ThreadTimes {
       const read = (file: string): string => readFileSync(`/proc/${pid}/task/${id}/${file}`, "utf8");
       return { id: Number(id), name: read("comm").trim(), ms: Number(read("schedstat").split(" ")[0]) / 1e6 };
     });
-    // The enclave's own thread is the one that starts the others of the kind.
+    // The first worker thread is the enclave thread, because it starts the other workers.
     const enclave = threads.find(({ name }) => name === "WorkerThread")?.id;
     for (const { id, name, ms } of threads) {
       if (id === pid) times.main += ms;
@@ -42,19 +42,23 @@ function threadTimes(pids: readonly number[]): ThreadTimes {
   return times;
 }
 
-/** Only the enclave's own thread answers calls; its workers run the same file. */
+/**
+ * Classifies a thread's profile. The enclave thread and its workers run the same file, but only the enclave thread
+ * handles calls.
+ */
 function placeOf({ nodes }: Profile, position: number): Place {
   if (position === 0) return "main";
   return nodes.some(({ callFrame }) => callFrame.functionName === "answerCall") ? "enclave" : "workers";
 }
 
-/** Measures under load what each thread of a node does for a payment. */
+/** Measures each node thread's CPU time per payment under load. */
 export async function measureCosts(
   { devnet, processes }: MeasuredNetwork,
   payments: readonly Payment[],
   connections: number,
 ): Promise<NodeCosts> {
-  // Being profiled takes time too: so one half tells how much each thread takes, the other what for.
+  // Profiling adds overhead, so the first half of the payments measures each thread's total and the second half its
+  // breakdown.
   const half = payments.length / 2;
   const pids = nodeProcesses(processes);
   const before = threadTimes(pids);
@@ -66,7 +70,7 @@ export async function measureCosts(
     const spent = new Map<string, number>();
     const threads = nodes.flatMap((node) => node.filter((thread, i) => placeOf(thread, i) === place));
     for (const thread of threads) addTimes(thread, FUNCTIONS, spent);
-    // What belongs to no stage, such as garbage collection, is for all of them.
+    // Time outside any stage, such as garbage collection, is spread across all stages.
     spent.delete("other");
     const total = Math.max(
       1,

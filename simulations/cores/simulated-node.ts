@@ -2,59 +2,59 @@ import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.t
 import { Batches, type BatchRules } from "./batches.ts";
 import { Machine, type SimulatedThread } from "./machine.ts";
 
-/** What a node does about a payment, in this order. */
+/** The stages of processing a payment, in order. */
 export const STAGES = ["receive", "validate", "consensus", "form", "write"] as const;
 export type Stage = (typeof STAGES)[number];
 
-/** Threads of a node: its main one, that of its enclave, and the enclave's workers, which validate. */
+/** A node's threads: the main thread, the enclave thread and the enclave's validation workers. */
 export const PLACES = ["main", "enclave", "workers"] as const;
 export type Place = (typeof PLACES)[number];
 
-/** Processor time for a payment, milliseconds. */
+/** The CPU time per payment for each stage, in milliseconds. */
 export type StageCosts = Readonly<Record<Stage, number>>;
 export interface NodeCosts extends Readonly<Record<Place, StageCosts>> {
-  /** Of the threads that collect garbage and compile for V8. */
+  /** The CPU time of V8's garbage collection and compiler threads. */
   readonly helpers: number;
 }
 
 export interface SimulatedNodeOptions {
   readonly costs: NodeCosts;
   readonly cores: number;
-  /** Where there are none, the enclave's own thread validates. */
+  /** The number of validation workers. If it is 0, the enclave thread validates. */
   readonly workers: number;
-  /** Whether it has to agree with others. */
+  /** Whether the node must reach consensus with peers. */
   readonly hasPeers: boolean;
   readonly seed: number;
   readonly payments: number;
-  /** Connections over which payments come one after another. */
+  /** The number of client connections. Each submits payments sequentially. */
   readonly connections: number;
-  /** Processor time that whoever pays takes of the same machine for a payment. */
+  /** The CPU time per payment that clients use on the node's machine. */
   readonly clientMs: number;
 }
 
 export interface SimulatedLoad {
   readonly perSecond: number;
-  /** For which part of the time cores and threads were busy, and what happens one at a time was under way. */
+  /** The utilization of the cores, the threads and the sequential stages, from 0 to 1. */
   readonly busy: ReadonlyMap<string, number>;
 }
 
 const V8_HELPERS = 4;
-/** A node hears from its peers so often before a block is agreed on, each time after so many milliseconds. */
+/** The number of message exchanges with peers per block, and the latency of each in milliseconds. */
 const EXCHANGES = 6;
 const LATENCY_MS = 1;
-/** `WELL_FORMED_BATCH` of the node's `TxManager`, and `MIN_CHUNK` of the enclave's validation. */
+/** Mirrors `WELL_FORMED_BATCH` in the node's `TxManager` and `MIN_CHUNK` in the enclave's validation. */
 const VALIDATED: BatchRules = {
   taken: (waiting) => Math.min(64, Math.max(8, Math.ceil(waiting / 2))),
   enough: 8,
   patience: 0.25,
 };
 const LEAST_FOR_WORKER = 8;
-/** `MAX_PROPOSED_VALUES` of `ByzantineLedger`, and `MAX_PENDING_VALUES` of the node's service. */
+/** Mirrors `MAX_PROPOSED_VALUES` in `ByzantineLedger` and `MAX_PENDING_VALUES` in the node's service. */
 const BLOCK: BatchRules = { taken: (waiting) => Math.min(100, waiting), enough: 1, patience: 0 };
 const MOST_PENDING = 500;
 const RETRY_MS = 10;
 
-/** Payments flow through the threads of a node as its code has them do. */
+/** Simulates the flow of payments through a node's threads, and returns the throughput and utilization. */
 export async function simulateNode(options: SimulatedNodeOptions): Promise<SimulatedLoad> {
   const { costs, cores, workers, hasPeers, payments, connections, clientMs } = options;
   const random = new SeededRandom(options.seed);
@@ -65,7 +65,7 @@ export async function simulateNode(options: SimulatedNodeOptions): Promise<Simul
   const pool = Array.from({ length: workers }, (_, i) => machine.thread(`worker ${i + 1}`));
   const helpers = Array.from({ length: V8_HELPERS }, (_, i) => machine.thread(`V8's helper ${i + 1}`));
 
-  /** A payment takes half to one and a half times its usual time; of many together, chance matters less. */
+  /** Runs a task for 0.5 to 1.5 times its average cost. The variation shrinks as the batch grows. */
   const work = (thread: SimulatedThread, ms: number, count = 1): Promise<void> =>
     thread.work(ms * (1 + (random.unit() - 0.5) / Math.sqrt(count)));
 

@@ -128,7 +128,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "giftCodeB58, address),",
     "giftCodeB58, engine.account(accountId).mainAddress),",
   ]),
-  // The same phrase becomes a second account, and the feed tells outputs apart by account.
+  // The mnemonic is imported as a second account, and the feed identifies outputs per account.
   mutation(
     "same-phrase-twice",
     "wrongFeed",

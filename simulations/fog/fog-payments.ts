@@ -8,7 +8,7 @@ export interface FogPaymentsOptions extends Pick<DevnetOptions, "databaseUrl"> {
   readonly payments: number;
   readonly accounts: number;
   readonly seed: number;
-  /** Breaks the connections of Fog's database, where that is on a server. */
+  /** Drops the connections to Fog's database, if it runs on a server. */
   readonly dropDatabase?: () => Promise<void>;
   readonly onProgress?: (done: number) => void;
   readonly signal?: AbortSignal;
@@ -19,11 +19,11 @@ export interface FogPaymentsReport {
   readonly blocks: number;
   readonly checks: number;
   readonly events: Readonly<Record<string, number>>;
-  /** What was not as it must be. */
+  /** The failed checks. */
   readonly wrong: readonly string[];
 }
 
-/** What a wallet said, judged when all payments are known. */
+/** A balance that a wallet reported. It is checked once all payments are known. */
 interface Claim {
   readonly account: number;
   readonly blockCount: bigint;
@@ -32,16 +32,17 @@ interface Claim {
 
 const FAULTS: readonly FogFault[] = ["ingest-outage", "view-behind", "ledger-behind"];
 
-/** Payments after which something happens, and payments until it is mended, on average. */
+/** The average number of payments between faults, and between recoveries. */
 const BETWEEN_EVENTS = 8;
 const BETWEEN_CHECKS = 3;
 
-/** How long servers may take to be level at the end. */
+/** The time allowed for the servers to catch up at the end. */
 const PATIENCE_MS = 60_000;
 
 /**
- * Pays accounts with Fog while its servers stop, lag behind each other, change keys, restart with the whole network and lose
- * their database. Every balance that any wallet tells has to be right for the block it names, and in the end all is found.
+ * Pays Fog accounts while the Fog servers stop, lag, rotate keys, restart with the whole network and lose their
+ * database connections. Checks that every reported balance is correct for its block count and that every payment is
+ * eventually found.
  */
 export async function fogPayments(options: FogPaymentsOptions): Promise<FogPaymentsReport> {
   const { payments, accounts, dataDir, dropDatabase, signal, onProgress = () => undefined } = options;
@@ -53,7 +54,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
       topology: "single",
       fog: true,
       ...(options.databaseUrl === undefined ? {} : { databaseUrl: options.databaseUrl }),
-      onNodeFailure: (name, error) => wrong.push(`${name} ended: ${error}`),
+      onNodeFailure: (name, error) => wrong.push(`${name} exited: ${error}`),
     });
 
   let devnet = await start();
@@ -75,7 +76,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     const fault = FAULTS.find((name) => name === event);
     if (fault !== undefined) return devnet.fog!.fail(fault);
     if (event === "rotate-keys") {
-      // Keys are changed by servers that run.
+      // Key rotation requires running servers.
       await devnet.heal();
       return devnet.fog!.rotateKey();
     }
@@ -89,7 +90,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
 
   async function check(account: number): Promise<bigint> {
     const wallet = phones.wallets[account]!;
-    // Servers that are down are no reason to say anything wrong.
+    // A sync may fail while servers are down, but the reported balance must still be correct.
     await wallet.sync().catch(() => undefined);
     claims.push({ account, blockCount: wallet.blockCount, balance: wallet.balances().get(0n) ?? 0n });
     return wallet.blockCount;
@@ -113,7 +114,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     for (let account = 0; account < accounts; account++) {
       while ((await check(account)) < blockCount) {
         if (performance.now() > end) {
-          wrong.push(`account ${account} is not told of all ${blockCount} blocks`);
+          wrong.push(`account ${account} did not sync all ${blockCount} blocks`);
           break;
         }
       }
@@ -123,7 +124,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
         .filter((payment) => payment.account === account && payment.block < count)
         .reduce((sum, { amount }) => sum + amount, 0n);
       if (right !== balance)
-        wrong.push(`account ${account} at ${count} blocks: ${balance} in place of ${right}`);
+        wrong.push(`account ${account} at ${count} blocks: expected a balance of ${right}, got ${balance}`);
     }
     return { payments: done, blocks: Number(blockCount), checks: claims.length, events, wrong };
   } finally {
@@ -136,7 +137,7 @@ interface Phones extends AsyncDisposable {
   readonly wallets: readonly Wallet[];
 }
 
-/** A wallet over Fog for each account; those that were there before go on from what they had stored. */
+/** Creates a Fog wallet for each account, resuming from the stored state of `before` if it is provided. */
 async function phonesOf(devnet: Devnet, keys: readonly AccountKey[], before?: Phones): Promise<Phones> {
   const ledger = await devnet.connectFog();
   return {

@@ -6,7 +6,7 @@ import { ledgerTargets } from "./targets/ledger.ts";
 import { primitiveTargets } from "./targets/primitives.ts";
 import { transactionTargets } from "./targets/transaction.ts";
 
-/** Every decoder of the repository that takes input from outside. */
+/** Returns a fuzz target for every decoder that handles untrusted input. */
 export function allTargets(): Target[] {
   return [
     ...primitiveTargets(),

@@ -3,7 +3,7 @@ import type { FuzzRandom } from "./random.ts";
 
 const NUMBERS = [0x00, 0x01, 0x7f, 0x80, 0xff];
 
-/** Between 1 and 4 changes that know nothing of the format; `other` lends pieces. */
+/** Applies one to four format-agnostic mutations, which may splice in bytes from `other`. */
 export function mutateBytes(random: FuzzRandom, sample: Uint8Array, other: Uint8Array): Uint8Array {
   let bytes = sample;
   for (let count = 1 + random.below(4) * random.below(2); count > 0; count--) {

@@ -7,7 +7,7 @@ import type { Codec, FieldOrder } from "@mobilecoin-ts/wire";
 import { type SampleChoices, sampleMessage } from "../../packages/base/wire/src/testing/sample-message.ts";
 import { FuzzRandom } from "./random.ts";
 
-// Samples must be the same for every run, or a run's numbers would mean nothing: they have a seed of their own.
+// Samples use a fixed seed, so that an input index identifies the same input in every run.
 const random = new FuzzRandom(0x5eed, 0);
 
 export const scalars: readonly Uint8Array[] = [
@@ -27,7 +27,7 @@ export const ed25519Keys: readonly Uint8Array[] = Array.from({ length: 6 }, () =
   ed25519PublicKey(random.bytes(32)),
 );
 
-/** Bytes that have rules, by message. */
+/** The valid values, or the required length, of constrained byte fields, keyed by message or field name. */
 const CONTENTS: Readonly<Record<string, readonly Uint8Array[] | number>> = {
   RistrettoPrivate: scalars,
   CurveScalar: scalars,
@@ -59,7 +59,7 @@ const choices: SampleChoices = {
   },
 };
 
-/** Random messages of a generated type, in API form, that `decode` accepts. */
+/** Returns random messages of a generated type, in API form, that `decode` accepts. */
 export function samplesOf(
   schema: DescMessage,
   decode: (bytes: Uint8Array) => unknown,
@@ -75,11 +75,12 @@ export function samplesOf(
     }
     samples.push(bytes);
   }
-  if (samples.length < count) throw new TypeError(`no samples of ${schema.typeName} are accepted`);
+  if (samples.length < count)
+    throw new TypeError(`the decoder accepted too few samples of ${schema.typeName}`);
   return samples;
 }
 
-/** The same in the form asked for, by way of a declared codec. */
+/** Returns random messages of a generated type, re-encoded with `codec` in the requested form. */
 export function recordSamplesOf<T>(
   schema: DescMessage,
   codec: Codec<T>,
@@ -93,7 +94,7 @@ export function recordSamplesOf<T>(
 const vectors =
   process.env.MOBILECOIN_VECTORS ?? fileURLToPath(new URL("../../../shared/vectors", import.meta.url));
 
-/** One field of every row of a vector file that has it as text; none where the vectors are absent. */
+/** Returns the string values of `field` from a test vector file, or an empty list if the file is missing. */
 export function vectorTexts(path: string, field: string): string[] {
   const file = `${vectors}/${path}`;
   if (!existsSync(file)) return [];
@@ -106,12 +107,12 @@ export function vectorTexts(path: string, field: string): string[] {
   });
 }
 
-/** The same for a field in hex. */
+/** Returns the hex-decoded values of `field` from a test vector file. */
 export function vectorBytes(path: string, field: string): Uint8Array[] {
   return vectorTexts(path, field).map(hexToBytes);
 }
 
-/** Those of `samples` that `decode` accepts. */
+/** Returns the samples that `decode` accepts. */
 export function acceptedBy<Input>(decode: (input: Input) => unknown, samples: readonly Input[]): Input[] {
   return samples.filter((sample) => {
     try {

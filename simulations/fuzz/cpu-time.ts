@@ -1,4 +1,4 @@
-/** Milliseconds that this thread has had a processor: unlike a clock's, others on the machine do not lengthen them. */
+/** Returns this thread's CPU time in milliseconds. Unlike elapsed time, it is not inflated by other processes. */
 export function cpuMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;

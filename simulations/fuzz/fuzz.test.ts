@@ -24,15 +24,15 @@ function drawn(targets: readonly Target[], index: number): [Target, number, Uint
   return [target, index, input];
 }
 
-test("no decoder breaks a promise on a short run", () => {
+test("no decoder violates its contract in a short run", () => {
   const { failures, accepted } = run(allTargets(), 5000);
   expect(failures).toEqual([]);
-  // Mutations that are all refused, or all taken, would test nothing.
+  // The run would test nothing if the mutations were all rejected or all accepted.
   expect(accepted).toBeGreaterThan(500);
   expect(accepted).toBeLessThan(4500);
 });
 
-test("an input can be made again from its number alone", () => {
+test("an input can be reproduced from its index", () => {
   const targets = allTargets();
   for (const index of [0, 17, 4999]) {
     const [first, firstInput] = inputAt(targets, SEED, index);
@@ -42,7 +42,7 @@ test("an input can be made again from its number alone", () => {
   }
 });
 
-describe("the fuzzer sees", () => {
+describe("the fuzzer reports", () => {
   class Refusal extends Error {}
   const sound: Promises<Uint8Array, number> = {
     name: "one byte, below 200",
@@ -61,23 +61,23 @@ describe("the fuzzer sees", () => {
     ...new Set(run([bytesTarget({ ...sound, ...promises })], 500).failures.map(({ reason }) => reason)),
   ];
 
-  test("nothing wrong with a sound decoder", () => {
+  test("no failures for a correct decoder", () => {
     expect(reasons({})).toEqual([]);
   });
 
-  test("an error of another class", () => {
+  test("an undocumented error class", () => {
     expect(reasons({ errors: [SyntaxError] }).join()).toContain("threw Error");
   });
 
   test("a second encoding of a value", () => {
     const decode = (bytes: Uint8Array) => sound.decode(bytes.length === 2 ? bytes.subarray(1) : bytes);
-    expect(reasons({ decode }).join()).toContain("another encoding");
+    expect(reasons({ decode }).join()).toContain("non-canonical encoding");
     expect(reasons({ decode, canonical: false })).toEqual([]);
   });
 
-  test("a value that reads back as another", () => {
+  test("a value that changes in a round trip", () => {
     const encode = (value: number) => Uint8Array.of((value + 1) % 200);
-    expect(reasons({ encode, canonical: false }).join()).toContain("another value");
+    expect(reasons({ encode, canonical: false }).join()).toContain("changed in a round trip");
   });
 
   test("a value that cannot be encoded", () => {
@@ -87,7 +87,7 @@ describe("the fuzzer sees", () => {
     expect(reasons({ encode }).join()).toContain("cannot encode");
   });
 
-  test("time that goes with the square of the input", () => {
+  test("quadratic decoding time", () => {
     const comparing = ({ length }: Uint8Array) => {
       let sum = 0;
       for (let i = 0; i < length; i++) for (let j = 0; j < i; j++) sum = (sum ^ j) | 0;
@@ -97,12 +97,12 @@ describe("the fuzzer sees", () => {
     expect(() => checkScaling((bytes) => bytes.toReversed())).not.toThrow();
   });
 
-  test("a sample that is refused", () => {
-    expect(() => bytesTarget({ ...sound, samples: [Uint8Array.of(255)] })).toThrow("is refused");
+  test("a rejected sample", () => {
+    expect(() => bytesTarget({ ...sound, samples: [Uint8Array.of(255)] })).toThrow("was rejected");
   });
 });
 
-test("changes inside a nested message keep the lengths around it right", () => {
+test("mutating a nested message keeps the enclosing lengths correct", () => {
   const inner = Uint8Array.of(0x08, 0x01, 0x10, 0x02);
   const sample = concat(Uint8Array.of(0x0a, inner.length + 2, 0x12, inner.length), inner);
   let intact = 0;

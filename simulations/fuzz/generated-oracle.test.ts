@@ -39,13 +39,13 @@ import {
 } from "../../packages/base/wire/src/gen/external_pb.ts";
 import { samplesOf } from "./corpus.ts";
 
-/** Samples in wire form as the declared codec writes them. */
+/** Returns samples in wire form, as encoded by the declared codec. */
 function wireForms<T>(codec: Codec<T>, schema: DescMessage): Uint8Array[] {
   const decode = (bytes: Uint8Array) => codec.decode(bytes, { form: "wire" });
   return samplesOf(schema, decode).map((bytes) => codec.encode(decode(bytes), "wire"));
 }
 
-/** Tags of the outermost fields, in the order they stand, repetitions once. */
+/** Returns the top-level field tags in order of appearance, without repeats. */
 function tagOrder(bytes: Uint8Array): number[] {
   const reader = new BinaryReader(bytes);
   const tags: number[] = [];
@@ -57,7 +57,7 @@ function tagOrder(bytes: Uint8Array): number[] {
   return tags;
 }
 
-/** The declared codec and the generated code read what the other writes, nothing unknown, nothing lost. */
+/** Checks that the declared codec and the generated code decode each other's output with no unknown or lost fields. */
 function agreement<T>(name: string, codec: Codec<T>, schema: DescMessage) {
   test(name, () => {
     for (const own of wireForms(codec, schema)) {
@@ -71,7 +71,7 @@ function agreement<T>(name: string, codec: Codec<T>, schema: DescMessage) {
   });
 }
 
-describe("declared codecs and generated code read each other", () => {
+describe("declared codecs and generated code decode each other's output", () => {
   agreement("TxOut", txOutCodec, TxOutSchema);
   agreement("Tx", txCodec, TxSchema);
   agreement("SignedContingentInput", signedContingentInputCodec, SignedContingentInputSchema);
@@ -84,11 +84,11 @@ describe("declared codecs and generated code read each other", () => {
   agreement("BlockContents", blockContentsCodec, BlockContentsSchema);
   agreement("BlockSignature", blockSignatureCodec, BlockSignatureSchema);
   agreement("BlockMetadata", blockMetadataCodec, BlockMetadataSchema);
-  // BlockData has the fields of an archive block's first version.
+  // BlockData has the same fields as version 1 of an archive block.
   agreement("BlockData", blockDataCodec, ArchiveBlockV1Schema);
 });
 
-test("the wire form has the reference's order of fields where it is not that of the tags", () => {
+test("the wire form uses the reference's field order even if it differs from tag order", () => {
   for (const bytes of wireForms(txOutCodec, TxOutSchema)) {
     expect(tagOrder(bytes).join()).toMatch(/^2,3,4(,5)?(,[16])?$/);
   }

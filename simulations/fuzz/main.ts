@@ -1,6 +1,6 @@
 /**
- * `npm run fuzz [-- --seed N] [--runs N] [--seconds N] [--index N]`: mutated inputs for every decoder.
- * Every input follows from the seed and its number: `--index` runs a single one again.
+ * `npm run fuzz [-- --seed N] [--runs N] [--seconds N] [--index N]`: feeds mutated inputs to every decoder. Each input
+ * is derived from the seed and its index, so `--index` replays a single input.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
@@ -10,11 +10,11 @@ import { addTallies, emptyTallies, type Failure, INPUT_BUDGET_MS, inputAt, runOn
 import { show } from "./target.ts";
 import type { WorkerMessage, WorkerTask } from "./worker.ts";
 
-/** Failures printed in full. */
+/** The maximum number of failures to print. */
 const SHOWN_FAILURES = 10;
-/** Characters of an input in the report. */
+/** The maximum number of characters of an input to print. */
 const SHOWN_INPUT = 4000;
-/** An input that takes this long never ends: even a slow one is done twice by then. */
+/** The time after which a decoder is considered hung. Even a slow input finishes in half this time. */
 const HANG_MS = 10 * INPUT_BUDGET_MS;
 const MAX_WORKERS = 4;
 
@@ -37,7 +37,7 @@ function readOptions(): { seed: number; runs: number; seconds: number; index: nu
   const number = (name: string, text: string): number => {
     const value = Number(text);
     if (!/^\d+$/.test(text) || value > 0x7fff_ffff) {
-      process.stderr.write(`fuzz: --${name} takes a number of 0..${0x7fff_ffff}, not "${text}"\n`);
+      process.stderr.write(`fuzz: --${name} must be an integer from 0 to ${0x7fff_ffff}, got "${text}"\n`);
       process.exit(2);
     }
     return value;
@@ -59,7 +59,7 @@ function runAgain(seed: number, index: number): void {
     process.stdout.write(`FAILED: ${failure.reason}\n`);
     process.exit(1);
   }
-  process.stdout.write(tallies.get(target.name)!.accepted === 1 ? "accepted\n" : "refused\n");
+  process.stdout.write(tallies.get(target.name)!.accepted === 1 ? "accepted\n" : "rejected\n");
 }
 
 async function runAll(): Promise<void> {
@@ -106,7 +106,7 @@ function runWorker(
         since = Date.now();
       } else if (Date.now() - since > HANG_MS) {
         const [target, input] = inputAt(targets, task.seed, index);
-        onFailure({ target: target.name, index, reason: "does not come back", input: show(input) });
+        onFailure({ target: target.name, index, reason: "the decoder hung", input: show(input) });
         finish();
       }
     }, 1000);
@@ -139,7 +139,7 @@ function report(failures: Failure[], failure: Failure): void {
   if (index === undefined) return;
   process.stdout.write(
     `  input: ${input.length > SHOWN_INPUT ? `${input.slice(0, SHOWN_INPUT)}…` : input}\n` +
-      `  again, input in full: npm run fuzz -- --seed ${options.seed} --index ${index}\n`,
+      `  to replay it and print the full input: npm run fuzz -- --seed ${options.seed} --index ${index}\n`,
   );
 }
 
@@ -152,7 +152,7 @@ function printTable(tallies: ReturnType<typeof emptyTallies>): void {
         .map((cell) => cell.padStart(12))
         .join("")}\n`,
     );
-  row(["decoder", "inputs", "accepted", "refused", "slowest ms"]);
+  row(["decoder", "inputs", "accepted", "rejected", "slowest ms"]);
   for (const [name, { inputs, accepted, slowestMs }] of tallies) {
     row([name, `${inputs}`, `${accepted}`, `${inputs - accepted}`, slowestMs.toFixed(1)]);
   }

@@ -2,7 +2,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { mutateBytes } from "./byte-mutation.ts";
 import type { FuzzRandom } from "./random.ts";
 
-/** One field as found in a message; `content` is what follows the tag, without the length of a delimited one. */
+/** A parsed protobuf field. `content` holds the bytes after the tag, excluding any length prefix. */
 interface FoundField {
   readonly tag: number;
   readonly wireType: number;
@@ -29,8 +29,8 @@ const VARINTS = [
 ];
 
 /**
- * Changes that keep a message's shape: fields dropped, doubled, moved, retagged, retyped, lent by another sample, or
- * changed inside with all lengths around them made right again. Now and then the bytes are changed blindly instead.
+ * Applies structure-aware mutations: drops, duplicates, moves, retags or retypes a field, splices one in from another
+ * sample, or mutates a nested field and fixes the enclosing lengths. Occasionally mutates the raw bytes instead.
  */
 export function mutateProtobuf(random: FuzzRandom, sample: Uint8Array, other: Uint8Array): Uint8Array {
   if (random.once(4)) return mutateBytes(random, sample, other);
@@ -78,7 +78,7 @@ function mutateMessage(random: FuzzRandom, bytes: Uint8Array, other: Uint8Array,
       changed.splice(at, 0, ...new Array<FoundField>(1 + random.below(random.once(8) ? 200 : 8)).fill(field));
       break;
     case 8:
-      // The whole message inside itself, under this field's tag.
+      // Nest the whole message inside itself, under this field's tag.
       changed[at] = { tag: field.tag, wireType: DELIMITED, content: bytes };
       break;
     default:
@@ -98,12 +98,15 @@ function interesting(random: FuzzRandom, field: FoundField): FoundField {
   }
 }
 
-/** A message that holds one field `count` times, empty (wire type 2) or zero (0); for tags up to 15. */
+/**
+ * Returns a message that repeats one field `count` times, either empty (wire type 2) or zero (wire type 0). The tag
+ * must be at most 15.
+ */
 export function repeatedField(tag: number, wireType: 0 | 2, count: number): Uint8Array {
   return new Uint8Array(2 * count).map((_, index) => (index % 2 === 0 ? 8 * tag + wireType : 0));
 }
 
-/** The fields of `bytes` if they are a message from first to last. */
+/** Parses `bytes` into fields, or returns undefined if they are not a complete message. */
 function parseFields(bytes: Uint8Array): FoundField[] | undefined {
   const fields: FoundField[] = [];
   let position = 0;
@@ -138,7 +141,7 @@ function parseFields(bytes: Uint8Array): FoundField[] | undefined {
 
 function writeFields(random: FuzzRandom, fields: readonly FoundField[]): Uint8Array {
   const parts: Uint8Array[] = [];
-  // Padding of a tag or length is legal, so a decoder meets it too.
+  // Padded tags and lengths are legal, so decoders must handle them.
   const padding = () => (random.once(64) ? random.below(5) : 0);
   for (const { tag, wireType, content } of fields) {
     parts.push(varint(BigInt(tag) * 8n + BigInt(wireType), padding()));

@@ -1,6 +1,6 @@
 /**
- * The fuzzer's pseudo-random numbers (sfc32): every input follows from the run's seed and its own number, so that one
- * can be made again without those before it. Nothing here is fit for secrets.
+ * The fuzzer's pseudorandom generator (sfc32). It is seeded with the run's seed and the input's index, so any input can
+ * be reproduced independently. It is not cryptographically secure.
  */
 export class FuzzRandom {
   #a: number;
@@ -24,18 +24,18 @@ export class FuzzRandom {
     return sum >>> 0;
   }
 
-  /** 0..limit-1. */
+  /** Returns an integer from 0 to `limit` - 1. */
   below(limit: number): number {
     return Math.floor((this.u32() / 2 ** 32) * limit);
   }
 
-  /** True once in `times`. */
+  /** Returns true with a probability of 1 in `times`. */
   once(times: number): boolean {
     return this.below(times) === 0;
   }
 
   pick<T>(choices: readonly T[]): T {
-    if (choices.length === 0) throw new RangeError("nothing to pick from");
+    if (choices.length === 0) throw new RangeError("cannot pick from an empty list");
     return choices[this.below(choices.length)]!;
   }
 

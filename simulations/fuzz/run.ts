@@ -2,7 +2,7 @@ import { cpuMs } from "./cpu-time.ts";
 import { FuzzRandom } from "./random.ts";
 import { show, type Target } from "./target.ts";
 
-/** Nothing takes this long, unless it is on its way to taking for ever. */
+/** The CPU time limit per input. Exceeding it indicates a runaway decoder. */
 export const INPUT_BUDGET_MS = 2000;
 
 interface Tally {
@@ -13,13 +13,13 @@ interface Tally {
 
 export interface Failure {
   readonly target: string;
-  /** Undefined where it was no input that failed, but a probe. */
+  /** The input's index, or undefined if a probe failed. */
   readonly index: number | undefined;
   readonly reason: string;
   readonly input: string;
 }
 
-/** Counts by target, in the order of the targets. */
+/** The counts for each target, in target order. */
 export type Tallies = Map<string, Tally>;
 
 export function emptyTallies(targets: readonly Target[]): Tallies {
@@ -35,7 +35,7 @@ export function addTallies(sum: Tallies, more: Tallies): void {
   }
 }
 
-/** The target and input of one number of a run. */
+/** Returns the target and input for one index of a run. */
 export function inputAt(
   targets: readonly Target[],
   seed: number,
@@ -50,7 +50,7 @@ export function inputAt(
   return [target, target.draw(random)];
 }
 
-/** The target's own check, at the start of a run. */
+/** Runs the target's one-time check, and returns the failure if there is one. */
 export function runProbe(target: Target): Failure | undefined {
   try {
     target.probe();
@@ -64,7 +64,7 @@ function reasonOf(error: unknown): string {
   return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }
 
-/** Gives one input to its target; a failure if a promise is broken. */
+/** Runs one input through its target, and returns a failure if the decoder violates its contract. */
 export function runOne(
   target: Target,
   index: number,

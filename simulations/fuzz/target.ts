@@ -3,7 +3,7 @@ import { cpuMs } from "./cpu-time.ts";
 import { mutateProtobuf, repeatedField } from "./protobuf-mutation.ts";
 import type { FuzzRandom } from "./random.ts";
 
-/** A broken promise of a decoder. */
+/** A violation of a decoder's contract. */
 export class Finding extends Error {
   constructor(message: string, cause?: unknown) {
     super(message, { cause });
@@ -11,47 +11,47 @@ export class Finding extends Error {
   }
 }
 
-/** A class of errors that a decoder may throw. */
+/** An error class that a decoder may throw. */
 export type ErrorClass = abstract new (...args: never[]) => Error;
 
 /** A decoder under test. */
 export interface Target {
   readonly name: string;
-  /** Share of the inputs, relative to the other targets. Costly decoders get little. */
+  /** The target's relative share of the inputs. Expensive decoders have low weights. */
   readonly weight: number;
-  /** Checks once what random inputs hardly show. @throws Finding */
+  /** Runs a one-time check for problems that random inputs rarely reveal. @throws Finding */
   probe(): void;
-  /** Makes an input. */
+  /** Generates an input. */
   draw(random: FuzzRandom): Uint8Array | string;
-  /** Whether the input was accepted. @throws Finding where the decoder breaks a promise. */
+  /** Returns whether the decoder accepted the input. @throws Finding if the decoder violates its contract. */
   check(input: Uint8Array | string): boolean;
 }
 
-/** What a decoder promises. */
+/** A decoder's contract. */
 export interface Promises<Input, Value> {
   readonly name: string;
   readonly weight: number;
   readonly samples: readonly Input[];
   readonly mutate: (random: FuzzRandom, sample: Input, other: Input) => Input;
-  /** A check of its own that every run begins with. */
+  /** An additional check that runs once at the start of each run. */
   readonly probe?: () => void;
-  /** Everything `decode` may throw. */
+  /** The error classes that `decode` may throw. */
   readonly errors: readonly ErrorClass[];
   readonly decode: (input: Input) => Value;
-  /** The inverse, where there is one. What it gives must decode again, and to the same. */
+  /** The matching encoder, if there is one. Its output must decode to the same value. */
   readonly encode?: (value: Value) => Input;
-  /** Whether each value has one encoding only: then every accepted input is that one. */
+  /** Whether each value has exactly one encoding. If so, every accepted input must be that encoding. */
   readonly canonical?: boolean;
-  /** A further promise about what was accepted: a Finding where it is broken. */
+  /** An additional check on accepted values, which throws a `Finding` on failure. */
   readonly also?: (value: Value, input: Input) => void;
 }
 
-/** A decoder of bytes as a target. */
+/** Creates a target for a binary decoder. */
 export function bytesTarget<Value>(promises: Promises<Uint8Array, Value>): Target {
   return target(promises, (input) => input instanceof Uint8Array);
 }
 
-/** A decoder of protobuf as a target: mutated by field, and probed for quadratic time. */
+/** Creates a target for a protobuf decoder, with field-level mutations and a probe for quadratic time. */
 export function messageTarget<Value>(promises: Omit<Promises<Uint8Array, Value>, "mutate">): Target {
   const probe = () => checkScaling(promises.decode);
   return bytesTarget({ ...promises, mutate: mutateProtobuf, probe });
@@ -60,19 +60,19 @@ export function messageTarget<Value>(promises: Omit<Promises<Uint8Array, Value>,
 const PROBED_TAGS = 12;
 const FEW_FIELDS = 5000;
 const MANY_FIELDS = 4 * FEW_FIELDS;
-/** What takes less for many fields is not looked at again. */
+/** Decoders that handle `MANY_FIELDS` faster than this are not examined further. */
 const QUICK_MS = 100;
-/** 4 if time goes with the input, 16 if with its square. */
+/** The limit on the time ratio, which is 4 for linear time and 16 for quadratic time. */
 const LARGEST_RATIO = 10;
 
-/** Reading a field four times as often must not take much more than four times as long. @throws Finding */
+/** Checks that decoding four times as many fields takes roughly four times as long. @throws Finding */
 export function checkScaling(decode: (bytes: Uint8Array) => unknown): void {
   const timeOf = (bytes: Uint8Array): number => {
     const start = cpuMs();
     try {
       decode(bytes);
     } catch {
-      // Whether it is refused is not the question here.
+      // Only the time matters here, not whether the input is accepted.
     }
     return cpuMs() - start;
   };
@@ -80,7 +80,7 @@ export function checkScaling(decode: (bytes: Uint8Array) => unknown): void {
     for (const wireType of [0, 2] as const) {
       const many = repeatedField(tag, wireType, MANY_FIELDS);
       if (timeOf(many) < QUICK_MS) continue;
-      // Memory may be collected meanwhile: the best of three of each.
+      // Take the best of three runs, because garbage collection may interfere.
       const best = (bytes: Uint8Array) => Math.min(timeOf(bytes), timeOf(bytes), timeOf(bytes));
       const manyMs = best(many);
       const ratio = manyMs / best(repeatedField(tag, wireType, FEW_FIELDS));
@@ -93,7 +93,7 @@ export function checkScaling(decode: (bytes: Uint8Array) => unknown): void {
   }
 }
 
-/** A parser of texts as a target. */
+/** Creates a target for a text parser. */
 export function textTarget<Value>(promises: Promises<string, Value>): Target {
   return target(promises, (input) => typeof input === "string");
 }
@@ -108,7 +108,7 @@ function target<Input extends Uint8Array | string, Value>(
     try {
       promises.decode(sample);
     } catch (cause) {
-      throw new TypeError(`a sample of ${name} is refused: ${describe(cause)}; ${show(sample)}`, { cause });
+      throw new TypeError(`a sample of ${name} was rejected: ${describe(cause)}; ${show(sample)}`, { cause });
     }
   }
   return {
@@ -117,7 +117,7 @@ function target<Input extends Uint8Array | string, Value>(
     probe: () => promises.probe?.(),
     draw: (random) => mutate(random, random.pick(samples), random.pick(samples)),
     check(input) {
-      if (!isInput(input)) throw new TypeError(`${name} takes other input`);
+      if (!isInput(input)) throw new TypeError(`wrong input type for ${name}`);
       let value: Value;
       try {
         value = promises.decode(input);
@@ -144,11 +144,11 @@ function checkEncoding<Input extends Uint8Array | string, Value>(
     encoded = encode(value);
     again = encode(decode(encoded));
   } catch (error) {
-    throw new Finding(`cannot encode what it accepted, or not read that back: ${describe(error)}`, error);
+    throw new Finding(`cannot encode an accepted value or decode the result: ${describe(error)}`, error);
   }
-  if (!same(encoded, again)) throw new Finding(`reads back another value than it encoded: ${show(encoded)}`);
+  if (!same(encoded, again)) throw new Finding(`the value changed in a round trip: ${show(encoded)}`);
   if (canonical === true && !same(encoded, input)) {
-    throw new Finding(`accepted another encoding than its own: ${show(encoded)}`);
+    throw new Finding(`accepted a non-canonical encoding; the canonical one is ${show(encoded)}`);
   }
 }
 
@@ -157,7 +157,7 @@ function same(a: Uint8Array | string, b: Uint8Array | string): boolean {
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
-/** An input in print: text as a JSON string, bytes in hex. */
+/** Formats an input for printing: text as a JSON string, and bytes as hex. */
 export function show(input: Uint8Array | string): string {
   return typeof input === "string" ? JSON.stringify(input) : bytesToHex(input);
 }
@@ -166,12 +166,12 @@ function describe(error: unknown): string {
   return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }
 
-/** Lets `run` refuse with these errors, and with no others. @throws Finding */
+/** Calls `run` and allows it to throw only the given error classes. @throws Finding for any other error. */
 export function refusesOnlyWith(errors: readonly ErrorClass[], run: () => unknown): void {
   try {
     run();
   } catch (error) {
     if (errors.some((allowed) => error instanceof allowed)) return;
-    throw new Finding(`accepted it, then threw ${describe(error)}`, error);
+    throw new Finding(`accepted the input, then threw ${describe(error)}`, error);
   }
 }

@@ -38,7 +38,7 @@ const PIECES = [
   "O",
 ];
 
-/** Between 1 and 4 changes of characters; `other` lends pieces. */
+/** Applies one to four character mutations, which may splice in text from `other`. */
 export function mutateText(random: FuzzRandom, sample: string, other: string): string {
   let text = sample;
   for (let count = 1 + random.below(4) * random.below(2); count > 0; count--) {
@@ -96,7 +96,7 @@ const VALUES: readonly Json[] = [
   { __proto__: null },
 ];
 
-/** A change inside a JSON document that leaves it one; texts that are none are changed blindly. */
+/** Mutates a JSON document, usually keeping it valid JSON. Input that is not JSON is mutated as plain text. */
 export function mutateJson(random: FuzzRandom, sample: string, other: string): string {
   if (random.once(4)) return mutateText(random, sample, other);
   let document: Json;
@@ -114,7 +114,7 @@ export function mutateJson(random: FuzzRandom, sample: string, other: string): s
 const MARK = "\u0000mark";
 const NESTED_BYTES = 200_000;
 
-/** Puts a part of the document into itself, over and over: what recurses without a limit runs out of stack. */
+/** Nests part of the document inside itself many times, so that unbounded recursion overflows the stack. */
 function nestInItself(random: FuzzRandom, document: Json): string {
   const outer = randomPath(random, document);
   const part = valueAt(document, outer);
@@ -127,7 +127,7 @@ function nestInItself(random: FuzzRandom, document: Json): string {
   return start + nested + end;
 }
 
-/** Names and positions from the root to some value. */
+/** Returns the keys and indices on the path from the root to a random value. */
 function randomPath(random: FuzzRandom, value: Json): string[] {
   const path: string[] = [];
   let current = value;
@@ -145,7 +145,7 @@ function valueAt(value: Json, path: readonly string[]): Json {
   return path.reduce<Json>((current, name) => Reflect.get(Object(current), name) as Json, value);
 }
 
-/** The text of a value before and after the place that a path leads to. */
+/** Returns the JSON text before and after the value at `path`. */
 function around(value: Json, path: readonly string[]): readonly [string, string] {
   const [before = "", after = ""] = JSON.stringify(replacedAt(value, path)).split(JSON.stringify(MARK));
   return [before, after];

@@ -1,6 +1,6 @@
 /**
- * Runs a share of a fuzzing run. The number of the input under way lies in shared memory, so that the main thread can
- * name it when a decoder never comes back.
+ * Runs one worker's share of a fuzzing run. The current input's index is kept in shared memory, so that the main thread
+ * can report it if a decoder hangs.
  */
 import { parentPort, workerData } from "node:worker_threads";
 import { allTargets } from "./all-targets.ts";
@@ -11,9 +11,9 @@ export interface WorkerTask {
   readonly firstIndex: number;
   readonly step: number;
   readonly runs: number;
-  /** Of `Date.now()`. */
+  /** The time to stop, as a `Date.now()` timestamp. */
   readonly deadline: number;
-  /** Index of the input under way. */
+  /** The index of the current input. */
   readonly progress: Int32Array;
 }
 

@@ -33,7 +33,7 @@ const TIP_AGE_MS = 20;
 type Tip = ReturnType<Overheard["tip"]>;
 type Heard = { readonly channelId: Uint8Array; readonly data: Uint8Array };
 
-/** Trusts the enclave of a local network. */
+/** Returns a verifier that trusts the local network's enclave. */
 async function networkVerifier(plan: NetworkPlan): Promise<EvidenceVerifier> {
   const { sha256 } = await consensusEnclaveBundle();
   return evidenceVerifier({
@@ -44,13 +44,13 @@ async function networkVerifier(plan: NetworkPlan): Promise<EvidenceVerifier> {
   });
 }
 
-/** Pays on and on over one session, and notes what attackers may overhear. */
+/** A wallet that pays continuously over one session and records the traffic that attackers could observe. */
 export class HonestWallet implements Overheard {
   readonly messages: Heard[] = [];
   readonly txs: Uint8Array[] = [];
   readonly failures: string[] = [];
   readonly confirmMs: number[] = [];
-  /** Handshakes: one is all it ever needs. */
+  /** The number of handshakes. One should be enough for the whole run. */
   handshakes = 0;
   readonly verify: EvidenceVerifier;
   readonly #access: NetworkAccess;
@@ -103,7 +103,7 @@ export class HonestWallet implements Overheard {
     return new HonestWallet(plan, await NetworkAccess.open(plan), await networkVerifier(plan));
   }
 
-  /** The last block, read at most every `TIP_AGE_MS`. */
+  /** Returns the latest block, cached for `TIP_AGE_MS`. */
   readonly tip = (): Tip => {
     if (performance.now() - this.#tipAt > TIP_AGE_MS) {
       const { store } = this.#access;
@@ -114,7 +114,7 @@ export class HonestWallet implements Overheard {
     return this.#tip;
   };
 
-  /** Makes one payment and waits until it is in a block. */
+  /** Sends one payment and waits until it is in a block. */
   async payOnce(): Promise<void> {
     const started = performance.now();
     const prepared = await this.#wallet.prepare({ to: devnetAccount(2).defaultSubaddress, amount: 5n });
@@ -149,7 +149,7 @@ export class HonestWallet implements Overheard {
   }
 }
 
-/** A session of the attacker's own, on which messages come forged and out of order; returns what went wrong. */
+/** Opens a separate session and sends forged and out-of-order messages on it. Returns the outcomes and any failure. */
 export async function disorderlySession(
   random: FuzzRandom,
   pipeline: Pipeline,
@@ -164,7 +164,7 @@ export async function disorderlySession(
     body: framed(bytesField(1, client.authRequest())),
   });
   const outcomes = [auth.outcome];
-  if (auth.outcome !== "grpc:0") return { outcomes, failure: `a handshake was answered ${auth.outcome}` };
+  if (auth.outcome !== "grpc:0") return { outcomes, failure: `a handshake failed with ${auth.outcome}` };
   client.processAuthResponse(fieldOne(auth.body.subarray(5)));
   const propose = async (data: Uint8Array): Promise<string> => {
     const { outcome } = await pipeline.send({
@@ -180,7 +180,7 @@ export async function disorderlySession(
   const [first, second, third] = [junk(), junk(), junk()];
   const flipped = third.slice();
   flipped[random.below(flipped.length)]! ^= 1 << random.below(8);
-  // In turn: ahead of its turn, in turn, replayed, in turn, forged, and the one that was forged.
+  // The sequence is: too early, in order, replayed, in order, forged, and the original of the forged message.
   const wanted: readonly (readonly [Uint8Array, string])[] = [
     [second, "grpc:7"],
     [first, "grpc:13"],
@@ -192,12 +192,18 @@ export async function disorderlySession(
   for (const [data, due] of wanted) {
     const outcome = await propose(data);
     if (outcome !== due)
-      return { outcomes, failure: `a session went out of step: ${outcomes.join(", ")}, wanted ${due}` };
+      return {
+        outcomes,
+        failure: `a session lost synchronization: got ${outcomes.join(", ")}; expected the last to be ${due}`,
+      };
   }
   const tx = txs.length > 0 ? random.pick(txs) : none;
   const outcome = await propose(client.encrypt(none, mutateProtobuf(random, tx, tx)).data);
   const isAnswer = outcome === "grpc:0" || outcome === "grpc:13" || outcome === "grpc:14";
-  return { outcomes, failure: isAnswer ? undefined : `a mutated transaction was answered ${outcome}` };
+  return {
+    outcomes,
+    failure: isAnswer ? undefined : `unexpected outcome for a mutated transaction: ${outcome}`,
+  };
 }
 
 function bytesFields(channelId: Uint8Array, data: Uint8Array): Uint8Array {
@@ -208,7 +214,7 @@ function bytesFields(channelId: Uint8Array, data: Uint8Array): Uint8Array {
   return message;
 }
 
-/** The content of field 1, the only one of the message. */
+/** Returns the content of field 1, which must be the message's only field. */
 function fieldOne(message: Uint8Array): Uint8Array {
   let at = 1;
   while ((message[at++] ?? 0) >= 0x80);

@@ -1,4 +1,5 @@
-// The node under attack, in a process of its own that can be measured: DATA_DIR CLIENT_PORT PEER_PORT ADMIN_PORT [SECRET]
+// The node under test, in its own process so that it can be measured: DATA_DIR CLIENT_PORT PEER_PORT ADMIN_PORT
+// [SECRET]
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { readNetworkPlan, runNode } from "@mobilecoin-ts/devnet";
 import { tokenAuthenticator } from "@mobilecoin-ts/service";

@@ -1,26 +1,26 @@
 import { type ClientHttp2Session, connect, constants } from "node:http2";
 
-/** One request as it goes out: nothing in it need be well-formed. */
+/** A raw HTTP/2 request. No part of it has to be well-formed. */
 export interface RawRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
-  /** With the gRPC frame around it, if it has one. */
+  /** The body, including the gRPC frame header if there is one. */
   readonly body: Uint8Array;
-  /** Reset the stream with this code after this many milliseconds instead of ending it. */
+  /** If set, the stream is canceled after this many milliseconds instead of ending normally. */
   readonly resetAfterMs?: number;
 }
 
 export interface RawAnswer {
-  /** `grpc:<code>`, `http:<status>`, or what became of the connection. */
+  /** `grpc:<code>`, `http:<status>`, or a description of the connection failure. */
   readonly outcome: string;
   readonly body: Uint8Array;
 }
 
 const ANSWER_TIMEOUT_MS = 60_000;
-/** A connection that has served so many is left and another made, as sessions of a real flood are. */
+/** The number of requests after which a connection is replaced, as it would be in a real flood. */
 const REQUESTS_PER_CONNECTION = 20_000;
 
-/** Requests side by side on one HTTP/2 connection, made anew whenever the server has had enough of it. */
+/** Sends concurrent requests over one HTTP/2 connection, and reconnects whenever the server closes it. */
 export class Pipeline {
   readonly #port: number;
   #session: ClientHttp2Session | undefined;
@@ -72,7 +72,7 @@ export class Pipeline {
         else finish(`reset:${stream.rstCode}`);
       };
       stream.on("close", conclude);
-      // An answer may be whole before the request is, and Node.js keeps such a stream open.
+      // The response can finish before the request does, and Node.js keeps such a stream open.
       stream.on("end", () => {
         if (status !== 0) setImmediate(conclude);
       });
@@ -111,7 +111,7 @@ export class Pipeline {
   }
 }
 
-/** A message in its gRPC frame. */
+/** Wraps a message in a gRPC frame. */
 export function framed(message: Uint8Array, flags = 0, length = message.length): Uint8Array {
   const frame = new Uint8Array(5 + message.length);
   frame[0] = flags;

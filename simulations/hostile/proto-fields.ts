@@ -1,11 +1,11 @@
 import { concat } from "@mobilecoin-ts/crypto";
 
-/** A protobuf field of wire type 0. */
+/** Encodes a varint protobuf field (wire type 0). */
 export function varintField(tag: number, value: bigint): Uint8Array {
   return concat(varint(BigInt(tag) * 8n), varint(value));
 }
 
-/** A protobuf field of wire type 2. */
+/** Encodes a length-delimited protobuf field (wire type 2). */
 export function bytesField(tag: number, content: Uint8Array): Uint8Array {
   return concat(varint(BigInt(tag) * 8n + 2n), varint(BigInt(content.length)), content);
 }

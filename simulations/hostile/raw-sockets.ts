@@ -3,10 +3,12 @@ import { concat } from "@mobilecoin-ts/crypto";
 import type { FuzzRandom } from "../fuzz/random.ts";
 
 const PREFACE = new TextEncoder().encode("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
-/** Half-open and slow connections are left alone for so long, milliseconds. */
+/** How long half-open and slow connections stay open, in milliseconds. */
 const LINGER_MS = 300;
 
-/** Bytes on a connection of their own: garbage, broken HTTP/1.1 and HTTP/2, slow ones, and ones that say nothing. */
+/**
+ * Opens a new connection and sends garbage, malformed HTTP/1.1 or HTTP/2, slow data or nothing. Returns the outcome.
+ */
 export function rawConnection(random: FuzzRandom, port: number): Promise<string> {
   const text = (value: string): Uint8Array => new TextEncoder().encode(value);
   switch (random.below(10)) {
@@ -41,12 +43,12 @@ export function rawConnection(random: FuzzRandom, port: number): Promise<string>
     case 6:
       return speak(port, [], LINGER_MS);
     case 7:
-      // More trailers than are taken, and an answer to a ping that nobody sent, which ends the session.
+      // Send too many trailers, then an unsolicited ping acknowledgement, which ends the session.
       return speak(port, [PREFACE, SETTINGS, request(1), frame(HEADERS, 5, 1, fields(200)), PONG]);
     case 8:
       return speak(port, [PREFACE, SETTINGS, ...rapidResets(100 + random.below(900))]);
     default:
-      // A TLS hello where none is expected.
+      // Send a TLS ClientHello to a plaintext port.
       return speak(port, [Uint8Array.of(0x16, 3, 1, 2, 0, 1), random.bytes(512)]);
   }
 }
@@ -55,7 +57,7 @@ const HEADERS = 1;
 const SETTINGS = frame(4, 0, 0, new Uint8Array(0));
 const PONG = frame(6, 1, 0, new Uint8Array(8));
 
-/** Calls that are given up as soon as they are made. */
+/** Returns the frames of calls that are canceled immediately after they start. */
 function rapidResets(count: number): Uint8Array[] {
   return Array.from({ length: count }, (_, i) => {
     const stream = 2 * i + 1;
@@ -64,7 +66,7 @@ function rapidResets(count: number): Uint8Array[] {
   });
 }
 
-/** The headers of a health check. */
+/** Returns the HEADERS frame of a health check. */
 function request(stream: number): Uint8Array {
   const headers = [
     [":method", "POST"],
@@ -79,7 +81,7 @@ function request(stream: number): Uint8Array {
 const fields = (count: number): Uint8Array =>
   concat(...Array.from({ length: count }, (_, i) => field(`name-${i}`, `value-${i}`)));
 
-/** A literal field that is not indexed (RFC 7541 section 6.2.2). */
+/** Encodes a literal header field without indexing (RFC 7541 section 6.2.2). */
 function field(name: string, value: string): Uint8Array {
   const text = (characters: string) => [characters.length, ...new TextEncoder().encode(characters)];
   return Uint8Array.from([0, ...text(name), ...text(value)]);
@@ -94,7 +96,7 @@ function frame(type: number, flags: number, stream: number, payload: Uint8Array)
   return concat(head, payload);
 }
 
-/** A frame with a true or false length, of any type, for any stream. */
+/** Returns a frame with a random type and stream, whose declared length may be wrong. */
 function h2Frame(random: FuzzRandom): Uint8Array {
   const payload = random.bytes(random.below(100));
   const length = random.once(8) ? random.below(2 ** 24) : payload.length;

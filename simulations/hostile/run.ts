@@ -14,18 +14,20 @@ import { TargetNode } from "./target-node.ts";
 import { describeFootprint, type Footprint, growthOf, leakedHandles } from "./target-process.ts";
 
 const TOKEN_SECRET = "42".repeat(32);
-/** Requests under way at once, over the connections to all ports. */
+/** The number of concurrent requests across all ports. */
 const IN_FLIGHT = 192;
 const CONNECTIONS_PER_PORT = 2;
-/** One request of so many is a connection of its own, or a session of its own. */
+/** On average, one request in this many uses a raw connection or a separate attested session, respectively. */
 const RAW_CONNECTION_EVERY = 150;
 const SESSION_EVERY = 1500;
 const MAX_RAW_CONNECTIONS = 100;
 const FLOOD_CONNECTIONS = 300;
-/** How much a node may hold at the end more than after the first tenth. */
+/** The memory growth that is allowed after the first tenth of the requests. */
 const MAX_HEAP_GROWTH_MIB = 64;
 const MAX_MEMORY_GROWTH_MIB = 96;
-/** What a node's process takes when its code is compiled and its heaps have their working size: no growth up to here. */
+/**
+ * A node's normal memory usage after JIT compilation and heap growth. Usage up to this level does not count as growth.
+ */
 const WORKING_MEMORY_MIB = 384;
 export const DEFAULT_PATIENCE_MS = 10_000;
 const HEALTH_EVERY_MS = 250;
@@ -33,9 +35,9 @@ const HEALTH_EVERY_MS = 250;
 export interface HostileOptions {
   readonly requests: number;
   readonly seed: number;
-  /** Number of the first request; each follows from the seed and its number. */
+  /** The index of the first request. Each request is derived from the seed and its index. */
   readonly from?: number;
-  /** How long a health check may take, milliseconds; 10 s by default. */
+  /** The time limit for a health check, in milliseconds. Defaults to 10 seconds. */
   readonly patienceMs?: number;
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
@@ -45,7 +47,7 @@ export interface HostileReport {
   readonly seed: number;
   readonly requests: number;
   readonly seconds: number;
-  /** How often each answer was given, by kind of request. */
+  /** The number of each outcome, by kind of request. */
   readonly answers: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly failures: readonly string[];
   readonly payments: {
@@ -55,11 +57,11 @@ export interface HostileReport {
     readonly slowestMs: number;
   };
   readonly health: { readonly checks: number; readonly medianMs: number; readonly slowestMs: number };
-  /** Before the attack, after its first tenth and at the end. */
+  /** The footprints before the first request, after the first tenth and at the end. */
   readonly footprints: Readonly<Record<"node" | "secured", readonly Footprint[]>>;
 }
 
-/** Attacks two nodes, one of them with a token secret, and looks for what must not be. */
+/** Starts two nodes, one of them with a token secret, sends them hostile requests, and reports any failures. */
 export async function hostileRequests(options: HostileOptions): Promise<HostileReport> {
   const folder = mkdtempSync(join(tmpdir(), "hostile-"));
   const [open, secured] = [join(folder, "open"), join(folder, "secured")];
@@ -189,7 +191,7 @@ class Attack {
     }
     if (random.once(SESSION_EVERY)) {
       const responderId = clientResponderId(this.#node.plan.nodes[0]!);
-      // A connection of its own: others lose theirs when what is sent on them is bad enough.
+      // Use a dedicated connection, because the server may close a shared one in response to another request.
       const pipeline = new Pipeline(this.#node.ports.client);
       const { outcomes, failure } = await disorderlySession(random, pipeline, wallet, responderId);
       pipeline.close();
@@ -202,21 +204,21 @@ class Attack {
     try {
       shot = kind.make(random, wallet);
     } catch (error) {
-      return this.#tally.fail(`request ${index}, ${kind.name}: could not be made: ${String(error)}`);
+      return this.#tally.fail(`request ${index}, ${kind.name}: could not be built: ${String(error)}`);
     }
     const answer = await random.pick(this.#pipelines[shot.port]).send(shot.request);
     this.#tally.count(kind.name, answer.outcome);
-    // A connection that ended takes the requests on it along; that it ended is no answer to any of them.
+    // A closed connection resets every request on it, so a reset says nothing about this particular request.
     const failure =
       answer.outcome === "timeout"
-        ? "no answer"
+        ? "no response"
         : answer.outcome.startsWith("reset:")
           ? undefined
           : shot.judge?.(answer);
     if (failure !== undefined) this.#tally.fail(`request ${index}, ${kind.name}: ${failure}`);
   }
 
-  /** Connections at once that say nothing, on every port. */
+  /** Opens many idle connections to every port at once. */
   async #flood(): Promise<void> {
     const sockets: Socket[] = [];
     for (const port of [...Object.values(this.#node.ports), this.#secured.ports.client]) {
@@ -246,7 +248,7 @@ class Attack {
       const { outcome, body } = await pipeline.send(request);
       const elapsed = performance.now() - started;
       this.#healthMs.push(elapsed);
-      if (outcome !== "grpc:0" || body[6] !== 1) this.#tally.fail(`the health check was answered ${outcome}`);
+      if (outcome !== "grpc:0" || body[6] !== 1) this.#tally.fail(`the health check failed with ${outcome}`);
       else if (elapsed > patienceMs) this.#tally.fail(`the health check took ${Math.round(elapsed)} ms`);
       await new Promise((resolve) => setTimeout(resolve, HEALTH_EVERY_MS));
     }
@@ -259,7 +261,7 @@ class Attack {
   ): void {
     for (const failure of wallet.failures) this.#tally.fail(failure);
     if (wallet.handshakes !== 1)
-      this.#tally.fail(`the honest session had to be made ${wallet.handshakes} times`);
+      this.#tally.fail(`expected the honest wallet to need 1 handshake, got ${wallet.handshakes}`);
     for (const [name, target] of [
       ["node", this.#node],
       ["secured", this.#secured],

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import type { Footprint } from "./target-process.ts";
 
 function footprint(): Footprint {
-  // What V8 does when memory is about to run out: otherwise it keeps pages that are free for later use.
+  // Run V8's last-resort collection. An ordinary collection keeps free pages for reuse.
   globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" });
   const status = readFileSync("/proc/self/status", "utf8");
   return {
     heapMiB: process.memoryUsage().heapUsed / 2 ** 20,
-    // Without the ledger's file, which is mapped into memory.
+    // This excludes the memory-mapped ledger file.
     anonymousMiB: Number(/RssAnon:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024,
     peakMiB: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024,
     openFiles: readdirSync("/proc/self/fd").length,

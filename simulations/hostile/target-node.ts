@@ -4,9 +4,9 @@ import { bytesToHex, ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { Devnet, type NetworkPlan, readNetworkPlan } from "@mobilecoin-ts/devnet";
 import { freePorts, TargetProcess } from "./target-process.ts";
 
-/** Responder id of a peer that the node is configured with; nobody listens there, and attackers speak in its name. */
+/** The responder id of a configured peer that is not running. Hostile requests impersonate it. */
 export const ABSENT_PEER = "localhost:1";
-/** Signs the messages of that peer: a node that has gone bad. */
+/** The absent peer's signing key, used to simulate a malicious node. */
 export const ABSENT_PEER_SEED: Uint8Array = new Uint8Array(32).fill(7);
 
 export interface TargetPorts {
@@ -26,15 +26,17 @@ export class TargetNode extends TargetProcess {
     this.ports = ports;
   }
 
-  /** Makes the keys, accounts and origin block that a node begins with. */
+  /** Creates a node's initial keys, accounts and origin block. */
   static async prepare(dataDir: string): Promise<void> {
     const devnet = await Devnet.start(dataDir, { topology: "single" });
     await devnet.close();
   }
 
   /**
-   * @param dataDir that was prepared, or a copy of one
-   * @param secret of the authenticator, in hex; without it everybody may call.
+   * Starts a node and waits until it is listening.
+   *
+   * @param dataDir A directory created by `prepare`, or a copy of one.
+   * @param secret The authenticator's secret, in hex. Without it, the node requires no credentials.
    */
   static async start(dataDir: string, secret?: string): Promise<TargetNode> {
     const plan = readNetworkPlan(dataDir);
@@ -47,7 +49,7 @@ export class TargetNode extends TargetProcess {
         `tx_source_urls = ["file://${node.folder}/archive/"]\n` +
         "known_peers = []\n[quorum_set]\nthreshold = 0\nmembers = []\n",
     );
-    // Sealed under the responder id that the ports make; a new one is made.
+    // The key is sealed under a responder id that depends on the ports. Delete it so that the node generates a new one.
     rmSync(join(node.folder, "sealed-block-signing-key"), { force: true });
     const [client = 0, peer = 0, admin = 0] = await freePorts(3);
     const args = [dataDir, client, peer, admin, ...(secret === undefined ? [] : [secret])].map(String);

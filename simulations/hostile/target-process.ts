@@ -37,7 +37,7 @@ export class TargetProcess {
     this.#child = child;
     this.#exit = new Promise((resolve) => {
       child.once("exit", (code, signal) => {
-        this.#ended = `its process ended (${signal ?? code})`;
+        this.#ended = `the process exited (${signal ?? code})`;
         resolve();
       });
     });

@@ -1,9 +1,11 @@
-/** Appends blocks to the ledger in a folder until it is killed, reporting each on standard output. */
+/**
+ * Appends blocks to the ledger in a directory until the process is killed, and reports each block on standard output.
+ */
 import { flushCompileCache } from "node:module";
 import { numberedBlock } from "@mobilecoin-ts/ledger/testing";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 
-// The sources as compiled, which a process leaves for the next at its end: this one has none.
+// Node.js normally writes the compile cache on exit, but this process never exits normally.
 flushCompileCache();
 const store = LedgerStore.open(process.argv[2]!, { create: true });
 let previous = store.blockCount() === 0n ? undefined : store.latestBlock();

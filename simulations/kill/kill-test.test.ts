@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { killTest } from "./kill-test.ts";
 
-/** `npm run kill-test` does as many as it is told. */
+/** The number of kills. Use `npm run kill-test` for longer runs. */
 const KILLS = 12;
 
 test(`a ledger survives ${KILLS} kills of the process that appends to it`, async () => {

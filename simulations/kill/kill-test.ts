@@ -5,16 +5,16 @@ import { blocksOf, LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store
 
 const appender = fileURLToPath(new URL("append-blocks.ts", import.meta.url));
 
-/** Longest time between what a process has to say first and its end, in milliseconds. */
+/** The maximum delay between the awaited output and the kill, in milliseconds. */
 const MAX_RUN_MILLISECONDS = 60;
 
-/** Blocks at the end of the chain that are verified after every kill; the whole chain is verified at the end. */
+/** The number of recent blocks to verify after each kill. The whole chain is verified at the end. */
 const RECENT_BLOCKS = 32n;
 
 export interface KillTestOptions {
   readonly folder: string;
   readonly kills: number;
-  /** Chooses the moments of the kills. */
+  /** The source of randomness for the timing of the kills. */
   readonly random: () => number;
   readonly onKill?: (done: number, blockCount: bigint) => void;
 }
@@ -22,11 +22,14 @@ export interface KillTestOptions {
 export interface KillTestResult {
   readonly kills: number;
   readonly blockCount: bigint;
-  /** Kills after which the ledger held a block that had not been reported yet. */
+  /** The number of kills after which the ledger held a block that had not been reported yet. */
   readonly blocksAhead: number;
 }
 
-/** Starts the appender and kills it some time after it has said a word; gives the last block it reported. */
+/**
+ * Starts the appender and kills it `delay` milliseconds after it prints `word`. Returns the index of the last block it
+ * reported.
+ */
 async function runAndKill(folder: string, word: string, delay: number): Promise<bigint> {
   const child = spawn(process.execPath, [appender, folder], { stdio: ["ignore", "pipe", "inherit"] });
   let reported = "";
@@ -41,7 +44,7 @@ async function runAndKill(folder: string, word: string, delay: number): Promise<
   });
   await exited;
   if (child.signalCode !== "SIGKILL")
-    throw new Error(`the appender ended by itself (exit ${child.exitCode})`);
+    throw new Error(`the appender exited unexpectedly (exit code ${child.exitCode})`);
   const lines = reported.split("\n").slice(0, -1);
   const last = lines.findLast((line) => line.startsWith("appended "));
   if (last !== undefined) return BigInt(last.slice("appended ".length));
@@ -49,16 +52,17 @@ async function runAndKill(folder: string, word: string, delay: number): Promise<
 }
 
 /**
- * Kills a process that appends blocks, again and again. After every kill the ledger must open, hold all blocks reported
- * and at most one more, and be valid.
+ * Repeatedly kills a process that appends blocks. After each kill, the ledger must open, be valid, and contain every
+ * reported block and at most one more.
  *
- * @throws Error saying after which kill what was wrong.
+ * @throws Error if a check fails. The message identifies the kill and the problem.
  */
 export async function killTest({ folder, kills, random, onKill }: KillTestOptions): Promise<KillTestResult> {
   let blocksAhead = 0;
   let blockCount = 0n;
   for (let kill = 1; kill <= kills; kill++) {
-    // Every other process may die before its first block; the rest have one, however slow the machine is.
+    // Half of the processes may die before their first block. The others always append one, however slow the machine
+    // is.
     const word = kill % 2 === 0 ? "ready" : "appended";
     const lastReported = await runAndKill(folder, word, random() * MAX_RUN_MILLISECONDS);
     await using store = LedgerStore.open(folder, { create: lastReported < 0n });
@@ -70,7 +74,8 @@ export async function killTest({ folder, kills, random, onKill }: KillTestOption
       );
     }
     if (ahead === 1n) blocksAhead += 1;
-    if (store.txOutCount() !== blockCount) throw new Error(`after kill ${kill}: the counts disagree`);
+    if (store.txOutCount() !== blockCount)
+      throw new Error(`after kill ${kill}: the output count does not match the block count`);
     const from = blockCount > RECENT_BLOCKS ? blockCount - RECENT_BLOCKS : 0n;
     await verifyChain(blocksOf(store, from));
     onKill?.(kill, blockCount);

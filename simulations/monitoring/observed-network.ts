@@ -7,7 +7,7 @@ import { freePorts } from "../../packages/devnet/src/ports.ts";
 
 const portOf = (url: string): number => Number(new URL(url).port);
 
-/** A local network with all servers that have metrics. */
+/** A local network that runs every server that exports metrics. */
 export class ObservedNetwork implements AsyncDisposable {
   readonly jobs: readonly ScrapeJob[];
   readonly #devnet: Devnet;
@@ -19,7 +19,7 @@ export class ObservedNetwork implements AsyncDisposable {
     this.#parts = parts;
   }
 
-  /** @param folder holds all that there is of it */
+  /** Starts the network and stores all of its data in the given directory. */
   static async start(folder: string): Promise<ObservedNetwork> {
     await using parts = new AsyncDisposableStack();
     const network = join(folder, "network");
@@ -53,7 +53,10 @@ export class ObservedNetwork implements AsyncDisposable {
     return new ObservedNetwork(devnet, jobs, parts.move());
   }
 
-  /** Has all servers do something: a payment by the wallet service, and a look at the explorer. */
+  /**
+   * Generates activity on every server: a wallet service payment, a new block, an explorer request and a Fog report
+   * request.
+   */
   async work(): Promise<void> {
     const { app, fogReport, walletService } = this.#devnet.plan.services!;
     const call = async (method: string, params: object) => {

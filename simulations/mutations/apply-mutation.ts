@@ -33,7 +33,7 @@ export function mutatedSources({ name, edits }: Mutation): Map<string, string> {
   return sources;
 }
 
-/** Makes this thread load mutated sources from now on. Throws as `mutatedSources`. */
+/** Makes this thread load mutated sources from now on. Throws the same errors as `mutatedSources`. */
 export function applyMutation(mutation: Mutation): void {
   const sources = mutatedSources(mutation);
   registerHooks({

@@ -1,25 +1,26 @@
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 
-/** What the threads get. */
+/** The input of each validation thread. */
 export interface ValidationWork {
   /** Encoded transactions. */
   readonly payments: readonly Uint8Array[];
-  /** The ledger's proof for the highest index that their proofs name, encoded. */
+  /** The encoded membership proof for the highest index that the transactions' proofs refer to. */
   readonly rootProof: Uint8Array;
   readonly version: number;
   readonly threads: number;
-  /** Counts the threads that have come to each step. */
+  /** The number of threads that have reached each step. */
   readonly progress: SharedArrayBuffer;
 }
 
 const STEPS = 2;
 
 /**
- * Processor time, in milliseconds, to decode and validate one payment by itself, as each node has to at least.
+ * Returns the CPU time in milliseconds to decode and validate a single payment, which is the minimum work for each
+ * node.
  *
- * Measured on all processors at once: nodes under load keep them all busy, and two that share a core both take longer
- * for the same work than one alone.
+ * Measures on all cores concurrently, because loaded nodes use every core and two hardware threads that share a core
+ * slow each other down.
  */
 export async function bareValidation(
   work: Pick<ValidationWork, "payments" | "rootProof" | "version">,

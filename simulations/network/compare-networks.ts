@@ -4,9 +4,9 @@ import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
 import { OUR_RUN, runApart } from "./run-apart.ts";
 
-/** Medians over the runs; see `RunFigures`. */
+/** The medians over all runs. See `RunFigures`. */
 interface UsualFigures {
-  /** Until a lone payment is in a ledger. */
+  /** The time until a single payment is in a ledger. */
   readonly loneMs: number;
   readonly perSecond: number | undefined;
   readonly memory: number | undefined;
@@ -17,7 +17,7 @@ export interface ComparedNetworks {
   readonly nodes: number;
   readonly ours: UsualFigures;
   readonly theirs: UsualFigures;
-  /** Ours by theirs. */
+  /** This commit's results divided by the other commit's. */
   readonly ratios: {
     readonly lone: number;
     readonly perSecond: number | undefined;
@@ -26,18 +26,18 @@ export interface ComparedNetworks {
 }
 
 export interface CompareOptions {
-  /** Nodes of each network. */
+  /** The node count of each network. */
   readonly sizes: readonly number[];
-  /** How often each is measured: a machine that is shared with others is now faster, now slower. */
+  /** The number of runs per network. Repeating helps because the speed of a shared machine drifts. */
   readonly runs: number;
   /** The commit to compare with. */
   readonly revision: string;
-  /** Only lone payments, which takes a minute less. */
+  /** Whether to measure only single payments, which saves a minute. */
   readonly loneOnly: boolean;
   readonly log: (line: string) => void;
 }
 
-/** Measures networks of another commit and of this, in turns, by the same payments. */
+/** Measures networks built from another commit and from this one, alternating between them with the same payments. */
 export async function compareNetworks(options: CompareOptions): Promise<ComparedNetworks[]> {
   const { sizes, runs, revision, loneOnly, log } = options;
   const other = otherCommit(revision);

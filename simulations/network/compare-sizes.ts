@@ -3,7 +3,7 @@ import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
 import { OUR_RUN, runApart } from "./run-apart.ts";
 
-/** A figure of several runs. */
+/** One measurement across several runs. */
 interface OfRuns {
   readonly median: number;
   readonly runs: readonly number[];
@@ -11,22 +11,22 @@ interface OfRuns {
 
 export interface ComparedSize {
   readonly nodes: number;
-  /** Until a lone payment is in a ledger. */
+  /** The time until a single payment is in a ledger. */
   readonly loneMs: OfRuns;
-  /** The same by that of the size before it in the same run; undefined for the first size. */
+  /** The latency relative to the previous size in the same run, or undefined for the first size. */
   readonly growth: OfRuns | undefined;
 }
 
 export interface CompareSizesOptions {
-  /** Nodes of each network. */
+  /** The node count of each network. */
   readonly sizes: readonly number[];
   readonly runs: number;
   readonly log: (line: string) => void;
 }
 
 /**
- * Measures lone payments on networks of several sizes. A machine that is shared with others changes its speed by the minute, so
- * each ratio is of two networks that ran right after one another, the smaller first in one run and the larger in the next.
+ * Measures single-payment latency on networks of several sizes. A shared machine's speed changes from minute to minute,
+ * so each ratio compares two networks that ran back to back, and the order reverses on every run.
  */
 export async function compareSizes({ sizes, runs, log }: CompareSizesOptions): Promise<ComparedSize[]> {
   const ledger = await prepareLedger(RUN_PAYMENTS, log);

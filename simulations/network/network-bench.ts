@@ -16,10 +16,10 @@ import { prepareLedger } from "./prepare-ledger.ts";
 import type { Payment } from "./prepared-ledger.ts";
 import { profileNodes } from "./profiled-nodes.ts";
 
-/** Of how many payments bare validation is measured. */
+/** The number of payments used to measure bare validation. */
 const VALIDATED = 60;
 
-/** Payments more, in which nodes are profiled. */
+/** The number of extra payments submitted while the nodes are profiled. */
 const PROFILED = 200;
 
 export interface NetworkFigures {
@@ -27,14 +27,17 @@ export interface NetworkFigures {
   readonly load: LoadFigures;
   readonly lone: LoneFigures;
   readonly memory: number | undefined;
-  /** Processor time, milliseconds. */
+  /** CPU times, in milliseconds. */
   readonly cpu: {
-    /** Decoding and validating one payment, nothing else, on all processors at once; mean of before and after the load. */
+    /**
+     * The time to decode and validate one payment with all cores busy, averaged over measurements before and after the
+     * load.
+     */
     readonly bareValidationMs: number;
-    /** Of one node for one payment of the load, everything included. */
+    /** One node's total time per payment under load. */
     readonly perPaymentAndNodeMs: number;
     readonly ratio: number;
-    /** Where the nodes' time goes under load: shares of 1 by part, the largest first; of another round, profiled. */
+    /** Each category's fraction of the nodes' time, largest first, from a separate profiled round. */
     readonly parts: Readonly<Record<string, number>>;
   };
 }
@@ -44,22 +47,22 @@ export interface NetworkBenchOptions {
   readonly log: (line: string) => void;
 }
 
-/** Measures a network of processes on this machine, which the clients share. */
+/** Measures a network with one process per node. The clients run on the same machine. */
 export async function networkBench({ nodes, log }: NetworkBenchOptions): Promise<NetworkFigures> {
   const ledger = await prepareLedger(RUN_PAYMENTS + PROFILED, log);
   const payments = ledger.payments();
-  log(`${nodes} nodes: paying`);
+  log(`${nodes} nodes: submitting payments`);
   return withNetwork(nodes, ledger, async (network) => {
     const { devnet } = network;
     const bareValidationNow = () => bareValidationOf(devnet, payments.slice(0, VALIDATED));
     const lone = await payAlone(network, payments);
     await warmUp(network, payments);
-    // Before and after the load: what a machine shared with others does in a given time changes by the minute.
+    // Measure before and after the load, because a shared machine's speed changes from minute to minute.
     const bareMsBefore = await bareValidationNow();
     const underLoad = await payUnderLoad(network, payments);
     const memory = memoryOf(network);
     const bareValidationMs = (bareMsBefore + (await bareValidationNow())) / 2;
-    log(`${nodes} nodes: where the time goes`);
+    log(`${nodes} nodes: profiling`);
     const profiled = payments.slice(RUN_PAYMENTS, RUN_PAYMENTS + PROFILED);
     const parts = await profileNodes(network.processes, () => load(devnet, profiled));
     const perPaymentAndNodeMs = underLoad.cpuMs / underLoad.payments / nodes;
@@ -81,7 +84,7 @@ export async function networkBench({ nodes, log }: NetworkBenchOptions): Promise
 function bareValidationOf(devnet: Devnet, payments: readonly Payment[]): Promise<number> {
   const highestIndex = payments[0]?.tx.prefix.inputs[0]?.proofs[0]?.highestIndex ?? 0n;
   const [proof] = devnet.store.membershipProofs([highestIndex]);
-  if (proof === undefined) throw new Error("the ledger gave no proof");
+  if (proof === undefined) throw new Error("the ledger returned no membership proof");
   return bareValidation({
     payments: payments.map(({ tx }) => txCodec.encode(tx)),
     rootProof: membershipProofCodec.encode(proof),

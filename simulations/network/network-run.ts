@@ -1,6 +1,6 @@
 /**
- * What of a network is measured in the same way in this commit and in others (`compare-networks.ts`). Started by itself, in
- * whatever commit it was put, it prints the figures as JSON: `network-run.ts NODES LEDGER [lone]`.
+ * The network measurements that run identically in this commit and in others (see `compare-networks.ts`). When run
+ * directly in any commit, as `network-run.ts NODES LEDGER [lone]`, it prints the results as JSON.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,33 +10,39 @@ import { nodeEnvironment, nodeProcesses, privateMemory } from "./node-processes.
 import { type LonePayment, load, median, payAndWait, type Round } from "./payments.ts";
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
-/** Payments: one by one, the first that the network sees; then, not counted, until the nodes' code is compiled; then those counted. */
+/**
+ * The payment counts of the three phases: sequential payments on a fresh network, uncounted JIT warm-up, and the
+ * measured load.
+ */
 const LONE = 100;
 const WARM_UP = 1200;
 const LOAD = 1300;
 
-/** How many payments a run makes. */
+/** The total number of payments in a run. */
 export const RUN_PAYMENTS: number = LONE + WARM_UP + LOAD;
 
-/** A local network whose nodes are processes of their own. */
+/** A local network with one process per node. */
 export interface MeasuredNetwork {
   readonly devnet: Devnet;
-  /** Folder in which its processes tell their numbers. */
+  /** The directory in which the node processes record their process ids. */
   readonly processes: string;
 }
 
-/** Payments under load, and what came of them. */
+/** The results of the load phase. */
 export interface LoadFigures {
   readonly payments: number;
   readonly perSecond: number;
   readonly medianMs: number;
   readonly p99Ms: number;
   readonly blocks: number;
-  /** Processor time of all nodes together, milliseconds. */
+  /** The total CPU time of all nodes, in milliseconds. */
   readonly cpuMs: number;
 }
 
-/** A lone payment on an idle network: until the node accepted it, until it is in a ledger, until in all. Medians. */
+/**
+ * The median times for a single payment on an idle network to be accepted, to reach one ledger and to reach all
+ * ledgers.
+ */
 export interface LoneFigures {
   readonly payments: number;
   readonly acceptedMs: number;
@@ -47,9 +53,9 @@ export interface LoneFigures {
 
 export interface RunFigures {
   readonly lone: LoneFigures;
-  /** Unless only lone payments were asked for. */
+  /** The results under load, or undefined if only single payments were measured. */
   readonly load: LoadFigures | undefined;
-  /** Private memory of the largest node after the load, bytes; unknown where the system does not tell. */
+  /** The largest node's private memory after the load, in bytes, or undefined if the system does not report it. */
   readonly memory: number | undefined;
 }
 
@@ -60,7 +66,7 @@ export async function withNetwork<T>(
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "network-bench-"));
   const processes = mkdtempSync(join(tmpdir(), "network-processes-"));
-  // Nodes inherit it.
+  // The node processes inherit this environment.
   Object.assign(process.env, nodeEnvironment(processes));
   const topology = nodes === 1 ? "single" : `dense${nodes}`;
   ledger.giveTo(folder, topology);
@@ -96,23 +102,23 @@ function loadFigures({ latenciesMs, seconds, blocks, cpuMs }: Round): LoadFigure
   };
 }
 
-/** Private memory of the largest node, bytes; unknown where the system does not tell. */
+/** Returns the largest node's private memory in bytes, or undefined if the system does not report it. */
 export function memoryOf({ processes }: MeasuredNetwork): number | undefined {
   const sizes = nodeProcesses(processes).flatMap((pid) => privateMemory(pid) ?? []);
   return sizes.length === 0 ? undefined : Math.max(...sizes);
 }
 
-/** Pays with the first payments of a ledger, one by one. */
+/** Submits the first payments one at a time and returns their latencies. */
 export function payAlone({ devnet }: MeasuredNetwork, payments: readonly Payment[]): Promise<LoneFigures> {
   return loneFigures(devnet, payments.slice(0, LONE));
 }
 
-/** Pays with those after them until the nodes' code is compiled. */
+/** Submits the next payments to warm up the nodes' JIT compilers. */
 export async function warmUp({ devnet }: MeasuredNetwork, payments: readonly Payment[]): Promise<void> {
   await load(devnet, payments.slice(LONE, LONE + WARM_UP));
 }
 
-/** Pays with the rest of a run's, over many connections. */
+/** Submits the run's remaining payments over many connections and returns the results. */
 export async function payUnderLoad(
   { devnet }: MeasuredNetwork,
   payments: readonly Payment[],

@@ -11,40 +11,42 @@ import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 
 const CLIENTS = 8;
 
-/** Outputs that each client begins with, so that its payments need not wait for one another's change. */
+/**
+ * Each client's initial number of outputs, so that a payment does not have to wait for the previous payment's change.
+ */
 const OUTPUTS_PER_CLIENT = 4;
 
-/** How long the load goes on before the first node is hurt, and after each, milliseconds. */
+/** How long the load runs before the first fault and after each step, in milliseconds. */
 const PHASE_MS = 3_000;
 
-/** How long nodes may take to be at one block when the load has ended, milliseconds. */
+/** The time allowed for the nodes to converge after the load stops, in milliseconds. */
 const SETTLE_MS = 60_000;
 
 export interface NetworkTestOptions {
   readonly topology: string;
-  /** Milliseconds between the steps. */
+  /** The delay between steps, in milliseconds. */
   readonly phaseMs?: number;
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
 }
 
 export interface NetworkTestResult {
-  /** Payments that a node accepted. */
+  /** The number of payments that a node accepted. */
   readonly accepted: number;
-  /** Of those, the ones that are in every node's ledger. */
+  /** The number of accepted payments that are in every node's ledger. */
   readonly confirmed: number;
   readonly blocks: bigint;
-  /** Why the run did not go as it must; empty where it did. */
+  /** The failed checks. It is empty if the run passed. */
   readonly failures: readonly string[];
   readonly seconds: number;
 }
 
-/** An accepted payment, by the public key (hex) of the output that pays. */
+/** The status of each accepted payment, keyed by its output's public key in hex. */
 type Accepted = Map<string, "accepted" | "confirmed">;
 
 /**
- * Lets clients pay over a network of processes while two nodes are killed and restarted in turn and one is cut off and
- * let in again, and then looks for forks, payments that were accepted and lost, and nodes that did not catch up.
+ * Runs clients against a multi-process network while two nodes are killed and restarted and another is partitioned and
+ * reconnected. Then checks for forks, lost payments and nodes that did not catch up.
  */
 export async function networkTest(options: NetworkTestOptions): Promise<NetworkTestResult> {
   const folder = mkdtempSync(join(tmpdir(), "network-test-"));
@@ -65,7 +67,7 @@ async function hurtWhilePaying(
   await using devnet = await Devnet.start(folder, {
     topology,
     processes: true,
-    onNodeFailure: (node, error) => failures.push(`${node} ended by itself: ${describe(error)}`),
+    onNodeFailure: (node, error) => failures.push(`${node} exited unexpectedly: ${describe(error)}`),
   });
   const { nodes } = devnet.plan;
   const clients = await Promise.all(
@@ -92,15 +94,15 @@ async function hurtWhilePaying(
       await devnet.killNode(victim.name);
       await pausePhase();
       await devnet.startNode(victim.name);
-      log(`${victim.name}: started again, after ${accepted.size} payments`);
+      log(`${victim.name}: restarted, after ${accepted.size} payments`);
       await pausePhase();
     }
     const cut = nodes[3] ?? nodes[0]!;
-    log(`${cut.name}: cut off, after ${accepted.size} payments`);
+    log(`${cut.name}: partitioned, after ${accepted.size} payments`);
     await devnet.partition([cut.name]);
     await pausePhase();
     await devnet.heal();
-    log(`${cut.name}: let in again, after ${accepted.size} payments`);
+    log(`${cut.name}: reconnected, after ${accepted.size} payments`);
     await pausePhase();
     stopping.abort();
     await Promise.all(paying);
@@ -143,7 +145,7 @@ interface Load {
   readonly until: AbortSignal;
 }
 
-/** Pays again and again, each payment when the one before is in the ledger. */
+/** Sends payments until aborted, waiting for each to be confirmed before sending the next. */
 async function payOn(wallet: Wallet, to: AccountKey, { accepted, failures, until }: Load): Promise<void> {
   while (!until.aborted) {
     try {
@@ -164,7 +166,7 @@ async function payOn(wallet: Wallet, to: AccountKey, { accepted, failures, until
   }
 }
 
-/** Waits until all nodes run, are in sync and have the same block. */
+/** Waits until all nodes are running and have the same latest block. */
 async function settle(
   devnet: Devnet,
   failures: string[],
@@ -186,14 +188,14 @@ async function settle(
       const seen = status.map(
         ({ name, blockCount, lastBlockId }) => `${name} ${blockCount} ${lastBlockId?.slice(0, 8)}`,
       );
-      failures.push(`the nodes did not come together: ${seen.join(", ")}`);
+      failures.push(`the nodes did not converge: ${seen.join(", ")}`);
       return;
     }
     await pause(systemClock, 200, signal);
   }
 }
 
-/** Reads every node's ledger from its folder. */
+/** Reads every node's ledger from disk and checks for forks and missing payments. */
 async function compareLedgers(
   devnet: Devnet,
   accepted: Accepted,
@@ -211,13 +213,12 @@ async function compareLedgers(
       first ??= ids;
       const shared = Math.min(ids.length, first.length);
       if (ids.slice(0, shared).join() !== first.slice(0, shared).join())
-        failures.push(`FORK: ${node.name} has other blocks`);
+        failures.push(`FORK: ${node.name} has different blocks`);
       blocks = store.blockCount();
       const missing = [...accepted.keys()].filter(
         (key) => !store.containsTxOutPublicKey(Buffer.from(key, "hex")),
       );
-      if (missing.length > 0)
-        failures.push(`${node.name} lacks ${missing.length} payments that were accepted`);
+      if (missing.length > 0) failures.push(`${node.name} is missing ${missing.length} accepted payments`);
       confirmed = Math.min(confirmed, accepted.size - missing.length);
     } finally {
       await store.close();

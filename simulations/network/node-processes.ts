@@ -1,21 +1,25 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 
-/** What the processes of nodes are to be started with so that they tell their numbers, and can be profiled. */
+/** Returns the environment variables that make node processes record their process ids and support profiling. */
 export function nodeEnvironment(folder: string): Readonly<Record<string, string>> {
   const preload = new URL("./profile-node.ts", import.meta.url);
   return { NODE_PROFILES: folder, NODE_OPTIONS: `--import ${preload}` };
 }
 
-/** @param folder that of their `nodeEnvironment` */
+/** Returns the node process ids recorded in the directory that was passed to `nodeEnvironment`. */
 export function nodeProcesses(folder: string): number[] {
   return readdirSync(folder).flatMap((name) => (name.endsWith(".pid") ? [Number.parseInt(name, 10)] : []));
 }
 
-/** A mapping's first line in smaps: its addresses, and last the file, if it is one. */
+/**
+ * Matches the first line of a mapping in smaps, which starts with the address range and ends with the file name, if
+ * any.
+ */
 const MAPPING = /^[0-9a-f]+-[0-9a-f]+ /;
 
 /**
- * Bytes of memory that a process shares with no other, without the pages of a database that it maps. Linux alone tells.
+ * Returns a process's private memory in bytes, excluding mapped database pages, or undefined on systems other than
+ * Linux.
  */
 export function privateMemory(pid: number): number | undefined {
   const path = `/proc/${pid}/smaps`;

@@ -2,12 +2,12 @@ import { type Devnet, NetworkAccess } from "@mobilecoin-ts/devnet";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { Payment } from "./prepared-ledger.ts";
 
-/** Connections that the load comes over. */
+/** The default number of client connections. */
 const CLIENTS = 16;
 
 const POLL_MS = 2;
 
-/** What a lone payment took, milliseconds: until the node accepted it, until it was in a ledger, until in all. */
+/** The times for a single payment to be accepted, to reach one ledger and to reach all ledgers, in milliseconds. */
 export interface LonePayment {
   readonly acceptedMs: number;
   readonly confirmedMs: number;
@@ -17,7 +17,7 @@ export interface LonePayment {
 export async function payAndWait(devnet: Devnet, payment: Payment): Promise<LonePayment> {
   const start = performance.now();
   const outcome = await devnet.ledger.propose(payment.tx);
-  if (!outcome.accepted) throw new Error(`a payment was refused: ${outcome.result}`);
+  if (!outcome.accepted) throw new Error(`a payment was rejected: ${outcome.result}`);
   const acceptedMs = performance.now() - start;
   await until(() => devnet.ledger.stores.some((store) => holds(store, payment)));
   const confirmedMs = performance.now() - start;
@@ -26,17 +26,17 @@ export async function payAndWait(devnet: Devnet, payment: Payment): Promise<Lone
 }
 
 export interface Round {
-  /** Of all nodes together, milliseconds. */
+  /** The total CPU time of all nodes, in milliseconds. */
   readonly cpuMs: number;
-  /** Of this process, which makes the payments. */
+  /** The CPU time of this process, which runs the clients. */
   readonly clientMs: number;
-  /** Until the last payment was in a ledger. */
+  /** The time until the last payment reached a ledger. */
   readonly seconds: number;
   readonly latenciesMs: readonly number[];
   readonly blocks: number;
 }
 
-/** Makes payments as fast as the network takes them, and waits until they are in all ledgers. */
+/** Submits payments as fast as the network accepts them, and waits until they are in all ledgers. */
 export async function load(
   devnet: Devnet,
   payments: readonly Payment[],
@@ -58,13 +58,13 @@ export async function load(
       for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
         submitted.set(next, performance.now());
         const outcome = await client.propose(next.tx);
-        if (!outcome.accepted) throw new Error(`a payment was refused: ${outcome.result}`);
+        if (!outcome.accepted) throw new Error(`a payment was rejected: ${outcome.result}`);
       }
     });
     const { stores } = devnet.ledger;
     const counts = new Map<LedgerStore, bigint>();
     const watching = until(() => {
-      // Nothing but a look at the number of blocks while there is no new one: the nodes need the processors.
+      // Check only the block count until it changes, to leave the CPU to the nodes.
       const grown = stores.filter((store) => counts.get(store) !== store.blockCount());
       for (const store of grown) {
         counts.set(store, store.blockCount());
@@ -111,7 +111,7 @@ async function until(condition: () => boolean): Promise<void> {
   const deadline = performance.now() + 120_000;
   while (!condition()) {
     if (performance.now() > deadline)
-      throw new Error("a payment did not get into the ledgers within two minutes");
+      throw new Error("a payment did not reach the ledgers within two minutes");
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }

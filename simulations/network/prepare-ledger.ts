@@ -8,19 +8,25 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type LedgerAccess, Wallet } from "@mobilecoin-ts/sdk";
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
-/** Payments of an account, and outputs that each spends. Of accounts with more outputs than these, payments merge some. */
+/**
+ * The payments per account and the inputs per payment. If an account had more outputs, its payments would merge some of
+ * them.
+ */
 const PAYMENTS = 8;
 const INPUTS = 2;
 
 const KEPT = fileURLToPath(new URL("../../.state/payments", import.meta.url));
 
-/** A ledger with at least so many payments, kept in .state: a payment takes 50 ms to build. */
+/**
+ * Returns a ledger with at least `count` prebuilt payments. It is cached in .state, because each payment takes 50 ms to
+ * build.
+ */
 export async function prepareLedger(count: number, log: (line: string) => void): Promise<PreparedLedger> {
   mkdirSync(KEPT, { recursive: true });
   const enough = readdirSync(KEPT).find((name) => Number(name) >= count);
   const kept = join(KEPT, enough ?? `${count}`);
   if (enough === undefined) {
-    log(`building ${count} payments, which is done once`);
+    log(`building ${count} payments; later runs will reuse them`);
     const folder = mkdtempSync(join(KEPT, "new-"));
     try {
       await build(folder, count);
@@ -53,7 +59,7 @@ async function build(folder: string, count: number): Promise<void> {
   rmSync(network, { recursive: true });
 }
 
-/** Payments that nobody is asked to accept. */
+/** Builds payments without submitting them. */
 async function pay({ ledger }: Devnet, accounts: readonly AccountKey[]): Promise<Payment[]> {
   const nowhere: LedgerAccess = {
     networkState: () => ledger.networkState(),
@@ -65,7 +71,7 @@ async function pay({ ledger }: Devnet, accounts: readonly AccountKey[]): Promise
   for (const [i, account] of accounts.entries()) {
     const wallet = new Wallet({ account, ledger: nowhere, tombstoneDistance: 10_000n });
     await wallet.sync();
-    // Of the two outputs that are for each payment, it takes one and a half.
+    // Each payment is worth one and a half outputs, so it needs two inputs.
     const amount = ((wallet.balances().get(0n) ?? 0n) * 3n) / 4n / BigInt(PAYMENTS);
     const to = accounts[(i + 1) % accounts.length]!.defaultSubaddress;
     for (let k = 0; k < PAYMENTS; k++) payments.push(await wallet.send({ to, amount }));

@@ -3,28 +3,28 @@ import { join } from "node:path";
 import { nodeLedgerFolder, topologyOf } from "@mobilecoin-ts/devnet";
 import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
 
-/** A payment that is built and signed. */
+/** A signed payment that is ready to submit. */
 export interface Payment {
   readonly tx: Tx;
-  /** 32 bytes: finds its output in a ledger. */
+  /** The 32-byte key that identifies the payment's output in a ledger. */
   readonly outputPublicKey: Uint8Array;
 }
 
 /**
- * A ledger of one block, and payments of the money in it. Networks of any size can begin with it, those of other commits too, and
- * then all take the same payments.
+ * A one-block ledger and payments that spend its outputs. Networks of any size, including those of other commits, can
+ * start from it and accept the same payments.
  */
 export class PreparedLedger {
-  /** With a ledger in `ledger`, and payments in `payments.json`. */
+  /** The directory that contains `ledger` and `payments.json`. */
   readonly folder: string;
 
   constructor(folder: string) {
     this.folder = folder;
   }
 
-  /** Gives it to all nodes of a network that is to be started in an empty folder. */
+  /** Copies the ledger to every node of a network that will start in the empty directory `dataDir`. */
   giveTo(dataDir: string, topology: string): void {
-    // What the folder of a local network is known by.
+    // This marker file identifies a devnet directory.
     writeFileSync(join(dataDir, ".mobilecoin-devnet"), "");
     for (const { name } of topologyOf(topology)) {
       const ledger = nodeLedgerFolder({ folder: join(dataDir, "nodes", name) });
@@ -33,14 +33,14 @@ export class PreparedLedger {
     }
   }
 
-  /** All its payments, of two inputs and two outputs each. */
+  /** Returns all payments. Each has two inputs and two outputs. */
   payments(): Payment[] {
     const stored: readonly (readonly [string, string])[] = JSON.parse(
       readFileSync(join(this.folder, "payments.json"), "utf8"),
     );
     return stored.map(([key, tx]) => ({
       outputPublicKey: Buffer.from(key, "base64"),
-      // Nodes of all commits take one that is made for no particular fees.
+      // Nodes of every commit accept a transaction with an empty fee map digest.
       tx: { ...txCodec.decode(Buffer.from(tx, "base64")), feeMapDigest: new Uint8Array(0) },
     }));
   }

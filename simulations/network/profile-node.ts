@@ -1,6 +1,6 @@
 /**
- * Loaded into the processes of nodes by `profiled-nodes.ts` (`--import`): on SIGUSR2 all threads of the process are
- * profiled, and on the next one the profiles are written to the folder that `NODE_PROFILES` names.
+ * Preloaded into node processes with `--import`, for use by `profiled-nodes.ts`. The first SIGUSR2 starts profiling all
+ * threads, and the next writes the profiles to the directory in `NODE_PROFILES`.
  */
 import { renameSync, writeFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
@@ -9,10 +9,12 @@ import { isMainThread } from "node:worker_threads";
 
 const SAMPLE_MICROSECONDS = 500;
 
-/** Talks to the profiler of one thread. */
+/** Sends a command to one thread's profiler. */
 type Post = (method: string, parameters?: object) => Promise<{ readonly profile?: object }>;
 
-/** The threads of this process: the main one through its own session, the others through that. */
+/**
+ * Returns a command function for each thread. Worker commands are relayed through the main thread's inspector session.
+ */
 async function threads(session: Session): Promise<Post[]> {
   const workers: Post[] = [];
   session.on("NodeWorker.attachedToWorker", ({ params }) => workers.push(postTo(session, params.sessionId)));

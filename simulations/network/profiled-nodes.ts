@@ -2,7 +2,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { nodeProcesses } from "./node-processes.ts";
 
-/** A V8 profile of a thread, as the inspector gives it. */
+/** A thread's V8 CPU profile, as returned by the inspector. */
 export interface Profile {
   readonly nodes: readonly {
     readonly id: number;
@@ -10,13 +10,13 @@ export interface Profile {
     readonly children?: readonly number[];
   }[];
   readonly samples: readonly number[];
-  /** Microseconds before each sample. */
+  /** The time since the previous sample, in microseconds. */
   readonly timeDeltas: readonly number[];
 }
 
 /**
- * What a function's time counts as, and that of what it calls, unless that is found here itself. A function of the
- * enclave, which is one file, is known by its name.
+ * Patterns that assign functions to categories. A callee inherits its caller's category unless it matches a pattern
+ * itself. Enclave functions are matched by name, because the enclave is bundled into one file.
  */
 export type Parts = readonly (readonly [part: string, functions: RegExp])[];
 
@@ -32,17 +32,17 @@ const PARTS: Parts = [
   ["RPC", /\/(@connectrpc|@bufbuild)\/|\/service\/src\/|node:(internal\/)?(http2|net|stream|streams)/],
 ];
 
-/** Not work of a node: waiting, and being profiled. */
+/** Matches idle time and profiler overhead, which are not counted. */
 const NOT_COUNTED = /^\(idle\)|node:inspector/;
 
-/** How long nodes may take to begin or to write down, milliseconds. */
+/** The time allowed for nodes to start profiling or to write their profiles, in milliseconds. */
 const PATIENCE_MS = 120_000;
 
 /**
- * Profiles all nodes while `work` is under way.
+ * Profiles all nodes while `work` runs.
  *
- * @param folder that of their `nodeEnvironment`
- * @returns shares of the time in which they were not idle, by part, the largest first
+ * @param folder The directory that was passed to `nodeEnvironment`.
+ * @returns Each category's fraction of the non-idle time, largest first.
  */
 export async function profileNodes(
   folder: string,
@@ -54,7 +54,7 @@ export async function profileNodes(
   return new Map([...spent].sort(([, a], [, b]) => b - a).map(([part, time]) => [part, time / total]));
 }
 
-/** Profiles of all threads of each node while `work` is under way: the main one first. */
+/** Profiles all nodes while `work` runs, and returns each node's thread profiles with the main thread first. */
 export async function nodeProfiles(
   folder: string,
   work: () => Promise<unknown>,
@@ -65,7 +65,7 @@ export async function nodeProfiles(
     const files = pids.map((pid) => join(folder, `${pid}.${kind}`));
     const deadline = performance.now() + PATIENCE_MS;
     while (!files.every((file) => existsSync(file))) {
-      if (performance.now() > deadline) throw new Error("a node did not answer the profiler");
+      if (performance.now() > deadline) throw new Error("a node did not respond to the profiling signal");
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
     return files;
@@ -78,7 +78,7 @@ export async function nodeProfiles(
   return profiles;
 }
 
-/** Adds up, by part, the microseconds in which a thread was not idle. */
+/** Adds a thread's non-idle time to `spent`, in microseconds per category. */
 export function addTimes(
   { nodes, samples, timeDeltas }: Profile,
   partsOfFunctions: Parts,

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { RunFigures } from "./network-run.ts";
 import type { PreparedLedger } from "./prepared-ledger.ts";
 
-/** Where a commit has Node.js and `network-run.ts`. */
+/** The paths of a commit's Node.js executable and `network-run.ts`. */
 export interface RunProgram {
   readonly node: string;
   readonly file: string;
@@ -22,7 +22,7 @@ export interface RunOptions {
   readonly loneOnly: boolean;
 }
 
-/** Measures a network from a process of its own, so that each run has a client that is as new as its nodes. */
+/** Measures a network from a separate process, so that each run starts with a fresh client as well as fresh nodes. */
 export async function runApart(
   { node, file }: RunProgram,
   { nodes, ledger, loneOnly }: RunOptions,
@@ -30,6 +30,6 @@ export async function runApart(
   const args = [file, `${nodes}`, ledger.folder, ...(loneOnly ? ["lone"] : [])];
   const child = spawn(node, args, { stdio: ["ignore", "pipe", "inherit"] });
   const [output, [status]] = await Promise.all([text(child.stdout), once(child, "exit")]);
-  if (status !== 0) throw new Error("a network could not be measured; the reason is above");
+  if (status !== 0) throw new Error("the network measurement failed; see the output above");
   return JSON.parse(output);
 }

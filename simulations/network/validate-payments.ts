@@ -1,4 +1,4 @@
-/** A thread of `bare-validation.ts`: decodes and validates payments, and tells what processor time each took. */
+/** A worker thread of `bare-validation.ts`. It decodes and validates payments, and reports the CPU time per payment. */
 import { setTimeout } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { blockVersion, membershipProofCodec, txCodec, validateTransaction } from "@mobilecoin-ts/transaction";
@@ -16,7 +16,7 @@ function validateAll(): void {
   }
 }
 
-/** Works until all threads have come to a step, so that none has the processor to itself while another is measured. */
+/** Keeps validating until all threads reach `step`, so that every thread is measured while all cores are busy. */
 async function untilAllAreAt(step: number): Promise<void> {
   const counts = new Int32Array(progress);
   Atomics.add(counts, step, 1);
@@ -26,7 +26,7 @@ async function untilAllAreAt(step: number): Promise<void> {
   }
 }
 
-// First the code is compiled, as it is in a node that has run for a while.
+// Warm up the JIT compiler, to match a node that has been running for a while.
 validateAll();
 await untilAllAreAt(0);
 const before = process.threadCpuUsage();

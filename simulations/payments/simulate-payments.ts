@@ -10,9 +10,9 @@ import { VirtualClock } from "./virtual-clock.ts";
 
 const MOB = 10n ** 12n;
 const DEVICES = 2;
-/** Payments that each device has under way at a time. */
+/** The number of concurrent payments per device. */
 const AT_A_TIME = 2;
-/** What the account begins with. */
+/** The account's initial outputs. */
 const OUTPUTS = 12;
 const OUTPUT_VALUE = 10_000n * MOB;
 const MAX_TRIES = 50;
@@ -28,24 +28,25 @@ export interface SimulationOptions {
 export interface SimulationReport {
   readonly seed: number;
   readonly confirmed: number;
-  /** Payments that were given up. */
+  /** The number of abandoned payments. */
   readonly failed: number;
-  /** How often a payment had failed and was made again, because the error said that it may be. */
+  /** The number of retries after a retryable error. */
   readonly madeAgain: number;
   readonly blocks: number;
   readonly faults: Faults;
-  /** What must not be; empty when all is well. */
+  /** The failed checks. It is empty if the run passed. */
   readonly wrong: readonly string[];
 }
 
-/** What a device was told of an invoice in the end. */
+/** The final outcome that a device reported for an invoice. */
 type Told =
   | { readonly kind: "confirmed"; readonly blockIndex: bigint; readonly outputPublicKey: Uint8Array }
   | { readonly kind: "failed"; readonly code: string; readonly mayBeMadeAgain: boolean };
 
 /**
- * Two devices of one account pay the invoices of a shop, each to a subaddress of its own, and pay again whenever an error
- * says that they may. Then the ledger must hold each confirmed payment once and no failed one, and all must add up.
+ * Simulates two devices that share an account and pay a shop's invoices, each to its own subaddress, retrying after
+ * every retryable error. Then checks that the ledger has each confirmed payment exactly once and no failed payment, and
+ * that the balances add up.
  */
 export async function simulatePayments(options: SimulationOptions): Promise<SimulationReport> {
   const { payments, seed, signal, onProgress } = options;
@@ -105,10 +106,10 @@ export async function simulatePayments(options: SimulationOptions): Promise<Simu
   }
 }
 
-/** Different for neighbours, so that one cannot pass for the other. */
+/** Returns a distinct amount for each invoice, so that payments cannot be confused. */
 const amountOf = (invoice: number) => MOB + BigInt(invoice);
 
-/** Pays an invoice in one step, or by a transaction that is prepared first. */
+/** Pays an invoice, either in one step or by preparing and then submitting the transaction. */
 async function pay(wallet: Wallet, shop: AccountKey, invoice: number, isPrepared: boolean): Promise<Told> {
   const payment = { to: shop.subaddress(BigInt(invoice)), amount: amountOf(invoice) };
   try {
@@ -131,7 +132,7 @@ async function wrongPayments(
   const received = Map.groupBy(wallet.outputs, ({ subaddressIndex }) => Number(subaddressIndex));
   return [...told].flatMap(([invoice, result]) => {
     const outputs = received.get(invoice) ?? [];
-    const count = `invoice ${invoice} was ${result.kind} and is paid ${outputs.length} times`;
+    const count = `invoice ${invoice} was reported as ${result.kind} and was paid ${outputs.length} times`;
     if (result.kind === "failed") return outputs.length === 0 ? [] : [`${count} (${result.code})`];
     const [output] = outputs;
     if (output === undefined || outputs.length > 1) return [count];
@@ -139,7 +140,7 @@ async function wrongPayments(
       output.amount.value === amountOf(invoice) &&
       output.blockIndex === result.blockIndex &&
       equalBytes(output.txOut.publicKey, result.outputPublicKey);
-    return isAsTold ? [] : [`invoice ${invoice} was confirmed with another transaction or block`];
+    return isAsTold ? [] : [`invoice ${invoice} was confirmed with the wrong transaction or block`];
   });
 }
 
@@ -168,6 +169,6 @@ async function wrongSums(
   }
   const sum = [first!, ...wallets].reduce((total, wallet) => total + balanceOf(wallet), 0n);
   const total = funds.reduce((all, { value }) => all + value, 0n);
-  if (sum !== total) wrong.push(`there is ${sum - total} more than there was`);
+  if (sum !== total) wrong.push(`the total of all balances changed by ${sum - total}`);
   return wrong;
 }

@@ -28,7 +28,7 @@ import type { FuzzRandom } from "../fuzz/random.ts";
 const NODES = 3;
 const BLOCK_INTERVAL_MS = 1_000;
 
-/** What can go wrong, once in so many proposals, blocks, or blocks. */
+/** The odds of each fault, as 1 in N. The first three apply per proposal, and the others per block. */
 const ODDS = {
   requestLost: 15,
   answerLost: 7,
@@ -38,21 +38,21 @@ const ODDS = {
   keepsToItself: 4,
 };
 
-/** A transaction that a node has found valid. */
+/** A transaction that a node has validated. */
 interface Pending {
   readonly tx: Tx;
   readonly key: string;
-  /** Of the validation, so that it need not be done again. */
+  /** The Merkle roots from validation, cached to avoid validating again. */
   readonly provenRoots: readonly Uint8Array[];
 }
 
 interface Node {
   isUp: boolean;
-  /** What it holds in memory, and loses when it dies. */
+  /** The node's pending transactions, which are lost when it crashes. */
   readonly pool: Map<string, Pending>;
 }
 
-/** What went wrong in a run. */
+/** The number of faults injected in a run. */
 export interface Faults {
   requestsLost: number;
   answersLost: number;
@@ -61,13 +61,13 @@ export interface Faults {
 }
 
 /**
- * A network without its sockets: a real ledger, real validation and real blocks, but nodes that lose requests and answers,
- * die with what they hold, and change their fees, as chance has it.
+ * An in-process network with a real ledger, real validation and real blocks. Its nodes randomly drop requests and
+ * responses, crash and lose their pending transactions, and change their fees.
  */
 export class SimulatedNetwork extends StoreAccess {
   readonly faults: Faults = { requestsLost: 0, answersLost: 0, nodesKilled: 0, rulesChanged: 0 };
   readonly store: LedgerStore;
-  /** As its nodes have them. */
+  /** The nodes' current block version and fees. */
   rules: Pick<NetworkState, "blockVersion" | "minimumFees"> = {
     blockVersion: 3,
     minimumFees: new Map([[0n, 400_000_000n]]),
@@ -77,7 +77,7 @@ export class SimulatedNetwork extends StoreAccess {
   readonly #feeRecipient: PublicAddress;
   readonly #nodes: readonly Node[] = Array.from({ length: NODES }, () => ({ isUp: true, pool: new Map() }));
 
-  /** @param funds outputs of the origin block. */
+  /** Creates the network, with `funds` as the outputs of the origin block. */
   constructor(
     folder: string,
     funds: readonly { readonly to: PublicAddress; readonly value: bigint }[],
@@ -112,27 +112,30 @@ export class SimulatedNetwork extends StoreAccess {
     const up = this.#nodes.filter(({ isUp }) => isUp);
     const node = up[attempt % up.length];
     if (node === undefined) {
-      throw new SdkError("NodeUnavailable", "no node answers", { retryable: true, data: { taken: "no" } });
+      throw new SdkError("NodeUnavailable", "no node is available", {
+        retryable: true,
+        data: { taken: "no" },
+      });
     }
     if (this.#random.once(ODDS.requestLost)) {
       this.faults.requestsLost++;
-      throw new Error("the connection was lost on the way there");
+      throw new Error("the connection was lost while sending the request");
     }
     const refusal = this.#take(node, tx);
     await this.#clock.sleep(5 + this.#random.below(40));
     if (this.#random.once(ODDS.diesAnswering)) {
       this.#kill(node);
-      throw new Error("the node died while it answered");
+      throw new Error("the node crashed while responding");
     }
     if (this.#random.once(ODDS.answerLost)) {
       this.faults.answersLost++;
-      throw new SdkError("NodeUnavailable", "the answer timed out", { retryable: true });
+      throw new SdkError("NodeUnavailable", "the response timed out", { retryable: true });
     }
     if (refusal !== undefined) return { accepted: false, result: refusal, message: refusal };
     return { accepted: true, blockCount: this.store.blockCount() };
   }
 
-  /** Makes blocks until it is told to stop. */
+  /** Produces blocks until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await this.#clock.sleep(BLOCK_INTERVAL_MS, signal);
@@ -144,7 +147,7 @@ export class SimulatedNetwork extends StoreAccess {
     }
   }
 
-  /** Why a node refuses a transaction; else it holds it from now on. */
+  /** Adds a transaction to the node's pool, or returns the reason for rejecting it. */
   #take(node: Node, tx: Tx): string | undefined {
     const key = bytesToHex(txHash(tx));
     const rootProofs = this.#rootProofs(tx);
@@ -182,7 +185,7 @@ export class SimulatedNetwork extends StoreAccess {
     return exists ? "ContainsExistingOutputPublicKey" : undefined;
   }
 
-  /** Nodes tell each other what they hold; one that is about to die may not have come to it. */
+  /** Shares pending transactions between nodes. A node sometimes skips a round, so it may crash before sharing them. */
   #gossip(): void {
     const up = this.#nodes.filter(({ isUp }) => isUp);
     for (const node of up) {
@@ -234,7 +237,7 @@ export class SimulatedNetwork extends StoreAccess {
     node.pool.clear();
   }
 
-  /** All nodes start again with another fee, and once with the next block version. */
+  /** Restarts all nodes with a new fee and, at some point, the next block version. */
   #changeRules(): void {
     this.faults.rulesChanged++;
     const fee = BigInt(1 + this.#random.below(8)) * 100_000_000n;

@@ -7,13 +7,18 @@ interface Sleeper {
   readonly wake: () => void;
 }
 
-/** Time that passes when everybody sleeps, so that a run takes as long as its work and always goes the same way. */
+/**
+ * A clock that advances only when all tasks are asleep, so that runs are deterministic and spend no real time waiting.
+ */
 export class VirtualClock implements Clock {
   #now = 0;
   #sleepers: Sleeper[] = [];
   readonly #leisureMs: number;
 
-  /** @param leisureMs real time before any passes here, for work that other threads do, as the platform's ciphers */
+  /**
+   * Creates a clock that waits `leisureMs` of real time before each advance, so that work on other threads, such as
+   * platform ciphers, can finish.
+   */
   constructor(leisureMs = 0) {
     this.#leisureMs = leisureMs;
   }
@@ -29,7 +34,7 @@ export class VirtualClock implements Clock {
     });
   }
 
-  /** Lets time pass until the work is done. @throws Error when it waits for something that never comes. */
+  /** Advances time until `work` settles. @throws Error if the work is deadlocked. */
   async run<T>(work: Promise<T>): Promise<T> {
     let isDone = false;
     const done = () => {
@@ -37,7 +42,7 @@ export class VirtualClock implements Clock {
     };
     work.then(done, done);
     for (let idle = 0; ; ) {
-      // Whoever is awake comes first.
+      // Let runnable tasks proceed first.
       for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate);
       if (this.#leisureMs > 0) await new Promise((resolve) => setTimeout(resolve, this.#leisureMs));
       if (isDone) return work;
@@ -46,8 +51,9 @@ export class VirtualClock implements Clock {
         undefined,
       );
       if (next === undefined) {
-        // What is long is done in pieces, between which nobody sleeps.
-        if (++idle > MOST_IDLE_TURNS) throw new Error("everybody waits, and nobody will come");
+        // Long computations yield between chunks without sleeping, so allow some idle turns.
+        if (++idle > MOST_IDLE_TURNS)
+          throw new Error("deadlock: all tasks are blocked and no timer is pending");
         continue;
       }
       idle = 0;

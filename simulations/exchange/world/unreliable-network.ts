@@ -112,7 +112,7 @@ export class UnreliableNetwork {
         })),
       blocks: (from, to) => this.#blocks(step, from, to),
       provenTxOuts: (indices) => request(() => ledger.provenTxOuts(indices)),
-      // A service answers these from its own copy of the ledger.
+      // A service serves these from its own copy of the ledger.
       spentIn: (keyImage) => step(async () => ledger.blockOfKeyImage(keyImage)),
       txOutIndex: (publicKey) => step(async () => ledger.indexOfOutput(publicKey)),
       propose: (tx) => request(() => this.#propose(tx)),

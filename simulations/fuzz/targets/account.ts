@@ -70,24 +70,24 @@ const codes = acceptedBy(decodePrintable, [
   ...vectorTexts("b58_wrappers/wrappers.jsonl", "b58"),
 ]);
 
-/** Fog details that are not all there are read, but not written. */
+/** Removes incomplete Fog details, which can be parsed but not written. */
 function withWholeFog<File extends KeyFile>(file: File): File {
   const whole = file.fog !== undefined && file.fog.reportUrl !== "" && file.fog.authoritySpki.length > 0;
   const { fog: _, ...rest } = file;
   return whole ? file : (rest as File);
 }
 
-/** Base58 is not made for more. */
+/** The maximum payload length. Base58 is not designed for long inputs. */
 const MAX_PAYLOAD = 900;
 
-/** A code with a changed payload under a right checksum, or with changed characters. */
+/** Mutates either a code's payload, with a valid checksum, or its characters. */
 function mutateCode(random: FuzzRandom, sample: string, other: string): string {
   if (random.once(3)) return mutateText(random, sample, other);
   const payload = mutateProtobuf(random, decodeBase58Check(sample), decodeBase58Check(other));
   return encodeBase58Check(payload.subarray(0, MAX_PAYLOAD));
 }
 
-/** A phrase with words exchanged, or with changed characters. */
+/** Replaces a word of a mnemonic, or mutates its characters. */
 function mutatePhrase(random: FuzzRandom, sample: string, other: string): string {
   if (random.once(3)) return mutateText(random, sample, other);
   const words = sample.split(" ");
@@ -104,7 +104,7 @@ function serviceUris(kind: ServiceKind): string[] {
   ];
 }
 
-/** What a URI says of itself; the getters may refuse as the constructor may. */
+/** Parses a URI and reads its getters, which may throw the same errors as the constructor. */
 function readUri(kind: ServiceKind, text: string): ServiceUri {
   const uri = new ServiceUri(kind, text);
   refusesOnlyWith([WireError], () => uri.responderId);
@@ -112,7 +112,7 @@ function readUri(kind: ServiceKind, text: string): ServiceUri {
   return uri;
 }
 
-/** Addresses, account keys, codes, phrases, key files and URIs. */
+/** Returns targets for addresses, account keys, codes, mnemonics, key files and URIs. */
 export function accountTargets(): Target[] {
   return [
     codecTarget("PublicAddress", publicAddressCodec, { schema: PublicAddressSchema, weight: 100 }),
@@ -121,7 +121,7 @@ export function accountTargets(): Target[] {
       weight: 60,
       also: (value) => refusesOnlyWith(accountErrors, () => publicAddressFromApi(value)),
     }),
-    // The samples are of the API, whose tag the ledger form reads too.
+    // The samples are in API form, whose field tag the ledger form also accepts.
     codecTarget("RootIdentity", rootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
     codecTarget("RootIdentity (API)", apiRootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
     messageTarget({

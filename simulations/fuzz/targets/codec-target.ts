@@ -5,16 +5,16 @@ import { acceptedBy, recordSamplesOf } from "../corpus.ts";
 import { Finding, messageTarget, type Promises, type Target } from "../target.ts";
 
 interface CodecPromises<T> {
-  /** The generated type of the same message: source of samples, and oracle. */
+  /** The generated schema of the same message, used to generate samples and as an oracle. */
   readonly schema?: DescMessage;
   readonly samples?: readonly Uint8Array[];
   readonly weight: number;
-  /** The form that is read and written; only the wire form of messages with nested strings has an oracle. */
+  /** The form to decode and encode. For messages with nested strings, only the wire form has an oracle. */
   readonly form?: FieldOrder;
   readonly also?: Promises<Uint8Array, T>["also"];
 }
 
-/** A declared codec: fails with WireError only, and reads what the generated code makes of the same bytes. */
+/** Creates a target for a declared codec, which must throw only `WireError` and must agree with the generated code. */
 export function codecTarget<T>(name: string, codec: Codec<T>, promises: CodecPromises<T>): Target {
   const { schema, weight, also, form = "store" } = promises;
   const decode = (bytes: Uint8Array) => codec.decode(bytes, { form });
@@ -27,7 +27,7 @@ export function codecTarget<T>(name: string, codec: Codec<T>, promises: CodecPro
     decode,
     encode: (value) => codec.encode(value, form),
     also(value, input) {
-      // A share of the inputs only: the generated code is the slower of the two.
+      // Compare only a fraction of the inputs, because the generated code is slower.
       if (schema !== undefined && (input.length & 3) === 0)
         compareWithGenerated(codec, schema, form, value, input);
       also?.(value, input);
@@ -46,14 +46,14 @@ function compareWithGenerated<T>(
   try {
     generated = toBinary(schema, fromBinary(schema, input));
   } catch {
-    // Stricter here and there (padded tags); what both take must be the same.
+    // The generated code is stricter in places, such as padded tags. Compare only the inputs that both accept.
     return;
   }
   const own = codec.encode(value);
   const other = codec.encode(codec.decode(generated, { form }));
   if (!equalBytes(own, other)) {
     throw new Finding(
-      `the generated code reads another value: ${bytesToHex(own)} against ${bytesToHex(other)}`,
+      `the generated code decodes a different value: the codec has ${bytesToHex(own)}, the generated code has ${bytesToHex(other)}`,
     );
   }
 }

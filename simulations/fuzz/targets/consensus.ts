@@ -145,7 +145,7 @@ const mintConfig = JSON.stringify({
   signer_identities: { a: single(3) },
 });
 
-/** Messages of consensus, and the files of its operators and minters. */
+/** Returns targets for consensus messages and for operators' and minters' files. */
 export function consensusTargets(): Target[] {
   return [
     bytesTarget({

@@ -23,25 +23,25 @@ import { ReportResponseSchema } from "../../../packages/base/wire/src/gen/report
 import type { Target } from "../target.ts";
 import { codecTarget } from "./codec-target.ts";
 
-/** What Fog's servers and wallets tell each other. */
+/** Returns targets for the messages between Fog servers and wallets. */
 export function fogTargets(): Target[] {
   return [
     codecTarget("Fog reports", reportListCodec, { schema: ReportResponseSchema, weight: 30 }),
     codecTarget("Fog view query", viewQueryCodec, { schema: QueryRequestSchema, weight: 30 }),
-    codecTarget("Fog view query, in the clear", viewQueryAadCodec, {
+    codecTarget("Fog view query (plaintext part)", viewQueryAadCodec, {
       schema: QueryRequestAADSchema,
       weight: 30,
     }),
-    codecTarget("Fog view answer", viewAnswerCodec, { schema: QueryResponseSchema, weight: 30 }),
-    codecTarget("key images asked for", checkKeyImagesRequestCodec, {
+    codecTarget("Fog view response", viewAnswerCodec, { schema: QueryResponseSchema, weight: 30 }),
+    codecTarget("key image request", checkKeyImagesRequestCodec, {
       schema: CheckKeyImagesRequestSchema,
       weight: 30,
     }),
-    codecTarget("key images told of", checkKeyImagesResponseCodec, {
+    codecTarget("key image response", checkKeyImagesResponseCodec, {
       schema: CheckKeyImagesResponseSchema,
       weight: 30,
     }),
-    codecTarget("outputs asked for", getOutputsRequestCodec, { schema: GetOutputsRequestSchema, weight: 30 }),
+    codecTarget("output request", getOutputsRequestCodec, { schema: GetOutputsRequestSchema, weight: 30 }),
     codecTarget("outputs with proofs", getOutputsResponseCodec, {
       schema: GetOutputsResponseSchema,
       weight: 20,

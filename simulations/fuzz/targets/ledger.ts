@@ -52,7 +52,7 @@ const metadata = recordSamplesOf(BlockMetadataSchema, blockMetadataCodec)
   .map((bytes) => blockMetadataCodec.decode(bytes).contents)
   .map((contents) => signBlockMetadata(contents, seed));
 
-/** A chain of three blocks, the later ones signed. */
+/** Returns a chain of three blocks. All but the origin block are signed. */
 function chain(): BlockData[] {
   const origin = makeOriginBlock(outputs.slice(0, 4));
   const blocks: BlockData[] = [{ ...origin, signature: undefined, metadata: undefined }];
@@ -92,7 +92,7 @@ function lightClientConfig(): string {
   });
 }
 
-/** Blocks and their parts in both forms, and archive files. */
+/** Returns targets for blocks and their components in both forms, and for archive files. */
 export function ledgerTargets(): Target[] {
   const blocks = chain();
   const errors = [WireError, LedgerError];

@@ -70,7 +70,7 @@ const derForms: readonly DerForm[] = [
   },
 ];
 
-/** Scalars, points, keys, signatures and boxes. */
+/** Returns targets for scalars, points, keys, signatures and crypto boxes. */
 export function primitiveTargets(): Target[] {
   return [
     bytesTarget({

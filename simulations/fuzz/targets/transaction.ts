@@ -89,7 +89,7 @@ import { codecTarget } from "./codec-target.ts";
 
 const transactionErrors = [TransactionError];
 
-/** Valid transactions of several block versions, each with the ledger it is valid in. */
+/** Valid transactions for several block versions, each with its ledger. */
 const payments = ([0, 2, 4] as const).map((version) => {
   const world = new TestWorld(blockVersion(version), "fuzz", 24);
   const alice = world.account();
@@ -129,7 +129,9 @@ const unsigned = samplesOf(UnsignedTxSchema, decodeUnsignedTx, 12);
 
 const signerSets = { schema: Ed25519SignerSetSchema, weight: 60 };
 
-/** Outputs, transactions, proofs, memos, minting, contingent inputs and the offline signer's files. */
+/**
+ * Returns targets for outputs, transactions, proofs, memos, minting, contingent inputs and the offline signer's files.
+ */
 export function transactionTargets(): Target[] {
   return [
     codecTarget("TxOut", txOutCodec, {
@@ -137,7 +139,7 @@ export function transactionTargets(): Target[] {
       samples: vectorBytes("tx_outs/owned_tx_outs.jsonl", "tx_out"),
       weight: 250,
       also: (txOut, input) => {
-        // Hashing costs more than decoding: a share of the inputs.
+        // Hash only a fraction of the inputs, because hashing costs more than decoding.
         if ((input.length & 7) === 0) txOutHash(txOut);
       },
     }),
@@ -272,7 +274,7 @@ export function transactionTargets(): Target[] {
   ];
 }
 
-/** Elements of 32 bytes exchanged, dropped and doubled, or bytes changed anywhere. */
+/** Replaces, drops or duplicates 32-byte elements, or mutates arbitrary bytes. */
 function mutateRangeProof(random: FuzzRandom, sample: Uint8Array, other: Uint8Array): Uint8Array {
   if (random.once(2)) return mutateBytes(random, sample, other);
   const elements = Array.from({ length: sample.length / 32 }, (_, i) => sample.subarray(32 * i, 32 * i + 32));

@@ -8,7 +8,7 @@ const SENDER = { responderId: ABSENT_PEER, publicKey: ed25519PublicKey(ABSENT_PE
 const NO_QUORUM = { threshold: 0, members: [] };
 const MAX_U32 = 0xffff_ffff;
 
-/** What a configured peer that has gone bad would sign: any slot, any value, any counter. */
+/** Returns a message signed by a malicious configured peer, with an arbitrary slot, values and counters. */
 export function signedByBadPeer(
   random: FuzzRandom,
   tip: { readonly index: bigint; readonly id: Uint8Array },
@@ -27,7 +27,7 @@ export function signedByBadPeer(
     { kind: "externalize" as const, c: ballot, hn: number() },
   ]);
   const sender = random.once(3) ? { ...SENDER, responderId: "localhost:9" } : SENDER;
-  // Two in three are about the slot under way, and build on the right block.
+  // Two out of three messages are for the current slot and build on the correct block.
   const isCurrent = !random.once(3);
   const slotIndex = isCurrent
     ? tip.index + 1n
@@ -38,7 +38,7 @@ export function signedByBadPeer(
   );
 }
 
-/** A good message of the absent peer about a slot of long ago. */
+/** A valid message from the absent peer for an old slot. */
 export const OLD_MESSAGE: Uint8Array = encodeConsensusMessage(
   signConsensusMessage(
     {
@@ -52,7 +52,7 @@ export const OLD_MESSAGE: Uint8Array = encodeConsensusMessage(
   ),
 );
 
-/** CBOR that is deep, wide, endless or long only in what it says of itself. */
+/** Returns CBOR that is deeply nested, very wide or unterminated, or that declares a huge length. */
 export function cborBomb(random: FuzzRandom): Uint8Array {
   const depth = random.pick([10, 100, 1000, 30_000]);
   switch (random.below(6)) {

@@ -5,7 +5,7 @@ import { mintConfigTx, mintTx, U64_MAX } from "./messages.ts";
 import { ADMIN, ascii, CHAIN, CLIENT, grpc } from "./requests.ts";
 import type { ShotKind } from "./shot.ts";
 
-/** The chain, minting and the admin service. */
+/** Requests to the blockchain, minting and admin services. */
 export const CHAIN_SHOTS: readonly ShotKind[] = [
   {
     name: "GetBlocks: extreme range",
@@ -30,9 +30,11 @@ export const CHAIN_SHOTS: readonly ShotKind[] = [
       return {
         port: "client",
         request: grpc(path, isConfig ? mintConfigTx(random, [0, 1, 60, 99, 101, 1000]) : mintTx(random)),
-        // Success is an answer without a result (field 1).
+        // A successful response has no result (field 1).
         judge: ({ outcome, body }) =>
-          outcome === "grpc:0" && body[5] !== 0x0a ? "a mint transaction of nobody was accepted" : undefined,
+          outcome === "grpc:0" && body[5] !== 0x0a
+            ? "an unauthorized mint transaction was accepted"
+            : undefined,
       };
     },
   },

@@ -5,7 +5,7 @@ import { sampleFor } from "./messages.ts";
 import { BUILD, CLIENT, EMPTY, GUARDED, grpc, HEALTH } from "./requests.ts";
 import type { ShotKind } from "./shot.ts";
 
-/** Calls to a port that asks for credentials. */
+/** Requests to a port that requires credentials. */
 export const CREDENTIAL_SHOTS: readonly ShotKind[] = [
   {
     name: "unauthenticated",

@@ -5,7 +5,9 @@ import { SESSION_SHOTS } from "./sessions.ts";
 import type { ShotKind } from "./shot.ts";
 import { TRANSPORT_SHOTS } from "./transport.ts";
 
-/** Every way to be hostile that is one request on a shared connection. Their order is part of what a seed means. */
+/**
+ * All kinds of hostile request that use a shared connection. Reordering them changes the requests that a seed produces.
+ */
 export const SHOT_KINDS: readonly ShotKind[] = [
   ...TRANSPORT_SHOTS,
   ...SESSION_SHOTS,

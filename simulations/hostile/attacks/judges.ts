@@ -1,16 +1,19 @@
 import type { RawAnswer } from "../pipeline.ts";
 
-/** Judges that nothing but these outcomes is an answer. */
+/** Returns a check that accepts only the given outcomes. */
 export function only(...outcomes: readonly string[]) {
   return ({ outcome }: RawAnswer): string | undefined =>
-    outcomes.includes(outcome) ? undefined : `answered ${outcome}, wanted ${outcomes.join(" or ")}`;
+    outcomes.includes(outcome) ? undefined : `expected ${outcomes.join(" or ")}, got ${outcome}`;
 }
 
-/** That a caller learned nothing: no success, no bytes, and the status that is due, if one alone is. */
+/**
+ * Returns a check that the caller learned nothing: the call failed, returned no bytes, and had the expected status if
+ * one is specified.
+ */
 export function gotNothing(due?: string) {
   return ({ outcome, body }: RawAnswer): string | undefined => {
     if (body.length > 0 || outcome === "grpc:0")
       return `an unauthenticated caller got ${body.length} bytes (${outcome})`;
-    return due === undefined || outcome === due ? undefined : `answered ${outcome}, wanted ${due}`;
+    return due === undefined || outcome === due ? undefined : `expected ${due}, got ${outcome}`;
   };
 }

@@ -6,7 +6,7 @@ import { ascii, attested, EMPTY } from "./requests.ts";
 
 export const U64_MAX = 2n ** 64n - 1n;
 
-/** A well-formed message for a method, of contents that mean nothing. */
+/** Returns a well-formed message for a method, with meaningless contents. */
 export function sampleFor(random: FuzzRandom, path: string): Uint8Array {
   const name = path.slice(path.lastIndexOf("/") + 1);
   switch (name) {
@@ -32,7 +32,7 @@ export function sampleFor(random: FuzzRandom, path: string): Uint8Array {
   }
 }
 
-/** A point, or what is none. */
+/** Returns a Ristretto point field that may be invalid. */
 const ristretto = (random: FuzzRandom): Uint8Array =>
   bytesField(1, random.pick([random.bytes(32), new Uint8Array(32), random.bytes(31), EMPTY]));
 
@@ -59,7 +59,10 @@ export function mintTx(random: FuzzRandom): Uint8Array {
   return concat(bytesField(1, prefix), signatures(random));
 }
 
-/** @param depths of nested signer sets, of which decoders take less than 100. */
+/**
+ * Returns a mint configuration transaction. `depths` lists the possible signer set nesting depths; decoders accept
+ * fewer than 100 levels.
+ */
 export function mintConfigTx(random: FuzzRandom, depths: readonly number[] = [0, 1, 5, 60]): Uint8Array {
   const signer = bytesField(1, bytesField(1, random.bytes(random.pick([32, 32, 5]))));
   const set = (depth: number): Uint8Array =>

@@ -11,7 +11,7 @@ import type { ShotKind } from "./shot.ts";
 const sendConsensusMsg = (from: string, payload: Uint8Array): RawRequest =>
   grpc(`${PEER}SendConsensusMsg`, concat(bytesField(1, ascii(from)), bytesField(2, payload)));
 
-/** What only peers are asked to send. */
+/** Requests that only peers are supposed to send. */
 export const PEER_SHOTS: readonly ShotKind[] = [
   {
     name: "SendConsensusMsg: unknown peer",
@@ -38,7 +38,7 @@ export const PEER_SHOTS: readonly ShotKind[] = [
     make: (random) => {
       const payload = OLD_MESSAGE.slice();
       const at = payload.length - 1 - random.below(20);
-      // The signature is the last field: another byte string of the same length.
+      // The signature is the last field, so this changes it without changing its length.
       payload[at] = payload[at]! ^ 1;
       return {
         port: "peer",

@@ -12,7 +12,7 @@ export const BUILD = "/build_info.BuildInfoApi/GetBuildInfo";
 export const EMPTY: Uint8Array = new Uint8Array(0);
 export const GRPC = { "content-type": "application/grpc", te: "trailers" };
 
-/** All that answer once; `Watch` of the health service goes on. */
+/** The unary methods on each port. The health service's `Watch` is omitted because it streams. */
 export const METHODS: Readonly<Record<"client" | "peer" | "admin", readonly string[]>> = {
   client: [
     `${CLIENT}ClientTxPropose`,
@@ -39,7 +39,7 @@ export const METHODS: Readonly<Record<"client" | "peer" | "admin", readonly stri
   admin: [`${ADMIN}GetInfo`, `${ADMIN}TestLogError`, `${ADMIN}SetRustLog`, `${HEALTH}Ping`],
 };
 
-/** Methods that ask for credentials where a secret is configured (04 section 2.9.1). */
+/** The methods that require credentials if a secret is configured (04 section 2.9.1). */
 export const GUARDED = METHODS.client.slice(0, 7).filter((path) => !path.endsWith("GetNodeConfig"));
 
 export const grpc = (path: string, message: Uint8Array, headers: RawRequest["headers"] = {}): RawRequest => ({

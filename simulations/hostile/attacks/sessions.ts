@@ -24,7 +24,7 @@ export const SESSION_SHOTS: readonly ShotKind[] = [
           AUTH,
           bytesField(1, length === 33 ? random.bytes(33) : new Uint8Array(length).fill(random.u32())),
         ),
-        // On the client side a message of 32 bytes and more is a key and a payload, which is not looked at.
+        // The client port treats a message of 32 bytes or more as a key followed by a payload, which it ignores.
         ...(port === "peer" || length < 32 ? { judge: only("grpc:7") } : {}),
       };
     },
@@ -36,7 +36,7 @@ export const SESSION_SHOTS: readonly ShotKind[] = [
       const request = new AttestedClient({
         responderId: "localhost:1",
         verify: () => {
-          throw new Error("never asked");
+          throw new Error("unexpected call to verify");
         },
         random: (length) => random.bytes(length),
       }).authRequest();

@@ -3,26 +3,26 @@ import type { RawAnswer, RawRequest } from "../pipeline.ts";
 
 export type PortName = "client" | "peer" | "admin" | "secured";
 
-/** What an attacker has overheard of the honest wallet. */
+/** The honest wallet's traffic that an attacker has observed. */
 export interface Overheard {
-  /** Attested messages that the node has answered, the last few. */
+  /** The most recent attested messages that the node responded to. */
   readonly messages: readonly { readonly channelId: Uint8Array; readonly data: Uint8Array }[];
-  /** Serialised transactions that are in the ledger. */
+  /** Serialized transactions that are in the ledger. */
   readonly txs: readonly Uint8Array[];
-  /** The last block, which anybody may ask for. */
+  /** Returns the latest block, which is public. */
   tip(): { readonly index: bigint; readonly id: Uint8Array };
 }
 
 export interface Shot {
   readonly port: PortName;
   readonly request: RawRequest;
-  /** What is wrong with an answer; undefined where it may be. */
+  /** Checks the response. Returns a description of the problem, or undefined if the response is acceptable. */
   readonly judge?: (answer: RawAnswer) => string | undefined;
 }
 
 export interface ShotKind {
   readonly name: string;
-  /** How often among all, in parts of the sum of weights. */
+  /** The relative frequency of this kind of request. */
   readonly weight: number;
   readonly make: (random: FuzzRandom, overheard: Overheard) => Shot;
 }

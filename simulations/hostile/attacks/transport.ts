@@ -23,7 +23,7 @@ import {
 } from "./requests.ts";
 import type { ShotKind } from "./shot.ts";
 
-/** What is no request of the protocol, or one that no caller would make. */
+/** Requests that violate the transport protocol, or that no legitimate client would send. */
 export const TRANSPORT_SHOTS: readonly ShotKind[] = [
   {
     name: "random bytes",
@@ -172,7 +172,7 @@ export const TRANSPORT_SHOTS: readonly ShotKind[] = [
         judge: ({ outcome }) =>
           ["grpc:8", "reset:0", "reset:2", "reset:7", "reset:8"].includes(outcome)
             ? undefined
-            : `answered ${outcome}`,
+            : `unexpected outcome ${outcome}`,
       };
     },
   },

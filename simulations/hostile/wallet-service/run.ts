@@ -23,7 +23,7 @@ const MAX_PEAK_MIB = 768;
 /** The growth of the heap that is allowed after the first tenth of the requests. */
 const MAX_HEAP_GROWTH_MIB = 32;
 
-/** The order is part of the meaning of a seed. */
+/** All kinds of probe. Reordering them changes the requests that a seed produces. */
 export const PROBE_KINDS: readonly ProbeKind[] = [...JSON_PROBES, ...GRPC_PROBES];
 
 export interface WalletServiceReport {
