@@ -4,17 +4,17 @@ export interface BenchCase {
   /** The number of operations in one call of `ours` or of a baseline. Defaults to 1. */
   readonly operations?: number;
   readonly ours: () => unknown;
-  readonly rivals?: Readonly<Partial<Record<Rival, () => unknown>>>;
+  readonly baselines?: Readonly<Partial<Record<Baseline, () => unknown>>>;
 }
 
 /** The name of a baseline. `simd` is this engine's curve kernel, the baseline for the fallback kernels. */
-export type Rival = "noble" | "sodium" | "simd";
+export type Baseline = "noble" | "sodium" | "simd";
 
 export interface BenchResult {
   readonly name: string;
   readonly opsPerSecond: number;
   /** The speedup over each baseline, from interleaved rounds in this run. */
-  readonly versus: Readonly<Partial<Record<Rival, number>>>;
+  readonly versus: Readonly<Partial<Record<Baseline, number>>>;
   /** The cost of one operation, in variable-base multiplications of libsodium's WebAssembly build in this run. */
   readonly sodiumMultiplications: number;
   /** The number of field multiplications and squarings per operation, counted by the instrumented kernel. */

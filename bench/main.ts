@@ -8,11 +8,11 @@ import { parseArgs } from "node:util";
 import { fieldMultiplications } from "@mobilecoin-ts/curve";
 import { type AgainstResult, measureAgainst } from "./against.ts";
 import {
+  type Baseline,
   type BenchCase,
   type BenchResult,
   type MeasureOptions,
   measureInterleaved,
-  type Rival,
 } from "./harness.ts";
 import { ledgerCases, rangeProofCases, ringCases, scanCases, transactionCases } from "./payment-cases.ts";
 import { plainCases } from "./plain-cases.ts";
@@ -102,7 +102,7 @@ function countInChild(): Readonly<Record<string, number>> {
 }
 
 function run(
-  { name, ours, operations = 1, rivals = {} }: BenchCase,
+  { name, ours, operations = 1, baselines = {} }: BenchCase,
   counted: number | undefined,
 ): BenchResult {
   process.stderr.write(`${name} ...\n`);
@@ -110,14 +110,17 @@ function run(
   const point = sodium.crypto_core_ristretto255_random();
   const contestants = new Map<string, () => unknown>([
     ["ours", ours],
-    ...Object.entries(rivals),
+    ...Object.entries(baselines),
     ["unit", () => sodium.crypto_scalarmult_ristretto255(scalar, point)],
   ]);
   const seconds = measureInterleaved(contestants, measure);
   const perOperation = seconds.get("ours")! / operations;
   const versus = Object.fromEntries(
-    Object.keys(rivals).map((rival) => [rival, round(seconds.get(rival)! / seconds.get("ours")!)]),
-  ) as Partial<Record<Rival, number>>;
+    Object.keys(baselines).map((baseline) => [
+      baseline,
+      round(seconds.get(baseline)! / seconds.get("ours")!),
+    ]),
+  ) as Partial<Record<Baseline, number>>;
   return {
     name,
     opsPerSecond: round(1 / perOperation),

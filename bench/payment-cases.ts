@@ -215,8 +215,8 @@ const OUTPUTS_PER_BLOCK = 10;
  * hashes).
  */
 export function ledgerCases(): { readonly cases: BenchCase[]; readonly close: () => Promise<void> } {
-  const folder = mkdtempSync(join(tmpdir(), "bench-ledger-"));
-  const store = LedgerStore.open(folder, { create: true });
+  const directory = mkdtempSync(join(tmpdir(), "bench-ledger-"));
+  const store = LedgerStore.open(directory, { create: true });
   const origin = makeOriginBlock(Array.from({ length: OUTPUTS_PER_BLOCK }, () => outputFor(bob, 1n)));
   const none = { signature: undefined, metadata: undefined };
   store.appendBlock({ ...origin, ...none });
@@ -244,7 +244,7 @@ export function ledgerCases(): { readonly cases: BenchCase[]; readonly close: ()
     ],
     close: async () => {
       await store.close();
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     },
   };
 }

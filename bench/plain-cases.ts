@@ -22,7 +22,7 @@ export function plainCases(): BenchCase[] {
     };
   };
   return [
-    { name: "point.mul.secret.plain", ours: multiplyWith(2), rivals: { simd } },
-    { name: "point.mul.secret.javascript", ours: multiplyWith(3), rivals: { simd } },
+    { name: "point.mul.secret.plain", ours: multiplyWith(2), baselines: { simd } },
+    { name: "point.mul.secret.javascript", ours: multiplyWith(3), baselines: { simd } },
   ];
 }

@@ -18,7 +18,7 @@ export function pointCases(): BenchCase[] {
     {
       name: "point.mul.base.secret",
       ours: () => Point.multiplyBase(Scalar.fromBytes(secret)).encode(),
-      rivals: {
+      baselines: {
         noble: () => noble.multiplyBase(secret),
         sodium: () => sodium.crypto_scalarmult_ristretto255_base(secret),
       },
@@ -26,7 +26,7 @@ export function pointCases(): BenchCase[] {
     {
       name: "point.mul.secret",
       ours: () => Point.decode(encoded).multiply(Scalar.fromBytes(secret)).encode(),
-      rivals: {
+      baselines: {
         noble: () => noble.multiplySecret(secret, encoded),
         sodium: () => sodium.crypto_scalarmult_ristretto255(secret, encoded),
       },
@@ -34,7 +34,7 @@ export function pointCases(): BenchCase[] {
     {
       name: "point.mul.public",
       ours: () => Point.decode(encoded).multiplyPublic(Scalar.fromBytes(secret)).encode(),
-      rivals: {
+      baselines: {
         noble: () => noble.multiplyPublic(secret, encoded),
         sodium: () => sodium.crypto_scalarmult_ristretto255(secret, encoded),
       },
@@ -47,7 +47,7 @@ export function pointCases(): BenchCase[] {
           Point.decode(encoded),
           Scalar.fromBytes(other),
         ).encode(),
-      rivals: {
+      baselines: {
         noble: () => noble.doubleMultiply(secret, encoded, other),
         sodium: () =>
           sodium.crypto_core_ristretto255_add(
@@ -60,16 +60,16 @@ export function pointCases(): BenchCase[] {
     {
       name: "point.decode",
       ours: () => Point.decode(encoded),
-      rivals: {
+      baselines: {
         noble: () => noble.decode(encoded),
         sodium: () => sodium.crypto_core_ristretto255_is_valid_point(encoded),
       },
     },
-    { name: "point.encode", ours: () => point.encode(), rivals: { noble: noble.encoder(encoded) } },
+    { name: "point.encode", ours: () => point.encode(), baselines: { noble: noble.encoder(encoded) } },
     {
       name: "point.hash",
       ours: () => Point.fromUniformBytes(uniform),
-      rivals: {
+      baselines: {
         noble: () => noble.hash(uniform),
         sodium: () => sodium.crypto_core_ristretto255_from_hash(uniform),
       },
@@ -87,6 +87,6 @@ function multiscalarCase(size: number): BenchCase {
   return {
     name: `point.msm.${size}`,
     ours: () => Point.multiMultiplyPublic(scalars, points),
-    rivals: { noble: multiscalar },
+    baselines: { noble: multiscalar },
   };
 }

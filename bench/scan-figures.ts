@@ -46,8 +46,8 @@ class BenchLedger extends StoreAccess {
 
 /** Measures scanning at each ledger size. `sizes` lists output counts in ascending order. */
 export async function scanFigures(sizes: readonly number[]): Promise<ScanFigure[]> {
-  const folder = mkdtempSync(join(tmpdir(), "bench-scan-"));
-  const store = LedgerStore.open(folder, { create: true });
+  const directory = mkdtempSync(join(tmpdir(), "bench-scan-"));
+  const store = LedgerStore.open(directory, { create: true });
   try {
     const figures: ScanFigure[] = [];
     for (const size of sizes) {
@@ -57,7 +57,7 @@ export async function scanFigures(sizes: readonly number[]): Promise<ScanFigure[
     return figures;
   } finally {
     await store.close();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 

@@ -42,13 +42,13 @@ if (values.help || !FORMS.includes(values.only ?? "file")) {
 const PAID = "12.5 MOB\n";
 if (values.only === undefined || values.only === "quick-start") {
   const steps: number[] = [];
-  const said = await followQuickStart(onNode(dirname(process.execPath)), (typed, seconds) => {
+  const printed = await followQuickStart(onNode(dirname(process.execPath)), (typed, seconds) => {
     steps.push(seconds);
     process.stdout.write(`${seconds.toFixed(1).padStart(7)} s  ${typed}\n`);
   });
-  if (said !== PAID) throw new Error(`unexpected output from the first program: ${said}`);
-  const inEmptyFolder = steps.slice(1).reduce((sum, seconds) => sum + seconds, 0);
-  process.stdout.write(`From an empty directory to the first payment: ${Math.round(inEmptyFolder)} s\n`);
+  if (printed !== PAID) throw new Error(`unexpected output from the first program: ${printed}`);
+  const totalSeconds = steps.slice(1).reduce((sum, seconds) => sum + seconds, 0);
+  process.stdout.write(`From an empty directory to the first payment: ${Math.round(totalSeconds)} s\n`);
   if (values.only !== undefined) process.exit();
 }
 

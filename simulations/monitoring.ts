@@ -34,11 +34,11 @@ if (values.help) {
   process.exit(0);
 }
 const rules = fileURLToPath(new URL("../deploy/monitoring/alerts.yaml", import.meta.url));
-const folder = mkdtempSync(join(tmpdir(), "monitoring-test-"));
+const directory = mkdtempSync(join(tmpdir(), "monitoring-test-"));
 const failures: string[] = [];
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 try {
-  const tests = join(folder, "alert-tests.yaml");
+  const tests = join(directory, "alert-tests.yaml");
   writeFileSync(tests, toYaml(alertTests(rules)));
   const { status, stdout, stderr, error } = spawnSync("promtool", ["test", "rules", tests], {
     encoding: "utf8",
@@ -48,14 +48,14 @@ try {
   else say("each alert fires on its example");
   await tryQueries();
 } finally {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 }
 process.stdout.write(failures.length === 0 ? "all queries passed\n" : `${failures.join("\n")}\n`);
 process.exitCode = failures.length === 0 ? 0 : 1;
 
 async function tryQueries(): Promise<void> {
-  await using network = await ObservedNetwork.start(join(folder, "net"));
-  const config = join(folder, "prometheus.yaml");
+  await using network = await ObservedNetwork.start(join(directory, "net"));
+  const config = join(directory, "prometheus.yaml");
   writeFileSync(config, toYaml(scrapeConfig({ jobs: network.jobs, rules, intervalSeconds: 1 })));
   const [port] = await freePorts(1);
   const address = `127.0.0.1:${port}`;
@@ -63,7 +63,7 @@ async function tryQueries(): Promise<void> {
     "prometheus",
     [
       `--config.file=${config}`,
-      `--storage.tsdb.path=${join(folder, "data")}`,
+      `--storage.tsdb.path=${join(directory, "data")}`,
       `--web.listen-address=${address}`,
     ],
     { stdio: "ignore" },

@@ -17,7 +17,7 @@ export interface SeedRun {
   readonly seconds: number;
 }
 
-export interface SeedTrial<Run extends SeedRun> {
+export interface SeedSweep<Run extends SeedRun> {
   /** The name of the npm script. */
   readonly command: string;
   /** A worker thread that receives a seed and responds with the result of its run. */
@@ -63,8 +63,8 @@ function readOptions(command: string): SeedOptions {
 }
 
 /** Runs the seeds specified on the command line, and sets the exit status. */
-export function runSeeds<Run extends SeedRun>(trial: SeedTrial<Run>): void {
-  const { first, count, threads, json } = readOptions(trial.command);
+export function runSeeds<Run extends SeedRun>(simulation: SeedSweep<Run>): void {
+  const { first, count, threads, json } = readOptions(simulation.command);
   const start = performance.now();
   const secondsSince = () => Math.round((performance.now() - start) / 100) / 10;
   const totals: Record<string, number> = {};
@@ -77,10 +77,11 @@ export function runSeeds<Run extends SeedRun>(trial: SeedTrial<Run>): void {
 
   const tally = (run: Run): void => {
     runs += 1;
-    for (const [name, value] of Object.entries(trial.counts(run))) totals[name] = (totals[name] ?? 0) + value;
+    for (const [name, value] of Object.entries(simulation.counts(run)))
+      totals[name] = (totals[name] ?? 0) + value;
     const { seed, seconds } = run;
     if (seconds > slowest.seconds) slowest = { seed, seconds: Math.round(seconds * 10) / 10 };
-    const failure = trial.describeFailure(run);
+    const failure = simulation.describeFailure(run);
     if (failure === undefined) return;
     const line = `  seed ${seed} ${failure}`;
     wrong.push({ seed, line });
@@ -130,13 +131,13 @@ export function runSeeds<Run extends SeedRun>(trial: SeedTrial<Run>): void {
   });
 
   for (let i = 0; i < threads; i++) {
-    const worker = new Worker(trial.worker);
+    const worker = new Worker(simulation.worker);
     worker.on("message", (run: Run) => {
       tally(run);
       feed(worker);
     });
     worker.on("error", (error) => {
-      process.stderr.write(`${trial.command}: seed ${running.get(worker)} crashed: ${error.stack}\n`);
+      process.stderr.write(`${simulation.command}: seed ${running.get(worker)} crashed: ${error.stack}\n`);
       process.exit(1);
     });
     feed(worker);

@@ -18,7 +18,7 @@ N runs (default: 5). Requires Chromium (set CHROMIUM_PATH).
 const SLOWDOWN = 4;
 
 /** The performance targets, in each measurement's unit. */
-const MARKS: Readonly<Record<string, number>> = {
+const TARGETS: Readonly<Record<string, number>> = {
   "first-load": 400,
   "unlock.balance": 2000,
   "pay.prepared": 1000,
@@ -126,8 +126,8 @@ const results: readonly Figure[] = [
 if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);
 else {
   for (const { name, value, unit } of results) {
-    const mark = MARKS[name];
-    const wanted = mark === undefined ? "" : `  (at most ${mark})`;
+    const target = TARGETS[name];
+    const wanted = target === undefined ? "" : `  (at most ${target})`;
     const where = name === "page.longest-task" ? `, in ${longest.name}` : "";
     const rounded = `${Number(value.toPrecision(3))}`;
     process.stdout.write(`${name.padEnd(18)} ${rounded.padStart(5)} ${unit}${where}${wanted}\n`);

@@ -53,11 +53,11 @@ if (options.help) {
 const chromiumPath = findChromium();
 if (chromiumPath === undefined) throw new Error("no Chromium found: set CHROMIUM_PATH");
 
-const folder = mkdtempSync(join(tmpdir(), "mobilecoin-bench-"));
+const directory = mkdtempSync(join(tmpdir(), "mobilecoin-bench-"));
 try {
   const entry = fileURLToPath(new URL("page.ts", import.meta.url));
   const script = await bundleForPages(entry, ["es2022"]);
-  await using devnet = await Devnet.start(folder, { topology: "dense1", fog: true });
+  await using devnet = await Devnet.start(directory, { topology: "dense1", fog: true });
   await using pages = await Pages.open(chromiumPath, { "/page.js": script });
   const account = { door: devnet.plan.services?.app, words: generateMnemonic() };
   const funding = await pages.newPage();
@@ -89,6 +89,6 @@ try {
   if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);
   else printFigures(results);
 } finally {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 }
 process.exit(0);

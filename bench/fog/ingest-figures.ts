@@ -16,9 +16,9 @@ const OUTPUTS = 20;
 
 /** Measures how many blocks per second an ingest server scans and stores if the outputs belong to `users` users. */
 export async function ingestFigure(users: number): Promise<Figure> {
-  const folder = mkdtempSync(join(tmpdir(), "fog-bench-"));
+  const directory = mkdtempSync(join(tmpdir(), "fog-bench-"));
   try {
-    await using chain = new TestChain(join(folder, "ledger"));
+    await using chain = new TestChain(join(directory, "ledger"));
     await using database = await RecoveryDatabase.embedded();
     const { ledger } = chain;
     await using server = await startIngestServer({
@@ -30,7 +30,7 @@ export async function ingestFigure(users: number): Promise<Figure> {
       enclave: {
         kind: "worker",
         authority: await createDevelopmentRoot({ now: new Date() }),
-        sealFolder: join(folder, "seal"),
+        sealFolder: join(directory, "seal"),
       },
       pollIntervalMs: 5,
     });
@@ -55,6 +55,6 @@ export async function ingestFigure(users: number): Promise<Figure> {
     const seconds = (performance.now() - start) / 1000;
     return { name: `ingest.blocks.${users}`, value: BLOCKS / seconds, unit: "1/s" };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }

@@ -4,7 +4,7 @@ import type { Figure } from "./figure.ts";
 /**
  * The largest capacity that fits in one WebAssembly memory. Larger maps store their lower levels outside it, encrypted.
  */
-const MOST_INSIDE = 2 ** 20;
+const MAX_INTERNAL_CAPACITY = 2 ** 20;
 
 /** The size of a Fog view record. The reference implementation's map was benchmarked with these sizes too. */
 const VIEW = { keySize: 16, valueSize: 240 };
@@ -13,7 +13,7 @@ const USERS = { keySize: 32, valueSize: 8 };
 
 /** The maximum load factor and entry count. The cost of an operation depends only on the map's capacity. */
 const LOAD = 0.7;
-const MOST_ENTRIES = 50_000;
+const MAX_ENTRIES = 50_000;
 
 /**
  * Measures lookup time, insert time and memory for a map with a capacity of 2^`exponent` records.
@@ -27,9 +27,9 @@ export function mapFigures(exponent: number, seconds: number): Figure[] {
   const records = new ObliviousMap({
     ...VIEW,
     capacity,
-    ...(capacity > MOST_INSIDE ? { outside: outsideMemory() } : {}),
+    ...(capacity > MAX_INTERNAL_CAPACITY ? { outside: outsideMemory() } : {}),
   });
-  const entries = Math.min(Math.floor(LOAD * capacity), MOST_ENTRIES);
+  const entries = Math.min(Math.floor(LOAD * capacity), MAX_ENTRIES);
   const insertMs = fill(records, entries, VIEW);
   const memory = (process.memoryUsage().rss - before) / 2 ** 20;
   const missing = new Uint8Array(VIEW.valueSize);
@@ -55,9 +55,9 @@ export function ingestAccessFigure(exponent: number, seconds: number): Figure {
   const users = new ObliviousMap({
     ...USERS,
     capacity,
-    ...(capacity > MOST_INSIDE ? { outside: outsideMemory() } : {}),
+    ...(capacity > MAX_INTERNAL_CAPACITY ? { outside: outsideMemory() } : {}),
   });
-  fill(users, Math.min(capacity / 2, MOST_ENTRIES), USERS);
+  fill(users, Math.min(capacity / 2, MAX_ENTRIES), USERS);
   const value = repeated(seconds, (i) => users.count(keyOf(i % 1000, USERS.keySize)), capacity / 4);
   return { name: `ingest.access.2^${exponent}`, value, unit: "ms" };
 }
@@ -73,11 +73,11 @@ function fill(map: ObliviousMap, entries: number, { keySize, valueSize }: typeof
 function repeated(
   seconds: number,
   operation: (i: number) => unknown,
-  most = Number.POSITIVE_INFINITY,
+  maxCount = Number.POSITIVE_INFINITY,
 ): number {
   const start = performance.now();
   let count = 0;
-  while (count < most && performance.now() - start < seconds * 1000) operation(count++);
+  while (count < maxCount && performance.now() - start < seconds * 1000) operation(count++);
   return (performance.now() - start) / count;
 }
 

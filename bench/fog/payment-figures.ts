@@ -10,9 +10,9 @@ import type { Figure } from "./figure.ts";
  * payments on a local network.
  */
 export async function paymentFigures(payments: number): Promise<Figure[]> {
-  const folder = mkdtempSync(join(tmpdir(), "fog-bench-"));
+  const directory = mkdtempSync(join(tmpdir(), "fog-bench-"));
   try {
-    await using devnet = await Devnet.start(folder, { fog: true });
+    await using devnet = await Devnet.start(directory, { fog: true });
     const payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
     await using ledger = await devnet.connectFog();
     const payee = new Wallet({ account: devnetFogAccount(0, devnet.fog!.info), ledger });
@@ -34,6 +34,6 @@ export async function paymentFigures(payments: number): Promise<Figure[]> {
       { name: "payment.visible.p99", value: at(0.99), unit: "ms" },
     ];
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }

@@ -8,7 +8,7 @@ const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
 /** A bulk writer for a ledger's tables. Writes are not durable until `close` resolves. */
 export class BulkTables {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #root: RootDatabase<Uint8Array, Uint8Array>;
   /**
    * A reusable buffer for values. The lmdb library takes longer to resolve a new buffer's address than to store its
@@ -17,11 +17,11 @@ export class BulkTables {
   readonly #value = new Uint8Array(65_536);
   readonly #tables: ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>>;
 
-  constructor(folder: string) {
-    this.#folder = folder;
+  constructor(directory: string) {
+    this.#directory = directory;
     const root = open<Uint8Array, Uint8Array>({
       ...BYTES,
-      path: folder,
+      path: directory,
       noSubdir: false,
       maxDbs: TABLE_NAMES.length,
       noSync: true,
@@ -42,7 +42,7 @@ export class BulkTables {
 
   async close(): Promise<void> {
     await this.#root.close();
-    const file = openSync(join(this.#folder, DATA_FILE), "r+");
+    const file = openSync(join(this.#directory, DATA_FILE), "r+");
     fsyncSync(file);
     closeSync(file);
   }

@@ -50,15 +50,15 @@ const signingKey = createPrivateKey({
  * @returns The resulting output count, which is above the target if the ledger was already larger.
  */
 export async function growLedger(
-  folder: string,
+  directory: string,
   outputs: number,
   onProgress: (line: string) => void = () => {},
 ): Promise<number> {
-  const end = await endOf(folder);
+  const end = await endOf(directory);
   const from = Number(end.tree.leafCount);
   if (from >= outputs) return from;
   const firstBlock = end.latest === undefined ? 0 : Number(end.latest.index) + 1;
-  const tables = new BulkTables(folder);
+  const tables = new BulkTables(directory);
   const scattered = {
     keyImages: new ScatteredEntries(outputs - from),
     txOutIndexByHash: new ScatteredEntries(outputs - from),
@@ -103,8 +103,8 @@ interface ChainEnd {
   readonly tree: MerkleFrontier;
 }
 
-async function endOf(folder: string): Promise<ChainEnd> {
-  await using store = LedgerStore.open(folder, { create: true });
+async function endOf(directory: string): Promise<ChainEnd> {
+  await using store = LedgerStore.open(directory, { create: true });
   return {
     latest: store.blockCount() === 0n ? undefined : store.latestBlock(),
     tree: MerkleFrontier.at(store.txOutCount(), (level, position) => store.merkleNode(level, position)),

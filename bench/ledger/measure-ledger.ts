@@ -38,25 +38,25 @@ export interface UseFigures {
 }
 
 /** Measures operations on a ledger created by `growLedger`. Appends blocks to it as a side effect. */
-export async function measureUse(folder: string): Promise<UseFigures> {
-  const openMs = await openingTime(folder);
+export async function measureUse(directory: string): Promise<UseFigures> {
+  const openMs = await openingTime(directory);
   let figures: Omit<UseFigures, "coldProofUs">;
   {
-    await using store = LedgerStore.open(folder);
+    await using store = LedgerStore.open(directory);
     const scanUs = await scanTime(store);
     const proofUs = proofTime(store);
     figures = { fileBytes: store.fileSize(), openMs, scanUs, proofUs, appendMs: await appendTime(store) };
   }
   // Run this last, because dropping the page cache would slow down the other measurements.
-  return { ...figures, coldProofUs: await coldProofTime(folder) };
+  return { ...figures, coldProofUs: await coldProofTime(directory) };
 }
 
 /** Returns the median time to open the ledger and read a node's startup state, in milliseconds. */
-async function openingTime(folder: string): Promise<number> {
+async function openingTime(directory: string): Promise<number> {
   const times: number[] = [];
   for (let i = 0; i < OPENINGS; i++) {
     const start = performance.now();
-    const store = LedgerStore.open(folder);
+    const store = LedgerStore.open(directory);
     store.latestBlock();
     store.rootElement();
     store.allActiveMintConfigs();
@@ -88,11 +88,11 @@ function proofTime(store: LedgerStore): number {
   return median(times);
 }
 
-async function coldProofTime(folder: string): Promise<number | undefined> {
+async function coldProofTime(directory: string): Promise<number | undefined> {
   // With these options, GNU dd evicts the file from the page cache.
-  const options = [`if=${join(folder, DATA_FILE)}`, "iflag=nocache", "count=0"];
+  const options = [`if=${join(directory, DATA_FILE)}`, "iflag=nocache", "count=0"];
   if (spawnSync("dd", options, { stdio: "ignore" }).status !== 0) return undefined;
-  await using store = LedgerStore.open(folder, { readOnly: true });
+  await using store = LedgerStore.open(directory, { readOnly: true });
   return median(someOutputs(store, COLD_PROOFS).map((index) => timeOfProof(store, index)));
 }
 
@@ -146,8 +146,8 @@ async function scanTime(store: LedgerStore): Promise<number> {
 }
 
 /** Measures ledger verification in a separate process, to isolate its memory usage. */
-export async function measureVerifying(folder: string): Promise<VerifyCost> {
+export async function measureVerifying(directory: string): Promise<VerifyCost> {
   const program = fileURLToPath(new URL("./verify-process.ts", import.meta.url));
-  const child = spawn(process.execPath, [program, folder], { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, [program, directory], { stdio: ["ignore", "pipe", "inherit"] });
   return JSON.parse(await text(child.stdout));
 }

@@ -22,17 +22,17 @@ export async function* madeParts(from: number, to: number): AsyncGenerator<MadeP
     () => new Worker(new URL("./part-maker.ts", import.meta.url)),
   );
   try {
-    const underWay: Promise<MadePart>[] = [];
+    const pending: Promise<MadePart>[] = [];
     /** Assigns the next part to `thread`. */
     const begin = (thread: Worker): void => {
       const part = parts.shift();
       if (part === undefined) return;
-      underWay.push(once(thread, "message").then(([made]) => made));
+      pending.push(once(thread, "message").then(([made]) => made));
       thread.postMessage(part);
     };
     for (const thread of threads) begin(thread);
-    for (let i = 0; underWay.length > 0; i++) {
-      const part = await underWay.shift()!;
+    for (let i = 0; pending.length > 0; i++) {
+      const part = await pending.shift()!;
       begin(threads[i % threads.length]!);
       yield part;
     }

@@ -4,7 +4,7 @@ import type { BulkTables } from "./bulk-tables.ts";
 const KEY_LENGTH = 32;
 const ENTRIES_PER_WRITE = 200_000;
 /** The maximum number of leading key bits that select a bucket. */
-const MAX_DRAWER_BITS = 24;
+const MAX_BUCKET_BITS = 24;
 
 /**
  * A buffer for table entries with uniformly distributed keys, such as hashes. Writing them in arrival order would dirty
@@ -32,11 +32,11 @@ export class ScatteredEntries {
     // The first pass writes three quarters of the entries in descending order, which leaves pages half empty, and the
     // second inserts the rest. Pages end up as full as with random inserts. Completely full pages would all split
     // during the next appends.
-    for (const isInLast of [false, true]) {
+    for (const isSecondPass of [false, true]) {
       for (let to = sorted.length; to > 0; to -= ENTRIES_PER_WRITE) {
         tables.write(() => {
           for (let at = to - 1; at >= Math.max(0, to - ENTRIES_PER_WRITE); at--) {
-            if ((at % 4 === 3) !== isInLast) continue;
+            if ((at % 4 === 3) !== isSecondPass) continue;
             const i = sorted[at]!;
             tables.put(table, this.#keys.subarray(i * KEY_LENGTH, (i + 1) * KEY_LENGTH), valueAt(i));
           }
@@ -49,13 +49,13 @@ export class ScatteredEntries {
   #sorted(): Uint32Array {
     const view = this.#view;
     // Aim for about one key per bucket.
-    const bits = Math.min(Math.ceil(Math.log2(this.#count + 2)), MAX_DRAWER_BITS);
-    const drawerOf = (i: number): number => view.getUint32(i * KEY_LENGTH) >>> (32 - bits);
+    const bits = Math.min(Math.ceil(Math.log2(this.#count + 2)), MAX_BUCKET_BITS);
+    const bucketOf = (i: number): number => view.getUint32(i * KEY_LENGTH) >>> (32 - bits);
     const starts = new Uint32Array(2 ** bits + 1);
-    for (let i = 0; i < this.#count; i++) starts[drawerOf(i) + 1]! += 1;
-    for (let drawer = 1; drawer < starts.length; drawer++) starts[drawer]! += starts[drawer - 1]!;
+    for (let i = 0; i < this.#count; i++) starts[bucketOf(i) + 1]! += 1;
+    for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket]! += starts[bucket - 1]!;
     const sorted = new Uint32Array(this.#count);
-    for (let i = 0; i < this.#count; i++) sorted[starts[drawerOf(i)]!++] = i;
+    for (let i = 0; i < this.#count; i++) sorted[starts[bucketOf(i)]!++] = i;
     for (let at = 1; at < sorted.length; at++) {
       const i = sorted[at]!;
       let to = at;

@@ -63,8 +63,8 @@ if (options.soak !== undefined) {
 }
 
 const figures: Figure[] = [];
-const folder = mkdtempSync(join(tmpdir(), "wallet-service-"));
-const store = lmdbStore(folder);
+const directory = mkdtempSync(join(tmpdir(), "wallet-service-"));
+const store = lmdbStore(directory);
 const ledger = ledgerOfStrangers();
 const accountKey = AccountKey.random();
 const addresses = Array.from({ length: SUBADDRESSES }, (_, index) => accountKey.subaddress(BigInt(index)));
@@ -130,7 +130,7 @@ figures.push({ name: "deposit.median", value: delays[DEPOSITS / 2]!, unit: "ms" 
 figures.push({ name: "deposit.longest", value: delays.at(-1)!, unit: "ms" });
 await engine.close();
 await store.close();
-rmSync(folder, { recursive: true });
+rmSync(directory, { recursive: true });
 
 if (options.json) process.stdout.write(`${JSON.stringify({ outputs, results: figures })}\n`);
 else printFigures(figures);

@@ -6,7 +6,7 @@ export interface BatchRules {
   /** The number of payments to wait for if the previous batch had more than one. */
   readonly enough: number;
   /** The maximum wait, as a fraction of the previous batch's duration. */
-  readonly patience: number;
+  readonly maxWaitFraction: number;
 }
 
 /** Processes payments in sequential batches in simulated time, grouping them like the node's `AdaptiveBatcher`. */
@@ -45,19 +45,19 @@ export class Batches {
     this.#isRunning = true;
     await this.#machine.sleep(0);
     while (this.waiting > 0) {
-      const patienceMs = this.#busyUntil - this.#machine.now;
-      if (patienceMs > 0 && this.waiting < this.#rules.enough) {
+      const waitMs = this.#busyUntil - this.#machine.now;
+      if (waitMs > 0 && this.waiting < this.#rules.enough) {
         const enough = new Promise<void>((resolve) => {
           this.#onEnough = resolve;
         });
-        await Promise.race([enough, this.#machine.sleep(patienceMs)]);
+        await Promise.race([enough, this.#machine.sleep(waitMs)]);
       }
       const batch = this.#waiting.splice(0, this.#rules.taken(this.waiting));
       const start = this.#machine.now;
       await this.#process(batch.length);
       const tookMs = this.#machine.now - start;
       this.busyMs += tookMs;
-      if (batch.length > 1) this.#busyUntil = this.#machine.now + this.#rules.patience * tookMs;
+      if (batch.length > 1) this.#busyUntil = this.#machine.now + this.#rules.maxWaitFraction * tookMs;
       for (const resolve of batch) resolve();
     }
     this.#isRunning = false;

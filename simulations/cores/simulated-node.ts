@@ -46,12 +46,12 @@ const LATENCY_MS = 1;
 const VALIDATED: BatchRules = {
   taken: (waiting) => Math.min(64, Math.max(8, Math.ceil(waiting / 2))),
   enough: 8,
-  patience: 0.25,
+  maxWaitFraction: 0.25,
 };
-const LEAST_FOR_WORKER = 8;
+const MIN_WORKER_CHUNK = 8;
 /** Mirrors `MAX_PROPOSED_VALUES` in `ByzantineLedger` and `MAX_PENDING_VALUES` in the node's service. */
-const BLOCK: BatchRules = { taken: (waiting) => Math.min(100, waiting), enough: 1, patience: 0 };
-const MOST_PENDING = 500;
+const BLOCK: BatchRules = { taken: (waiting) => Math.min(100, waiting), enough: 1, maxWaitFraction: 0 };
+const MAX_PENDING = 500;
 const RETRY_MS = 10;
 
 /** Simulates the flow of payments through a node's threads, and returns the throughput and utilization. */
@@ -72,7 +72,7 @@ export async function simulateNode(options: SimulatedNodeOptions): Promise<Simul
   const validation = new Batches(machine, VALIDATED, async (count) => {
     await work(main, costs.main.validate * count, count);
     const threads = workers === 0 ? [enclave] : pool;
-    const chunks = Math.max(1, Math.min(threads.length, Math.floor(count / LEAST_FOR_WORKER)));
+    const chunks = Math.max(1, Math.min(threads.length, Math.floor(count / MIN_WORKER_CHUNK)));
     const ms = ((costs.enclave.validate + costs.workers.validate) * count) / chunks;
     await Promise.all(threads.slice(0, chunks).map((thread) => work(thread, ms, count / chunks)));
   });
@@ -92,7 +92,7 @@ export async function simulateNode(options: SimulatedNodeOptions): Promise<Simul
   const pay = async (): Promise<void> => {
     while (toPay-- > 0) {
       await work(client, clientMs);
-      while (blocks.waiting >= MOST_PENDING) await machine.sleep(RETRY_MS);
+      while (blocks.waiting >= MAX_PENDING) await machine.sleep(RETRY_MS);
       await work(main, costs.main.receive);
       await work(enclave, costs.enclave.receive);
       for (const helper of helpers) void work(helper, costs.helpers / V8_HELPERS);

@@ -37,7 +37,7 @@ const BETWEEN_EVENTS = 8;
 const BETWEEN_CHECKS = 3;
 
 /** The time allowed for the servers to catch up at the end. */
-const PATIENCE_MS = 60_000;
+const CATCH_UP_TIMEOUT_MS = 60_000;
 
 /**
  * Pays Fog accounts while the Fog servers stop, lag, rotate keys, restart with the whole network and lose their
@@ -62,10 +62,10 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
   const keys = Array.from({ length: accounts }, () => AccountKey.random().withFog(info));
   const received: { readonly account: number; readonly block: bigint; readonly amount: bigint }[] = [];
   const claims: Claim[] = [];
-  let phones = await phonesOf(devnet, keys);
+  let fogWallets = await openFogWallets(devnet, keys);
   let payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
 
-  async function happen(): Promise<void> {
+  async function injectFault(): Promise<void> {
     const event = random.pick([
       ...FAULTS,
       "rotate-keys",
@@ -81,15 +81,15 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
       return devnet.fog!.rotateKey();
     }
     if (event === "drop-database") return dropDatabase?.();
-    await phones[Symbol.asyncDispose]();
+    await fogWallets[Symbol.asyncDispose]();
     await devnet.close();
     devnet = await start();
-    phones = await phonesOf(devnet, keys, phones);
+    fogWallets = await openFogWallets(devnet, keys, fogWallets);
     payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
   }
 
   async function check(account: number): Promise<bigint> {
-    const wallet = phones.wallets[account]!;
+    const wallet = fogWallets.wallets[account]!;
     // A sync may fail while servers are down, but the reported balance must still be correct.
     await wallet.sync().catch(() => undefined);
     claims.push({ account, blockCount: wallet.blockCount, balance: wallet.balances().get(0n) ?? 0n });
@@ -99,7 +99,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
   try {
     let done = 0;
     for (; done < payments && signal?.aborted !== true; done++) {
-      if (random.chance(1 / BETWEEN_EVENTS)) await happen();
+      if (random.chance(1 / BETWEEN_EVENTS)) await injectFault();
       if (random.chance(1 / BETWEEN_EVENTS)) await devnet.heal();
       const account = random.integer(0, accounts - 1);
       const amount = BigInt(random.integer(1, 1_000_000));
@@ -110,7 +110,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     }
     await devnet.heal();
     const blockCount = devnet.store.blockCount();
-    const end = performance.now() + PATIENCE_MS;
+    const end = performance.now() + CATCH_UP_TIMEOUT_MS;
     for (let account = 0; account < accounts; account++) {
       while ((await check(account)) < blockCount) {
         if (performance.now() > end) {
@@ -128,17 +128,21 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     }
     return { payments: done, blocks: Number(blockCount), checks: claims.length, events, wrong };
   } finally {
-    await phones[Symbol.asyncDispose]();
+    await fogWallets[Symbol.asyncDispose]();
     await devnet.close();
   }
 }
 
-interface Phones extends AsyncDisposable {
+interface FogWallets extends AsyncDisposable {
   readonly wallets: readonly Wallet[];
 }
 
 /** Creates a Fog wallet for each account, resuming from the stored state of `before` if it is provided. */
-async function phonesOf(devnet: Devnet, keys: readonly AccountKey[], before?: Phones): Promise<Phones> {
+async function openFogWallets(
+  devnet: Devnet,
+  keys: readonly AccountKey[],
+  before?: FogWallets,
+): Promise<FogWallets> {
   const ledger = await devnet.connectFog();
   return {
     wallets: keys.map((account, i) => new Wallet({ account, ledger, stored: before?.wallets[i]?.store() })),

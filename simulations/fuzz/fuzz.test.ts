@@ -5,7 +5,7 @@ import { mutateBytes } from "./byte-mutation.ts";
 import { mutateProtobuf } from "./protobuf-mutation.ts";
 import { FuzzRandom } from "./random.ts";
 import { emptyTallies, type Failure, inputAt, runOne } from "./run.ts";
-import { bytesTarget, checkScaling, type Promises, show, type Target } from "./target.ts";
+import { bytesTarget, type Contract, checkScaling, show, type Target } from "./target.ts";
 
 const SEED = 1;
 
@@ -44,7 +44,7 @@ test("an input can be reproduced from its index", () => {
 
 describe("the fuzzer reports", () => {
   class Refusal extends Error {}
-  const sound: Promises<Uint8Array, number> = {
+  const sound: Contract<Uint8Array, number> = {
     name: "one byte, below 200",
     weight: 1,
     samples: [Uint8Array.of(7)],
@@ -57,8 +57,8 @@ describe("the fuzzer reports", () => {
     encode: (value) => Uint8Array.of(value),
     canonical: true,
   };
-  const reasons = (promises: Partial<Promises<Uint8Array, number>>) => [
-    ...new Set(run([bytesTarget({ ...sound, ...promises })], 500).failures.map(({ reason }) => reason)),
+  const reasons = (contract: Partial<Contract<Uint8Array, number>>) => [
+    ...new Set(run([bytesTarget({ ...sound, ...contract })], 500).failures.map(({ reason }) => reason)),
   ];
 
   test("no failures for a correct decoder", () => {

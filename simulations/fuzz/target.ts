@@ -28,7 +28,7 @@ export interface Target {
 }
 
 /** A decoder's contract. */
-export interface Promises<Input, Value> {
+export interface Contract<Input, Value> {
   readonly name: string;
   readonly weight: number;
   readonly samples: readonly Input[];
@@ -47,14 +47,14 @@ export interface Promises<Input, Value> {
 }
 
 /** Creates a target for a binary decoder. */
-export function bytesTarget<Value>(promises: Promises<Uint8Array, Value>): Target {
-  return target(promises, (input) => input instanceof Uint8Array);
+export function bytesTarget<Value>(contract: Contract<Uint8Array, Value>): Target {
+  return target(contract, (input) => input instanceof Uint8Array);
 }
 
 /** Creates a target for a protobuf decoder, with field-level mutations and a probe for quadratic time. */
-export function messageTarget<Value>(promises: Omit<Promises<Uint8Array, Value>, "mutate">): Target {
-  const probe = () => checkScaling(promises.decode);
-  return bytesTarget({ ...promises, mutate: mutateProtobuf, probe });
+export function messageTarget<Value>(contract: Omit<Contract<Uint8Array, Value>, "mutate">): Target {
+  const probe = () => checkScaling(contract.decode);
+  return bytesTarget({ ...contract, mutate: mutateProtobuf, probe });
 }
 
 const PROBED_TAGS = 12;
@@ -94,19 +94,19 @@ export function checkScaling(decode: (bytes: Uint8Array) => unknown): void {
 }
 
 /** Creates a target for a text parser. */
-export function textTarget<Value>(promises: Promises<string, Value>): Target {
-  return target(promises, (input) => typeof input === "string");
+export function textTarget<Value>(contract: Contract<string, Value>): Target {
+  return target(contract, (input) => typeof input === "string");
 }
 
 function target<Input extends Uint8Array | string, Value>(
-  promises: Promises<Input, Value>,
+  contract: Contract<Input, Value>,
   isInput: (input: Uint8Array | string) => input is Input,
 ): Target {
-  const { name, weight, samples, mutate } = promises;
+  const { name, weight, samples, mutate } = contract;
   if (samples.length === 0) throw new TypeError(`${name} has no samples`);
   for (const sample of samples) {
     try {
-      promises.decode(sample);
+      contract.decode(sample);
     } catch (cause) {
       throw new TypeError(`a sample of ${name} was rejected: ${describe(cause)}; ${show(sample)}`, { cause });
     }
@@ -114,26 +114,26 @@ function target<Input extends Uint8Array | string, Value>(
   return {
     name,
     weight,
-    probe: () => promises.probe?.(),
+    probe: () => contract.probe?.(),
     draw: (random) => mutate(random, random.pick(samples), random.pick(samples)),
     check(input) {
       if (!isInput(input)) throw new TypeError(`wrong input type for ${name}`);
       let value: Value;
       try {
-        value = promises.decode(input);
+        value = contract.decode(input);
       } catch (error) {
-        if (promises.errors.some((allowed) => error instanceof allowed)) return false;
+        if (contract.errors.some((allowed) => error instanceof allowed)) return false;
         throw new Finding(`threw ${describe(error)}`, error);
       }
-      checkEncoding(promises, input, value);
-      promises.also?.(value, input);
+      checkEncoding(contract, input, value);
+      contract.also?.(value, input);
       return true;
     },
   };
 }
 
 function checkEncoding<Input extends Uint8Array | string, Value>(
-  { decode, encode, canonical }: Promises<Input, Value>,
+  { decode, encode, canonical }: Contract<Input, Value>,
   input: Input,
   value: Value,
 ): void {
@@ -167,7 +167,7 @@ function describe(error: unknown): string {
 }
 
 /** Calls `run` and allows it to throw only the given error classes. @throws Finding for any other error. */
-export function refusesOnlyWith(errors: readonly ErrorClass[], run: () => unknown): void {
+export function throwsOnly(errors: readonly ErrorClass[], run: () => unknown): void {
   try {
     run();
   } catch (error) {

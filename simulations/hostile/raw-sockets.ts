@@ -132,8 +132,8 @@ async function speak(port: number, pieces: readonly Uint8Array[], pauseMs = 0): 
     socket.write(piece);
     if (pauseMs > 0) await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
-  const patience = setTimeout(() => socket.destroy(), Math.max(pauseMs, LINGER_MS));
+  const timer = setTimeout(() => socket.destroy(), Math.max(pauseMs, LINGER_MS));
   await closed;
-  clearTimeout(patience);
+  clearTimeout(timer);
   return ended;
 }

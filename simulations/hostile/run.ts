@@ -63,8 +63,8 @@ export interface HostileReport {
 
 /** Starts two nodes, one of them with a token secret, sends them hostile requests, and reports any failures. */
 export async function hostileRequests(options: HostileOptions): Promise<HostileReport> {
-  const folder = mkdtempSync(join(tmpdir(), "hostile-"));
-  const [open, secured] = [join(folder, "open"), join(folder, "secured")];
+  const directory = mkdtempSync(join(tmpdir(), "hostile-"));
+  const [open, secured] = [join(directory, "open"), join(directory, "secured")];
   const nodes: TargetNode[] = [];
   try {
     await TargetNode.prepare(open);
@@ -75,7 +75,7 @@ export async function hostileRequests(options: HostileOptions): Promise<HostileR
     return await new Attack(options, node, guarded).run();
   } finally {
     await Promise.all(nodes.map((node) => node.stop()));
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 

@@ -87,9 +87,9 @@ export class TargetProcess {
 
   async stop(): Promise<void> {
     if (this.#ended === undefined && this.#child.connected) this.#child.send("stop");
-    const patience = setTimeout(() => this.#child.kill("SIGKILL"), ANSWER_TIMEOUT_MS);
+    const timer = setTimeout(() => this.#child.kill("SIGKILL"), ANSWER_TIMEOUT_MS);
     await this.#exit;
-    clearTimeout(patience);
+    clearTimeout(timer);
   }
 
   #answer(kind: string, timeoutMs: number): Promise<unknown> {

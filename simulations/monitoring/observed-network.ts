@@ -20,25 +20,25 @@ export class ObservedNetwork implements AsyncDisposable {
   }
 
   /** Starts the network and stores all of its data in the given directory. */
-  static async start(folder: string): Promise<ObservedNetwork> {
+  static async start(directory: string): Promise<ObservedNetwork> {
     await using parts = new AsyncDisposableStack();
-    const network = join(folder, "network");
+    const network = join(directory, "network");
     const options = { topology: "dense3", fog: true, walletService: true, anyPorts: true } as const;
     const devnet = parts.use(await Devnet.start(network, options));
     const { nodes, services } = devnet.plan;
     const [watcher = 0, distribution = 0] = await freePorts(2);
     const sources = nodes.map((node) => `[[sources]]\ntx_source_url = "${nodeArchiveFolder(node)}"\n`);
-    const watched = join(folder, "watcher.toml");
+    const watched = join(directory, "watcher.toml");
     writeFileSync(watched, sources.join(""));
     const admin = (port: number) => ["--admin-listen-uri", `insecure-mca://127.0.0.1:${port}/`];
     const others = [
       [
-        ...["watcher", "serve", "--sources-path", watched, "--watcher-db", join(folder, "watcher")],
+        ...["watcher", "serve", "--sources-path", watched, "--watcher-db", join(directory, "watcher")],
         ...["--client-listen-uri", "insecure-watcher://127.0.0.1:0/", ...admin(watcher)],
       ],
       [
         ...["ledger-distribution", "--ledger-path", nodeLedgerFolder(nodes[0]!)],
-        ...["--dest", join(folder, "archive"), ...admin(distribution)],
+        ...["--dest", join(directory, "archive"), ...admin(distribution)],
       ],
     ];
     for (const words of others) await parts.use(startMobilecoin(words)).says(/insecure-mca:/);

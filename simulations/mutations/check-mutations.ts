@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { type Mutation, mutatedSources } from "./apply-mutation.ts";
 
-export interface MutationTrial {
+export interface MutationCheck {
   /** The name of the npm script. */
   readonly command: string;
   /** A thread that applies the mutation named in its `workerData`, receives seeds and responds with their `violations`. */
@@ -21,24 +21,26 @@ interface Run {
  * Runs seeds from 1 upward with each named mutation (default: all) until its property is violated, and prints how many
  * seeds that took. Sets the exit status to 1 if a mutation does not apply or is not found, and to 2 if a name is unknown.
  */
-export async function checkMutations(trial: MutationTrial, chosen: readonly string[]): Promise<void> {
-  const names = trial.mutations.map(({ name }) => name);
+export async function checkMutations(simulation: MutationCheck, chosen: readonly string[]): Promise<void> {
+  const names = simulation.mutations.map(({ name }) => name);
   const unknown = chosen.find((name) => !names.includes(name));
   if (unknown !== undefined) {
-    console.error(`${trial.command}: unknown mutation "${unknown}"; expected one of: ${names.join(", ")}`);
+    console.error(
+      `${simulation.command}: unknown mutation "${unknown}"; expected one of: ${names.join(", ")}`,
+    );
     process.exitCode = 2;
     return;
   }
-  await using original = new Worker(trial.worker);
+  await using original = new Worker(simulation.worker);
   const baselines = new Map<number, Run>();
   const baseline = async (seed: number): Promise<Run> => {
     const run = baselines.get(seed) ?? (await runSeed(original, seed));
     baselines.set(seed, run);
     return run;
   };
-  for (const mutation of trial.mutations) {
+  for (const mutation of simulation.mutations) {
     if (chosen.length > 0 && !chosen.includes(mutation.name)) continue;
-    const result = await findMutation(trial, mutation, baseline).catch((error: unknown) => {
+    const result = await findMutation(simulation, mutation, baseline).catch((error: unknown) => {
       process.exitCode = 1;
       return `FAILED: ${error instanceof Error ? error.message : error}`;
     });
@@ -47,7 +49,7 @@ export async function checkMutations(trial: MutationTrial, chosen: readonly stri
 }
 
 async function findMutation(
-  { worker, maxSeeds }: MutationTrial,
+  { worker, maxSeeds }: MutationCheck,
   mutation: Mutation,
   baseline: (seed: number) => Promise<Run>,
 ): Promise<string> {

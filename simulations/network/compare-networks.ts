@@ -5,7 +5,7 @@ import { prepareLedger } from "./prepare-ledger.ts";
 import { OUR_RUN, runApart } from "./run-apart.ts";
 
 /** The medians over all runs. See `RunFigures`. */
-interface UsualFigures {
+interface MedianFigures {
   /** The time until a single payment is in a ledger. */
   readonly loneMs: number;
   readonly perSecond: number | undefined;
@@ -15,8 +15,8 @@ interface UsualFigures {
 
 export interface ComparedNetworks {
   readonly nodes: number;
-  readonly ours: UsualFigures;
-  readonly theirs: UsualFigures;
+  readonly ours: MedianFigures;
+  readonly theirs: MedianFigures;
   /** This commit's results divided by the other commit's. */
   readonly ratios: {
     readonly lone: number;
@@ -51,10 +51,10 @@ export async function compareNetworks(options: CompareOptions): Promise<Compared
       ours.push(await runApart(OUR_RUN, { nodes, ledger, loneOnly }));
     }
   }
-  return measured.map(({ nodes, ours, theirs }) => compared(nodes, usualOf(ours), usualOf(theirs)));
+  return measured.map(({ nodes, ours, theirs }) => compared(nodes, mediansOf(ours), mediansOf(theirs)));
 }
 
-function usualOf(runs: readonly RunFigures[]): UsualFigures {
+function mediansOf(runs: readonly RunFigures[]): MedianFigures {
   const medianOf = (figure: (run: RunFigures) => number | undefined): number | undefined => {
     const known = runs.flatMap((run) => figure(run) ?? []);
     return known.length === 0 ? undefined : median(known);
@@ -67,7 +67,7 @@ function usualOf(runs: readonly RunFigures[]): UsualFigures {
   };
 }
 
-function compared(nodes: number, ours: UsualFigures, theirs: UsualFigures): ComparedNetworks {
+function compared(nodes: number, ours: MedianFigures, theirs: MedianFigures): ComparedNetworks {
   const ratios = {
     lone: ours.loneMs / theirs.loneMs,
     perSecond: ratio(ours.perSecond, theirs.perSecond),

@@ -49,22 +49,22 @@ type Accepted = Map<string, "accepted" | "confirmed">;
  * reconnected. Then checks for forks, lost payments and nodes that did not catch up.
  */
 export async function networkTest(options: NetworkTestOptions): Promise<NetworkTestResult> {
-  const folder = mkdtempSync(join(tmpdir(), "network-test-"));
+  const directory = mkdtempSync(join(tmpdir(), "network-test-"));
   const started = performance.now();
   try {
-    const run = await hurtWhilePaying(folder, options);
+    const run = await injectFaultsUnderLoad(directory, options);
     return { ...run, seconds: (performance.now() - started) / 1000 };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 
-async function hurtWhilePaying(
-  folder: string,
+async function injectFaultsUnderLoad(
+  directory: string,
   { topology, phaseMs = PHASE_MS, log, signal }: NetworkTestOptions,
 ): Promise<Omit<NetworkTestResult, "seconds">> {
   const failures: string[] = [];
-  await using devnet = await Devnet.start(folder, {
+  await using devnet = await Devnet.start(directory, {
     topology,
     processes: true,
     onNodeFailure: (node, error) => failures.push(`${node} exited unexpectedly: ${describe(error)}`),
@@ -81,11 +81,15 @@ async function hurtWhilePaying(
     const accepted: Accepted = new Map();
     const stopping = new AbortController();
     const paying = clients.map(({ account, ledger }, i) =>
-      payOn(new Wallet({ account, ledger, tombstoneDistance: 1000n }), clients[(i + 1) % CLIENTS]!.account, {
-        accepted,
-        failures,
-        until: AbortSignal.any([stopping.signal, signal]),
-      }),
+      payContinuously(
+        new Wallet({ account, ledger, tombstoneDistance: 1000n }),
+        clients[(i + 1) % CLIENTS]!.account,
+        {
+          accepted,
+          failures,
+          until: AbortSignal.any([stopping.signal, signal]),
+        },
+      ),
     );
     const pausePhase = () => pause(systemClock, phaseMs, signal);
     await pausePhase();
@@ -146,7 +150,11 @@ interface Load {
 }
 
 /** Sends payments until aborted, waiting for each to be confirmed before sending the next. */
-async function payOn(wallet: Wallet, to: AccountKey, { accepted, failures, until }: Load): Promise<void> {
+async function payContinuously(
+  wallet: Wallet,
+  to: AccountKey,
+  { accepted, failures, until }: Load,
+): Promise<void> {
   while (!until.aborted) {
     try {
       const payment = await wallet.send({ to: to.defaultSubaddress, amount: UNITS_PER_MOB });

@@ -1,14 +1,14 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 
 /** Returns the environment variables that make node processes record their process ids and support profiling. */
-export function nodeEnvironment(folder: string): Readonly<Record<string, string>> {
+export function nodeEnvironment(directory: string): Readonly<Record<string, string>> {
   const preload = new URL("./profile-node.ts", import.meta.url);
-  return { NODE_PROFILES: folder, NODE_OPTIONS: `--import ${preload}` };
+  return { NODE_PROFILES: directory, NODE_OPTIONS: `--import ${preload}` };
 }
 
 /** Returns the node process ids recorded in the directory that was passed to `nodeEnvironment`. */
-export function nodeProcesses(folder: string): number[] {
-  return readdirSync(folder).flatMap((name) => (name.endsWith(".pid") ? [Number.parseInt(name, 10)] : []));
+export function nodeProcesses(directory: string): number[] {
+  return readdirSync(directory).flatMap((name) => (name.endsWith(".pid") ? [Number.parseInt(name, 10)] : []));
 }
 
 /**

@@ -15,32 +15,32 @@ import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 const PAYMENTS = 8;
 const INPUTS = 2;
 
-const KEPT = fileURLToPath(new URL("../../.state/payments", import.meta.url));
+const CACHE_DIRECTORY = fileURLToPath(new URL("../../.state/payments", import.meta.url));
 
 /**
  * Returns a ledger with at least `count` prebuilt payments. It is cached in .state, because each payment takes 50 ms to
  * build.
  */
 export async function prepareLedger(count: number, log: (line: string) => void): Promise<PreparedLedger> {
-  mkdirSync(KEPT, { recursive: true });
-  const enough = readdirSync(KEPT).find((name) => Number(name) >= count);
-  const kept = join(KEPT, enough ?? `${count}`);
+  mkdirSync(CACHE_DIRECTORY, { recursive: true });
+  const enough = readdirSync(CACHE_DIRECTORY).find((name) => Number(name) >= count);
+  const cached = join(CACHE_DIRECTORY, enough ?? `${count}`);
   if (enough === undefined) {
     log(`building ${count} payments; later runs will reuse them`);
-    const folder = mkdtempSync(join(KEPT, "new-"));
+    const directory = mkdtempSync(join(CACHE_DIRECTORY, "new-"));
     try {
-      await build(folder, count);
-      renameSync(folder, kept);
+      await build(directory, count);
+      renameSync(directory, cached);
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }
   }
-  return new PreparedLedger(kept);
+  return new PreparedLedger(cached);
 }
 
-async function build(folder: string, count: number): Promise<void> {
+async function build(directory: string, count: number): Promise<void> {
   const accounts = Array.from({ length: Math.ceil(count / PAYMENTS) }, () => AccountKey.random());
-  const store = LedgerStore.open(join(folder, "ledger"), { create: true });
+  const store = LedgerStore.open(join(directory, "ledger"), { create: true });
   store.appendBlock(
     newOriginBlock(
       accounts.map((account) => account.defaultSubaddress),
@@ -48,8 +48,8 @@ async function build(folder: string, count: number): Promise<void> {
     ),
   );
   await store.close();
-  const prepared = new PreparedLedger(folder);
-  const network = join(folder, "network");
+  const prepared = new PreparedLedger(directory);
+  const network = join(directory, "network");
   mkdirSync(network);
   prepared.giveTo(network, "single");
   {

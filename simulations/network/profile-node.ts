@@ -58,11 +58,11 @@ async function begin(): Promise<() => Promise<unknown[]>> {
   };
 }
 
-const folder = process.env.NODE_PROFILES;
-if (isMainThread && folder !== undefined) {
+const directory = process.env.NODE_PROFILES;
+if (isMainThread && directory !== undefined) {
   let running: Promise<() => Promise<unknown[]>> | undefined;
   const write = (kind: string, content: string): void => {
-    const path = join(folder, `${process.pid}.${kind}`);
+    const path = join(directory, `${process.pid}.${kind}`);
     writeFileSync(`${path}.part`, content);
     renameSync(`${path}.part`, path);
   };

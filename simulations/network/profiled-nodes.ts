@@ -36,34 +36,34 @@ const PARTS: Parts = [
 const NOT_COUNTED = /^\(idle\)|node:inspector/;
 
 /** The time allowed for nodes to start profiling or to write their profiles, in milliseconds. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /**
  * Profiles all nodes while `work` runs.
  *
- * @param folder The directory that was passed to `nodeEnvironment`.
+ * @param directory The directory that was passed to `nodeEnvironment`.
  * @returns Each category's fraction of the non-idle time, largest first.
  */
 export async function profileNodes(
-  folder: string,
+  directory: string,
   work: () => Promise<unknown>,
 ): Promise<ReadonlyMap<string, number>> {
   const spent = new Map<string, number>();
-  for (const profile of (await nodeProfiles(folder, work)).flat()) addTimes(profile, PARTS, spent);
+  for (const profile of (await nodeProfiles(directory, work)).flat()) addTimes(profile, PARTS, spent);
   const total = [...spent.values()].reduce((sum, time) => sum + time, 0);
   return new Map([...spent].sort(([, a], [, b]) => b - a).map(([part, time]) => [part, time / total]));
 }
 
 /** Profiles all nodes while `work` runs, and returns each node's thread profiles with the main thread first. */
 export async function nodeProfiles(
-  folder: string,
+  directory: string,
   work: () => Promise<unknown>,
 ): Promise<readonly (readonly Profile[])[]> {
-  const pids = nodeProcesses(folder);
+  const pids = nodeProcesses(directory);
   const signal = async (kind: string): Promise<string[]> => {
     for (const pid of pids) process.kill(pid, "SIGUSR2");
-    const files = pids.map((pid) => join(folder, `${pid}.${kind}`));
-    const deadline = performance.now() + PATIENCE_MS;
+    const files = pids.map((pid) => join(directory, `${pid}.${kind}`));
+    const deadline = performance.now() + TIMEOUT_MS;
     while (!files.every((file) => existsSync(file))) {
       if (performance.now() > deadline) throw new Error("a node did not respond to the profiling signal");
       await new Promise((resolve) => setTimeout(resolve, 20));

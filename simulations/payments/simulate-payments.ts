@@ -39,9 +39,9 @@ export interface SimulationReport {
 }
 
 /** The final outcome that a device reported for an invoice. */
-type Told =
+type Outcome =
   | { readonly kind: "confirmed"; readonly blockIndex: bigint; readonly outputPublicKey: Uint8Array }
-  | { readonly kind: "failed"; readonly code: string; readonly mayBeMadeAgain: boolean };
+  | { readonly kind: "failed"; readonly code: string; readonly retryable: boolean };
 
 /**
  * Simulates two devices that share an account and pay a shop's invoices, each to its own subaddress, retrying after
@@ -50,7 +50,7 @@ type Told =
  */
 export async function simulatePayments(options: SimulationOptions): Promise<SimulationReport> {
   const { payments, seed, signal, onProgress } = options;
-  const folder = mkdtempSync(join(tmpdir(), "payments-"));
+  const directory = mkdtempSync(join(tmpdir(), "payments-"));
   const random = new FuzzRandom(seed, 0);
   const clock = new VirtualClock();
   const accountOf = (number: number) => AccountKey.fromRootEntropy(new FuzzRandom(seed, number).bytes(32));
@@ -59,8 +59,8 @@ export async function simulatePayments(options: SimulationOptions): Promise<Simu
     ...Array.from({ length: OUTPUTS }, () => ({ to: buyer.defaultSubaddress, value: OUTPUT_VALUE })),
     ...Array.from({ length: 50 }, () => ({ to: others.defaultSubaddress, value: 1n })),
   ];
-  const ledger = new SimulatedNetwork(folder, funds, collector.defaultSubaddress, { clock, random });
-  const told = new Map<number, Told>();
+  const ledger = new SimulatedNetwork(directory, funds, collector.defaultSubaddress, { clock, random });
+  const outcomes = new Map<number, Outcome>();
   let begun = 0;
   let madeAgain = 0;
 
@@ -69,12 +69,12 @@ export async function simulatePayments(options: SimulationOptions): Promise<Simu
       const invoice = begun++;
       for (let tries = 1; ; tries++) {
         const result = await pay(wallet, shop, invoice, random.once(3));
-        told.set(invoice, result);
-        if (result.kind === "confirmed" || !result.mayBeMadeAgain || tries === MAX_TRIES) break;
+        outcomes.set(invoice, result);
+        if (result.kind === "confirmed" || !result.retryable || tries === MAX_TRIES) break;
         madeAgain++;
         await clock.sleep(PAUSE_MS);
       }
-      onProgress?.(told.size);
+      onProgress?.(outcomes.size);
     }
   };
 
@@ -87,22 +87,22 @@ export async function simulatePayments(options: SimulationOptions): Promise<Simu
     const working = devices.flatMap((device) => Array.from({ length: AT_A_TIME }, () => work(device)));
     const paid = Promise.all(working).finally(() => stop.abort());
     await clock.run(Promise.all([paid, ledger.run(stop.signal)]));
-    const confirmed = [...told.values()].filter(({ kind }) => kind === "confirmed").length;
+    const confirmed = [...outcomes.values()].filter(({ kind }) => kind === "confirmed").length;
     return {
       seed,
       confirmed,
-      failed: told.size - confirmed,
+      failed: outcomes.size - confirmed,
       madeAgain,
       blocks: Number(ledger.store.blockCount()),
       faults: ledger.faults,
       wrong: [
-        ...(await wrongPayments(told, shop, ledger)),
+        ...(await wrongPayments(outcomes, shop, ledger)),
         ...(await wrongSums(devices, [shop, others, collector], payments, funds, ledger)),
       ],
     };
   } finally {
     await ledger.store.close();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 
@@ -110,7 +110,7 @@ export async function simulatePayments(options: SimulationOptions): Promise<Simu
 const amountOf = (invoice: number) => MOB + BigInt(invoice);
 
 /** Pays an invoice, either in one step or by preparing and then submitting the transaction. */
-async function pay(wallet: Wallet, shop: AccountKey, invoice: number, isPrepared: boolean): Promise<Told> {
+async function pay(wallet: Wallet, shop: AccountKey, invoice: number, isPrepared: boolean): Promise<Outcome> {
   const payment = { to: shop.subaddress(BigInt(invoice)), amount: amountOf(invoice) };
   try {
     const sent = isPrepared ? await wallet.submit(await wallet.prepare(payment)) : await wallet.send(payment);
@@ -118,29 +118,33 @@ async function pay(wallet: Wallet, shop: AccountKey, invoice: number, isPrepared
     return { kind: "confirmed", blockIndex, outputPublicKey: sent.outputPublicKey };
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
-    return { kind: "failed", code: error.code, mayBeMadeAgain: error.retryable };
+    return { kind: "failed", code: error.code, retryable: error.retryable };
   }
 }
 
 async function wrongPayments(
-  told: ReadonlyMap<number, Told>,
+  outcomes: ReadonlyMap<number, Outcome>,
   shop: AccountKey,
   ledger: LedgerAccess,
 ): Promise<string[]> {
-  const wallet = new Wallet({ account: shop, ledger, subaddresses: [{ from: 0n, to: BigInt(told.size) }] });
+  const wallet = new Wallet({
+    account: shop,
+    ledger,
+    subaddresses: [{ from: 0n, to: BigInt(outcomes.size) }],
+  });
   await wallet.sync();
   const received = Map.groupBy(wallet.outputs, ({ subaddressIndex }) => Number(subaddressIndex));
-  return [...told].flatMap(([invoice, result]) => {
+  return [...outcomes].flatMap(([invoice, result]) => {
     const outputs = received.get(invoice) ?? [];
     const count = `invoice ${invoice} was reported as ${result.kind} and was paid ${outputs.length} times`;
     if (result.kind === "failed") return outputs.length === 0 ? [] : [`${count} (${result.code})`];
     const [output] = outputs;
     if (output === undefined || outputs.length > 1) return [count];
-    const isAsTold =
+    const matchesOutcome =
       output.amount.value === amountOf(invoice) &&
       output.blockIndex === result.blockIndex &&
       equalBytes(output.txOut.publicKey, result.outputPublicKey);
-    return isAsTold ? [] : [`invoice ${invoice} was confirmed with the wrong transaction or block`];
+    return matchesOutcome ? [] : [`invoice ${invoice} was confirmed with the wrong transaction or block`];
   });
 }
 

@@ -32,10 +32,10 @@ const BLOCK_INTERVAL_MS = 1_000;
 const ODDS = {
   requestLost: 15,
   answerLost: 7,
-  diesAnswering: 25,
+  diesResponding: 25,
   dies: 12,
   rulesChange: 12,
-  keepsToItself: 4,
+  skipsGossip: 4,
 };
 
 /** A transaction that a node has validated. */
@@ -79,7 +79,7 @@ export class SimulatedNetwork extends StoreAccess {
 
   /** Creates the network, with `funds` as the outputs of the origin block. */
   constructor(
-    folder: string,
+    directory: string,
     funds: readonly { readonly to: PublicAddress; readonly value: bigint }[],
     feeRecipient: PublicAddress,
     { clock, random }: { readonly clock: Clock; readonly random: FuzzRandom },
@@ -88,7 +88,7 @@ export class SimulatedNetwork extends StoreAccess {
     this.#clock = clock;
     this.#random = random;
     this.#feeRecipient = feeRecipient;
-    this.store = LedgerStore.open(folder, { create: true });
+    this.store = LedgerStore.open(directory, { create: true });
     const bytes = (length: number) => random.bytes(length);
     const outputs = funds.map(
       ({ to, value }) =>
@@ -121,9 +121,9 @@ export class SimulatedNetwork extends StoreAccess {
       this.faults.requestsLost++;
       throw new Error("the connection was lost while sending the request");
     }
-    const refusal = this.#take(node, tx);
+    const rejection = this.#take(node, tx);
     await this.#clock.sleep(5 + this.#random.below(40));
-    if (this.#random.once(ODDS.diesAnswering)) {
+    if (this.#random.once(ODDS.diesResponding)) {
       this.#kill(node);
       throw new Error("the node crashed while responding");
     }
@@ -131,7 +131,7 @@ export class SimulatedNetwork extends StoreAccess {
       this.faults.answersLost++;
       throw new SdkError("NodeUnavailable", "the response timed out", { retryable: true });
     }
-    if (refusal !== undefined) return { accepted: false, result: refusal, message: refusal };
+    if (rejection !== undefined) return { accepted: false, result: rejection, message: rejection };
     return { accepted: true, blockCount: this.store.blockCount() };
   }
 
@@ -165,9 +165,9 @@ export class SimulatedNetwork extends StoreAccess {
         return result;
       }
     }
-    const refusal = this.#conflictOf(tx);
-    if (refusal === undefined) node.pool.set(key, { tx, key, provenRoots: memberRoots(rootProofs) });
-    return refusal;
+    const rejection = this.#conflictOf(tx);
+    if (rejection === undefined) node.pool.set(key, { tx, key, provenRoots: memberRoots(rootProofs) });
+    return rejection;
   }
 
   #rootProofs({ prefix }: Tx): TxOutMembershipProof[] {
@@ -189,7 +189,7 @@ export class SimulatedNetwork extends StoreAccess {
   #gossip(): void {
     const up = this.#nodes.filter(({ isUp }) => isUp);
     for (const node of up) {
-      if (this.#random.once(ODDS.keepsToItself)) continue;
+      if (this.#random.once(ODDS.skipsGossip)) continue;
       for (const other of up) for (const [key, pending] of node.pool) other.pool.set(key, pending);
     }
   }

@@ -1,6 +1,6 @@
 import type { Clock } from "@mobilecoin-ts/sdk";
 
-const MOST_IDLE_TURNS = 10_000;
+const MAX_IDLE_TURNS = 10_000;
 
 interface Sleeper {
   readonly at: number;
@@ -13,14 +13,14 @@ interface Sleeper {
 export class VirtualClock implements Clock {
   #now = 0;
   #sleepers: Sleeper[] = [];
-  readonly #leisureMs: number;
+  readonly #realDelayMs: number;
 
   /**
-   * Creates a clock that waits `leisureMs` of real time before each advance, so that work on other threads, such as
+   * Creates a clock that waits `realDelayMs` of real time before each advance, so that work on other threads, such as
    * platform ciphers, can finish.
    */
-  constructor(leisureMs = 0) {
-    this.#leisureMs = leisureMs;
+  constructor(realDelayMs = 0) {
+    this.#realDelayMs = realDelayMs;
   }
 
   now(): number {
@@ -44,7 +44,7 @@ export class VirtualClock implements Clock {
     for (let idle = 0; ; ) {
       // Let runnable tasks proceed first.
       for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate);
-      if (this.#leisureMs > 0) await new Promise((resolve) => setTimeout(resolve, this.#leisureMs));
+      if (this.#realDelayMs > 0) await new Promise((resolve) => setTimeout(resolve, this.#realDelayMs));
       if (isDone) return work;
       const next = this.#sleepers.reduce<Sleeper | undefined>(
         (first, one) => (first === undefined || one.at < first.at ? one : first),
@@ -52,7 +52,7 @@ export class VirtualClock implements Clock {
       );
       if (next === undefined) {
         // Long computations yield between chunks without sleeping, so allow some idle turns.
-        if (++idle > MOST_IDLE_TURNS)
+        if (++idle > MAX_IDLE_TURNS)
           throw new Error("deadlock: all tasks are blocked and no timer is pending");
         continue;
       }

@@ -46,7 +46,7 @@ import { decodeBase58Check, encodeBase58Check } from "../../../packages/protocol
 import { acceptedBy, randomBytes, samplesOf, vectorTexts } from "../corpus.ts";
 import { mutateProtobuf } from "../protobuf-mutation.ts";
 import type { FuzzRandom } from "../random.ts";
-import { type ErrorClass, messageTarget, refusesOnlyWith, type Target, textTarget } from "../target.ts";
+import { type ErrorClass, messageTarget, type Target, textTarget, throwsOnly } from "../target.ts";
 import { mutateJson, mutateText } from "../text-mutation.ts";
 import { codecTarget } from "./codec-target.ts";
 
@@ -107,8 +107,8 @@ function serviceUris(kind: ServiceKind): string[] {
 /** Parses a URI and reads its getters, which may throw the same errors as the constructor. */
 function readUri(kind: ServiceKind, text: string): ServiceUri {
   const uri = new ServiceUri(kind, text);
-  refusesOnlyWith([WireError], () => uri.responderId);
-  refusesOnlyWith([WireError], () => uri.consensusMessageKey);
+  throwsOnly([WireError], () => uri.responderId);
+  throwsOnly([WireError], () => uri.consensusMessageKey);
   return uri;
 }
 
@@ -119,7 +119,7 @@ export function accountTargets(): Target[] {
     codecTarget<ApiPublicAddress>("PublicAddress (API)", apiPublicAddressCodec, {
       schema: PublicAddressSchema,
       weight: 60,
-      also: (value) => refusesOnlyWith(accountErrors, () => publicAddressFromApi(value)),
+      also: (value) => throwsOnly(accountErrors, () => publicAddressFromApi(value)),
     }),
     // The samples are in API form, whose field tag the ledger form also accepts.
     codecTarget("RootIdentity", rootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
@@ -193,7 +193,7 @@ export function accountTargets(): Target[] {
       errors: accountErrors,
       decode: decodePrintable,
       encode: (printable) => (printable.kind === "unknown" ? codes[0]! : encodePrintable(printable)),
-      also: (_, code) => refusesOnlyWith(accountErrors, () => addressOfPrintable(code)),
+      also: (_, code) => throwsOnly(accountErrors, () => addressOfPrintable(code)),
     }),
     textTarget({
       name: "key file",

@@ -2,23 +2,23 @@ import { type DescMessage, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { type Codec, type FieldOrder, WireError } from "@mobilecoin-ts/wire";
 import { acceptedBy, recordSamplesOf } from "../corpus.ts";
-import { Finding, messageTarget, type Promises, type Target } from "../target.ts";
+import { type Contract, Finding, messageTarget, type Target } from "../target.ts";
 
-interface CodecPromises<T> {
+interface CodecContract<T> {
   /** The generated schema of the same message, used to generate samples and as an oracle. */
   readonly schema?: DescMessage;
   readonly samples?: readonly Uint8Array[];
   readonly weight: number;
   /** The form to decode and encode. For messages with nested strings, only the wire form has an oracle. */
   readonly form?: FieldOrder;
-  readonly also?: Promises<Uint8Array, T>["also"];
+  readonly also?: Contract<Uint8Array, T>["also"];
 }
 
 /** Creates a target for a declared codec, which must throw only `WireError` and must agree with the generated code. */
-export function codecTarget<T>(name: string, codec: Codec<T>, promises: CodecPromises<T>): Target {
-  const { schema, weight, also, form = "store" } = promises;
+export function codecTarget<T>(name: string, codec: Codec<T>, contract: CodecContract<T>): Target {
+  const { schema, weight, also, form = "store" } = contract;
   const decode = (bytes: Uint8Array) => codec.decode(bytes, { form });
-  const given = acceptedBy(decode, promises.samples ?? []);
+  const given = acceptedBy(decode, contract.samples ?? []);
   return messageTarget<T>({
     name,
     weight,

@@ -40,7 +40,7 @@ import {
 } from "../../../packages/base/wire/src/gen/external_pb.ts";
 import { QuorumSetSchema } from "../../../packages/base/wire/src/gen/quorum_set_pb.ts";
 import { ed25519Keys, points, randomBytes, recordSamplesOf } from "../corpus.ts";
-import { messageTarget, refusesOnlyWith, type Target, textTarget } from "../target.ts";
+import { messageTarget, type Target, textTarget, throwsOnly } from "../target.ts";
 import { mutateJson, mutateText } from "../text-mutation.ts";
 import { codecTarget } from "./codec-target.ts";
 
@@ -159,7 +159,7 @@ export function ledgerTargets(): Target[] {
       samples: metadata.map((record) => blockMetadataCodec.encode(record)),
       errors: [WireError],
       decode: (bytes) => blockMetadataCodec.decode(bytes),
-      also: (record) => refusesOnlyWith([LedgerError], () => requireBlockMetadata(record)),
+      also: (record) => throwsOnly([LedgerError], () => requireBlockMetadata(record)),
     }),
     textTarget({
       name: "light client configuration",

@@ -83,7 +83,7 @@ import {
   vectorBytes,
 } from "../corpus.ts";
 import type { FuzzRandom } from "../random.ts";
-import { bytesTarget, messageTarget, refusesOnlyWith, type Target, textTarget } from "../target.ts";
+import { bytesTarget, messageTarget, type Target, textTarget, throwsOnly } from "../target.ts";
 import { mutateJson } from "../text-mutation.ts";
 import { codecTarget } from "./codec-target.ts";
 
@@ -157,8 +157,8 @@ export function transactionTargets(): Target[] {
       samples: vectorBytes("merkle/membership_proofs.jsonl", "proof"),
       weight: 60,
       also: (proof) => {
-        refusesOnlyWith(transactionErrors, () => impliedMerkleRoot(proof));
-        refusesOnlyWith(transactionErrors, () => deriveProofAtIndex(proof));
+        throwsOnly(transactionErrors, () => impliedMerkleRoot(proof));
+        throwsOnly(transactionErrors, () => deriveProofAtIndex(proof));
       },
     }),
     codecTarget("MintTx", mintTxCodec, {
@@ -187,7 +187,7 @@ export function transactionTargets(): Target[] {
     codecTarget("SignedContingentInput", signedContingentInputCodec, {
       schema: SignedContingentInputSchema,
       weight: 20,
-      also: (sci) => refusesOnlyWith(transactionErrors, () => sciKeyImage(sci)),
+      also: (sci) => throwsOnly(transactionErrors, () => sciKeyImage(sci)),
     }),
     codecTarget("TxSummary", txSummaryCodec, {
       samples: payments.map(({ tx }) =>
@@ -250,7 +250,7 @@ export function transactionTargets(): Target[] {
       errors: transactionErrors,
       decode: parseRangeProof,
       also: (_, bytes) =>
-        refusesOnlyWith(transactionErrors, () => verifyRange(bytes, [points[2]!, points[3]!], 0n)),
+        throwsOnly(transactionErrors, () => verifyRange(bytes, [points[2]!, points[3]!], 0n)),
     }),
     ...payments.map(({ world, tx }) =>
       messageTarget({
@@ -266,7 +266,7 @@ export function transactionTargets(): Target[] {
           );
           const { blockIndex, blockVersion: version } = world;
           const context = { blockIndex, blockVersion: version, minimumFee: DEFAULT_MINIMUM_FEE, rootProofs };
-          refusesOnlyWith(transactionErrors, () => validateTransaction(candidate, context));
+          throwsOnly(transactionErrors, () => validateTransaction(candidate, context));
         },
       }),
     ),
