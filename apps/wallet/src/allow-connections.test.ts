@@ -8,13 +8,13 @@ test.each([
   ["insecure-mc://127.0.0.1/", "http://127.0.0.1:3223"],
   ["insecure-fog://fog.example:80/", "http://fog.example"],
   ["https://rates.example/mob?in=eur", "https://rates.example"],
-])("browsers know %s as %s", (service, origin) => {
+])("maps %s to the origin %s", (service, origin) => {
   expect(originOf(service)).toBe(origin);
 });
 
 test.each(["", "fog.example", "ftp://fog.example", "https://a;script-src/", "https://*/", "fog-view:///"])(
   "refuses %j",
   (service) => {
-    expect(() => originOf(service)).toThrow("is no address of a service");
+    expect(() => originOf(service)).toThrow("invalid service URL");
   },
 );

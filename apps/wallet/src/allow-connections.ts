@@ -2,20 +2,21 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { SERVICES } from "@mobilecoin-ts/wire";
 import { KEPT } from "./device-store.ts";
 
-/** What the page is held to; undefined while it may connect to any service. */
+/** The origins that the page may connect to, or undefined while connections are unrestricted. */
 let allowed: ReadonlySet<string> | undefined;
 
-/** The addresses of all services of a network. */
+/** Returns the URLs of all of a network's services. */
 export function servicesOf({ consensus, fogView, fogLedger, fog }: Network): readonly string[] {
   return [...consensus, ...fogView, ...fogLedger, ...(fog === undefined ? [] : [fog.reportUrl])];
 }
 
 /**
- * Holds the page, and the workers that it starts from now on, to these services and the page's own server. That comes once, before the
- * worker starts, as a browser lets a page only become stricter: later calls tell whether the page may connect to these.
+ * Restricts the page, and any workers it starts later, to these services and the page's own server. Call this before
+ * the worker starts. Browsers only let a page tighten its policy, so later calls just return whether the given services
+ * are allowed.
  *
- * @param services addresses such as `https://rates.example/mob`, `fog-view://fog.example:443/`
- * @throws Error for an address that is none
+ * @param services URLs such as `https://rates.example/mob` or `fog-view://fog.example:443/`
+ * @throws Error if a URL is invalid
  */
 export function allowConnections(services: Iterable<string>): boolean {
   const origins = [...services].map(originOf);
@@ -28,19 +29,19 @@ export function allowConnections(services: Iterable<string>): boolean {
   return true;
 }
 
-/** Whether the page may ask a server, by its `host:port`, or `host` where the port is the usual one. */
+/** Returns whether the page may connect to a server, given as `host:port`, or as `host` for the default port. */
 export function mayAsk(host: string): boolean {
-  // Without the usual port, if it is named.
+  // Strip the default port if it was specified.
   const { host: short } = new URL(`https://${host}`);
   return allowed === undefined || [...allowed].some((origin) => new URL(origin).host === short);
 }
 
-/** Servers of other people's addresses, which the user allowed to be asked how to pay them. */
+/** Returns the Fog report servers of recipients that the user has allowed the wallet to contact. */
 export function addedServers(): readonly string[] {
   return JSON.parse(localStorage.getItem(KEPT.servers) ?? "[]");
 }
 
-/** From the next start on the page may ask it. @param host as for `mayAsk` */
+/** Allows connections to a server after the next reload. `host` has the format that `mayAsk` accepts. */
 export function addServer(host: string): void {
   localStorage.setItem(
     KEPT.servers,
@@ -48,17 +49,17 @@ export function addServer(host: string): void {
   );
 }
 
-/** `https://host:port`, by which browsers know a service. */
+/** Returns a service's browser origin, such as `https://host:port`. Throws if the URL is invalid. */
 export function originOf(service: string): string {
   const [, insecure, scheme] = /^(insecure-)?([\w-]+):/.exec(service) ?? [];
   const kind = Object.values(SERVICES).find((known) => known.scheme === scheme);
-  // Other schemes than a browser's own have no ports that it would know.
+  // Browsers do not know the default ports of custom schemes.
   const port = insecure === undefined ? kind?.securePort : kind?.insecurePort;
   const plain =
     kind === undefined ? service : service.replace(/^[\w-]+/, insecure === undefined ? "https" : "http");
   const url = URL.canParse(plain) ? new URL(plain) : undefined;
   if (url === undefined || !/^https?:\/\/[\w.-]+(?::\d+)?$/.test(url.origin)) {
-    throw new Error(`${service} is no address of a service`);
+    throw new Error(`invalid service URL: ${service}`);
   }
   const hasPort = /^[\w-]+:\/\/[^/]*:\d+(?:\/|$)/.test(plain);
   if (port !== undefined && !hasPort) url.port = String(port);

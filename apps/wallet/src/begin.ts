@@ -5,7 +5,10 @@ import { chosenNetwork } from "./session/chosen-network.ts";
 import { rateServices } from "./session/rate-service.ts";
 import { openVault, type Vault } from "./vault/index.ts";
 
-/** What the wallet does before it shows anything: which version runs, on which network, and whom it may connect to. */
+/**
+ * Runs startup before anything is shown: selects the app version and network, restricts connections and starts the
+ * vault.
+ */
 export async function begin(): Promise<{ readonly network: Network; readonly vault: Vault }> {
   await beginWithNewest();
   const network = await chosenNetwork();

@@ -1,21 +1,21 @@
 /**
- * Names of what the wallet keeps in the browser's store, where it can be read before the vault is open. All pages of an address share that
- * store.
+ * The wallet's `localStorage` keys, for values needed before the vault is unlocked. All pages on an origin share this
+ * storage.
  */
 export const KEPT = {
-  /** The network that was chosen. */
+  /** The selected network. */
   network: "mobilecoin-wallet network",
-  /** What the page's own server said of its network the last time, for when it does not answer. */
+  /** The last network description from the page's own server, used when that server is unreachable. */
   servedNetwork: "mobilecoin-wallet served-network",
-  /** Servers that the page may connect to besides those of the network. */
+  /** The servers that the page may connect to in addition to the network's. */
   servers: "mobilecoin-wallet servers",
-  /** Where exchange rates come from. */
+  /** The exchange rate source. */
   rates: "mobilecoin-wallet rates",
-  /** The account that was shown last. */
+  /** The most recently selected account. */
   account: "mobilecoin-wallet account",
 } as const;
 
-/** Forgets all of it, and nothing of other pages: language and look are theirs too. */
+/** Removes the wallet's keys from `localStorage`. Language and theme are shared with other pages, so they remain. */
 export function forgetKept(): void {
   for (const name of Object.values(KEPT)) localStorage.removeItem(name);
 }

@@ -1,5 +1,5 @@
 import { render } from "preact";
 import { App } from "./shell/app.tsx";
 
-// Not in the task that all modules have run in: the page can answer in between.
+// Render in a separate task from module evaluation, so that the page can respond to input in between.
 setTimeout(() => render(<App />, document.getElementById("app")!));

@@ -1,2 +1,2 @@
-// Alone, so that a page gets it when it has a network to read or write, and without the rest of the SDK.
+// A separate module, so that a page loads it only to read or write a network file, and without the rest of the SDK.
 export { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";

@@ -2,7 +2,8 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { KEPT } from "./device-store.ts";
 
 /**
- * The network that the page's own server runs, as local ones do; undefined where the page is hosted elsewhere.
+ * Returns the network run by the page's own server, as with a local network, or undefined if the page is hosted
+ * elsewhere.
  *
  * @throws SdkError `InvalidNetwork`
  */
@@ -15,7 +16,7 @@ export async function servedNetwork(): Promise<Network | undefined> {
   }
   localStorage.setItem(KEPT.servedNetwork, text);
   const { parseNetwork } = await import("./network-files.ts");
-  // The page can answer in between.
+  // Yield so that the page can respond to input.
   await new Promise((resolve) => setTimeout(resolve));
   return parseNetwork(text, { name: address.href });
 }
@@ -27,7 +28,7 @@ async function read(address: URL): Promise<string | undefined> {
   } catch {
     return localStorage.getItem(KEPT.servedNetwork) ?? undefined;
   }
-  // Some hosts answer with a page where they have no file.
+  // Some hosts respond with an HTML page when a file is missing.
   const isNetwork = answer.ok && answer.headers.get("content-type")?.startsWith("application/json") === true;
   return isNetwork ? answer.text() : undefined;
 }

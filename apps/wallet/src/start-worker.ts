@@ -1,16 +1,16 @@
 /**
- * Starts the worker in which all keys and cryptography are. It is made from the text of its program, because such a worker is held to
- * the Content Security Policy that its page has at that moment; one that is started by its address would be held to none.
+ * Starts the worker that holds all keys and runs all cryptography. It is created from a blob, because blob workers
+ * inherit the page's current Content Security Policy, whereas a worker started from a URL would not.
  *
- * @throws Error where the program cannot be had
+ * @throws Error if the worker script cannot be fetched
  */
 export async function startWorker(): Promise<Worker> {
   const answer = await fetch(new URL("./worker.ts", import.meta.url));
-  if (!answer.ok) throw new Error(`the wallet's program cannot be loaded (${answer.status})`);
+  if (!answer.ok) throw new Error(`failed to load the wallet's worker script (HTTP ${answer.status})`);
   const program = new Blob([await answer.blob()], { type: "text/javascript" });
   const address = URL.createObjectURL(program);
   const worker = new Worker(address, { type: "module", name: "mobilecoin-wallet" });
-  // The worker has read it by its first word; until then the address has to stay.
+  // The URL must stay valid until the script has loaded, which the worker's first message confirms.
   worker.addEventListener("message", () => URL.revokeObjectURL(address), { once: true });
   return worker;
 }

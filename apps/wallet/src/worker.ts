@@ -1,12 +1,12 @@
-/** The program of the wallet's worker, where all keys and cryptography are. */
+/** The entry point of the wallet's worker, which holds all keys and runs all cryptography. */
 import { indexedDbStore } from "@mobilecoin-ts/sdk";
 import { serveVault } from "./vault/worker/serve-vault.ts";
 
 serveVault({ store: indexedDbStore("mobilecoin-vault") });
-// The page waits for a first word, and then lets go of this program's text.
+// The page waits for this first message before it releases the script's blob URL.
 postMessage("ready");
 
-// The first number and the first date that a program formats take a browser long. It does that work once for all threads, and here nobody
-// waits for it.
+// Warm up number and date formatting. The first use is slow, and the browser does that work once for all threads, so
+// doing it here keeps it from blocking the page.
 new Intl.NumberFormat(navigator.language).format(1);
 new Intl.DateTimeFormat(navigator.language).format(0);

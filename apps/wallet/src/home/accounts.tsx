@@ -4,7 +4,7 @@ import { useAccount, useSession } from "../session/index.ts";
 import { words } from "./words.ts";
 import "./accounts.css";
 
-/** The account's name; behind it, all accounts: to choose, change and add. */
+/** Shows the account name as a button that opens a sheet for selecting, editing and adding accounts. */
 export function AccountSwitch() {
   const { name } = useAccount();
   const open = useSignal(false);

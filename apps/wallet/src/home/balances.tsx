@@ -10,17 +10,17 @@ import "./balances.css";
 
 export interface BalancesProps {
   readonly view: AccountView;
-  /** Stands below the large one: how far it can be relied on. */
+  /** The sync status, shown below the main balance. */
   readonly children: ComponentChildren;
 }
 
-/** What there is: the chosen token large, others beside it. */
+/** Shows the selected token's balance prominently, followed by the other tokens. */
 export function Balances({ view: { balances }, children }: BalancesProps) {
   const { network } = useSession();
   const { areHidden, show } = useHiddenAmounts();
   const chosen = useSignal<bigint | undefined>(undefined);
   const held = [...balances].filter(([, { total }]) => total > 0n).map(([id]) => id);
-  // The network's first token is what people think of, unless they have none of it.
+  // Default to the network's first token, unless the user holds none of it.
   const first = network.tokens[0]?.id ?? 0n;
   const main = chosen.value ?? (held.includes(first) ? first : (held[0] ?? first));
   const { total = 0n, spendable = 0n, unverified = 0n } = balances.get(main) ?? {};
@@ -72,7 +72,7 @@ export function Balances({ view: { balances }, children }: BalancesProps) {
   );
 }
 
-/** Beside the account's name: hides all amounts, and shows them again. */
+/** Renders the button next to the account name that hides or reveals all amounts. */
 export function HideButton() {
   const { areHidden, show, hide, stopHiding } = useHiddenAmounts();
   const hideAndSay = async () => {

@@ -6,13 +6,13 @@ import "./entry-days.css";
 
 export interface EntryDaysProps {
   readonly days: readonly DayOfEntries[];
-  /** Id of the entry whose details are in sight. */
+  /** The id of the entry whose details are open. */
   readonly current?: string | undefined;
-  /** As in `EntryRow`. */
+  /** Whether to hide the counterparty. See `EntryRow`. */
   readonly hideWho?: boolean | undefined;
 }
 
-/** Entries below the days on which they happened. */
+/** Renders entries grouped under date headings. */
 export function EntryDays({ days, current, hideWho }: EntryDaysProps) {
   return (
     <>

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryEntry } from "../session/session.ts";
 
-/** What happened, as people would say it. */
+/** The user-facing category of a history entry. */
 export type EntryKind = "received" | "paid" | "merged" | "gift" | "giftBack" | "giftTaken" | "swap" | "fee";
 
 export function kindOfEntry({ kind, purpose, recipients }: EntryLike): EntryKind {
@@ -16,18 +16,21 @@ export function kindOfEntry({ kind, purpose, recipients }: EntryLike): EntryKind
 
 type EntryLike = Pick<HistoryEntry, "kind" | "purpose"> & { readonly recipients?: number };
 
-/** What came (more than nothing) or left, without the fee; the fee where nothing else left. */
+/**
+ * Returns the amount received (positive) or sent (negative), excluding the fee. Returns the negated fee if nothing else
+ * was sent.
+ */
 export function signedAmount(entry: HistoryEntry): bigint {
   if (entry.kind === "received") return entry.amount;
   return entry.amount === 0n ? -entry.fee : -entry.amount;
 }
 
-/** When it happened, Unix ms; undefined where the ledger does not tell. */
+/** Returns the entry's time in Unix milliseconds, or undefined if the ledger has no timestamp. */
 export function momentOf({ time }: Pick<HistoryEntry, "time">): number | undefined {
   return time === undefined ? undefined : Number(time) * 1000;
 }
 
-/** Of whom a memo speaks, in hex, where it speaks of anybody. */
+/** Returns the counterparty's address hash in hex, or undefined if no memo identifies one. */
 export function addressHashOf({ counterparty }: Pick<HistoryEntry, "counterparty">): string | undefined {
   return counterparty && bytesToHex(counterparty.addressHash);
 }

@@ -17,13 +17,13 @@ const ICONS: Readonly<Record<EntryKind, IconName>> = {
 
 export interface EntryRowProps {
   readonly entry: HistoryEntry;
-  /** Its details are in sight. */
+  /** Whether this entry's details are open. */
   readonly current?: boolean | undefined;
-  /** The list is that of one person: who it was goes without saying. */
+  /** Whether to omit the counterparty because the list covers a single contact. */
   readonly hideWho?: boolean | undefined;
 }
 
-/** One line of the history: who, note, amount. It leads to the entry's page. */
+/** Renders one history row with counterparty, note and amount, linked to the entry's page. */
 export function EntryRow({ entry, current, hideWho = false }: EntryRowProps) {
   const { network } = useSession();
   const { person } = entry;

@@ -1,13 +1,13 @@
 import type { HistoryEntry } from "../session/session.ts";
 
-/** What came and what left of one token, without fees. */
+/** The totals received and paid in one token, excluding fees. */
 export interface EntryTotals {
   readonly tokenId: bigint;
   readonly received: bigint;
   readonly paid: bigint;
 }
 
-/** By token, in the order of their ids. */
+/** Returns the totals for each token, sorted by token id. */
 export function totalsOf(entries: readonly HistoryEntry[]): readonly EntryTotals[] {
   const totals = new Map<bigint, { received: bigint; paid: bigint }>();
   for (const { kind, tokenId, amount } of entries) {

@@ -8,13 +8,13 @@ import "./faucet.css";
 
 export interface FaucetProps {
   readonly url: string;
-  /** Nothing has come yet: taking coins is what to do first. */
+  /** Whether the account has no history yet, which makes the faucet the primary action. */
   readonly isFirst?: boolean;
-  /** What else one can do. */
+  /** Additional actions. */
   readonly children?: ComponentChildren;
 }
 
-/** Coins to try a test network with. */
+/** Renders a button that requests test coins from a faucet. */
 export function Faucet({ url, isFirst = false, children }: FaucetProps) {
   const { code, refresh } = useAccount();
   const busy = useSignal(false);

@@ -1,20 +1,20 @@
 import { signal } from "@preact/signals";
 import { type Session, useSession } from "../session/index.ts";
 
-/** The session in which somebody has touched a hidden amount: the next one hides them again. */
+/** The session in which the user revealed hidden amounts. The next session hides them again. */
 const shownIn = signal<Session | undefined>(undefined);
 
 export interface HiddenAmounts {
   readonly areHidden: boolean;
-  /** For as long as the session is open. */
+  /** Reveals amounts for the rest of this session. */
   readonly show: () => void;
-  /** From now on, next time too. */
+  /** Hides amounts in this and future sessions. */
   readonly hide: () => Promise<void>;
-  /** Shows them from now on, next time too. */
+  /** Shows amounts in this and future sessions. */
   readonly stopHiding: () => Promise<void>;
 }
 
-/** Whether amounts show as dots. */
+/** Returns whether amounts are masked with dots, and functions that change the setting. */
 export function useHiddenAmounts(): HiddenAmounts {
   const session = useSession();
   const { hidesBalances } = session.settings.values.value;

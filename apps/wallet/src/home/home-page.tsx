@@ -14,18 +14,18 @@ import { StandingLine } from "./standing-line.tsx";
 import { words } from "./words.ts";
 import "./home-page.css";
 
-/** Lines of the history that show here. */
+/** The number of history entries shown on the home page. */
 const LATEST = 8;
 
 export function HomePage() {
   return <Home services={useLocalServices()} />;
 }
 
-/** What there is, what is under way, and what happened. */
+/** Shows balances, pending payments and recent activity. */
 export function Home({ services }: { readonly services: LocalServices | undefined }) {
   const account = useAccount();
   const view = account.view.value;
-  // While there is nothing to lose, other things come first.
+  // Until the account has something to lose, the recovery phrase reminder comes last.
   const hasHistory = view.history.length > 0;
   const refresh = () => void account.refresh();
   return (

@@ -2,15 +2,15 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { isWideScreen } from "./wide-screen.ts";
 
 /**
- * Who opens something from a list and comes back finds the list where it was; so does who opens it beside the list.
+ * Preserves a list's scroll position when the user returns from an item or opens one next to the list.
  *
- * @param open id of what is open
- * @returns notes where the list is: to be called when something in it is pressed
+ * @param open the id of the open item
+ * @returns a function that records the scroll position. Call it when the list is clicked.
  */
 export function useListPlace(open: string | undefined): () => void {
   const place = useRef<number | undefined>(undefined);
   useLayoutEffect(() => {
-    // After the page's own, which begins at its top.
+    // This runs after the page's own effect, which scrolls to the top.
     if (place.current === undefined) return;
     if (open === undefined || isWideScreen.value) scrollTo(0, place.current);
   }, [open]);

@@ -4,21 +4,21 @@ import { useEffect } from "preact/hooks";
 import { servedNetwork } from "../served-network.ts";
 import { useSession } from "../session/index.ts";
 
-/** What the server of this page offers beside the wallet. */
+/** The services that this page's server hosts alongside the wallet. */
 export interface LocalServices {
-  /** Where coins to try with are asked for. */
+  /** The faucet URL. */
   readonly faucet: string;
-  /** Of the explorer, with a slash at its end. */
+  /** The explorer URL, with a trailing slash. */
   readonly explorer: string;
 }
 
 const found = signal<{ readonly network: Network; readonly services: LocalServices } | undefined>(undefined);
 
-/** Of the network that the wallet is on, if the page came from its server. Others are not asked. */
+/** Returns the current network's local services if its server hosts this page. No other server is contacted. */
 export function useLocalServices(): LocalServices | undefined {
   const { network } = useSession();
   useEffect(() => {
-    // Only local networks have a root of their own.
+    // Only local networks have a development root.
     if (network.developmentRoot === undefined || found.value?.network === network) return;
     servedNetwork().then(
       (served) => {

@@ -5,7 +5,7 @@ import { momentOf, signedAmount } from "./entry-facts.ts";
 import { words } from "./words.ts";
 import "./notices.css";
 
-/** Until the user has proved to have the phrase, which nothing but paper keeps. */
+/** Shows a reminder until the user has verified their written copy of the recovery phrase. */
 export function PhraseReminder() {
   if (useAccount().provenAt !== undefined) return null;
   return (
@@ -19,7 +19,7 @@ export function PhraseReminder() {
   );
 }
 
-/** Somebody pays with the same phrase: the user on another device, or a thief. */
+/** Warns about payments made elsewhere with the same recovery phrase, whether by the user or by a thief. */
 export function PaidElsewhere({ view: { madeElsewhere } }: { readonly view: AccountView }) {
   const { network } = useSession();
   const { acceptElsewhere } = useAccount();
@@ -64,7 +64,7 @@ export interface StolenPhraseProps {
   readonly onClose: () => void;
 }
 
-/** What to do when somebody else has the phrase. */
+/** Explains what to do if someone else has the recovery phrase. */
 export function StolenPhrase({ open, onClose }: StolenPhraseProps) {
   return (
     <Sheet

@@ -4,7 +4,7 @@ import { payAgain, progressOf } from "./outbox-facts.ts";
 
 const NOW = SAMPLE_NOW.getTime();
 
-test("a payment is late after a minute, and what it came to is told apart", () => {
+test("reports a payment as late after a minute and distinguishes its outcomes", () => {
   expect(progressOf(samplePayment(), NOW + 59_000)).toEqual({ step: "underWay" });
   expect(progressOf(samplePayment(), NOW + 61_000)).toEqual({ step: "late" });
   expect(progressOf(samplePayment({ status: { state: "refused", result: "TxFeeError" } }))).toEqual({
@@ -15,7 +15,7 @@ test("a payment is late after a minute, and what it came to is told apart", () =
   expect(progressOf(samplePayment({ status: { state: "void", reason: "expired" } })).step).toBe("expired");
 });
 
-test("pays the same people the same amounts under the same key", async () => {
+test("retries with the same recipients, amounts and idempotency key", async () => {
   const paid: unknown[] = [];
   const wallet = {
     pay: async (...order: unknown[]) => {

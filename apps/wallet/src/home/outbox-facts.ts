@@ -1,16 +1,16 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import type { PagePayment } from "../session/session.ts";
 
-/** What is happening to a payment, and what the user can do about it. */
+/** A payment's progress, which determines the actions available to the user. */
 export type Progress =
   | { readonly step: "unsigned" }
-  /** `late` after more time than blocks take as a rule. */
+  /** A payment is `late` once it has taken longer than a block normally does. */
   | { readonly step: "underWay" | "late" }
   | { readonly step: "refused"; readonly result: string }
-  /** It never can be made. */
+  /** The payment can never be included in a block. */
   | { readonly step: "expired" | "spent" };
 
-/** Blocks take seconds; after this long, milliseconds, people wonder. */
+/** The time after which a payment is late, in milliseconds. Blocks normally take seconds. */
 const LATE_MS = 60_000;
 
 export function progressOf({ status, createdAt }: PagePayment, now = Date.now()): Progress {
@@ -26,12 +26,14 @@ export function progressOf({ status, createdAt }: PagePayment, now = Date.now())
   }
 }
 
-/** Whether a payment that failed can be made again from here; others begin anew where they were begun. */
+/** Returns whether a failed payment can be retried here. Other kinds must be restarted from their own screens. */
 export function canPayAgain({ purpose }: PagePayment): boolean {
   return purpose === "pay";
 }
 
-/** Pays the same once more. Whatever becomes of both attempts, one of them is made at most. Throws as `pay`. */
+/**
+ * Retries a payment with the same idempotency key, so at most one attempt succeeds. Throws the same errors as `pay`.
+ */
 export async function payAgain(wallet: Pick<PageWallet, "pay">, payment: PagePayment): Promise<void> {
   const { id, recipients, amount, tokenId, detail } = payment;
   const amounts = recipients.length === 1 ? [amount] : detail.split(" ").map(BigInt);

@@ -6,7 +6,7 @@ import { type PagePayment, useAccount, useSession } from "../session/index.ts";
 import { canPayAgain, payAgain, progressOf } from "./outbox-facts.ts";
 import { words } from "./words.ts";
 
-/** What is happening to a payment, whether money moved, and what to do. */
+/** Shows a payment's status, whether funds moved, and the available actions. */
 export function OutboxState({ payment }: { readonly payment: PagePayment }) {
   const { wallet, forgetNotMade } = useAccount();
   const { network, disclosures } = useSession();
@@ -69,7 +69,7 @@ interface ActProps {
   readonly children: string;
 }
 
-/** Says what came of it where it was pressed. */
+/** Renders an action button that shows any error inline. */
 function Act({ does, children }: ActProps) {
   const busy = useSignal(false);
   const failure = useSignal<string | undefined>(undefined);

@@ -5,10 +5,10 @@ import { usePayeeName } from "./payee-name.ts";
 import { words } from "./words.ts";
 import "./outbox.css";
 
-/** Payments that began earlier came through the end of a page, whatever ended it. */
+/** The page load time. Payments created before it survived a page close or crash. */
 const PAGE_BEGAN = Date.now();
 
-/** Payments that have not ended, and those that failed until the user has seen it. There is nothing to see without them. */
+/** Lists pending payments, and failed payments until they are dismissed. Renders nothing if there are none. */
 export function Outbox({ view: { underWay, notMade } }: { readonly view: AccountView }) {
   const isRefused = ({ status }: PagePayment) => status.state === "refused";
   return (

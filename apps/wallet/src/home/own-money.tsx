@@ -3,7 +3,7 @@ import { useHiddenAmounts } from "./hidden-amounts.ts";
 import { words } from "./words.ts";
 import "./own-money.css";
 
-/** What is the user's own business: dots while amounts are hidden. */
+/** Shows a private amount, masked with dots while amounts are hidden. */
 export function OwnMoney(props: MoneyProps) {
   if (!useHiddenAmounts().areHidden) return <Money {...props} />;
   return (

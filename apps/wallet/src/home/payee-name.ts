@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { type PagePayment, useAccount, useSession } from "../session/index.ts";
 import { words } from "./words.ts";
 
-/** Whom a payment is for, in words. */
+/** Returns a display name for a payment's recipients. */
 export function usePayeeName({ id, recipients }: PagePayment): string {
   const { wallet } = useAccount();
   const { people } = useSession();
@@ -11,7 +11,7 @@ export function usePayeeName({ id, recipients }: PagePayment): string {
   const [address] = recipients;
   useEffect(() => {
     if (address === undefined) return;
-    // An unknown name is no reason to say more than that.
+    // If the lookup fails, the generic name is enough.
     wallet.encodePrintable({ kind: "publicAddress", address }).then(
       (text) => {
         code.value = text;

@@ -7,7 +7,7 @@ export interface ReadingProgressProps {
   readonly standing: Standing & { readonly state: "reading" | "stopped" };
 }
 
-/** How much of the chain is read in search of an account, which can be stopped and goes on from there. */
+/** Shows the progress of a ledger scan, with controls to pause and resume it. */
 export function ReadingProgress({ standing: { state, blocks, of } }: ReadingProgressProps) {
   const { refresh, stopReading } = useAccount();
   const text = words.blocksRead(number(blocks), number(of));

@@ -27,7 +27,7 @@ function on(session: SampleSessionOptions, children: ComponentChildren = <Home s
 const created = SAMPLE_NOW.getTime();
 const unproven = { id: "a1", name: "Everyday", createdAt: created, wordCount: 24 };
 
-/** Begun just now, whenever the scene is drawn. */
+/** Builds pending payments whose creation time is the moment the story renders. */
 const underWay = () => {
   const wallet = { encodePrintable: async () => SAMPLE_CODE };
   const recipients = [{}] as never;

@@ -5,7 +5,7 @@ import { ReadingProgress } from "./reading-progress.tsx";
 import { words } from "./words.ts";
 import "./standing-line.css";
 
-/** Below a minute, people do not count. */
+/** Times more recent than this, in milliseconds, are shown as "a moment ago". */
 const MOMENT_MS = 60_000;
 
 export interface StandingLineProps {
@@ -13,7 +13,7 @@ export interface StandingLineProps {
   readonly onRefresh: () => void;
 }
 
-/** How far the balance above it can be relied on. */
+/** Shows how current the balance above it is. */
 export function StandingLine({ view: { standing, blockIndex, asOf }, onRefresh }: StandingLineProps) {
   if (blockIndex === undefined) return null;
   const block = number(blockIndex);

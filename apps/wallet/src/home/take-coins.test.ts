@@ -3,7 +3,7 @@ import { takeCoins } from "./take-coins.ts";
 
 const answering = (body: string, status: number) => async () => new Response(body, { status });
 
-test("asks for coins for an address", async () => {
+test("requests coins for an address", async () => {
   const asked: unknown[] = [];
   await takeCoins("http://net.example/faucet", "code", async (url, init) => {
     asked.push([url, init?.method, init?.body]);
@@ -12,7 +12,7 @@ test("asks for coins for an address", async () => {
   expect(asked).toEqual([["http://net.example/faucet", "POST", '{"address":"code"}']]);
 });
 
-test("says why none came", async () => {
+test("reports why the request failed", async () => {
   const taking = (ask: typeof fetch) => takeCoins("http://net.example/faucet", "code", ask);
   await expect(taking(answering('{"error":"enough for today"}', 429))).rejects.toThrow("enough for today");
   await expect(taking(answering("<html>", 502))).rejects.toThrow("status 502");

@@ -1,16 +1,16 @@
-/** Why a faucet gave nothing, in its own words where it has some. */
+/** A failed faucet request. The message is the faucet's own, if it provided one. */
 export class FaucetError extends Error {
   override readonly name = "FaucetError";
 }
 
-/** Longest reason that is shown. */
+/** The maximum length of a displayed error message. */
 const MOST_LETTERS = 300;
 
 /**
- * Asks a test network's faucet for coins, which come with a later block.
+ * Requests coins from a test network's faucet. They arrive in a later block.
  *
- * @param code of the address that gets them
- * @throws FaucetError
+ * @param code the receiving address
+ * @throws FaucetError if the faucet is unreachable or rejects the request
  */
 export async function takeCoins(faucet: string, code: string, ask: typeof fetch = fetch): Promise<void> {
   let answer: Response;
@@ -34,7 +34,7 @@ async function reasonIn(answer: Response): Promise<string> {
       return body.error.slice(0, MOST_LETTERS);
     }
   } catch {
-    // The status says it, then.
+    // Fall back to the status code.
   }
   return `status ${answer.status}`;
 }

@@ -1,6 +1,6 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 
-/** From here on a page has room for details beside its list. */
+/** Matches viewports wide enough to show details next to a list. */
 const query = globalThis.matchMedia?.("(min-width: 1200px)");
 const matches = signal(query?.matches ?? false);
 query?.addEventListener("change", () => {

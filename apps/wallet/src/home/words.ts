@@ -21,7 +21,7 @@ export const words = defineWords({
     readingWhy:
       "What comes to an account that is only watched is found by reading all blocks. What was read stays, also when you close the page.",
     spendable: (amount: string) => `${amount} of it can be paid now`,
-    /** Of an account that is only watched. */
+    /** Shown for view-only accounts. */
     unverified: (sum: string) =>
       `${sum} more came in: ask the device with the keys whether it is still there`,
     spendableWhat: "The rest is in payments under way, or in gifts that nobody has taken yet.",

@@ -20,7 +20,7 @@ export interface AmountPageProps {
   readonly onNext: (amount: bigint) => void;
 }
 
-/** How much somebody gets. */
+/** Renders the page for entering a payment's amount. */
 export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const { payee, typed, tokenId, note, redemption } = draft;
   const { network } = useSession();
@@ -37,7 +37,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
       const { afterMerging } = await wallet.maxSpendable(tokenId);
       onChange({ typed: typedAmount(afterMerging, token, language.value) });
     } catch {
-      // Checking the payment says what is wrong with the network.
+      // The review step reports network errors.
     }
     setAsking(false);
   };
@@ -97,7 +97,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   );
 }
 
-/** What a payment request says, and whether it was answered before. */
+/** Shows a payment request, and warns if it has already been paid. */
 function Asked({ draft: { payee } }: { readonly draft: Draft }) {
   const { network } = useSession();
   const { history } = useAccount().view.value;

@@ -22,11 +22,11 @@ import "./check-page.css";
 export interface CheckPageProps {
   readonly check: Check;
   readonly onPay: () => void;
-  /** Asks the network once more. */
+  /** Requests a new quote. */
   readonly onAgain: () => void;
 }
 
-/** All there is to know of a payment before it is made, on one screen. */
+/** Shows all of a payment's details on one screen for review. */
 export function CheckPage({ check, onPay, onAgain }: CheckPageProps) {
   const { order, state } = check;
   const { network, settings } = useSession();

@@ -1,6 +1,6 @@
 /**
- * What may be a code in a text that somebody pasted, scanned or dropped, best first: links, a code that a program has broken over
- * several lines, a code among words. The wallet tells which one is, by its checksum.
+ * Returns candidate codes in pasted, scanned or dropped text, best first: links, a code wrapped over several lines,
+ * then a code surrounded by words. The wallet identifies the real one by its checksum.
  */
 export function codesIn(text: string): readonly string[] {
   const linked = /[?&]code=([^&\s]+)/.exec(text)?.[1];
@@ -12,7 +12,10 @@ export function codesIn(text: string): readonly string[] {
   return [...new Set(found.filter((part) => part !== undefined))];
 }
 
-/** The shortest codes have more than a hundred characters; those of other currencies far fewer. */
+/**
+ * Matches long base58 strings. MobileCoin codes exceed 100 characters, while other currencies' addresses are much
+ * shorter.
+ */
 const BASE_58 = /^[1-9A-HJ-NP-Za-km-z]{90,}$/;
 
 function decoded(part: string): string {

@@ -10,21 +10,21 @@ import { words } from "./words.ts";
 
 export interface ConfirmSheetProps {
   readonly title: string;
-  /** What leaves the account. */
+  /** The amount that leaves the account. */
   readonly amount: bigint;
   readonly token: Token;
   readonly facts: readonly (Fact | undefined)[];
   readonly children?: ComponentChildren;
-  /** On the button that is held. */
+  /** The label of the hold-to-confirm button. */
   readonly hold: string;
   readonly isBusy?: boolean | undefined;
-  /** Why it was not done: nothing left the account. */
+  /** The reason the action failed. No funds left the account. */
   readonly failure?: FailureReason | undefined;
   readonly onConfirm: () => void;
   readonly onClose: () => void;
 }
 
-/** What is about to happen to money, to be looked at and confirmed. */
+/** Renders a sheet for reviewing and confirming an action that moves funds. */
 export function ConfirmSheet(props: ConfirmSheetProps) {
   const { title, amount, token, facts, children, hold, isBusy, failure, onConfirm, onClose } = props;
   const { askAgainFrom } = useSession().settings.values.value;

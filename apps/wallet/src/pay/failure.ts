@@ -1,17 +1,17 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { SdkErrorCode } from "@mobilecoin-ts/sdk/worker";
 
-/** Why something that moves money did not work, as far as it makes a difference to the user. */
+/** The reason a funds transfer failed, at the level of detail that matters to the user. */
 export type FailureReason =
-  /** Nobody answers, or only nonsense. */
+  /** No server responded, or the responses were invalid. */
   | "unreachable"
   | "notEnough"
   | "feeTooHigh"
-  /** The recipient's server does not tell how to pay them. */
+  /** The recipient's Fog report server did not provide a usable key. */
   | "recipientUnreachable"
   | "refused"
   | "expired"
-  /** Another device of the account spent the money. */
+  /** Another device with the same account spent the funds. */
   | "spentElsewhere"
   | "untrusted"
   | "outdated"

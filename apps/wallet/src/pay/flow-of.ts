@@ -6,7 +6,7 @@ import { serversOf } from "./servers.ts";
 
 const flows = new WeakMap<Session, Map<string, PayFlow>>();
 
-/** The payment that an account is at, whichever page shows it. What was confirmed before goes on at the first call. */
+/** Returns the account's payment flow, which all pages share. The first call resumes previously confirmed payments. */
 export function payFlowOf(session: Session, account: OpenAccount): PayFlow {
   const known = flows.get(session)?.get(account.id);
   if (known !== undefined) return known;
@@ -20,7 +20,7 @@ export function payFlowOf(session: Session, account: OpenAccount): PayFlow {
     },
   });
   flows.set(session, new Map([...(flows.get(session) ?? []), [account.id, flow]]));
-  // Without the wallet's store there is nothing to go on with, and the next payment says so.
+  // If the wallet's store is unavailable, nothing can be resumed. The next payment reports the error.
   flow.resume().catch(() => {});
   return flow;
 }

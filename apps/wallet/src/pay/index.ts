@@ -6,7 +6,7 @@ import { PayPage } from "./pay-page.tsx";
 
 export const pages: Pages = { pay: PayPage, gifts: GiftsPage };
 
-/** Whoever confirmed a payment need not come back to this place for it to be made. */
+/** Resumes confirmed payments without requiring the user to open the Pay tab. */
 export function goOn(session: Session): void {
   payFlowOf(session, session.account.value);
 }

@@ -4,7 +4,7 @@ import type { Payee } from "./payee.ts";
 import { hostOf, serversOf } from "./servers.ts";
 import { words } from "./words.ts";
 
-/** Who learns what by a payment: docs/fog-privacy.md in plain words. */
+/** Summarizes what each party learns from a payment, based on docs/fog-privacy.md. */
 export function Learners({ payee }: { readonly payee: Payee }) {
   const { network } = useSession();
   const { isBurn, fogHost } = payee;

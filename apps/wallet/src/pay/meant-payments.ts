@@ -3,17 +3,17 @@ import { moment, type VaultData, VaultRecord } from "../session/vault-record.ts"
 
 /** A payment that the user has confirmed. */
 export interface MeantPayment {
-  /** Its idempotency key: whatever happens, it is made once. */
+  /** The idempotency key, which ensures that the payment is sent only once. */
   readonly id: string;
-  /** Address or request that is paid. */
+  /** The address or payment request being paid. */
   readonly code: string;
   readonly tokenId: bigint;
-  /** In smallest units, as `maxFee`. */
+  /** The amount in smallest units, like `maxFee`. */
   readonly amount: bigint;
   readonly maxFee: bigint;
-  /** For the user alone. */
+  /** The user's private note. */
   readonly note: string;
-  /** What everybody can read of money that is destroyed; of other payments empty. */
+  /** The public memo for a burn. Empty for other payments. */
   readonly redemption: string;
   readonly at: Date;
 }
@@ -32,8 +32,8 @@ const meantShape: Shape<readonly MeantPayment[]> = list(
 );
 
 /**
- * Payments of an account that the user has confirmed and has not learned the outcome of. They are kept before anything leaves, so that
- * whoever opens the wallet after a crash goes on with the same payment instead of making another.
+ * An account's confirmed payments whose outcome the user has not yet seen. They are persisted before submission, so
+ * that after a crash the wallet resumes the same payment instead of sending a second one.
  */
 export class MeantPayments {
   readonly #record: VaultRecord<readonly MeantPayment[]>;
@@ -42,7 +42,7 @@ export class MeantPayments {
     this.#record = record;
   }
 
-  /** @param name of the account's wallet: account and network */
+  /** Opens the stored payments. `name` identifies the wallet by account and network. */
   static async open(vault: VaultData, name: string): Promise<MeantPayments> {
     return new MeantPayments(await VaultRecord.open(vault, `meant ${name}`, meantShape, []));
   }
@@ -55,7 +55,7 @@ export class MeantPayments {
     return this.#record.change((all) => [...all.filter(({ id }) => id !== payment.id), payment]);
   }
 
-  /** Its outcome is known. */
+  /** Removes a payment whose outcome is known. */
   remove(id: string): Promise<void> {
     return this.#record.change((all) => all.filter((payment) => payment.id !== id));
   }

@@ -8,12 +8,12 @@ import { serversOf } from "./servers.ts";
 export interface MergeForProps {
   readonly quote: Quote;
   readonly back: string;
-  /** In how many outputs the amount has to lie; as many as a payment can spend unless given. */
+  /** The maximum number of outputs that may hold the amount. Defaults to the most that one payment can spend. */
   readonly outputs?: number | undefined;
   readonly onMerged: () => void;
 }
 
-/** Merges the account's money until an amount can be paid. Whoever leaves the page stops it after the step that is being made. */
+/** Merges the account's outputs until an amount can be paid. Leaving the page stops merging after the current step. */
 export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
   const { wallet } = useAccount();
   const { disclosures, network } = useSession();

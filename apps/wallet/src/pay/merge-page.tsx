@@ -5,20 +5,20 @@ import type { MergeState } from "./merging.ts";
 import { words } from "./words.ts";
 import "./merge-page.css";
 
-/** What one payment to oneself takes, from when it is built until the ledger has it. */
+/** The estimated time for one merge payment, from building it to its inclusion in the ledger. */
 const SECONDS_A_STEP = 8;
 
 export interface MergePageProps {
   readonly quote: Quote;
   readonly back: string;
   readonly state: MergeState;
-  /** The most that can be paid without merging, where that is known. */
+  /** The largest amount payable without merging, if known. */
   readonly atOnce: bigint | undefined;
   readonly onMerge: () => void;
   readonly onStop: () => void;
 }
 
-/** Says what merging is before it happens, and how far it is then. */
+/** Explains merging before it starts, then shows its progress. */
 export function MergePage({ quote, back, state, atOnce, onMerge, onStop }: MergePageProps) {
   const { network } = useSession();
   const { merges, fee, amount, tokenId } = quote;

@@ -2,17 +2,17 @@ import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { type FailureReason, failureReasonOf } from "./failure.ts";
 
-/** How far the merging of an account's money is. */
+/** The progress of merging an account's outputs. */
 export type MergeState =
   | { readonly is: "idle" }
-  /** `left` steps are to come, the one that is being made among them. */
+  /** `left` is the number of remaining steps, including the current one. */
   | { readonly is: "merging"; readonly done: number; readonly left: number; readonly isStopping: boolean }
-  /** What was merged stays so; it can be gone on with. */
+  /** Completed steps remain merged, and merging can be resumed. */
   | { readonly is: "stopped"; readonly done: number }
   | { readonly is: "merged" }
   | { readonly is: "failed"; readonly done: number; readonly reason: FailureReason };
 
-/** Merges small outputs, step by step, until an amount can be paid at once. */
+/** Merges small outputs step by step until an amount can be sent in one payment. */
 export class Merging {
   readonly #wallet: Pick<PageWallet, "merge">;
   readonly #state = signal<MergeState>({ is: "idle" });
@@ -26,8 +26,11 @@ export class Merging {
   }
 
   /**
-   * @param maxFee of each step, as the user was told
-   * @param outputs in how many the amount may lie at the end; as many as a payment can spend unless given
+   * Merges until the goal is reached, and reports progress and failures through `state`.
+   *
+   * @param maxFee the fee per step that was shown to the user
+   * @param outputs the maximum number of outputs that may hold the amount afterwards. Defaults to the most that one
+   * payment can spend.
    */
   async run(goal: {
     readonly amount: bigint;
@@ -54,7 +57,7 @@ export class Merging {
     }
   }
 
-  /** Ends it after the step that is being made. */
+  /** Stops merging after the current step. */
   stop(): void {
     const state = this.#state.value;
     if (state.is === "merging") this.#tell({ ...state, isStopping: true });

@@ -2,7 +2,7 @@ import { Icon, List, Page, Row, toast } from "@mobilecoin-ts/ui";
 import { openLinksHere } from "./open-links.ts";
 import { words } from "./words.ts";
 
-/** What few need. */
+/** Lists rarely used payment features. */
 export function MorePage({ onBurn }: { readonly onBurn: () => void }) {
   return (
     <Page title={words.more} back="/pay">

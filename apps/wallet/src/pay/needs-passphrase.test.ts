@@ -5,7 +5,7 @@ import { isRedemption, redemptionMemo } from "./redemption.ts";
 const MOB = { decimals: 12 };
 const eUsd = { decimals: 6 };
 
-test("large payments ask again, in every token", () => {
+test("requires the password for large payments in any token", () => {
   const from = 100n * 10n ** 12n;
   const asks = (amount: bigint, token: { readonly decimals: number }, limit: bigint | undefined = from) =>
     needsPassphrase({ amount }, token, limit);
@@ -14,7 +14,7 @@ test("large payments ask again, in every token", () => {
   expect(needsPassphrase({ amount: from }, MOB, undefined)).toBe(false);
 });
 
-test("what burned money says is a text or bytes, 64 of them", () => {
+test("encodes a burn memo from text or hex as 64 bytes", () => {
   expect(redemptionMemo(` ${"0a".repeat(64)} `)).toEqual(new Uint8Array(64).fill(10));
   expect(redemptionMemo("ab").subarray(0, 3)).toEqual(Uint8Array.of(97, 98, 0));
   expect([isRedemption("x".repeat(64)), isRedemption("ü".repeat(33)), isRedemption("0a".repeat(64))]).toEqual(

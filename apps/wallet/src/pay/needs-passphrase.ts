@@ -1,9 +1,12 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 
-/** Decimal places of MOB, in whose smallest units the limit is set. */
+/** The number of decimal places in MOB. The limit is stored in MOB's smallest unit. */
 const MOB_DECIMALS = 12;
 
-/** Whether a payment is so large that the user wants to be asked again. As many of another token count as much. */
+/**
+ * Returns whether a payment is large enough to require the password. The limit applies to the same number of whole
+ * units of any token.
+ */
 export function needsPassphrase(
   { amount }: { readonly amount: bigint },
   { decimals }: Pick<Token, "decimals">,

@@ -1,8 +1,11 @@
-/** Has the browser open `mob:` links with this wallet, after it has asked the user. Gives whether it lets websites do that. */
+/**
+ * Asks the browser to open `mob:` links with this wallet, subject to the user's approval. Returns whether the browser
+ * supports this.
+ */
 export function openLinksHere(): boolean {
   const url = new URL(location.href);
   url.search = "";
-  // The browser puts the link in the place of `%s`.
+  // The browser replaces `%s` with the link.
   url.hash = "";
   try {
     navigator.registerProtocolHandler("mob", `${url.href}#/pay?code=%s`);

@@ -4,14 +4,14 @@ import { useSession } from "../session/index.ts";
 import type { Payee } from "./payee.ts";
 import { words } from "./words.ts";
 
-/** Where somebody's address belongs to a server that the page may not ask yet: which one, and how to allow it. */
+/** Offers to allow the recipient's Fog server if the page may not connect to it yet. */
 export function OtherServer({ payee: { fogHost, code } }: { readonly payee: Payee }) {
   const session = useSession();
   if (fogHost === undefined || mayAsk(fogHost)) return null;
   const allow = async () => {
     addServer(fogHost);
     await session.lock();
-    // The payment goes on from there once the wallet is open again.
+    // The payment continues from this URL once the wallet is unlocked again.
     location.hash = `#/pay?code=${encodeURIComponent(code)}`;
     location.reload();
   };

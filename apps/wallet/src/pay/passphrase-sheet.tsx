@@ -8,7 +8,7 @@ export interface PassphraseSheetProps {
   readonly onRight: () => void;
 }
 
-/** Asks for the passphrase once more, before a large payment. */
+/** Prompts for the password before a large payment. */
 export function PassphraseSheet({ onClose, onRight }: PassphraseSheetProps) {
   const { vault, settings, network } = useSession();
   const { askAgainFrom = 0n } = settings.values.value;

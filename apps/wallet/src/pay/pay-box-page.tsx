@@ -2,7 +2,7 @@ import { LinkButton, Page } from "@mobilecoin-ts/ui";
 import { PayBox, type PayBoxProps } from "./pay-box.tsx";
 import { words } from "./words.ts";
 
-/** Where every payment begins. */
+/** Renders the first page of the payment flow. */
 export function PayBoxPage(props: PayBoxProps) {
   return (
     <Page

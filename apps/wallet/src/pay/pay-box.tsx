@@ -22,15 +22,15 @@ import { words } from "./words.ts";
 import "./pay-box.css";
 
 export interface PayBoxProps {
-  /** What it holds at first, as from a link. */
+  /** The initial text, for example from a link. */
   readonly text?: string | undefined;
-  /** `typed` is the amount that is asked for, if there is one. */
+  /** Called with the recipient. `typed` is the requested amount, if any. */
   readonly onPayee: (payee: Payee, typed: string) => void;
   readonly onGift: (code: string) => void;
   readonly onOffer: (bytes: Uint8Array) => void;
 }
 
-/** Takes whatever says who is to be paid, and says what it has understood. */
+/** Accepts a recipient in any supported form and shows how the input was interpreted. */
 export function PayBox({ text: first = "", onPayee, onGift, onOffer }: PayBoxProps) {
   const { people, network } = useSession();
   const { wallet, view } = useAccount();
@@ -64,7 +64,7 @@ export function PayBox({ text: first = "", onPayee, onGift, onOffer }: PayBoxPro
   }, [text]);
 
   const readFile = async (file: File) => {
-    // Codes are also kept as text.
+    // Codes can also be saved in text files.
     if (!file.type.startsWith("image/")) return setText((await file.text()).slice(0, 100_000));
     using reader = new CodeReader();
     const found = await reader.readFile(file).catch(() => undefined);
@@ -79,7 +79,7 @@ export function PayBox({ text: first = "", onPayee, onGift, onOffer }: PayBoxPro
   };
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: what is dropped here can be pasted, too
+    // biome-ignore lint/a11y/noStaticElementInteractions: anything that can be dropped here can also be pasted
     <div
       class="pay-box"
       data-over={isOver || undefined}
@@ -141,7 +141,7 @@ interface KnownProps {
   readonly onPerson: (person: Person) => void;
 }
 
-/** People whose names the text begins, those first whom the user paid last. */
+/** Lists the contacts whose names match the text, most recently used first. */
 function Known({ text, people, onPerson }: KnownProps) {
   const { history } = useAccount().view.value;
   const found = peopleNamed(text, recentFirst(people, history));

@@ -32,13 +32,13 @@ async function askedBy(asking: PageWallet): Promise<Payee> {
   return understood.payee;
 }
 
-/** A payment that the user looks at. */
+/** Sets up a payment that is under review. */
 async function looking(flow: PayFlow, payee?: Payee, amount = MOB): Promise<void> {
   flow.begin(payee ?? (await askedBy(wallet)));
   await flow.look(amount);
 }
 
-test("a payment is looked at, made once, and known to be made", async () => {
+test("reviews a payment, sends it once and reports it as confirmed", async () => {
   const onPaid = vi.fn();
   const flow = flowOf({ onPaid });
   await looking(flow);
@@ -55,7 +55,7 @@ test("a payment is looked at, made once, and known to be made", async () => {
   expect(flow.result.value).toBeUndefined();
 });
 
-test("what the user goes back from is thrown away", async () => {
+test("discards the prepared payment when the user goes back", async () => {
   const flow = flowOf();
   await looking(flow);
   flow.leaveCheck();
@@ -67,8 +67,8 @@ test("what the user goes back from is thrown away", async () => {
   expect(wallet.snapshot.balance().total).toBe(6n * MOB);
 });
 
-test("a payment that was confirmed when the page ended is made by the next one, once", async () => {
-  // The wallet has not begun when the page ends.
+test("resumes a confirmed payment after a reload and sends it only once", async () => {
+  // The page closes before the wallet starts the payment.
   const dying = flowOf({ wallet: { ...wallet, pay: () => new Promise(() => {}) } });
   await looking(dying);
   void dying.pay();
@@ -80,7 +80,7 @@ test("a payment that was confirmed when the page ended is made by the next one, 
   expect((await wallet.snapshot.activity()).filter(({ kind }) => kind === "sent")).toHaveLength(1);
 });
 
-test("later than that the user is asked, and may pay", async () => {
+test("asks the user before resuming an older payment", async () => {
   const dying = flowOf({ wallet: { ...wallet, pay: () => new Promise(() => {}) } });
   await looking(dying);
   void dying.pay();
@@ -92,7 +92,7 @@ test("later than that the user is asked, and may pay", async () => {
   expect(next.result.value?.outcome.state).toBe("paid");
 });
 
-test("a lost answer is no failure", async () => {
+test("does not treat a lost response as a failure", async () => {
   const flow = flowOf();
   await looking(flow);
   account.ledger.fates.push("answerLost");
@@ -100,7 +100,7 @@ test("a lost answer is no failure", async () => {
   expect(flow.result.value?.outcome.state).toBe("paid");
 });
 
-test("what is refused did not leave, and can be tried again", async () => {
+test("reports a rejected payment as not sent and allows a retry", async () => {
   const refusing = {
     ...wallet,
     pay: async () => {
@@ -114,7 +114,7 @@ test("what is refused did not leave, and can be tried again", async () => {
   expect((await meant()).all).toHaveLength(1);
 });
 
-test("an unusual fee is refused before anything is built", async () => {
+test("rejects an unusual fee before building the payment", async () => {
   const quote = { tokenId: 0n, amount: MOB, fee: MOB, merges: 0, total: 2n * MOB };
   const prepare = vi.fn();
   const flow = flowOf({ wallet: { ...wallet, quote: async () => quote, prepare } });
@@ -124,13 +124,13 @@ test("an unusual fee is refused before anything is built", async () => {
   expect([flow.result.value, prepare.mock.calls]).toEqual([undefined, []]);
 });
 
-test("what does not suffice is told", async () => {
+test("reports insufficient funds", async () => {
   const flow = flowOf();
   await looking(flow, undefined, 50n * MOB);
   expect(flow.check.value?.state).toEqual({ is: "failed", reason: "notEnough" });
 });
 
-test("money that is destroyed says nothing of who had it", async () => {
+test("does not reveal the sender in a burn", async () => {
   const pay = vi.fn(wallet.pay);
   const flow = flowOf({ wallet: { ...wallet, pay } });
   flow.begin(BURN);
@@ -143,7 +143,7 @@ test("money that is destroyed says nothing of who had it", async () => {
   expect(options?.memos).toEqual({ redemption: memo });
 });
 
-test("many pieces are merged step by step, which can be stopped and gone on with", async () => {
+test("merges outputs step by step and can stop and resume", async () => {
   await using scattered = new MemoryWallet(Array<bigint>(12).fill(MOB));
   const pieces = await scattered.open();
   const flow = flowOf({ wallet: pieces });

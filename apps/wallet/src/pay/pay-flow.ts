@@ -8,7 +8,7 @@ import type { MeantPayment, MeantPayments } from "./meant-payments.ts";
 import { type Payee, understand } from "./payee.ts";
 import { redemptionMemo } from "./redemption.ts";
 
-/** What the user has told of a payment so far. */
+/** The payment details that the user has entered so far. */
 export interface Draft {
   readonly payee: Payee;
   readonly tokenId: bigint;
@@ -22,13 +22,13 @@ export interface Order extends MeantPayment {
   readonly payee: Payee;
 }
 
-/** A payment that the user looks at before it is confirmed. */
+/** A payment under review, before the user confirms it. */
 export interface Check {
   readonly order: Order;
   readonly state:
     | { readonly is: "asking" }
     | { readonly is: "ready"; readonly quote: Quote }
-    /** The amount lies in more outputs than one payment can spend. */
+    /** The amount is spread over more outputs than one payment can spend. */
     | { readonly is: "inPieces"; readonly quote: Quote }
     | { readonly is: "failed"; readonly reason: FailureReason };
 }
@@ -37,12 +37,12 @@ export type Outcome =
   | { readonly state: "leaving" }
   | { readonly state: "underWay" }
   | { readonly state: "paid"; readonly blockIndex: bigint }
-  /** Nothing left the account. */
+  /** No funds left the account. */
   | { readonly state: "notPaid"; readonly reason: FailureReason | "interrupted" }
-  /** It may have been made. */
+  /** The payment may or may not have been sent. */
   | { readonly state: "unknown" };
 
-/** A confirmed payment, until the user has put its outcome away. */
+/** A confirmed payment, held until the user dismisses its outcome. */
 export interface Result {
   readonly order: Order;
   readonly outcome: Outcome;
@@ -51,21 +51,27 @@ export interface Result {
 export interface PayFlowOptions {
   readonly wallet: Pick<PageWallet, "quote" | "prepare" | "discard" | "pay" | "payment" | "readCode">;
   readonly meant: Promise<MeantPayments>;
-  /** Is called once for each payment that a node has taken. */
+  /** Called once for each payment that a node accepts. */
   readonly onPaid: (order: Order) => void;
   readonly now?: () => Date;
 }
 
-/** A payment that never left goes on by itself so long after it was confirmed, milliseconds; later, the user is asked. */
+/**
+ * How long an unsubmitted payment resumes automatically after confirmation, in milliseconds. After that, the user is
+ * asked.
+ */
 const GOES_ON_FOR_MS = 10 * 60_000;
 
-/** One payment at a time of an account, from who is paid to what became of it. It outlives the pages that show it. */
+/**
+ * Manages an account's payments one at a time, from choosing the recipient to the outcome. It outlives the pages that
+ * display it.
+ */
 export class PayFlow {
   readonly #options: PayFlowOptions;
   readonly #draft = signal<Draft | undefined>(undefined);
   readonly #check = signal<Check | undefined>(undefined);
   readonly #result = signal<Result | undefined>(undefined);
-  /** Settles when the payment that is looked at was built, or could not be. */
+  /** Settles when building the payment under review succeeds or fails. */
   #prepared: Promise<unknown> = Promise.resolve();
 
   constructor(options: PayFlowOptions) {
@@ -84,7 +90,7 @@ export class PayFlow {
     return this.#result;
   }
 
-  /** Begins a payment with who is paid; what they ask for is filled in by `typed`. */
+  /** Starts a payment to `payee`. `typed` prefills the requested amount. */
   begin(payee: Payee, typed = "", tokenId = payee.asked?.tokenId ?? 0n): void {
     this.#draft.value = { payee, tokenId, typed, note: payee.asked?.note ?? "", redemption: "" };
   }
@@ -93,7 +99,7 @@ export class PayFlow {
     if (this.#draft.value !== undefined) this.#draft.value = { ...this.#draft.value, ...change };
   }
 
-  /** Asks what the drafted payment costs, and builds it while the user reads. */
+  /** Fetches a quote for the draft, then builds the payment while the user reviews it. */
   async look(amount: bigint): Promise<void> {
     this.leaveCheck();
     const draft = this.#draft.value;
@@ -122,17 +128,17 @@ export class PayFlow {
     }
   }
 
-  /** The user has gone back: what was built for the payment is thrown away. */
+  /** Discards the prepared payment when the user leaves the review. */
   leaveCheck(): void {
     const { order, state } = this.#check.value ?? {};
     this.#check.value = undefined;
     if (order === undefined || state?.is !== "ready") return;
     const prepared = this.#prepared;
-    // What cannot be thrown away expires.
+    // If discarding fails, the payment eventually expires.
     void prepared.then(() => this.#options.wallet.discard(order.id)).catch(() => {});
   }
 
-  /** Makes the payment that the user has looked at. */
+  /** Sends the reviewed payment. */
   async pay(): Promise<void> {
     const check = this.#check.value;
     if (check?.state.is !== "ready") return;
@@ -141,20 +147,20 @@ export class PayFlow {
     await this.#make({ ...check.order, at: this.#now() });
   }
 
-  /** Makes a payment again that was not made. */
+  /** Retries a payment that was not sent. */
   async again(): Promise<void> {
     const result = this.#result.value;
     if (result?.outcome.state === "notPaid") await this.#make({ ...result.order, at: this.#now() });
   }
 
-  /** The user has seen the outcome. What is under way goes on. */
+  /** Dismisses the outcome. A pending payment continues. */
   async dismiss(): Promise<void> {
     const result = this.#result.value;
     this.#result.value = undefined;
     if (result !== undefined) await this.#forget(result.order.id);
   }
 
-  /** Goes on with what the user had confirmed when the page ended. */
+  /** Resumes the payments that the user confirmed before the page closed. */
   async resume(): Promise<void> {
     const { meant, wallet } = this.#options;
     for (const payment of (await meant).all) {
@@ -173,7 +179,7 @@ export class PayFlow {
     try {
       await this.#options.wallet.prepare(payeeOf(order), payOptionsOf(order));
     } catch {
-      // Paying builds it, or tells why not.
+      // `pay` builds the payment again, or reports the error.
     }
   }
 
@@ -181,7 +187,7 @@ export class PayFlow {
     const { meant, wallet } = this.#options;
     this.#tell(order, { state: "leaving" });
     try {
-      // Whoever opens the wallet after a crash finds the key here.
+      // Persist the idempotency key so that it survives a crash.
       await (await meant).add(order);
     } catch {
       return this.#tell(order, { state: "notPaid", reason: "storage" });
@@ -207,7 +213,10 @@ export class PayFlow {
     }
   }
 
-  /** Whether anything left is what the wallet has stored, whatever the error says. */
+  /**
+   * Determines the outcome after an error. The wallet's stored state, not the error, shows whether the payment was
+   * submitted.
+   */
   async #explain(order: Order, error: unknown): Promise<void> {
     let payment: PagePayment | undefined;
     try {
@@ -224,7 +233,7 @@ export class PayFlow {
     try {
       this.#tell(order, { state: "paid", blockIndex: await payment.confirmed() });
     } catch (reason) {
-      // A wallet that was closed knows no more; the next one goes on.
+      // A closed wallet has no further information. The next session resumes the payment.
       if (failureReasonOf(reason) !== "unexpected") await this.#explain(order, reason);
     }
   }
@@ -251,6 +260,6 @@ function payeeOf({ code, amount, tokenId }: Order) {
 
 function payOptionsOf({ id, maxFee, payee, redemption }: Order) {
   const options = { idempotencyKey: id, maxFee };
-  // Everybody can read what is sent to the burn address: nothing there may tell who sent it.
+  // Outputs sent to the burn address are public, so their memo must not identify the sender.
   return payee.isBurn ? { ...options, memos: { redemption: redemptionMemo(redemption) } } : options;
 }

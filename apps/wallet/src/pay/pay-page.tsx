@@ -15,7 +15,7 @@ import { offerText, offerToTake } from "./swaps/offer-text.ts";
 import { SwapPage } from "./swaps/swap-page.tsx";
 import { WatchedPage } from "./watched-page.tsx";
 
-/** All pages below `#/pay`. */
+/** Routes the pages under `#/pay`. */
 export function PayPage() {
   const flow = usePayFlow();
   if (useAccount().isWatched) return <WatchedPage />;
@@ -38,7 +38,7 @@ function burn(flow: PayFlow): void {
   go("/pay/amount");
 }
 
-/** Where a page leads that has nothing to show, as after a reload. */
+/** Redirects to the first step from a page that has no state, such as after a reload. */
 function ToStart() {
   useEffect(() => go("/pay", { replace: true }), []);
   return null;
@@ -59,7 +59,7 @@ function Start({ flow }: { readonly flow: PayFlow }) {
   }
   const person = people.all.value.find(({ id }) => id === query.get("person"));
   const text = person?.code ?? query.get("code");
-  // Who goes back from there shall not be led on again.
+  // Replace the history entry, so that going back does not redirect forward again.
   const replace = text !== undefined;
   return (
     <PayBoxPage

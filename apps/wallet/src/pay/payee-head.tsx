@@ -5,7 +5,7 @@ import type { Payee } from "./payee.ts";
 import { words } from "./words.ts";
 import "./payee-head.css";
 
-/** Who is paid. Somebody new can be named here. */
+/** Shows the recipient, and lets the user save a new one as a contact. */
 export function PayeeHead({ payee }: { readonly payee: Payee }) {
   const { people } = useSession();
   const [isNaming, setNaming] = useState(false);

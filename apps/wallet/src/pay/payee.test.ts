@@ -26,18 +26,21 @@ test.each([
   ["an address", code],
   ["a link", `mob:///b58/${code}`],
   ["a link that this wallet shares", `https://wallet.example/a/#/pay?code=${code}`],
-  ["a link as browsers hand it on", `http://localhost/wallet/#/pay?code=mob%3A%2F%2F%2Fb58%2F${code}`],
-  ["a code that a program has broken", ` ${code.slice(0, 60)}\n ${code.slice(60)}\n`],
-  ["a code among words", `Hi, my address: ${code}. Thanks`.replace(". T", " T")],
-  ["a link among words", `Pay me: mob:///b58/${code} thanks`],
-])("%s is somebody to pay", async (_, text) => {
+  [
+    "a link from a browser protocol handler",
+    `http://localhost/wallet/#/pay?code=mob%3A%2F%2F%2Fb58%2F${code}`,
+  ],
+  ["a code that a program has broken", `a code wrapped over several lines`],
+  ["a code among words", `a code surrounded by words`.replace(". T", " T")],
+  ["a link among words", `a link surrounded by words`],
+])("recognizes %s as a recipient", async (_, text) => {
   expect(await read(text)).toMatchObject({
     kind: "payee",
     payee: { addressHash, isBurn: false, asked: undefined },
   });
 });
 
-test("a request tells what it asks for, and leaves open what it does", async () => {
+test("reads a payment request and leaves its unspecified fields open", async () => {
   const { uri, id } = await wallet.paymentRequest({ amount: 7n, tokenId: 1n, note: " Tea " });
   const asked = { id, amount: 7n, tokenId: 1n, note: "Tea" };
   expect(await read(uri)).toMatchObject({ kind: "payee", payee: { asked } });
@@ -47,7 +50,7 @@ test("a request tells what it asks for, and leaves open what it does", async () 
   });
 });
 
-test("what is no address says what it is", async () => {
+test("classifies input that is not an address", async () => {
   expect(await read(" ")).toEqual({ kind: "nothing" });
   expect(await read(BURN_CODE)).toMatchObject({ kind: "payee", payee: { isBurn: true } });
   const bytes = crypto.getRandomValues(new Uint8Array(5_000));
@@ -64,14 +67,14 @@ test.each([
   expect(await read(text)).toEqual({ kind: "problem", problem });
 });
 
-test("people are found by the beginnings of their names, without accents", async () => {
+test("finds contacts by name prefix, ignoring accents", async () => {
   expect(await read("more ALI")).toEqual({ kind: "people", people: [samplePeople[0]] });
   expect(await read("schillingsfurst")).toEqual({ kind: "people", people: [samplePeople[2]] });
   expect(await read("ice")).toEqual({ kind: "people", people: [] });
   expect(peopleNamed("", samplePeople)).toEqual(samplePeople);
 });
 
-test("whom the user dealt with last comes first", () => {
+test("sorts the most recently used contacts first", () => {
   const [alice, bakery, wolfgang] = samplePeople;
   const history = [{ person: undefined }, { person: wolfgang }, { person: alice }, { person: wolfgang }];
   expect(recentFirst(samplePeople, history)).toEqual([wolfgang, alice, bakery]);

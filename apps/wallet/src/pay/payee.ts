@@ -6,39 +6,39 @@ import { codesIn } from "./codes-in.ts";
 import { hostOf } from "./servers.ts";
 import { readOfferText } from "./swaps/offer-text.ts";
 
-/** Who can be paid, and what they ask for. */
+/** A recipient, and the payment they requested, if any. */
 export interface Payee {
-  /** Their address or request, as the wallet pays it. */
+  /** The address or payment request to pass to the wallet. */
   readonly code: string;
-  /** Short address hash in hex, by which people are known. */
+  /** The short address hash in hex, which identifies contacts. */
   readonly addressHash: string;
-  /** Nobody, where money is destroyed. */
+  /** Whether this is the burn address. */
   readonly isBurn: boolean;
-  /** The server that tells how to reach them, where there is one: it learns that somebody is about to pay. */
+  /** The recipient's Fog report server, if any. It learns that someone is about to send a payment. */
   readonly fogHost: string | undefined;
   readonly asked: AskedPayment | undefined;
 }
 
-/** What a payment request says. */
+/** The contents of a payment request. */
 interface AskedPayment {
-  /** What the payment's memo repeats; undefined where the request has none. */
+  /** The request id to include in the payment's memo, or undefined if the request has none. */
   readonly id: bigint | undefined;
-  /** In smallest units; undefined where whoever pays decides. */
+  /** The amount in smallest units, or undefined if the sender chooses it. */
   readonly amount: bigint | undefined;
   readonly tokenId: bigint;
   readonly note: string;
 }
 
-/** Money that is paid there can never be spent again. */
+/** The burn address. Funds sent to it can never be spent. */
 export const BURN: Payee = {
   ...{ code: BURN_CODE, addressHash: BURN_ADDRESS_HASH, isBurn: true },
   ...{ fogHost: undefined, asked: undefined },
 };
 
-/** What a text in the Pay box means. */
+/** The interpretation of the text in the Pay box. */
 export type Understood =
   | { readonly kind: "nothing" }
-  /** People of this name; there may be none. */
+  /** The contacts matching the name. The list may be empty. */
   | { readonly kind: "people"; readonly people: readonly Person[] }
   | { readonly kind: "payee"; readonly payee: Payee }
   | { readonly kind: "gift"; readonly code: string }
@@ -46,16 +46,16 @@ export type Understood =
   | { readonly kind: "problem"; readonly problem: CodeProblem };
 
 export type CodeProblem =
-  /** A character of a code is wrong, or a part is missing. */
+  /** The code is mistyped or incomplete. */
   | "mistyped"
   | "newer"
   | "otherCurrency"
-  /** Words that open an account: whoever gets them has the money. */
+  /** The text looks like a recovery phrase, which gives full access to an account. */
   | "phrase";
 
 type CodeReader = Pick<PageWallet, "readCode">;
 
-/** Reads whatever somebody put into the Pay box. @throws SdkError where the wallet's worker does not answer */
+/** Interprets the text in the Pay box. @throws SdkError if the wallet's worker does not respond */
 export async function understand(
   text: string,
   wallet: CodeReader,
@@ -83,7 +83,7 @@ function problem(reason: CodeProblem): Understood {
   return { kind: "problem", problem: reason };
 }
 
-/** People in whose names every word of a text begins a word, whatever its accents. */
+/** Returns the contacts whose name has a word starting with each word of `text`, ignoring accents. */
 export function peopleNamed(text: string, people: readonly Person[]): readonly Person[] {
   const wanted = wordsOf(text);
   return people.filter(({ name }) => {
@@ -97,7 +97,7 @@ function wordsOf(text: string): readonly string[] {
   return plain.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== "");
 }
 
-/** @throws as `understand` */
+/** Parses a code, or returns undefined if it is invalid. @throws SdkError if the wallet's worker does not respond */
 async function readIfCode(wallet: CodeReader, code: string): Promise<ReadCode | undefined> {
   try {
     return await wallet.readCode(code);
@@ -117,7 +117,7 @@ function payeeOf(code: string, content: Extract<ReadCode, { readonly addressHash
     ...{ code, addressHash: hash, isBurn: hash === BURN_ADDRESS_HASH },
     fogHost: hostOf(fogReportUrl),
     asked: request && {
-      // 0 leaves either open.
+      // For both fields, 0 means unspecified.
       ...{ id: request.paymentId || undefined, amount: request.value || undefined },
       ...{ tokenId: request.tokenId, note: request.memo.trim() },
     },

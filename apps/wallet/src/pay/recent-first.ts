@@ -1,6 +1,6 @@
 import type { HistoryEntry, Person } from "../session/session.ts";
 
-/** People whom the user paid or was paid by last come first, then the others as they were. */
+/** Sorts contacts by their most recent payment. Contacts without payments follow in their original order. */
 export function recentFirst(
   people: readonly Person[],
   history: readonly Pick<HistoryEntry, "person">[],

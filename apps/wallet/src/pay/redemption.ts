@@ -1,14 +1,14 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 
-/** Bytes that the memo of burned money has. */
+/** The size of a burn memo, in bytes. */
 const LENGTH = 64;
 
-/** Whether a text fits the memo of burned money. */
+/** Returns whether the text fits in a burn memo. */
 export function isRedemption(text: string): boolean {
   return isHex(text) || new TextEncoder().encode(text.trim()).length <= LENGTH;
 }
 
-/** What the memo of burned money says: 64 bytes as hexadecimal digits, or as much of a text as there is room for. */
+/** Encodes a burn memo from 64 bytes of hex, or from as much of the text as fits. */
 export function redemptionMemo(text: string): Uint8Array {
   if (isHex(text)) return hexToBytes(text.trim());
   const memo = new Uint8Array(LENGTH);

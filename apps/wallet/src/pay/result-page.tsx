@@ -11,7 +11,7 @@ export interface ResultPageProps {
   readonly onDismiss: () => void;
 }
 
-/** What became of a payment; it stays until the user puts it away. */
+/** Shows a payment's outcome until the user dismisses it. */
 export function ResultPage({ result: { order, outcome }, onAgain, onDismiss }: ResultPageProps) {
   const { network } = useSession();
   const { icon, tone, text, ...told } = toldOutcome(outcome);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { hostOf, serversOf } from "./servers.ts";
 
-test("servers have one name, whether their usual port is told or not", () => {
+test("gives a server the same name with or without its default port", () => {
   const consensus = ["mc://node.example:443/"];
   expect(serversOf({ consensus, fogLedger: ["fog-ledger://fog.example"] })).toEqual([
     "node.example",

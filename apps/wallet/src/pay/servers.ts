@@ -1,7 +1,10 @@
 import type { Network } from "@mobilecoin-ts/sdk/worker";
 import { hostOf as hostOfService } from "../session/enclave-log.ts";
 
-/** Hosts of the servers that a payment goes through: a node of the network, and the account's Fog, which tells where its money lies. */
+/**
+ * Returns the hosts that a payment involves: a consensus node, and the Fog ledger server that provides its inputs'
+ * proofs.
+ */
 export function serversOf({
   consensus,
   fogLedger,
@@ -10,7 +13,7 @@ export function serversOf({
   return [...new Set(uris.map(hostOf).filter((host) => host !== undefined))];
 }
 
-/** Host of a service's address, as the list of who learned what names it; undefined for what is no such address. */
+/** Returns a service URL's host as it appears in the disclosure log, or undefined if the URL is invalid. */
 export function hostOf(uri: string): string | undefined {
   try {
     return hostOfService(uri);

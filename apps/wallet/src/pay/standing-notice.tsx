@@ -2,7 +2,7 @@ import { Notice } from "@mobilecoin-ts/ui";
 import { useAccount } from "../session/index.ts";
 import { words } from "./words.ts";
 
-/** Says when the network does not answer, or is ahead of what is shown. */
+/** Warns if the network is unreachable or ahead of the displayed state. */
 export function StandingNotice() {
   const { standing } = useAccount().view.value;
   if (standing.state === "offline") {

@@ -1,7 +1,7 @@
 import { LinkButton, Notice, Page } from "@mobilecoin-ts/ui";
 import { words } from "./words.ts";
 
-/** For accounts that are only watched: what they pay is signed elsewhere. */
+/** Renders the Pay page for view-only accounts, whose payments are signed on another device. */
 export function WatchedPage() {
   return (
     <Page title={words.watchedTitle}>

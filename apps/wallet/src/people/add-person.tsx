@@ -15,13 +15,13 @@ import { type AddressText, readAddressText } from "./address-text.ts";
 import { words } from "./words.ts";
 
 export interface AddPersonProps {
-  /** What stands in the address field at first. */
+  /** The initial value of the address field. */
   readonly code?: string | undefined;
-  /** Id of the history entry whose other side gets a name. */
+  /** The id of the history entry whose counterparty is being named. */
   readonly entry?: string | undefined;
 }
 
-/** Gives an address a name; or, from a payment whose memo names an address, that one. */
+/** Saves an address as a contact, or names the address identified by a payment's memo. */
 export function AddPerson({ code: first = "", entry: entryId }: AddPersonProps) {
   const { people, notes } = useSession();
   const { wallet, view } = useAccount();
@@ -66,7 +66,7 @@ export function AddPerson({ code: first = "", entry: entryId }: AddPersonProps) 
     if (called === "") return;
     busy.value = true;
     try {
-      // What was pasted just now has not been read yet.
+      // Text that was just pasted may not have been parsed yet.
       read.value = await readAddressText(code.value, wallet);
       if (read.value.kind === "address") {
         const person = await people.add({ name: called, code: read.value.code });
@@ -134,7 +134,7 @@ function hintOf(read: AddressText, claimed: string | undefined): string {
   return read.addressHash === claimed ? words.codeMatches : words.codeDiffers;
 }
 
-/** Whom this device paid it remembers; of others there is only what the memo says. */
+/** Returns the recipient's address if this device sent the payment. For other payments, only the memo is available. */
 async function paidAddress(
   entry: HistoryEntry,
   wallet: ReturnType<typeof useAccount>["wallet"],

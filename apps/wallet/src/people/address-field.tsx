@@ -4,7 +4,7 @@ import { CodeReader } from "../pay/scan/reader.ts";
 import { ScanSheet } from "../pay/scan/scan-sheet.tsx";
 import { words } from "./words.ts";
 
-/** Longer files hold no address. */
+/** The maximum number of characters read from a file when looking for an address. */
 const MOST_TEXT = 100_000;
 
 export interface AddressFieldProps {
@@ -15,7 +15,7 @@ export interface AddressFieldProps {
   readonly error: string | undefined;
 }
 
-/** Takes an address as people have it: typed, pasted, scanned, or dropped as a picture or a file. */
+/** Accepts an address that is typed, pasted, scanned, or dropped as an image or text file. */
 export function AddressField({ value, onInput, optional, hint, error }: AddressFieldProps) {
   const isScanning = useSignal(false);
   const isEmptyPicture = useSignal(false);
@@ -37,7 +37,7 @@ export function AddressField({ value, onInput, optional, hint, error }: AddressF
     void readFile(file);
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: who cannot drop pastes into the field
+    // biome-ignore lint/a11y/noStaticElementInteractions: users who cannot drag and drop can paste into the field
     <div
       onDragOver={(event) => event.preventDefault()}
       onDrop={(event) => takeFile(event, event.dataTransfer)}

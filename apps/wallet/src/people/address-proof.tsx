@@ -5,7 +5,7 @@ import { CompareSheet } from "./compare-sheet.tsx";
 import { words } from "./words.ts";
 import "./address-proof.css";
 
-/** Whether this is known to be the person's address, and how to make sure. */
+/** Shows whether a contact's address is verified, and offers to verify it. */
 export function AddressProof({ person }: { readonly person: Person }) {
   const { people } = useSession();
   const isComparing = useSignal(false);

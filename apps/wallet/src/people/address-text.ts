@@ -1,14 +1,14 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type CodeProblem, understand } from "../pay/payee.ts";
 
-/** What somebody gave for an address. */
+/** The result of parsing address input. */
 export type AddressText =
   | { readonly kind: "nothing" }
-  /** The short address hash in hex is what payments name it by. */
+  /** `addressHash` is the short address hash in hex, which identifies the address in payments. */
   | { readonly kind: "address"; readonly code: string; readonly addressHash: string }
   | { readonly kind: "problem"; readonly problem: CodeProblem | "noCode" | "gift" };
 
-/** Finds the address in whatever was pasted, scanned or dropped. @throws SdkError where the wallet's worker does not answer */
+/** Finds the address in pasted, scanned or dropped text. @throws SdkError if the wallet's worker does not respond */
 export async function readAddressText(
   text: string,
   wallet: Pick<PageWallet, "readCode">,

@@ -7,10 +7,10 @@ import { OwnMoney } from "../home/own-money.tsx";
 import { type Person, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { words } from "./words.ts";
 
-/** Lines that show here. */
+/** The number of history entries shown. */
 const LATEST = 5;
 
-/** What passed between the account and a person. */
+/** Shows the payments between the account and a contact. */
 export function Between({ person: { id } }: { readonly person: Person }) {
   const { network } = useSession();
   const { history } = useAccount().view.value;

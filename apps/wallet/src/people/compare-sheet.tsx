@@ -13,7 +13,7 @@ export interface CompareSheetProps {
   readonly onCompared: (isSame: boolean) => Promise<void>;
 }
 
-/** Two people read the numbers of their addresses to each other. */
+/** Renders the sheet that two people use to verify their addresses by reading numbers aloud. */
 export function CompareSheet({ person: { name, addressHash }, onClose, onCompared }: CompareSheetProps) {
   const { wallet, code } = useAccount();
   const own = useSignal<string | undefined>(undefined);
@@ -85,7 +85,7 @@ function Spoken({ title, addressHash }: SpokenProps) {
         {spokenNumbers(addressHash).map((group, index) => (
           <li key={index}>
             <span aria-hidden="true">{group}</span>
-            {/* Heard figure by figure. */}
+            {/* Screen readers announce this digit by digit. */}
             <span class="heard">{group.split("").join(" ")}</span>
           </li>
         ))}

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleEntry, sampleHistory, samplePeople } from "../session/testing/sample-session.ts";
 import { lastEntries } from "./last-entries.ts";
 
-test("tells the newest payment with each person", () => {
+test("returns the latest payment with each contact", () => {
   const older = sampleEntry(50, { kind: "sent", amount: 1n, person: samplePeople[0] });
   const last = lastEntries([...sampleHistory, older]);
   expect([...last].map(([person, { id }]) => [person, id])).toEqual([

@@ -1,6 +1,6 @@
 import type { HistoryEntry } from "../session/session.ts";
 
-/** The newest payment with each person, by their ids. */
+/** Returns the latest payment with each contact, keyed by contact id. */
 export function lastEntries(history: readonly HistoryEntry[]): ReadonlyMap<string, HistoryEntry> {
   const last = new Map<string, HistoryEntry>();
   for (const entry of history) {

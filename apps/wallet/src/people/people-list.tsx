@@ -8,7 +8,7 @@ import { words } from "./words.ts";
 
 export interface PeopleListProps {
   readonly people: readonly Person[];
-  /** Id of the one whose details are in sight. */
+  /** The id of the contact whose details are open. */
   readonly current: string | undefined;
 }
 

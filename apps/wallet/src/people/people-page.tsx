@@ -10,7 +10,7 @@ import { PeopleList } from "./people-list.tsx";
 import { PersonDetails } from "./person-details.tsx";
 import { words } from "./words.ts";
 
-/** From so many people on, one looks for a name rather than reads the list. */
+/** The number of contacts at which the search field appears. */
 const SEARCH_FROM = 8;
 
 export function PeoplePage() {
@@ -20,7 +20,7 @@ export function PeoplePage() {
   return <AddPerson code={query.get("code")} entry={query.get("entry")} />;
 }
 
-/** Everybody whom the user has a name for; on wide screens a person's details stand beside them. */
+/** Lists all contacts. On wide screens, a contact's details appear next to the list. */
 export function People({ id }: { readonly id?: string | undefined }) {
   const { people } = useSession();
   const text = useSignal("");

@@ -11,11 +11,11 @@ import "./person-details.css";
 
 export interface PersonDetailsProps {
   readonly id: string;
-  /** They stand beside the list, and take the focus when they open. */
+  /** Whether the details appear next to the list. If so, they take focus when opened. */
   readonly isBeside?: boolean;
 }
 
-/** All about one person, and what to do with them. */
+/** Shows a contact's details and actions. */
 export function PersonDetails({ id, isBeside = false }: PersonDetailsProps) {
   const { people } = useSession();
   const place = useRef<HTMLElement>(null);

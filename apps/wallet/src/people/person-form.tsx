@@ -8,7 +8,7 @@ export interface PersonFormProps {
   readonly onEnd: () => void;
 }
 
-/** Name and note of a person. */
+/** Renders the form for editing a contact's name and note. */
 export function PersonForm({ person, onEnd }: PersonFormProps) {
   const { people } = useSession();
   const name = useSignal(person.name);

@@ -1,16 +1,17 @@
-/** Groups that are read out, and figures in each. */
+/** The number of groups to read aloud, and the number of digits in each. */
 const GROUPS = 6;
 const FIGURES = 5;
 
 /**
- * An address as numbers that people read to each other, whatever their languages: 30 figures of its short hash, so that nobody can make
- * another address with the same ones (99 bits).
+ * Returns a numeric fingerprint that people can read to each other in any language. It has 30 digits (99 bits) of the
+ * short address hash, so creating another address with the same fingerprint is infeasible.
  *
- * @param addressHash short address hash in hex, 32 digits
- * @throws RangeError for anything else
+ * @param addressHash the short address hash, as 32 hex digits
+ * @throws RangeError if `addressHash` has any other format
  */
 export function spokenNumbers(addressHash: string): readonly string[] {
-  if (!/^[0-9a-f]{32}$/i.test(addressHash)) throw new RangeError("this is no short address hash");
+  if (!/^[0-9a-f]{32}$/i.test(addressHash))
+    throw new RangeError("invalid short address hash: expected 32 hex digits");
   const figures = (BigInt(`0x${addressHash}`) % 10n ** BigInt(GROUPS * FIGURES))
     .toString()
     .padStart(GROUPS * FIGURES, "0");

@@ -18,7 +18,7 @@ import { StandingNotice } from "./standing-notice.tsx";
 import { words } from "./words.ts";
 import "../pay/actions.css";
 
-/** The account's address, to be shown, copied or sent; below it what was asked for. */
+/** Shows the account's address for scanning, copying or sharing, followed by its payment requests. */
 export function AddressPage({ requests }: { readonly requests: readonly KeptRequest[] }) {
   const { code, view } = useAccount();
   const { history } = view.value;

@@ -1,7 +1,7 @@
 import { QrCode } from "@mobilecoin-ts/ui";
 import "./code-card.css";
 
-/** A code for a camera, as large as the screen allows. */
+/** Renders a QR code as large as the screen allows. */
 export function CodeCard({ value, label }: { readonly value: string; readonly label: string }) {
   return (
     <div class="code-card">

@@ -4,11 +4,11 @@ import { words } from "./words.ts";
 
 export interface ForOtherWalletsProps {
   readonly code: string;
-  /** What the code is. */
+  /** A description of the code. */
   readonly label: string;
 }
 
-/** A printable code in the forms that wallets take which do not know this one's links. */
+/** Shows a printable code in the formats accepted by wallets that do not support this wallet's web links. */
 export function ForOtherWallets({ code, label }: ForOtherWalletsProps) {
   return (
     <Fold title={words.forOthers}>

@@ -1,9 +1,12 @@
-/** A code as a link that wallets take which are installed on the device. */
+/** Returns a `mob:` link that opens the code in an installed wallet. */
 export function mobLink(code: string): string {
   return `mob:///b58/${code}`;
 }
 
-/** A link that opens this wallet with a code in the Pay box. No server learns what stands after `#`. */
+/**
+ * Returns a link that opens this wallet with the code in the Pay box. The code is in the URL fragment, which servers
+ * never see.
+ */
 export function webLink(code: string, page: Pick<Location, "href"> = location): string {
   const url = new URL(page.href);
   url.search = "";

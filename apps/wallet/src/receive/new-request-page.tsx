@@ -7,14 +7,14 @@ import type { KeptRequest } from "./requests.ts";
 import { words } from "./words.ts";
 
 export interface NewRequestPageProps {
-  /** Fails where it cannot be kept. */
+  /** Creates the request. Rejects if it cannot be stored. */
   readonly onMake: (wish: Pick<KeptRequest, "amount" | "tokenId" | "note">) => Promise<void>;
 }
 
-/** Longer ones make codes that cameras read badly. */
+/** The maximum note size in bytes. Longer notes produce QR codes that are hard to scan. */
 const MOST_BYTES = 120;
 
-/** What somebody is asked for. */
+/** Renders the form for creating a payment request. */
 export function NewRequestPage({ onMake }: NewRequestPageProps) {
   const { network } = useSession();
   const [typed, setTyped] = useState("");

@@ -7,7 +7,7 @@ import type { KeptRequest, Requests } from "./requests.ts";
 import { useRequests } from "./requests-of.ts";
 import { words } from "./words.ts";
 
-/** All pages below `#/receive`. */
+/** Routes the pages under `#/receive`. */
 export function ReceivePage() {
   const requests = useRequests();
   const [, part] = route.value.parts;

@@ -21,7 +21,7 @@ export interface RequestPageProps {
   readonly onRemove: () => void;
 }
 
-/** A request to be shown or sent; it says when it is paid. */
+/** Shows a shareable payment request and whether it has been paid. */
 export function RequestPage({ request, onRemove }: RequestPageProps) {
   const { network } = useSession();
   const { history } = useAccount().view.value;

@@ -1,7 +1,7 @@
 import { perAccount } from "../session/per-account.ts";
 import { Requests } from "./requests.ts";
 
-/** The requests of the account that is shown; undefined while they are read. */
+/** Returns the current account's payment requests, or undefined while they load. */
 export const useRequests = perAccount<Requests>(({ vault, network }, { id }) =>
   Requests.open(vault, `${id} ${network.chainId}`),
 );

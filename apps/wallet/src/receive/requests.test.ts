@@ -12,7 +12,7 @@ const request: KeptRequest = {
 const paid = (amount: bigint, change: Partial<HistoryEntry> = {}): HistoryEntry =>
   sampleEntry(0, { kind: "received", amount, paymentRequestId: request.id, ...change });
 
-test("requests are kept, newest first, until they are taken off", async () => {
+test("stores requests, newest first, until they are removed", async () => {
   const vault = memoryVault();
   const requests = await Requests.open(vault, "a");
   await requests.add(request);
@@ -23,7 +23,7 @@ test("requests are kept, newest first, until they are taken off", async () => {
   expect(again.all.value).toEqual([request]);
 });
 
-test("a request is paid when all that it asks for has come, in the token that it asks for", () => {
+test("marks a request as paid once the full amount arrives in the requested token", () => {
   const others = [paid(50n, { paymentRequestId: 3n }), paid(50n, { tokenId: 1n })];
   expect(requestStateOf(request, others)).toMatchObject({ state: "open", received: 0n });
   expect(requestStateOf(request, [...others, paid(4n)])).toMatchObject({ state: "partly", received: 4n });

@@ -3,12 +3,12 @@ import type { ReadonlySignal } from "@preact/signals";
 import type { HistoryEntry } from "../session/session.ts";
 import { moment, type VaultData, VaultRecord } from "../session/vault-record.ts";
 
-/** A wish to be paid that the user has told somebody. */
+/** A payment request that the user has created. */
 export interface KeptRequest {
-  /** What payments for it repeat. */
+  /** The id that matching payments include in their memo. */
   readonly id: bigint;
   readonly code: string;
-  /** In smallest units; undefined where whoever pays decides. */
+  /** The amount in smallest units, or undefined if the sender chooses it. */
   readonly amount: bigint | undefined;
   readonly tokenId: bigint;
   readonly note: string;
@@ -26,7 +26,7 @@ const requestsShape: Shape<readonly KeptRequest[]> = list(
   }),
 );
 
-/** The requests of an account, newest first, until the user takes them off the list. */
+/** An account's payment requests, newest first, stored until the user removes them. */
 export class Requests {
   readonly #record: VaultRecord<readonly KeptRequest[]>;
 
@@ -34,7 +34,7 @@ export class Requests {
     this.#record = record;
   }
 
-  /** @param name of the account's wallet: account and network */
+  /** Opens the stored requests. `name` identifies the wallet by account and network. */
   static async open(vault: VaultData, name: string): Promise<Requests> {
     return new Requests(await VaultRecord.open(vault, `requests ${name}`, requestsShape, []));
   }
@@ -52,12 +52,12 @@ export class Requests {
   }
 }
 
-/** What was paid for a request. */
+/** The payments received for a request. */
 export interface RequestState {
   readonly state: "open" | "partly" | "paid";
-  /** In smallest units of what it asks for. */
+  /** The total received, in the requested token's smallest unit. */
   readonly received: bigint;
-  /** Newest first. */
+  /** The matching payments, newest first. */
   readonly payments: readonly HistoryEntry[];
 }
 

@@ -2,7 +2,7 @@ import { Notice } from "@mobilecoin-ts/ui";
 import { useAccount } from "../session/index.ts";
 import { words } from "./words.ts";
 
-/** Says when what was paid may not show yet. */
+/** Warns if incoming payments may not be visible yet. */
 export function StandingNotice() {
   const { standing } = useAccount().view.value;
   if (standing.state === "offline") {

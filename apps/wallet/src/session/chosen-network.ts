@@ -3,12 +3,15 @@ import { KEPT } from "../device-store.ts";
 import { servedNetwork } from "../served-network.ts";
 
 /**
- * Which network the wallet is for. It is known before the vault opens, because the page allows connections to its services alone, and
- * the worker, which the vault is in, takes that over when it starts.
+ * The wallet's network selection. It must be known before the vault opens, because the page allows connections only to
+ * that network's services and the vault's worker inherits this policy at startup.
  */
 export type NetworkChoice = "served" | "mainnet" | "testnet" | { readonly file: string };
 
-/** The network that this device was told to use; that of the server of this page, if it has one, or else the main network. */
+/**
+ * Returns the network selected on this device. Defaults to the network of the page's server if it has one, or else
+ * mainnet.
+ */
 export async function chosenNetwork(storage: Storage = localStorage): Promise<Network> {
   const choice = readChoice(storage);
   if (choice === "mainnet") return mainnet;
@@ -17,7 +20,7 @@ export async function chosenNetwork(storage: Storage = localStorage): Promise<Ne
   return (await servedNetwork()) ?? mainnet;
 }
 
-/** From the next start on. @throws SdkError `InvalidNetwork` for a file that holds none */
+/** Selects the network to use after the next reload. @throws SdkError `InvalidNetwork` if the file is invalid */
 export async function chooseNetwork(
   choice: NetworkChoice | Network,
   storage: Storage = localStorage,
@@ -30,7 +33,7 @@ export async function chooseNetwork(
   );
 }
 
-/** What `chooseNetwork` was told last. */
+/** Returns the choice last stored by `chooseNetwork`. */
 export function readChoice(storage: Storage = localStorage): NetworkChoice {
   const stored = storage.getItem(KEPT.network) ?? "served";
   if (stored === "mainnet" || stored === "testnet") return stored;

@@ -4,17 +4,17 @@ import type { OpenAccount, Session } from "./session.ts";
 
 const Context = createContext<Session | undefined>(undefined);
 
-/** Gives a session to all screens inside. */
+/** Provides a session to all nested screens. */
 export const SessionProvider = Context.Provider;
 
-/** @throws Error outside of a `SessionProvider` */
+/** Returns the current session. @throws Error if called outside a `SessionProvider` */
 export function useSession(): Session {
   const session = useContext(Context);
-  if (session === undefined) throw new Error("no session is open here");
+  if (session === undefined) throw new Error("useSession must be called inside a SessionProvider");
   return session;
 }
 
-/** The account that is shown; components that call this draw anew when another is chosen. */
+/** Returns the current account. Calling components re-render when another account is selected. */
 export function useAccount(): OpenAccount {
   return useSession().account.value;
 }

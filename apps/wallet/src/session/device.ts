@@ -1,14 +1,19 @@
 import { KEPT } from "../device-store.ts";
 
-/** The browser around a session. */
+/** The browser environment that a session runs in. */
 export interface Device {
-  /** Whether somebody looks at the page. */
+  /** Returns whether the page is visible. */
   readonly isWatched: () => boolean;
-  /** Calls `listener` when somebody looks again or the network is back; gives what ends that. */
+  /**
+   * Calls `listener` when the page becomes visible or the device comes back online. Returns an unsubscribe function.
+   */
   readonly onReturn: (listener: () => void) => () => void;
-  /** Calls `listener` when nobody looks any more: the browser may end the page from then on, and not say so. Gives what ends that. */
+  /**
+   * Calls `listener` when the page is hidden, after which the browser may close it without notice. Returns an
+   * unsubscribe function.
+   */
   readonly onLeave: (listener: () => void) => () => void;
-  /** Which account was shown last. */
+  /** The id of the most recently selected account. */
   lastAccount: string | undefined;
 }
 

@@ -8,7 +8,7 @@ const noted = (action: Disclosure["action"], hour: number, who = "fog.example"):
 });
 const add = (all: readonly Disclosure[], one: Disclosure) => withDisclosure(all, one);
 
-test("looks at the network are one line a day and server, payments one line each", () => {
+test("logs syncs once per day and server, and payments individually", () => {
   const all = [
     noted("sync", 1),
     noted("sync", 2),

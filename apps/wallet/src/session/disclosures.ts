@@ -13,7 +13,7 @@ const ACTIONS: readonly Disclosure["action"][] = [
   "rates",
 ];
 
-/** Lines that are kept; older ones go. */
+/** The maximum number of log entries. Older ones are dropped. */
 const MOST = 500;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -27,7 +27,7 @@ const disclosuresShape: Shape<readonly Disclosure[]> = list(
         text,
         (name) => {
           const action = ACTIONS.find((known) => known === name);
-          if (action === undefined) throw refuseValue("is no known action");
+          if (action === undefined) throw refuseValue("is not a known action");
           return action;
         },
         (action) => action,
@@ -39,13 +39,13 @@ const disclosuresShape: Shape<readonly Disclosure[]> = list(
 );
 
 export interface OpenDisclosures extends Disclosures {
-  /** Stores what was noted since the last time. */
+  /** Persists the entries recorded since the last call. */
   readonly store: () => Promise<void>;
-  /** Takes what another page has written. */
+  /** Reloads changes made by other tabs. */
   readonly refresh: () => Promise<void>;
 }
 
-/** @param now Unix ms */
+/** Opens the disclosure log. `now` returns the time in Unix milliseconds. */
 export async function openDisclosures(vault: Vault, now: () => number = Date.now): Promise<OpenDisclosures> {
   const record = await VaultRecord.open(vault, "disclosures", disclosuresShape, []);
   let noted: readonly Disclosure[] = [];
@@ -60,7 +60,7 @@ export async function openDisclosures(vault: Vault, now: () => number = Date.now
     note: (action, who) => {
       const isFirst = noted.length === 0;
       noted = withDisclosure(noted, { at: new Date(now()), action, who, times: 1 });
-      // What comes together is written together.
+      // Batch entries that arrive close together into one write.
       if (isFirst) setTimeout(() => void store().catch(() => {}), 1000);
     },
     clear: () => {
@@ -72,7 +72,10 @@ export async function openDisclosures(vault: Vault, now: () => number = Date.now
   };
 }
 
-/** Newest first; what repeats within a day counts up, but for payments, which are told one by one. */
+/**
+ * Adds a disclosure to a newest-first list. Repeated syncs and rate requests within a day increment a counter. Other
+ * actions are listed individually.
+ */
 export function withDisclosure(all: readonly Disclosure[], added: Disclosure): readonly Disclosure[] {
   const isRepeated = added.action === "sync" || added.action === "rates";
   const index = isRepeated

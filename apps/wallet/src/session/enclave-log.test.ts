@@ -9,7 +9,7 @@ const network = {
   fogLedger: ["fog-ledger://a.example:443/"],
 };
 
-test("keeps the latest look at each enclave, newest first", () => {
+test("stores the latest check of each enclave, newest first", () => {
   const log = new EnclaveLog();
   log.note(refusedCheck("fogView", "fog-view://a.example/"));
   log.note(provenCheck("fogLedger", "fog-ledger://a.example/"));
@@ -20,7 +20,7 @@ test("keeps the latest look at each enclave, newest first", () => {
   ]);
 });
 
-test("knows who is asked about the account: of several servers the one that proved itself last", () => {
+test("reports the most recently attested of several servers as the one being queried", () => {
   const log = new EnclaveLog();
   expect(log.askedHosts(network)).toEqual(["a.example"]);
   log.note(refusedCheck("fogView", "fog-view://a.example:443/"));

@@ -2,11 +2,11 @@ import type { EnclaveCheck, Network } from "@mobilecoin-ts/sdk";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { originOf } from "../allow-connections.ts";
 
-/** The latest look at the evidence of each enclave, by server. */
+/** The latest attestation check for each enclave and server. */
 export class EnclaveLog {
   readonly #checks = signal<readonly EnclaveCheck[]>([]);
 
-  /** Newest first. */
+  /** The checks, newest first. */
   get checks(): ReadonlySignal<readonly EnclaveCheck[]> {
     return this.#checks;
   }
@@ -18,7 +18,10 @@ export class EnclaveLog {
     this.#checks.value = [check, ...others];
   }
 
-  /** Hosts of the servers that are asked about the account: those of Fog that proved themselves last, as of a network's many one is kept to. */
+  /**
+   * Returns the hosts queried about the account. The wallet sticks to one server per service, so these are the most
+   * recently attested Fog servers.
+   */
   askedHosts({ fogView, fogLedger }: Network): readonly string[] {
     const uris = [
       { enclave: "fogView", first: fogView[0] },
@@ -31,7 +34,9 @@ export class EnclaveLog {
   }
 }
 
-/** Host, and port where it is no usual one, of a service's address such as `fog-view://fog.example:443/`. */
+/**
+ * Returns the host of a service URL such as `fog-view://fog.example:443/`, including the port unless it is the default.
+ */
 export function hostOf(uri: string): string {
   return new URL(originOf(uri)).host;
 }

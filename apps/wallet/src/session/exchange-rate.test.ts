@@ -11,7 +11,7 @@ const first: SettingValues = {
 };
 const rates = { url: "https://rates.example/mob", path: ["eur"], currency: "EUR" };
 
-test("nobody is asked before the user has said whom, and for which price", async () => {
+test("makes no request until the user selects a source and a price", async () => {
   const values = signal(first);
   const asked: string[] = [];
   const noted: string[] = [];

@@ -2,20 +2,20 @@ import { effect, type ReadonlySignal, signal } from "@preact/signals";
 import { askRates, rateAt } from "./rate-answer.ts";
 import type { Disclosures, RateSource, Settings } from "./session.ts";
 
-/** What one MOB was worth. */
+/** The price of one MOB at a point in time. */
 export interface Rate {
   readonly value: number;
-  /** ISO 4217 */
+  /** The ISO 4217 currency code. */
   readonly currency: string;
   readonly at: Date;
 }
 
 const PAUSE_MS = 10 * 60 * 1000;
-/** A price that is older says too little. */
+/** The age at which a price is too stale to show, in milliseconds. */
 const LASTS_MS = 60 * 60 * 1000;
 
 export interface ExchangeRate {
-  /** Undefined where the user wants none, or the source has not answered for an hour. */
+  /** The rate, or undefined if rates are disabled or the source has not responded for an hour. */
   readonly value: ReadonlySignal<Rate | undefined>;
   readonly close: () => void;
 }
@@ -27,7 +27,7 @@ export interface FollowRateOptions {
   readonly ask?: typeof askRates;
 }
 
-/** Asks the source that the user has set, while somebody looks at the page. */
+/** Polls the user's exchange rate source while the page is visible. */
 export function followRate({
   settings,
   disclosures,
@@ -45,13 +45,13 @@ export function followRate({
       if (source !== asked) return;
       rate.value = { value: rateAt(answer, asked.path), currency: asked.currency, at: new Date() };
     } catch {
-      // The settings' page says why; elsewhere a wallet without a rate is whole.
+      // The settings page shows the error. The rest of the wallet works without a rate.
       if (rate.value !== undefined && Date.now() - rate.value.at.getTime() > LASTS_MS) rate.value = undefined;
     }
   };
   const stop = effect(() => {
     const { rates } = settings.values.value;
-    // Other settings change, too.
+    // This effect also runs when unrelated settings change.
     if (isSame(source, rates)) return;
     source = rates?.currency === "" ? undefined : rates;
     rate.value = undefined;

@@ -8,10 +8,10 @@ import { historyOf } from "./history.ts";
 import type { OwnPaymentLog } from "./own-payments.ts";
 import type { AccountView, Notes, OpenAccount, PagePayment, Person, Standing } from "./session.ts";
 
-/** Between looks at the network, milliseconds: while somebody looks at the page, and while nobody does. */
+/** The polling intervals for a visible and a hidden page, in milliseconds. */
 const WATCHED_MS = 4_000;
 const UNWATCHED_MS = 60_000;
-/** Fewer blocks are read before anybody looks how far it is. */
+/** The minimum scan length, in blocks, for which progress is shown. Shorter scans finish too quickly to need it. */
 const LONG_READING = 1_000n;
 
 export interface FollowOptions {
@@ -21,13 +21,13 @@ export interface FollowOptions {
   readonly notes: Notes;
   readonly people: ReadonlySignal<readonly Person[]>;
   readonly addresses: () => Promise<ReadonlyMap<string, PublicAddress>>;
-  /** Is called whenever the network was asked. */
+  /** Called after each successful sync. */
   readonly onSync: () => void;
-  /** Whether somebody looks at the page. */
+  /** Returns whether the page is visible. */
   readonly isWatched: () => boolean;
 }
 
-/** Keeps what is shown of an account as new as the network is, until it is closed. */
+/** Keeps an account's view synced with the network until it is closed. */
 export class FollowedAccount {
   readonly #options: FollowOptions;
   readonly #closing = new AbortController();
@@ -39,10 +39,13 @@ export class FollowedAccount {
   readonly #underWay;
   readonly #notMade = signal<readonly PagePayment[]>([]);
   readonly #stopPeople: () => void;
-  /** The wallet tells of a change by an event, and by the answer to `sync`: what comes second finds it shown. */
+  /**
+   * Serializes view updates. The wallet reports each change both as an event and as the result of `sync`, and only the
+   * first needs processing.
+   */
   readonly #shows = new TaskQueue();
   #wake: () => void = () => {};
-  /** Is aborted when the user stops a long reading. */
+  /** Aborted when the user stops a long scan. */
   #reading = new AbortController();
   #following: Promise<unknown> | undefined;
 
@@ -57,7 +60,7 @@ export class FollowedAccount {
     this.#stopPeople = people.subscribe(() => void this.#shows.run(() => this.#readActivity()));
   }
 
-  /** What screens show. */
+  /** Starts syncing and returns the account that screens display. */
   async open(): Promise<OpenAccount> {
     const { account, wallet } = this.#options;
     const code = await wallet.encodePrintable({ kind: "publicAddress", address: wallet.address });
@@ -84,18 +87,18 @@ export class FollowedAccount {
     await this.#options.wallet.close();
   }
 
-  /** Has what is known stored, so that it is here the next time, whatever becomes of the page. */
+  /** Persists the wallet's state so that it survives the page closing. */
   async store(): Promise<void> {
-    // What cannot be stored is learnt anew the next time.
+    // Anything that cannot be stored is fetched again next time.
     await this.#options.wallet.store().catch(() => {});
   }
 
-  /** Looks at the network at once, as when the device is online again. */
+  /** Triggers an immediate sync, for example when the device comes back online. */
   wake(): void {
     this.#wake();
   }
 
-  /** Apart from the view, which changes whenever the network was asked: thousands of lines stay the same then. */
+  /** The history, computed separately from the view so that thousands of entries are not rebuilt on every sync. */
   readonly #history = computed(() => {
     const { people, notes, own } = this.#options;
     return historyOf({
@@ -125,11 +128,11 @@ export class FollowedAccount {
     const { wallet, own } = this.#options;
     const { signal } = this.#closing;
     for (const payment of await own.catchUp(wallet).catch(() => [])) this.#noteEnd(payment);
-    // `#poll` looks at the network: it has to know of each time whether it succeeded.
+    // Leave polling to `#poll`, which needs to know whether each attempt succeeded.
     for await (const event of wallet.events({ signal, pollInterval: Number.POSITIVE_INFINITY })) {
       if (event.type === "snapshot") await this.#show(event.snapshot);
       if (event.type === "payment") {
-        // What ends without having left is no news.
+        // Do not report payments that ended without being submitted.
         if (this.#underWay.value.some(({ id }) => id === event.payment.id)) this.#noteEnd(event.payment);
         this.#underWay.value = leftPayments(wallet);
         await own.note(event.payment);
@@ -139,7 +142,7 @@ export class FollowedAccount {
 
   #noteEnd(payment: PagePayment): void {
     const { id, status } = payment;
-    // What the user gave up is no news.
+    // Do not report payments that the user discarded.
     if (status.state !== "void" || status.reason === "discarded") return;
     this.#notMade.value = [payment, ...this.#notMade.value.filter((known) => known.id !== id)];
   }
@@ -192,7 +195,7 @@ export class FollowedAccount {
   async #take(snapshot: PageSnapshot): Promise<void> {
     const before = this.#snapshot.value;
     const isChanged = before === undefined || !sameBalances(before, snapshot);
-    // What the user has seen once is there when the wallet is opened again, without a network too.
+    // Persist before displaying, so that anything the user has seen is available next time, even offline.
     if (isChanged) await this.#options.wallet.store().catch(() => {});
     batch(() => {
       this.#snapshot.value = snapshot;
@@ -210,7 +213,10 @@ export class FollowedAccount {
   }
 }
 
-/** What is prepared only is looked at where it is made: nobody has agreed to it yet. */
+/**
+ * Returns the open payments except prepared ones, which the user has not confirmed and which appear only on their own
+ * screen.
+ */
 function leftPayments({ openPayments }: PageWallet): readonly PagePayment[] {
   return openPayments.filter(({ status }) => status.state !== "prepared");
 }
@@ -219,7 +225,10 @@ function standingOf({ freshness }: PageSnapshot): Standing {
   return freshness.isLagging ? { state: "lagging", behind: freshness.behind } : { state: "current" };
 }
 
-/** Whatever happens to an account changes a balance: each payment costs a fee. */
+/**
+ * Returns whether two snapshots have equal balances. Any account activity changes a balance, because every payment has
+ * a fee.
+ */
 function sameBalances(a: PageSnapshot, b: PageSnapshot): boolean {
   if (a.balances.size !== b.balances.size) return false;
   return [...b.balances].every(([token, { total, spendable, unverified }]) => {

@@ -32,21 +32,21 @@ const look = (
   notes = new Map<string, string>(),
 ) => historyOf({ activity, people: [alice], notes, own: { since: 10n, payments } });
 
-test("the newest comes first, and each entry keeps its name when more follow", () => {
+test("sorts entries newest first and keeps their ids stable as more arrive", () => {
   const before = look([received(3n), received(3n), sent(4n)]);
   expect(before.entries.map(({ id }) => id)).toEqual(["4.0.0", "3.0.1", "3.0.0"]);
   const after = look([received(3n), received(3n), sent(4n), received(9n)]);
   expect(after.entries.slice(1).map(({ id }) => id)).toEqual(["4.0.0", "3.0.1", "3.0.0"]);
 });
 
-test("a sender is named only where a signed memo proves who it is, a recipient always", () => {
+test("names a sender only if a signed memo verifies them, but always names a recipient", () => {
   const { entries } = look([received(3n), received(4n, "a"), sent(5n)]);
   expect(entries.map(({ person }) => person?.name)).toEqual(["Alice", "Alice", undefined]);
   const named = look([received(3n)], [], new Map([[`address ${"11".repeat(16)}`, "Perhaps Alice"]]));
   expect(named.entries).toMatchObject([{ person: undefined, name: "Perhaps Alice" }]);
 });
 
-test("notes stay with their payment from before the ledger has it", () => {
+test("keeps a note that was added before the payment reached the ledger", () => {
   const notes = new Map([
     ["rent", "half of the rent"],
     ["12.0.0", "changed later"],
@@ -56,11 +56,11 @@ test("notes stay with their payment from before the ledger has it", () => {
   expect(entries.map(({ note }) => note)).toEqual(["changed later", "half of the rent"]);
 });
 
-test("tells what another device paid since this one has the account", () => {
+test("reports payments sent by another device since this device added the account", () => {
   const { madeElsewhere } = look([sent(9n), sent(11n), sent(12n), received(13n)], [own("mine", 11n)]);
   expect(madeElsewhere.map(({ blockIndex }) => blockIndex)).toEqual([12n]);
 });
 
-test("accuses nobody while a payment of this device may be the one", () => {
+test("does not blame another device while a local pending payment could match", () => {
   expect(look([sent(12n)], [own("mine", undefined)]).madeElsewhere).toEqual([]);
 });

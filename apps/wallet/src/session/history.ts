@@ -5,7 +5,7 @@ import type { OwnPayment, OwnPayments } from "./own-payments.ts";
 import type { HistoryEntry, Person } from "./session.ts";
 
 export interface HistorySources {
-  /** Oldest first, as the wallet tells it; contacts are named by their ids. */
+  /** The wallet's activity, oldest first. Contacts are identified by id. */
   readonly activity: readonly ActivityEntry[];
   readonly people: readonly Person[];
   readonly notes: ReadonlyMap<string, string>;
@@ -13,13 +13,13 @@ export interface HistorySources {
 }
 
 export interface History {
-  /** Newest first. */
+  /** The entries, newest first. */
   readonly entries: readonly HistoryEntry[];
-  /** What another device paid with the same phrase, newest first. */
+  /** The payments sent by another device with the same recovery phrase, newest first. */
   readonly madeElsewhere: readonly HistoryEntry[];
 }
 
-/** What the ledger tells of an account, with what the user knows about it. */
+/** Combines an account's ledger activity with the user's contacts, notes and payment log. */
 export function historyOf({ activity, people, notes, own }: HistorySources): History {
   const personById = new Map(people.map((person) => [person.id, person]));
   const personByHash = new Map(people.map((person) => [person.addressHash, person]));
@@ -41,7 +41,7 @@ export function historyOf({ activity, people, notes, own }: HistorySources): His
     const hash = counterparty && bytesToHex(counterparty.addressHash);
     const person =
       (counterparty?.contact === undefined ? undefined : personById.get(counterparty.contact)) ??
-      // Whom the account itself paid needs no proof.
+      // The recipient of the account's own payment needs no verification.
       (kind === "sent" && hash !== undefined ? personByHash.get(hash) : undefined);
     const told: HistoryEntry = {
       ...entry,
@@ -62,7 +62,9 @@ function placeOf(blockIndex: bigint, tokenId: bigint): string {
   return `${blockIndex}.${tokenId}`;
 }
 
-/** Several payments of one token in a block come in the order of their entries; the last one stands for what is left. */
+/**
+ * Takes the next payment for a block and token, in entry order. The last payment is reused for any remaining entries.
+ */
 function takeOwn(payments: OwnPayment[] | undefined): OwnPayment | undefined {
   return payments !== undefined && payments.length > 1 ? payments.shift() : payments?.[0];
 }

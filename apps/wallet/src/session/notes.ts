@@ -4,11 +4,11 @@ import type { Notes } from "./session.ts";
 import { VaultRecord } from "./vault-record.ts";
 
 export interface OpenNotes extends Notes {
-  /** Takes what another page has written. */
+  /** Reloads changes made by other tabs. */
   readonly refresh: () => Promise<void>;
 }
 
-/** Where the user's name stands for an address of which only the short hash is known, in hex. */
+/** Returns the note key that stores the user's name for an address known only by its short hash, in hex. */
 export function noteOfAddress(addressHash: string): string {
   return `address ${addressHash}`;
 }

@@ -26,11 +26,11 @@ interface OpenBrowser {
   readonly session: Session;
   readonly words: string;
   readonly locks: number[];
-  /** Of its wallets. */
+  /** The store used by this browser's wallets. */
   readonly store: Store;
 }
 
-/** A browser that knows the phrase, or makes a new one. */
+/** Sets up a browser with the given recovery phrase, or with a new one. */
 async function openBrowser(words?: string): Promise<OpenBrowser> {
   const stores = { vault: memoryStore(), wallet: memoryStore() };
   const vault = await PageVault.open(async () => {
@@ -64,13 +64,15 @@ async function openBrowser(words?: string): Promise<OpenBrowser> {
   return { session, words: await vault.words(id, "passphrase"), locks, store: stores.wallet };
 }
 
-test("money that comes is seen with who sent it, a payment with its note; then the session is locked", async () => {
+test("shows an incoming payment with its sender and an outgoing one with its note, then locks", async () => {
   const { session, locks } = await openBrowser();
   const { people, notes, account } = session;
   const view = () => account.value.view.value;
   await vi.waitFor(() => expect(view().standing.state).toBe("current"));
   const person = await people.add({ name: "Bob", code: `mob:///b58/${bobCode}` });
-  await expect(people.add({ name: "Robert", code: bobCode })).rejects.toThrow("this address is that of Bob");
+  await expect(people.add({ name: "Robert", code: bobCode })).rejects.toThrow(
+    "this address is already saved as Bob",
+  );
 
   ledger.fund(account.value.wallet.address, [5n * MOB]);
   returned();
@@ -91,7 +93,7 @@ test("money that comes is seen with who sent it, a payment with its note; then t
   await vi.waitFor(() => expect(locks).toHaveLength(1));
 });
 
-test("a change is read once, though the wallet tells of it twice", async () => {
+test("processes a change once even though the wallet reports it twice", async () => {
   const { session } = await openBrowser();
   const { wallet, view, refresh } = session.account.value;
   ledger.fund(wallet.address, [5n * MOB]);
@@ -111,7 +113,7 @@ test("a change is read once, though the wallet tells of it twice", async () => {
   await session.lock();
 });
 
-test("who leaves the page and opens it without a network finds the balance that was shown last", async () => {
+test("shows the last displayed balance when reopened offline", async () => {
   const { session, words, store } = await openBrowser();
   const { wallet, view } = session.account.value;
   await vi.waitFor(() => expect(view.value.standing.state).toBe("current"));
@@ -126,7 +128,7 @@ test("who leaves the page and opens it without a network finds the balance that 
   await session.lock();
 });
 
-test("a payment that another device made with the same phrase stands out", async () => {
+test("flags a payment sent by another device with the same recovery phrase", async () => {
   const phone = await openBrowser();
   ledger.fund(phone.session.account.value.wallet.address, [5n * MOB]);
   const laptop = await openBrowser(phone.words);
@@ -143,14 +145,14 @@ test("a payment that another device made with the same phrase stands out", async
   await Promise.all([phone, laptop].map(({ session }) => session.lock()));
 });
 
-test("a long reading tells how far it is, can be stopped, and goes on from there", async () => {
+test("reports the progress of a long scan, which can be stopped and resumed", async () => {
   for (let i = 0; i < 6_000; i++) ledger.append([]);
   const read = ledger.blocks.bind(ledger);
   const begun: bigint[] = [];
   using blocks = vi.spyOn(ledger, "blocks").mockImplementation(async function* (from, to) {
     begun.push(from);
     yield* read(from, 4_000n);
-    // The server takes its time.
+    // Simulate a slow server.
     await new Promise(() => {});
     yield* read(4_000n, to);
   });
@@ -172,7 +174,7 @@ test("a long reading tells how far it is, can be stopped, and goes on from there
   await session.lock();
 });
 
-test("what was prepared and never left is no payment, whatever becomes of it", async () => {
+test("never lists a payment that was prepared but not submitted", async () => {
   const { session } = await openBrowser();
   const { wallet, view, refresh } = session.account.value;
   ledger.fund(wallet.address, [5n * MOB]);

@@ -14,15 +14,15 @@ import type { OpenAccount, Session } from "./session.ts";
 import { openSettings } from "./settings.ts";
 
 export interface OpenSessionOptions {
-  /** Unlocked, with an account. */
+  /** An unlocked vault with at least one account. */
   readonly vault: Vault;
   readonly network: Network;
-  /** Is called when the vault has been locked, whichever page of this browser did it. */
+  /** Called when the vault is locked from any tab in this browser. */
   readonly onLock: () => void;
   readonly device?: Device;
 }
 
-/** Opens what a vault holds. @throws VaultError; as `openWallet` */
+/** Opens a session on a vault. Throws `VaultError`, or any error from `openWallet`. */
 export async function openSession({
   vault,
   network,
@@ -96,7 +96,7 @@ export async function openSession({
   const stopWatching = vault.watch((change) => {
     if (change.type === "locked") void end();
     else if (change.type === "accounts") void refreshAccounts();
-    // Fails where the vault is locked meanwhile: then nobody sees it.
+    // This fails if the vault has been locked in the meantime, in which case the data is no longer displayed.
     else Promise.all([people, notes, settings, disclosures].map((data) => data.refresh())).catch(() => {});
   });
 
@@ -104,7 +104,7 @@ export async function openSession({
     ...{ vault, network, accounts, refreshAccounts, account, chooseAccount },
     ...{ people, notes, settings, disclosures, enclaves: enclaves.checks, rate: rate.value },
     lock: async () => {
-      // Whatever cannot be stored, the vault is locked.
+      // Lock the vault even if the log cannot be stored.
       await disclosures.store().catch(() => {});
       await vault.lock();
     },

@@ -6,17 +6,17 @@ import type { Vault } from "../vault/vault.ts";
 import type { PagePayment } from "./session.ts";
 import { VaultRecord } from "./vault-record.ts";
 
-/** A payment that this device made, as long as the account is on it. */
+/** A payment sent from this device, recorded for as long as the account is on the device. */
 export interface OwnPayment {
   readonly id: string;
   readonly purpose: string;
   readonly tokenId: bigint;
-  /** Undefined until the ledger has it. */
+  /** The block index, or undefined until the payment is in the ledger. */
   readonly blockIndex: bigint | undefined;
 }
 
 export interface OwnPayments {
-  /** The first block whose payments this device would know if it had made them. */
+  /** The first block from which this log covers every payment that this device sent. */
   readonly since: bigint | undefined;
   readonly payments: readonly OwnPayment[];
 }
@@ -38,7 +38,10 @@ const ownPaymentsShape: Shape<OwnPayments> = struct<OwnPayments>({
 
 type PaymentState = Pick<Payment, "id" | "purpose" | "tokenId" | "status">;
 
-/** Which payments this device made, by which those of another one with the same phrase stand out. */
+/**
+ * A log of the payments sent from this device, used to detect payments from other devices with the same recovery
+ * phrase.
+ */
 export class OwnPaymentLog {
   readonly #record: VaultRecord<OwnPayments>;
 
@@ -46,7 +49,7 @@ export class OwnPaymentLog {
     this.#record = record;
   }
 
-  /** @param name of the account's wallet: account and network */
+  /** Opens the log. `name` identifies the wallet by account and network. */
   static async open(vault: Vault, name: string): Promise<OwnPaymentLog> {
     const nothing: OwnPayments = { since: undefined, payments: [] };
     return new OwnPaymentLog(await VaultRecord.open(vault, `payments ${name}`, ownPaymentsShape, nothing));
@@ -56,18 +59,18 @@ export class OwnPaymentLog {
     return this.#record.value;
   }
 
-  /** The account was read for the first time when the ledger had so many blocks. */
+  /** Records the block count at the account's first sync. */
   async begin(blockCount: bigint): Promise<void> {
     if (this.value.value.since !== undefined) return;
     await this.#record.change((log) => ({ ...log, since: log.since ?? blockCount }));
   }
 
-  /** What was paid until the ledger had so many blocks, whoever did it, the user knows of. */
+  /** Marks all payments in the first `blockCount` blocks as acknowledged by the user, whichever device sent them. */
   acceptUntil(blockCount: bigint): Promise<void> {
     return this.#record.change((log) => ({ ...log, since: blockCount }));
   }
 
-  /** A payment is under way, or has ended. What was prepared and has not left is none yet. */
+  /** Records a pending or finished payment. Prepared and unsigned payments are ignored. */
   async note({ id, purpose, tokenId, status }: PaymentState): Promise<void> {
     if (status.state === "prepared" || status.state === "unsigned") return;
     const blockIndex = status.state === "paid" ? status.blockIndex : undefined;
@@ -80,7 +83,7 @@ export class OwnPaymentLog {
     });
   }
 
-  /** Learns what became of payments while no page was open; gives those. */
+  /** Updates the payments that were pending when the page last closed, and returns them. */
   async catchUp(wallet: Pick<PageWallet, "payment">): Promise<readonly PagePayment[]> {
     const caughtUp: PagePayment[] = [];
     for (const { id, blockIndex } of this.value.value.payments) {

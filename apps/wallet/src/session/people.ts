@@ -18,27 +18,27 @@ const peopleShape: Shape<readonly Person[]> = list(
   }),
 );
 
-/** Somebody has this address already. */
+/** Thrown when an address already belongs to a contact. */
 export class PersonKnownError extends Error {
   override readonly name = "PersonKnownError";
   readonly person: Person;
 
   constructor(person: Person) {
-    super(`this address is that of ${person.name}`);
+    super(`this address is already saved as ${person.name}`);
     this.person = person;
   }
 }
 
 export interface OpenPeople extends People {
-  /** Addresses by the ids of people, by which the wallet tells whose memos are genuine. */
+  /** Returns addresses by contact id, which the wallet uses to authenticate sender memos. */
   readonly addresses: () => Promise<ReadonlyMap<string, PublicAddress>>;
-  /** Takes what another page has written. */
+  /** Reloads changes made by other tabs. */
   readonly refresh: () => Promise<void>;
 }
 
 type CodeReader = Pick<PageWallet, "readCode" | "encodePrintable">;
 
-/** @param reader has a worker that reads codes */
+/** Opens the contact list. `reader` returns a wallet whose worker parses codes. */
 export async function openPeople(vault: Vault, reader: () => CodeReader): Promise<OpenPeople> {
   const record = await VaultRecord.open(vault, "people", peopleShape, []);
   const all = computed(() => record.value.value.toSorted((a, b) => a.name.localeCompare(b.name)));
@@ -79,5 +79,5 @@ async function readAddress(
   const content = await reader.readCode(text);
   if (content.kind === "publicAddress") return content;
   if (content.kind === "paymentRequest") return { ...content, address: content.request.address };
-  throw new RangeError("this code holds no address");
+  throw new RangeError("this code does not contain an address");
 }

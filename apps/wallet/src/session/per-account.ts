@@ -3,8 +3,8 @@ import { useAccount, useSession } from "./context.ts";
 import type { OpenAccount, Session } from "./session.ts";
 
 /**
- * Makes a hook of something that belongs to an account and is opened once, as a part of the user's own data: it gives that of the
- * account that is shown, and undefined while it is opened.
+ * Creates a hook for a resource that is opened once per account, such as part of the user's data. The hook returns the
+ * current account's resource, or undefined while it loads.
  */
 export function perAccount<T>(
   open: (session: Session, account: OpenAccount) => Promise<T>,
@@ -20,7 +20,7 @@ export function perAccount<T>(
       opened.set(account.wallet, opening);
       opening.then(
         (value) => isCurrent && setFound(value),
-        // With a locked vault the session ends, too.
+        // If the vault was locked, the session ends too.
         () => opened.delete(account.wallet),
       );
       return () => {

@@ -7,7 +7,7 @@ const answering =
   async () =>
     new Response(body, { status });
 
-test("finds prices wherever they stand", () => {
+test("finds prices at any depth", () => {
   expect(numbersIn(ANSWER)).toEqual([
     { path: ["mobilecoin", "eur"], value: 0.0841 },
     { path: ["mobilecoin", "usd"], value: 0.0902 },
@@ -23,11 +23,11 @@ test.each([
   [["mobilecoin"]],
   [["mobilecoin", "eur", "toFixed"]],
   [["__proto__", "x"]],
-])("finds none at %j", (path) => {
+])("finds no price at %j", (path) => {
   expect(() => rateAt(ANSWER, path)).toThrow(expect.objectContaining({ code: "NoNumber" }));
 });
 
-test("asks without cookies or where it was asked from, and says why there is no rate", async () => {
+test("sends no cookies or referrer, and reports why a request failed", async () => {
   let how: RequestInit | undefined;
   const ask = async (_url: unknown, init?: RequestInit) => {
     how = init;

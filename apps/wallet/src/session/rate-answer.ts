@@ -2,33 +2,33 @@ import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
 import type { RateSource } from "./session.ts";
 
 export interface RateErrorData {
-  /** No answer: no connection, no such server, or one that lets no other website read its answers. */
+  /** There was no response: the device is offline, the server does not exist, or it blocks cross-origin requests. */
   readonly Unreachable: ErrorData;
-  /** It answered with something else than success; `status` is HTTP's. */
+  /** The source returned an error. `status` is the HTTP status code. */
   readonly Refused: { readonly status: number };
   readonly TooLong: ErrorData;
   readonly NoJson: ErrorData;
-  /** Where the number should stand is something else, or nothing. */
+  /** The value at the configured path is missing or is not a price. */
   readonly NoNumber: ErrorData;
 }
 
 export type RateErrorCode = keyof RateErrorData;
 
-/** Why an exchange rate cannot be had. */
+/** A failure to fetch an exchange rate. */
 export class RateError extends CodedError<RateErrorCode, RateErrorData> {
   constructor(code: RateErrorCode, message: string, data: ErrorData = {}) {
     super("RateError", code, message, { data });
   }
 }
 
-/** Characters of an answer that are read at most. */
+/** The maximum response length, in characters. */
 const MAX_LENGTH = 200_000;
 const TIMEOUT_MS = 10_000;
-/** Numbers in an answer that a user can choose from. */
+/** The maximum number of values from a response offered to the user. */
 const MAX_NUMBERS = 100;
 const MAX_DEPTH = 8;
 
-/** Asks a source, and tells it nothing that the request itself does not. @throws RateError */
+/** Fetches and parses a source's JSON without sending cookies or a referrer. @throws RateError */
 export async function askRates(url: string, ask: typeof fetch = fetch): Promise<unknown> {
   let answer: Response;
   let text: string;
@@ -41,27 +41,28 @@ export async function askRates(url: string, ask: typeof fetch = fetch): Promise<
     });
     text = await answer.text();
   } catch {
-    throw new RateError("Unreachable", "the source of exchange rates does not answer this page");
+    throw new RateError("Unreachable", "the exchange rate source is unreachable from this page");
   }
   const { status } = answer;
   if (!answer.ok)
-    throw new RateError("Refused", `the source of exchange rates answers ${status}`, { status });
-  if (text.length > MAX_LENGTH) throw new RateError("TooLong", "the answer is too long for a rate");
+    throw new RateError("Refused", `the exchange rate source returned HTTP ${status}`, { status });
+  if (text.length > MAX_LENGTH) throw new RateError("TooLong", "the exchange rate response is too long");
   try {
     return JSON.parse(text);
   } catch {
-    throw new RateError("NoJson", "the source of exchange rates does not answer with JSON");
+    throw new RateError("NoJson", "the exchange rate response is not valid JSON");
   }
 }
 
-/** @throws RateError `NoNumber` */
+/** Returns the price at `path` in a response. @throws RateError `NoNumber` */
 export function rateAt(answer: unknown, path: RateSource["path"]): number {
   let value = answer;
   for (const name of path) {
     value = isRecord(value) && Object.hasOwn(value, name) ? value[name] : undefined;
   }
   const number = numberOf(value);
-  if (number === undefined) throw new RateError("NoNumber", "there is no price where it should stand");
+  if (number === undefined)
+    throw new RateError("NoNumber", "the response has no price at the configured path");
   return number;
 }
 
@@ -70,7 +71,7 @@ export interface FoundNumber {
   readonly value: number;
 }
 
-/** Whatever in an answer may be a price, with where it stands. */
+/** Returns the values in a response that could be prices, with their paths. */
 export function numbersIn(answer: unknown): readonly FoundNumber[] {
   const found: FoundNumber[] = [];
   const look = (value: unknown, path: readonly string[]): void => {
@@ -85,14 +86,14 @@ export function numbersIn(answer: unknown): readonly FoundNumber[] {
   return found;
 }
 
-/** Prices stand as numbers or as texts. */
+/** Parses a positive price from a number or a decimal string. Returns undefined for anything else. */
 function numberOf(value: unknown): number | undefined {
   const isNumber = typeof value === "number" || (typeof value === "string" && /^\d+(?:\.\d+)?$/.test(value));
   const number = isNumber ? Number(value) : Number.NaN;
   return Number.isFinite(number) && number > 0 ? number : undefined;
 }
 
-/** Lists are such, too: their names are figures. */
+/** Returns whether a value is an object. Arrays count too, with their indexes as keys. */
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null;
 }

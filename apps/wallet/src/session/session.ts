@@ -4,91 +4,93 @@ import type { ReadonlySignal } from "@preact/signals";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import type { Rate } from "./exchange-rate.ts";
 
-/** All that is open after unlocking. Screens read its signals and call its methods; nothing here draws. */
+/** The state of an unlocked wallet. Screens read its signals and call its methods. It does no rendering. */
 export interface Session {
   readonly vault: Vault;
-  /** Another one is chosen by `chooseNetwork`, for the next start. */
+  /** The current network. `chooseNetwork` selects a different one for the next reload. */
   readonly network: Network;
   readonly accounts: ReadonlySignal<readonly VaultAccount[]>;
-  /** After the vault's accounts have changed. */
+  /** Reloads the list after the vault's accounts change. */
   readonly refreshAccounts: () => Promise<void>;
-  /** The one that all places show. */
+  /** The selected account, shown in every section of the app. */
   readonly account: ReadonlySignal<OpenAccount>;
   readonly chooseAccount: (id: string) => Promise<void>;
   readonly people: People;
   readonly notes: Notes;
   readonly settings: Settings;
   readonly disclosures: Disclosures;
-  /** The latest look at the evidence of each enclave that the wallet has to do with, newest first. */
+  /** The latest attestation check of each enclave that the wallet uses, newest first. */
   readonly enclaves: ReadonlySignal<readonly EnclaveCheck[]>;
-  /** Undefined unless the user has set a source, and it answers. */
+  /** The exchange rate, or undefined unless the user has set a source and it responds. */
   readonly rate: ReadonlySignal<Rate | undefined>;
   readonly lock: () => Promise<void>;
 }
 
-/** An account with its wallet, followed while the session is open. */
+/** An account and its wallet, kept in sync while the session is open. */
 export interface OpenAccount extends VaultAccount {
-  /** Everything that the SDK offers: quotes, payments, gifts, merging, requests. */
+  /** The full SDK wallet: quotes, payments, gifts, merging and requests. */
   readonly wallet: PageWallet;
-  /** The address to be paid at, as people copy it. */
+  /** The receiving address, as a printable code. */
   readonly code: string;
   readonly view: ReadonlySignal<AccountView>;
-  /** Asks the network at once; goes on with a reading that was stopped. */
+  /** Syncs immediately, and resumes a stopped scan. */
   readonly refresh: () => Promise<void>;
-  /** Ends a long reading until `refresh`, or the next time the account is opened. What was read is kept. */
+  /** Pauses a long scan until `refresh` is called or the account is reopened. Progress is preserved. */
   readonly stopReading: () => void;
-  /** The user knows of what another device paid by now: it is not told again. */
+  /** Acknowledges all payments sent by other devices so far, so that they are not reported again. */
   readonly acceptElsewhere: () => Promise<void>;
-  /** The user has seen that this payment was not made. */
+  /** Dismisses a failed payment. */
   readonly forgetNotMade: (id: string) => void;
 }
 
-/** How far what is shown can be relied on. */
+/** The sync status of the displayed data. */
 export type Standing =
-  /** The network has yet to answer since the account was opened; what is shown, if anything, is as it was. */
+  /** The network has not responded since the account was opened. Any data shown is cached. */
   | { readonly state: "loading" }
-  /** So many blocks of all are read: an account that is only watched is found in no other way. */
+  /** The scan has covered `blocks` out of `of` blocks. View-only accounts can only be synced by scanning. */
   | { readonly state: "reading" | "stopped"; readonly blocks: bigint; readonly of: bigint }
   | { readonly state: "current" }
-  /** Services are so many blocks behind the network. */
+  /** The services are `behind` blocks behind the network. */
   | { readonly state: "lagging"; readonly behind: bigint }
-  /** The network does not answer; what is shown is as it was. */
+  /** The network is unreachable. The data shown is cached. */
   | { readonly state: "offline"; readonly since: Date; readonly error: unknown };
 
 export interface AccountView {
   readonly standing: Standing;
-  /** All that is shown is true at this block; undefined while nothing is known. */
+  /** The block that the view reflects, or undefined if no data is available yet. */
   readonly blockIndex: bigint | undefined;
-  /** When the network last said so. */
+  /** The time of the last successful sync. */
   readonly asOf: Date | undefined;
-  /** By token id. The same map until something happens to the account. */
+  /** The balances by token id. The map keeps its identity until the account changes. */
   readonly balances: ReadonlyMap<bigint, Balance>;
-  /** Newest first. */
+  /** The history, newest first. */
   readonly history: readonly HistoryEntry[];
-  /** Payments that have left and not ended, oldest first: they outlive the page and the browser. */
+  /** The pending payments, oldest first. They survive page reloads and browser restarts. */
   readonly underWay: readonly PagePayment[];
-  /** Payments that another device made with the same phrase since this one began to keep account; newest first. */
+  /**
+   * The payments sent by another device with the same recovery phrase since this device started tracking, newest first.
+   */
   readonly madeElsewhere: readonly HistoryEntry[];
-  /** Payments that never can be made, newest first, until the user has seen them: nothing left the account. */
+  /** The permanently failed payments, newest first, until the user dismisses them. No funds left the account. */
   readonly notMade: readonly PagePayment[];
 }
 
-/** A payment of the wallet, from the page. */
+/** A wallet payment as seen from the page. */
 export type PagePayment = FromWorker<Payment>;
 
-/** One line of the history. */
+/** One history entry. */
 export type HistoryEntry = ActivityEntry & {
-  /** Names the entry for good, also after a restore from the phrase. */
+  /** A permanent id that stays the same after restoring from the recovery phrase. */
   readonly id: string;
-  /** Known by a signed memo, or by the address that was paid. */
+  /** The contact, identified by a signed memo or by the address that was paid. */
   readonly person: Person | undefined;
-  /** What the user calls the other side. Where there is no `person`, a memo claims to be from there, and nothing proves it. */
+  /** The user's name for the counterparty. Without a `person`, it rests on an unverified claim in the memo. */
   readonly name: string | undefined;
-  /** The user's own words, kept on this device and in its backups. */
+  /** The user's note, stored on this device and in its backups. */
   readonly note: string | undefined;
-  /** What the payment was for, where this device made it. */
+  /** The payment's purpose, if this device sent it. */
   readonly purpose: Payment["purpose"] | undefined;
-  /** By which the wallet knows the payment, where this device made it. */
+  /** The wallet's id for the payment, if this device sent it. */
   readonly paymentId: string | undefined;
 };
 
@@ -97,50 +99,56 @@ export interface Person {
   readonly name: string;
   /** Their address, as a printable code. */
   readonly code: string;
-  /** Short address hash in hex, 32 digits: what memos name them by. */
+  /** The short address hash that identifies the contact in memos, as 32 hex digits. */
   readonly addressHash: string;
-  /** Both sides have compared the address aloud. */
+  /** Whether both parties have verified the address by reading it aloud. */
   readonly isVerified: boolean;
   readonly note: string;
 }
 
 export interface People {
-  /** By name. */
+  /** The contacts, sorted by name. */
   readonly all: ReadonlySignal<readonly Person[]>;
-  /** @throws SdkError, AccountError for a code that holds no address; `PersonKnown` for one that somebody has already */
+  /**
+   * Adds a contact. Throws `SdkError`, `AccountError` or `RangeError` if the code does not yield an address, and
+   * `PersonKnownError` if the address is already saved.
+   */
   readonly add: (person: Pick<Person, "name" | "code"> & Partial<Person>) => Promise<Person>;
   readonly change: (
     id: string,
     change: Partial<Pick<Person, "name" | "isVerified" | "note">>,
   ) => Promise<void>;
   readonly remove: (id: string) => Promise<void>;
-  /** By the short address hash in hex. */
+  /** Looks up a contact by short address hash, in hex. */
   readonly byAddressHash: (hash: string) => Person | undefined;
 }
 
-/** The user's own words about payments, by history entry's id or payment's id; and names of addresses, by `noteOfAddress`. */
+/** The user's notes, keyed by history entry id or payment id, and address names, keyed by `noteOfAddress`. */
 export interface Notes {
   readonly all: ReadonlySignal<ReadonlyMap<string, string>>;
   readonly set: (id: string, note: string) => Promise<void>;
 }
 
 export interface SettingValues {
-  /** Locks after so many minutes without a touch; 0 for never. */
+  /** The minutes of inactivity before the wallet locks, or 0 to never lock. */
   readonly lockAfterMinutes: number;
-  /** From this amount on (smallest units of token 0) the passphrase is asked again before paying; undefined for never. */
+  /**
+   * The amount at or above which a payment requires the password, in token 0's smallest unit. Undefined disables the
+   * prompt.
+   */
   readonly askAgainFrom: bigint | undefined;
-  /** Balances show as dots until touched. */
+  /** Whether balances are masked with dots until tapped. */
   readonly hidesBalances: boolean;
-  /** Where the user takes exchange rates from; nothing is asked unless set. */
+  /** The exchange rate source. No rates are requested unless it is set. */
   readonly rates: RateSource | undefined;
 }
 
-/** An address that answers JSON, and where in it the rate of one MOB stands. */
+/** A JSON endpoint, and the location of the price of one MOB in its response. */
 export interface RateSource {
   readonly url: string;
-  /** Names from the top, such as `["mobilecoin", "eur"]`. */
+  /** The keys leading to the price, such as `["mobilecoin", "eur"]`. */
   readonly path: readonly string[];
-  /** ISO 4217, `EUR`; empty as long as the user has not chosen among the numbers of an answer. */
+  /** An ISO 4217 code such as `EUR`. Empty until the user selects a value from the response. */
   readonly currency: string;
 }
 
@@ -149,25 +157,25 @@ export interface Settings {
   readonly change: (change: Partial<SettingValues>) => Promise<void>;
 }
 
-/** What somebody learned by something that the user or the wallet did. */
+/** A record that another party learned something from an action by the user or the wallet. */
 export interface Disclosure {
   readonly at: Date;
   readonly action: "sync" | "pay" | "createGift" | "inspectGift" | "claimGift" | "merge" | "rates";
-  /** Who: a server's host, or `recipient`, `ledger` for what everybody can read. */
+  /** The party: a server's host, `recipient`, or `ledger` for public information. */
   readonly who: string;
-  /** How often since `at`, for what repeats. */
+  /** The number of occurrences since `at`, for repeated actions. */
   readonly times: number;
 }
 
-/** The ledger of who learned what; what exactly follows from action and who. */
+/** The disclosure log. The action and party of an entry determine what was disclosed. */
 export interface Disclosures {
-  /** Newest first; what repeats is one line a day. */
+  /** The entries, newest first. Repeated actions have one entry per day. */
   readonly all: ReadonlySignal<readonly Disclosure[]>;
   readonly note: (action: Disclosure["action"], who: string) => void;
   readonly clear: () => Promise<void>;
 }
 
-/** A token as the network describes it; unknown ones are counted in smallest units. */
+/** Returns the network's description of a token. Unknown tokens are displayed in smallest units. */
 export function tokenOf({ tokens }: Network, id: bigint): Token {
   return tokens.find((token) => token.id === id) ?? { id, symbol: `T${id}`, decimals: 0 };
 }

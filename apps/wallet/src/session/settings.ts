@@ -33,7 +33,7 @@ const settingsShape: Shape<SettingValues> = struct<SettingValues>({
 });
 
 export interface OpenSettings extends Settings {
-  /** Takes what another page has written. */
+  /** Reloads changes made by other tabs. */
   readonly refresh: () => Promise<void>;
 }
 

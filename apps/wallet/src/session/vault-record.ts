@@ -2,17 +2,17 @@ import { formatJson, mapped, readJson, type Shape, u64 } from "@mobilecoin-ts/do
 import { type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { Vault } from "../vault/vault.ts";
 
-/** What a record takes of a vault. */
+/** The vault methods that a record needs. */
 export type VaultData = Pick<Vault, "read" | "update">;
 
-/** A moment in a record: Unix milliseconds. */
+/** The schema for a timestamp, stored as Unix milliseconds. */
 export const moment: Shape<Date> = mapped(
   u64,
   (ms) => new Date(Number(ms)),
   (date) => BigInt(date.getTime()),
 );
 
-/** One kind of the user's own data, kept in the vault and the same in all pages of this browser. */
+/** One kind of user data, stored in the vault and shared by all tabs in this browser. */
 export class VaultRecord<T> {
   readonly #vault: VaultData;
   readonly #kind: string;
@@ -28,7 +28,11 @@ export class VaultRecord<T> {
     this.#value = signal(initial);
   }
 
-  /** @param initial what it is where there is none yet. @throws VaultError; DocumentError where something else stands there */
+  /**
+   * Opens a record, using `initial` if it does not exist yet.
+   *
+   * @throws VaultError, or DocumentError if the stored data does not match the schema
+   */
   static async open<T>(vault: VaultData, kind: string, shape: Shape<T>, initial: T): Promise<VaultRecord<T>> {
     const record = new VaultRecord(vault, kind, shape, initial);
     record.#value.value = record.#parse(await vault.read(kind));
@@ -39,12 +43,12 @@ export class VaultRecord<T> {
     return this.#value;
   }
 
-  /** Takes what another page has written. */
+  /** Reloads changes made by other tabs. */
   async refresh(): Promise<void> {
     this.#value.value = this.#parse(await this.#vault.read(this.#kind));
   }
 
-  /** One atomic step over all pages. */
+  /** Updates the record atomically across all tabs. */
   async change(change: (current: T) => T): Promise<void> {
     const stored = await this.#vault.update(this.#kind, (current) =>
       formatJson(this.#shape.write(change(this.#parse(current)))),

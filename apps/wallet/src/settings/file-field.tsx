@@ -4,22 +4,22 @@ import { useRef, useState } from "preact/hooks";
 import { words } from "./words.ts";
 import "./file-field.css";
 
-/** Nobody reads longer files here, and browsers take seconds to lay them out. */
+/** The maximum number of characters displayed. Longer files are not meant to be read and take seconds to lay out. */
 const LONGEST_SHOWN = 4000;
 
 export interface FileFieldProps {
   readonly label: string;
   readonly hint?: ComponentChildren;
   readonly error?: ComponentChildren;
-  /** `Choose a file` */
+  /** The label of the file picker button, such as `Choose a file`. */
   readonly choose: string;
-  /** File types, as `accept` of an input. */
+  /** The allowed file types, in the format of an input's `accept` attribute. */
   readonly accept: string;
   readonly value: string;
   readonly onInput: (text: string) => void;
 }
 
-/** Text that is pasted, or comes from a file that is chosen or dropped. */
+/** Accepts text that is pasted or read from a selected or dropped file. */
 export function FileField({ label, hint, error, choose, accept, value, onInput }: FileFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
@@ -27,7 +27,7 @@ export function FileField({ label, hint, error, choose, accept, value, onInput }
     if (file !== undefined) onInput(await file.text());
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is one more way than the button
+    // biome-ignore lint/a11y/noStaticElementInteractions: dropping a file is only an alternative to the button
     <div
       class="file-field"
       data-over={isOver || undefined}
@@ -75,7 +75,7 @@ export function FileField({ label, hint, error, choose, accept, value, onInput }
         hidden
         onChange={({ currentTarget }) => {
           void take(currentTarget.files?.[0]);
-          // The same file again is a change, too.
+          // Reset the input so that selecting the same file fires another change event.
           currentTarget.value = "";
         }}
       />

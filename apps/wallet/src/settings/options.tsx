@@ -5,21 +5,21 @@ import "./options.css";
 export interface DescribedOption<Value extends string> {
   readonly value: Value;
   readonly label: string;
-  /** What follows from it, in a sentence. */
+  /** A one-sentence description of the option's effect. */
   readonly detail?: ComponentChildren;
 }
 
 export interface OptionsProps<Value extends string> {
-  /** The question. */
+  /** The group's label. */
   readonly label: string;
-  /** The question is only for those who listen: a heading asks it already. */
+  /** Whether the label is for screen readers only, because a heading already shows it. */
   readonly hideLabel?: boolean;
   readonly value: Value | undefined;
   readonly options: readonly DescribedOption<Value>[];
   readonly onChange: (value: Value) => void;
 }
 
-/** One of several, each with what follows from it. */
+/** Renders a radio group with a description for each option. */
 export function Options<Value extends string>(props: OptionsProps<Value>) {
   const { label, hideLabel = false, value, options, onChange } = props;
   const name = useId();

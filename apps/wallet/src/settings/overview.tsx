@@ -14,7 +14,7 @@ import { useAccount, useSession } from "../session/index.ts";
 import { certificatesOf, verdictOf } from "./programs/certificates.ts";
 import { words } from "./words.ts";
 
-/** All settings, each with how it stands. */
+/** Lists all settings with their current status. */
 export function Overview() {
   const { settings, accounts, network, enclaves, disclosures } = useSession();
   const { madeElsewhere } = useAccount().view.value;
@@ -85,7 +85,7 @@ interface EntryProps {
   readonly name: keyof typeof words.names;
   readonly icon: IconName;
   readonly state: string;
-  /** Something is to be done there. */
+  /** Whether the setting needs the user's attention. */
   readonly needsYou?: boolean;
 }
 

@@ -15,7 +15,7 @@ import { RatesPage } from "./rates/rates-page.tsx";
 import { SigningPage } from "./signing/signing-page.tsx";
 import { words } from "./words.ts";
 
-/** By the part of the route that follows `settings`. */
+/** The settings pages, keyed by the route segment after `settings`. */
 const PAGES: Readonly<Record<string, ComponentType>> = {
   accounts: AccountsPage,
   phrase: PhrasePage,

@@ -5,12 +5,12 @@ import { useSession } from "../session/index.ts";
 import { words } from "./words.ts";
 
 export interface StartAgainProps {
-  /** What is so from the next start on. */
+  /** A description of the change that takes effect after the reload. */
   readonly title: string;
   readonly children?: ComponentChildren;
 }
 
-/** The page allows connections only to services that were chosen before it started. */
+/** Prompts for a reload, because the page can connect only to services that were selected before it loaded. */
 export function StartAgain({ title, children }: StartAgainProps) {
   const session = useSession();
   const [busy, setBusy] = useState(false);

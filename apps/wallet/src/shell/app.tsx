@@ -8,7 +8,7 @@ import { Frame } from "./frame.tsx";
 import { AppStages } from "./stages.ts";
 import { words } from "./words.ts";
 
-/** The whole wallet, locked or open. */
+/** Renders the whole wallet, locked or unlocked. */
 export function App() {
   const stages = useMemo(() => new AppStages(), []);
   useEffect(() => void stages.begin(), [stages]);

@@ -5,7 +5,7 @@ import { useAccount, useSession } from "../session/index.ts";
 import { loadAllPages, loadedPage, loadPage } from "./pages.ts";
 import { words } from "./words.ts";
 
-/** The five places, and the page that is open. */
+/** Renders the navigation for the five sections, and the current page. */
 export function Frame() {
   const session = useSession();
   const { id, view } = useAccount();

@@ -15,7 +15,7 @@ function idle(minutes: number) {
   return { touchAfter, end };
 }
 
-test("locks before the first touch after too long a pause, and not while somebody is there", () => {
+test("locks on the first input after a long idle period, but not during activity", () => {
   const { touchAfter, end } = idle(10);
   for (let i = 0; i < 20; i++) expect(touchAfter(9 * 60_000)).toBe(0);
   expect(touchAfter(10 * 60_000)).toBe(1);
@@ -23,7 +23,7 @@ test("locks before the first touch after too long a pause, and not while somebod
   expect(touchAfter(60 * 60_000)).toBe(1);
 });
 
-test("never locks where it shall not", () => {
+test("never locks if auto-lock is disabled", () => {
   const { touchAfter, end } = idle(0);
   expect(touchAfter(24 * 60 * 60_000)).toBe(0);
   end();

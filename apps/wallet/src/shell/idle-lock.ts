@@ -1,18 +1,20 @@
-/** What shows that somebody is there. */
+/** The events that indicate user activity. */
 const SIGNS = ["pointerdown", "keydown", "wheel", "touchstart"] as const;
 
 export interface IdleLockOptions {
-  /** Undefined for never; asked again and again. */
+  /** Returns the idle limit, or undefined to never lock. Called on every check. */
   readonly limitMs: () => number | undefined;
   readonly lock: () => void;
   readonly target?: Pick<EventTarget, "addEventListener" | "removeEventListener">;
   readonly now?: () => number;
 }
 
-/** Between looks at the clock: timers stand still while a device sleeps, and the clock does not. */
+/** The interval between clock checks. Timers pause while a device sleeps, but the clock keeps running. */
 const LOOK_MS = 5_000;
 
-/** Locks when nobody has touched the page for a while, the time that the device slept included. Gives what ends that. */
+/**
+ * Locks the wallet after a period of inactivity, including time spent asleep. Returns a function that stops monitoring.
+ */
 export function lockWhenIdle({
   limitMs,
   lock,
@@ -25,7 +27,7 @@ export function lockWhenIdle({
     if (limit !== undefined && now() - touched >= limit) lock();
   };
   const touch = () => {
-    // The touch that wakes a device after hours is nobody's right to see more.
+    // Check first, so that the input that wakes a device after hours does not reset the timer.
     look();
     touched = now();
   };

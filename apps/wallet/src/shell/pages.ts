@@ -1,10 +1,10 @@
 import type { ComponentType } from "preact";
 import type { Session } from "../session/session.ts";
 
-/** Pages by the first part of their route. */
+/** Pages keyed by the first segment of their route. */
 export type Pages = Readonly<Record<string, ComponentType>>;
 
-/** What is loaded when one of its pages is opened, or when the browser has time. */
+/** A group of pages that loads when one of them is opened, or in the background. */
 interface Folder {
   readonly names: readonly string[];
   readonly load: () => Promise<LoadedFolder>;
@@ -12,11 +12,11 @@ interface Folder {
 
 interface LoadedFolder {
   readonly pages: Pages;
-  /** Goes on with what was under way when the wallet was closed, whichever page is open. */
+  /** Resumes work that was pending when the wallet closed, regardless of the current page. */
   readonly goOn?: (session: Session) => void;
 }
 
-/** The start page has the name `home`. */
+/** The page groups. The start page is named `home`. */
 const FOLDERS: readonly Folder[] = [
   { names: ["home", "history"], load: () => import("../home/index.ts") },
   { names: ["pay", "gifts"], load: () => import("../pay/index.ts") },
@@ -27,12 +27,12 @@ const FOLDERS: readonly Folder[] = [
 
 const loaded = new Map<string, ComponentType>();
 
-/** The page of a route, at once where it has been loaded. */
+/** Returns a route's page synchronously if it is already loaded. */
 export function loadedPage(name: string): ComponentType | undefined {
   return loaded.get(name);
 }
 
-/** Undefined where no folder has such a page. */
+/** Loads a route's page. Returns undefined if there is no such page. */
 export async function loadPage(name: string): Promise<ComponentType | undefined> {
   const folder = FOLDERS.find(({ names }) => names.includes(name));
   if (folder === undefined) return undefined;
@@ -41,7 +41,7 @@ export async function loadPage(name: string): Promise<ComponentType | undefined>
   return loaded.get(name);
 }
 
-/** Loads all pages, one after another, so that each opens at once and also without a network. */
+/** Preloads all pages in sequence, so that each opens instantly and works offline. */
 export async function loadAllPages(session: Session): Promise<void> {
   for (const { names, load } of FOLDERS) {
     await new Promise((resolve) => setTimeout(resolve, 200));

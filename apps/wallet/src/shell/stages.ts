@@ -9,10 +9,10 @@ export type Stage =
   | { readonly kind: "opening" }
   | { readonly kind: "locked"; readonly vault: Vault }
   | { readonly kind: "open"; readonly session: Session }
-  /** The wallet can show nothing. */
+  /** Startup failed, so the wallet cannot be shown. */
   | { readonly kind: "failed"; readonly error: unknown };
 
-/** From the start of the page to the open wallet, and back when it is locked. */
+/** Tracks the app's lifecycle from page load to the unlocked wallet, and back to locked. */
 export class AppStages {
   readonly #current = signal<Stage>({ kind: "opening" });
   #begun: Awaited<ReturnType<typeof begin>> | undefined;
@@ -25,12 +25,12 @@ export class AppStages {
     return this.#orFail(async () => {
       this.#begun = await begin();
       this.#lock();
-      // While somebody types the passphrase: what comes next then takes the page no long moment.
+      // Preload the home page while the user types the password, so that unlocking does not stall.
       loadPage("home").catch(() => {});
     });
   }
 
-  /** The vault is open, and has an account. */
+  /** Opens the session. The vault must be unlocked and have an account. */
   open(): Promise<void> {
     return this.#orFail(async () => {
       const { vault, network } = this.#begun!;

@@ -3,7 +3,7 @@ import { drillDueAt, drillPlaces } from "./drill-plan.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-test("the drill comes at once, then after a week, and later and later", () => {
+test("schedules the check immediately, then after a week, then at growing intervals", () => {
   expect(drillDueAt({ createdAt: 5 })).toBe(5);
   const distances: number[] = [];
   let provenAt = 0;
@@ -15,7 +15,7 @@ test("the drill comes at once, then after a week, and later and later", () => {
   expect(distances).toEqual([7, 7, 14, 28, 56, 112, 224, 365, 365]);
 });
 
-test("three words from all over the phrase are asked for", () => {
+test("asks for three words spread across the phrase", () => {
   for (const wordCount of [12, 16, 24]) {
     const places = drillPlaces(wordCount);
     expect(new Set(places).size).toBe(3);

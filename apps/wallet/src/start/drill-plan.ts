@@ -6,15 +6,15 @@ const LONGEST_MS = 365 * DAY_MS;
 const ASKED = 3;
 
 /**
- * When the user should prove again to have the phrase, in Unix ms: at once for a new account, then after a week, and each time after twice
- * as long, up to a year.
+ * Returns when the user should next verify the recovery phrase, in Unix milliseconds: immediately for a new account,
+ * then after a week, then at doubling intervals of up to a year.
  */
 export function drillDueAt({ createdAt, provenAt }: Pick<VaultAccount, "createdAt" | "provenAt">): number {
   if (provenAt === undefined) return createdAt;
   return provenAt + Math.min(Math.max(provenAt - createdAt, SHORTEST_MS), LONGEST_MS);
 }
 
-/** Places of the words that are asked for, from 1 on, in order: one of each third of the phrase. */
+/** Returns the 1-based positions of the words to ask for, in order, with one from each third of the phrase. */
 export function drillPlaces(wordCount: number): readonly number[] {
   const third = Math.floor(wordCount / ASKED);
   const chosen = crypto.getRandomValues(new Uint32Array(ASKED));

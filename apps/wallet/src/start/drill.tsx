@@ -7,15 +7,15 @@ import { words } from "./words.ts";
 
 export interface DrillProps {
   readonly account: VaultAccount;
-  /** `vault.checkWords`. */
+  /** Verifies the answers. See `vault.checkWords`. */
   readonly check: (answers: ReadonlyMap<number, string>) => Promise<boolean>;
   readonly onDone: () => void;
-  /** The user has no phrase to look at: shows it again. */
+  /** Called if the user has lost their copy of the phrase, in order to show it again. */
   readonly onLost: () => void;
   readonly places?: readonly number[];
 }
 
-/** Asks for three words, so that a phrase that was lost is noticed while the money is still there. */
+/** Asks for three words, so that a lost recovery phrase is noticed while the funds are still accessible. */
 export function Drill({ account, check, onDone, onLost, places: given }: DrillProps) {
   const [places] = useState(given ?? drillPlaces(account.wordCount));
   const [answers, setAnswers] = useState<ReadonlyMap<number, string>>(new Map());

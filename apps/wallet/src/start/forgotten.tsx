@@ -6,13 +6,13 @@ import { useTask } from "./use-task.ts";
 import { words } from "./words.ts";
 
 export interface ForgottenProps {
-  /** The locked vault as a file. */
+  /** Exports the locked vault as a file. */
   readonly backup: () => Promise<Uint8Array>;
   readonly onRestore: () => void;
   readonly onBack: () => void;
 }
 
-/** Says what can be done, and what cannot. */
+/** Explains the options for a user who has forgotten the password. */
 export function Forgotten({ backup, onRestore, onBack }: ForgottenProps) {
   const [isSaved, setSaved] = useState(false);
   const { isBusy, run, error } = useTask();

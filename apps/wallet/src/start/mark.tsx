@@ -1,4 +1,4 @@
-/** The app's mark, as its icon has it. */
+/** Renders the app's logo, which matches its icon. */
 export function Mark() {
   return (
     <svg class="start-mark" viewBox="0 0 512 512" width="44" height="44" aria-hidden="true">

@@ -7,12 +7,12 @@ import { words } from "./words.ts";
 
 export interface NewPassphraseProps {
   readonly label: string;
-  /** What the button does. */
+  /** The submit button's label. */
   readonly action: string;
   readonly onChosen: (passphrase: string) => Promise<unknown>;
 }
 
-/** Asks for a new passphrase, twice, as nobody could tell the user what a slip has made of it. */
+/** Asks for a new password twice, because a mistyped password cannot be recovered. */
 export function NewPassphrase({ label, action, onChosen }: NewPassphraseProps) {
   const [passphrase, setPassphrase] = useState("");
   const [again, setAgain] = useState("");

@@ -1,13 +1,13 @@
 const SHORTEST = 8;
-/** Fewer different characters are a pattern. */
+/** The minimum number of distinct characters. Anything less counts as a pattern. */
 const FEWEST_DIFFERENT = 5;
-/** Figures alone are guessed quickly, unless there are many. */
+/** Matches all-digit passwords that are short enough to guess quickly. */
 const FIGURES = /^\d{1,15}$/;
-/** What is tried first, everywhere. */
+/** Matches common passwords that attackers try first. */
 const KNOWN =
   /^(?:passw[o0]rds?|passwort|passphrase|qwert[yz]\w*|letmein|iloveyou|mobilecoin|abcdefgh\w*)[\d!.]*$/i;
 
-/** Why a passphrase would not hold; undefined where it may. */
+/** Returns the reason a password is too weak, or undefined if it is acceptable. */
 export function passphraseFault(passphrase: string): "short" | "easy" | undefined {
   if ([...passphrase].length < SHORTEST) return "short";
   const isPattern = new Set(passphrase.toLowerCase()).size < FEWEST_DIFFERENT;

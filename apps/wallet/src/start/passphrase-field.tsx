@@ -6,18 +6,18 @@ export interface PassphraseFieldProps {
   readonly label: string;
   readonly value: string;
   readonly onInput: (value: string) => void;
-  /** A new one is offered to be kept by the browser, and none is filled in. */
+  /** Whether this is a new password, which the browser offers to save instead of autofilling. */
   readonly isNew?: boolean;
   readonly hint?: string | undefined;
   readonly error?: string | undefined;
-  /** Takes the focus when it comes. */
+  /** Whether the field takes focus on mount. */
   readonly first?: boolean;
-  /** Where another field's button shows this one, too. */
+  /** Whether the password is visible, if one toggle controls several fields. */
   readonly isShown?: boolean;
   readonly onShow?: (isShown: boolean) => void;
 }
 
-/** A passphrase, hidden unless the user wants to see it. */
+/** Renders a password field with a visibility toggle. */
 export function PassphraseField(props: PassphraseFieldProps) {
   const { label, value, onInput, isNew, hint, error, first, onShow } = props;
   const [isShownHere, setShownHere] = useState(false);
@@ -28,7 +28,7 @@ export function PassphraseField(props: PassphraseFieldProps) {
   useEffect(() => {
     if (first) input.current?.focus();
   }, []);
-  // Who just typed a wrong one types it anew.
+  // Select a rejected password so that typing replaces it.
   useEffect(() => {
     if (error !== undefined) input.current?.select();
   }, [error]);
@@ -56,7 +56,7 @@ export function PassphraseField(props: PassphraseFieldProps) {
   );
 }
 
-/** Under which a browser keeps the passphrase, if the user lets it. */
+/** Renders the hidden username under which the browser's password manager saves the password. */
 export function NameForBrowser() {
   return <input hidden readOnly autocomplete="username" value="MobileCoin" />;
 }

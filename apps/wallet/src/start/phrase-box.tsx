@@ -16,13 +16,13 @@ import "./phrase.css";
 export interface PhraseBoxProps {
   readonly entry: PhraseEntry;
   readonly onChange: (entry: PhraseEntry) => void;
-  /** Whole phrases, in any form in which people keep them. */
+  /** Called when a whole phrase is pasted, in any common format. */
   readonly onPaste: (text: string) => void;
-  /** All words that phrases are made of; empty until they are there. */
+  /** The mnemonic word list. Empty until it has loaded. */
   readonly list: readonly string[];
 }
 
-/** One field for the next word, and what may become of it. */
+/** Renders the input for the next word, with suggestions. */
 export function PhraseBox({ entry, onChange, onPaste, list }: PhraseBoxProps) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
@@ -88,11 +88,11 @@ export function PhraseBox({ entry, onChange, onPaste, list }: PhraseBoxProps) {
 }
 
 export interface PhraseWordsProps extends Pick<PhraseBoxProps, "entry" | "onChange" | "list"> {
-  /** Place of a word that is wrong, from 1 on. */
+  /** The 1-based position of an invalid word. */
   readonly wrongPlace?: number | undefined;
 }
 
-/** The words so far with their numbers, as they stand on paper. One that is pressed comes back into the field. */
+/** Shows the numbered words entered so far. Clicking a word moves it back into the input. */
 export function PhraseWords({ entry, onChange, list, wrongPlace }: PhraseWordsProps) {
   if (entry.words.length === 0) return null;
   return (

@@ -13,12 +13,12 @@ import {
 
 const LIST = ["abandon", "ability", "able", "about", "win", "window", "zoo"];
 
-/** Types letter by letter, as people do. */
+/** Simulates typing one character at a time. */
 function type(entry: PhraseEntry, text: string): PhraseEntry {
   return [...text].reduce((next, letter) => typed(next, next.draft + letter, LIST), entry);
 }
 
-test("a word is done by a space, and completed where it can only be one", () => {
+test("ends a word at a space and completes an unambiguous prefix", () => {
   expect(type(EMPTY_ENTRY, "Aban zoo win wi")).toEqual({
     words: ["abandon", "zoo", "win"],
     draft: "wi",
@@ -30,7 +30,7 @@ test("a word is done by a space, and completed where it can only be one", () => 
   expect(completions("", LIST)).toEqual([]);
 });
 
-test("a word is corrected in its place, removed, or taken back", () => {
+test("edits a word in place, removes it or moves it back into the input", () => {
   const entry = entryOf(["zoo", "abx", "win"]);
   const second = corrected(entry, 1, LIST);
   expect(second).toMatchObject({ draft: "abx", at: 1 });
@@ -45,7 +45,7 @@ test("a word is corrected in its place, removed, or taken back", () => {
   expect(steppedBack(EMPTY_ENTRY)).toEqual(EMPTY_ENTRY);
 });
 
-test("digits of root entropy are no wrong words", () => {
+test("does not flag root entropy digits as invalid words", () => {
   expect(["zoo", "zooo", "0f3c", "face"].map((word) => isUnknown(word, LIST))).toEqual([
     false,
     true,

@@ -1,9 +1,9 @@
-/** Words that somebody types one after another, or has pasted. */
+/** The state of a phrase that the user is typing or has pasted. */
 export interface PhraseEntry {
   readonly words: readonly string[];
-  /** What stands in the field now. */
+  /** The current text of the input. */
   readonly draft: string;
-  /** Index of the word that is in the field: the next one, or an earlier one that is being corrected. */
+  /** The index of the word in the input: either the next word or an earlier one being corrected. */
   readonly at: number;
 }
 
@@ -11,14 +11,14 @@ export const EMPTY_ENTRY: PhraseEntry = { words: [], draft: "", at: 0 };
 
 const SEPARATORS = /[\s,;]+/;
 
-/** Fewer letters may yet become another word. */
+/** The minimum prefix length for autocompletion. A shorter prefix may still become another word. */
 const SURE_LENGTH = 3;
 
 export function entryOf(words: readonly string[]): PhraseEntry {
   return { words, draft: "", at: words.length };
 }
 
-/** After each change of the field: a word is done when a space follows it. */
+/** Applies a change to the input. A word is complete when a space follows it. */
 export function typed(entry: PhraseEntry, text: string, list: readonly string[]): PhraseEntry {
   const parts = text.toLowerCase().split(SEPARATORS);
   const draft = parts.pop() ?? "";
@@ -30,14 +30,14 @@ export function typed(entry: PhraseEntry, text: string, list: readonly string[])
     });
 }
 
-/** Takes what is in the field for a word; a word of which nothing is left there goes. */
+/** Commits the input as a word. If the input is empty, removes the word being edited. */
 export function finished(entry: PhraseEntry, list: readonly string[]): PhraseEntry {
   const word = entry.draft.trim();
   if (word !== "") return placed({ ...entry, draft: "" }, word, list);
   return entryOf(entry.words.toSpliced(entry.at, 1));
 }
 
-/** Puts a word in the place that the field stands for; one that has begun in one way alone is completed. */
+/** Stores a word at the current position, completing it if it is an unambiguous prefix. */
 export function placed(entry: PhraseEntry, word: string, list: readonly string[]): PhraseEntry {
   const complete = list.includes(word) ? [] : completions(word, list, 2);
   const whole = complete.length === 1 && word.length >= SURE_LENGTH ? complete[0]! : word;
@@ -45,20 +45,20 @@ export function placed(entry: PhraseEntry, word: string, list: readonly string[]
   return { ...entry, words, at: words.length };
 }
 
-/** Finishes what is in the field, and takes another word back into it. */
+/** Commits the input, then moves the word at `index` into it for editing. */
 export function corrected(entry: PhraseEntry, index: number, list: readonly string[]): PhraseEntry {
   const { words } = finished(entry, list);
   const at = words.length < entry.words.length && entry.at < index ? index - 1 : index;
   return { words, draft: words[at] ?? "", at };
 }
 
-/** Backspace in an empty field: the word that the field stands for goes, or the last one comes back. */
+/** Handles Backspace in an empty input: removes the word being edited, or moves the last word back into the input. */
 export function steppedBack({ words, at }: PhraseEntry): PhraseEntry {
   if (at < words.length) return entryOf(words.toSpliced(at, 1));
   return { ...entryOf(words.slice(0, -1)), draft: words.at(-1) ?? "" };
 }
 
-/** Words that begin so, but for the word itself. */
+/** Returns the words that start with a prefix, excluding an exact match. */
 export function completions(beginning: string, list: readonly string[], most = 4): readonly string[] {
   const start = beginning.trim().toLowerCase();
   if (start === "") return [];
@@ -70,7 +70,7 @@ export function completions(beginning: string, list: readonly string[], most = 4
   return found;
 }
 
-/** Neither a word of the list nor digits of root entropy. */
+/** Returns whether `word` is neither in the word list nor a group of root entropy digits. */
 export function isUnknown(word: string, list: readonly string[]): boolean {
   return list.length > 0 && !list.includes(word) && !/^(?=.*\d)[0-9a-f]+$/.test(word);
 }

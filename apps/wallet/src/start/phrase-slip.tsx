@@ -5,11 +5,11 @@ import { words } from "./words.ts";
 export interface SlipNoticeProps {
   readonly slip: PhraseSlip;
   readonly phrase: readonly string[];
-  /** The user says which correction is right. */
+  /** Called with the correction that the user selects. */
   readonly onCorrect: (phrase: readonly string[]) => void;
 }
 
-/** Says what is wrong with a phrase, and offers what may have been meant. */
+/** Explains what is wrong with a phrase and suggests corrections. */
 export function SlipNotice({ slip, phrase, onCorrect }: SlipNoticeProps) {
   const replace = (place: number, word: string) => (
     <Button key={`${place} ${word}`} onClick={() => onCorrect(phrase.with(place - 1, word))}>
@@ -56,7 +56,7 @@ export function SlipNotice({ slip, phrase, onCorrect }: SlipNoticeProps) {
   );
 }
 
-/** @param place of the first of two neighbours, from 1 on */
+/** Swaps two adjacent words. `place` is the 1-based position of the first. */
 function swapped(phrase: readonly string[], place: number): readonly string[] {
   return phrase.with(place - 1, phrase[place] ?? "").with(place, phrase[place - 1] ?? "");
 }

@@ -1,4 +1,4 @@
-/** Has the browser save a file, in its usual place or where the user says. */
+/** Downloads a file to the browser's default location, or to one that the user selects. */
 export function saveFile(name: string, content: Uint8Array | string): void {
   const part = typeof content === "string" ? content : new Uint8Array(content);
   const address = URL.createObjectURL(new Blob([part]));
@@ -6,11 +6,11 @@ export function saveFile(name: string, content: Uint8Array | string): void {
   link.href = address;
   link.download = name;
   link.click();
-  // The browser reads it after the click.
+  // The browser reads the URL asynchronously after the click.
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/** `mobilecoin-wallet-2026-12-23.backup` */
+/** Returns a backup file name such as `mobilecoin-wallet-2026-12-23.backup`. */
 export function backupName(now = new Date()): string {
   return `mobilecoin-wallet-${now.toISOString().slice(0, 10)}.backup`;
 }

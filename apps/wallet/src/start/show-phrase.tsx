@@ -6,13 +6,13 @@ import "./phrase.css";
 
 export interface ShowPhraseProps {
   readonly wordCount: number;
-  /** The phrase, for who knows the passphrase: `vault.words`. */
+  /** Returns the recovery phrase, given the password. See `vault.words`. */
   readonly words: (passphrase: string) => Promise<string>;
-  /** The user says to have written it down. */
+  /** Called when the user confirms that they have written the phrase down. */
   readonly onWritten: () => void;
 }
 
-/** Shows a phrase to who knows the passphrase, and hides it again when the page is left. */
+/** Shows the recovery phrase after a password check, and hides it when the user leaves the page. */
 export function ShowPhrase({ wordCount, words: read, onWritten }: ShowPhraseProps) {
   const [phrase, setPhrase] = useState<string | undefined>();
   if (phrase !== undefined) return <PhraseSheet phrase={phrase} onWritten={onWritten} />;

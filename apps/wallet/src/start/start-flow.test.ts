@@ -14,7 +14,7 @@ async function begin(store: Store) {
   return { vault, flow, opened: () => opened, step: () => flow.view.value.step };
 }
 
-test("a new user has an account after one passphrase, and comes back with it", async () => {
+test("creates an account from a password and unlocks it again later", async () => {
   const store = memoryStore();
   const first = await begin(store);
   expect(first.step()).toBe("welcome");
@@ -28,7 +28,7 @@ test("a new user has an account after one passphrase, and comes back with it", a
   expect(later.opened()).toBe(1);
 });
 
-test("who forgot the passphrase restores the phrase in place of what is locked, or a backup that opens", async () => {
+test("replaces a locked vault from a recovery phrase or backup after a forgotten password", async () => {
   const store = memoryStore();
   const before = await begin(store);
   await before.flow.create("forgotten one");
@@ -48,7 +48,7 @@ test("who forgot the passphrase restores the phrase in place of what is locked, 
   expect(opened()).toBe(2);
 });
 
-test("what the browser has damaged is restored in its place", async () => {
+test("restores over a vault that the browser has corrupted", async () => {
   const store = memoryStore();
   await (await begin(store)).flow.create("brown bread");
   for (const name of await store.names("")) {
@@ -62,7 +62,7 @@ test("what the browser has damaged is restored in its place", async () => {
   expect([opened(), (await vault.accounts()).length]).toEqual([1, 1]);
 });
 
-test("a vault without an account asks for one; a browser without storage says so", async () => {
+test("prompts for an account if the vault has none, and reports unavailable storage", async () => {
   const store = memoryStore();
   await (await openTab(store)).create("brown bread");
   const { vault, flow, opened, step } = await begin(store);

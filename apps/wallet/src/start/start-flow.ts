@@ -2,32 +2,35 @@ import { type ReadonlySignal, signal } from "@preact/signals";
 import { VaultError } from "../vault/error.ts";
 import type { Vault } from "../vault/vault.ts";
 
-/** What the user sees before the vault is open. */
+/** The screen shown before the vault is unlocked. */
 export type StartView =
   | { readonly step: "looking" }
-  /** No vault yet. */
+  /** No vault exists yet. */
   | { readonly step: "welcome" }
   | { readonly step: "unlock" }
   | { readonly step: "forgotten" }
-  /** By phrase or file. */
+  /** The user is restoring from a recovery phrase or a file. */
   | { readonly step: "restore" }
-  /** The phrase is right, and a passphrase is to be chosen. */
+  /** The phrase is valid, and the user must choose a password. */
   | { readonly step: "protect"; readonly words: string }
   | { readonly step: "backup"; readonly name: string; readonly file: Uint8Array }
-  /** The vault is open and has no account. */
+  /** The vault is unlocked but has no account. */
   | { readonly step: "noAccount" }
-  /** Nothing can be stored or read here. */
+  /** Storage cannot be read or written. */
   | { readonly step: "failed"; readonly error: unknown };
 
 export interface StartFlowOptions {
   readonly vault: Vault;
-  /** What the first account is called. */
+  /** Returns the name for the first account. */
   readonly accountName: () => string;
-  /** The vault is open, and has an account. */
+  /** Called once the vault is unlocked and has an account. */
   readonly onOpen: () => void;
 }
 
-/** The way to an open vault with an account in it. Methods reject with what the screen that called them should tell. */
+/**
+ * The flow that leads to an unlocked vault with an account. Methods reject with errors for the calling screen to
+ * display.
+ */
 export class StartFlow {
   readonly #options: StartFlowOptions;
   readonly #view = signal<StartView>({ step: "looking" });
@@ -40,7 +43,7 @@ export class StartFlow {
     return this.#view;
   }
 
-  /** Looks whether there is a vault, also to begin anew. */
+  /** Starts or restarts the flow by checking whether a vault exists. */
   async begin(): Promise<void> {
     const { vault } = this.#options;
     try {
@@ -55,7 +58,7 @@ export class StartFlow {
     this.#view.value = view;
   }
 
-  /** A new vault with a new account. */
+  /** Creates a vault with a new account. */
   async create(passphrase: string): Promise<void> {
     await this.#options.vault.create(passphrase);
     await this.addAccount();
@@ -68,19 +71,21 @@ export class StartFlow {
       await this.#finish();
     } catch (error) {
       if (!isDamage(error)) throw error;
-      // Only a locked vault is replaced by what is restored.
+      // Restoring replaces the vault only if it is locked.
       await vault.lock();
       this.#view.value = { step: "failed", error };
     }
   }
 
-  /** @param words a phrase that is right */
+  /** Continues with a recovery phrase. `words` must already be validated. */
   async usePhrase(words: string): Promise<void> {
     if (this.#options.vault.isOpen) await this.addAccount(words);
     else this.#view.value = { step: "protect", words };
   }
 
-  /** A new vault with the account of a phrase, in the place of a locked one: who comes here has read that. */
+  /**
+   * Creates a vault from a recovery phrase, replacing any locked vault. The user has already been warned about this.
+   */
   async restorePhrase(words: string, passphrase: string): Promise<void> {
     const { vault } = this.#options;
     if (await vault.exists()) await vault.erase();
@@ -88,7 +93,10 @@ export class StartFlow {
     await this.addAccount(words);
   }
 
-  /** As `restorePhrase`, from a backup. A locked vault stays until the passphrase has opened the backup. */
+  /**
+   * Restores a vault from a backup. An existing locked vault is erased only after the password has decrypted the
+   * backup.
+   */
   async restoreBackup(file: Uint8Array, passphrase: string): Promise<void> {
     const { vault } = this.#options;
     try {
@@ -101,7 +109,7 @@ export class StartFlow {
     await this.#finish();
   }
 
-  /** @param words of an account that the user has; a new one unless given */
+  /** Adds the account for the recovery phrase `words`, or a new account if it is omitted. */
   async addAccount(words?: string): Promise<void> {
     const { vault, accountName } = this.#options;
     await vault.addAccount({ name: accountName(), ...(words === undefined ? {} : { words }) });
@@ -115,7 +123,7 @@ export class StartFlow {
   }
 }
 
-/** Whether what is stored is of no use any more, and has to be restored. */
+/** Returns whether an error means that the stored data is corrupt and must be restored. */
 export function isDamage(error: unknown): boolean {
   return error instanceof VaultError && error.is("Damaged");
 }

@@ -7,20 +7,20 @@ import "./start.css";
 
 export interface StartPageProps {
   readonly title: string;
-  /** On the pages with which one begins. */
+  /** Whether to show the logo, as the entry pages do. */
   readonly hasMark?: boolean;
   readonly onBack?: (() => void) | undefined;
   readonly children: ComponentChildren;
-  /** Below all else, in second ink. */
+  /** Footer content, shown in the secondary text color. */
   readonly foot?: ComponentChildren;
 }
 
-/** A page before the wallet is open: one narrow column, of which the heading takes the focus when it comes. */
+/** Renders a narrow, single-column page for use before unlocking. Its heading takes focus on mount. */
 export function StartPage({ title, hasMark = false, onBack, children, foot }: StartPageProps) {
   const heading = useRef<HTMLHeadingElement>(null);
-  // After the page was drawn: before, it would have to be laid out for that in the same breath.
+  // Focus after painting, because doing so earlier would force a synchronous layout.
   useEffect(() => {
-    // A field that has it keeps it.
+    // Do not steal focus from a field.
     if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, [title]);
   return (

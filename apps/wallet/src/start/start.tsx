@@ -14,11 +14,11 @@ import { words } from "./words.ts";
 
 export interface StartProps {
   readonly vault: Vault;
-  /** The vault is open, and has an account. */
+  /** Called once the vault is unlocked and has an account. */
   readonly onOpen: () => void;
 }
 
-/** All that comes before the wallet: a first start, unlocking, restoring. */
+/** Renders the screens that precede the wallet: onboarding, unlocking and restoring. */
 export function Start({ vault, onOpen }: StartProps) {
   const flow = useMemo(() => new StartFlow({ vault, accountName: () => words.accountName, onOpen }), [vault]);
   useEffect(() => void flow.begin(), [flow]);
@@ -86,7 +86,7 @@ export function Protect({ onChosen, onBack }: ProtectProps) {
 }
 
 export interface OpenBackupProps {
-  /** Of the file. */
+  /** The backup's file name. */
   readonly name: string;
   readonly onGiven: (passphrase: string) => Promise<unknown>;
   readonly onBack: () => void;
@@ -128,7 +128,7 @@ export interface FailedProps {
   readonly onRestore: () => void;
 }
 
-/** Nothing can be read or kept in this browser. */
+/** Explains that this browser's storage cannot be read or written. */
 export function Failed({ error, onAgain, onRestore }: FailedProps) {
   return (
     <StartPage title={words.failedStart}>

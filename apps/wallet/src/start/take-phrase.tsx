@@ -9,20 +9,20 @@ import { words } from "./words.ts";
 
 export interface TakePhraseProps {
   readonly vault: Pick<Vault, "wordList" | "readPhrase">;
-  /** The phrase is right. Rejects with what is told. */
+  /** Called with a valid phrase. If it rejects, the error is displayed. */
   readonly onPhrase: (phrase: string) => Promise<unknown>;
-  /** A backup of a vault. Other files are read as phrases. */
+  /** Called with a vault backup. Other files are parsed as phrases. */
   readonly onBackup: (name: string, file: Uint8Array) => void;
   readonly initial?: readonly string[];
 }
 
 const BACKUP = "mobilecoin wallet backup";
-/** Longer files than the longest backup are something else. */
+/** The maximum file size, in bytes. No backup is larger. */
 const MAX_FILE_LENGTH = 64 * 1024 * 1024;
-/** Nearly all phrases are so long, and none is longer. */
+/** The maximum number of words in a phrase, which is also the usual length. */
 const FULL_LENGTH = 24;
 
-/** Takes what the user has of a wallet: words typed or pasted, or a file chosen or dropped. */
+/** Accepts a typed or pasted recovery phrase, or a selected or dropped file. */
 export function TakePhrase({ vault, onPhrase, onBackup, initial }: TakePhraseProps) {
   const [list, setList] = useState<readonly string[]>([]);
   const [entry, setEntry] = useState<PhraseEntry>(initial === undefined ? EMPTY_ENTRY : entryOf(initial));
@@ -92,7 +92,7 @@ export function TakePhrase({ vault, onPhrase, onBackup, initial }: TakePhrasePro
       )}
       <PhraseWords
         entry={entry}
-        // Digits of root entropy can be letters alone.
+        // A group of root entropy digits can consist entirely of letters.
         list={reading?.isWhole ? [] : list}
         onChange={change}
         wrongPlace={slip?.type === "unknownWord" ? slip.place : undefined}
@@ -120,7 +120,7 @@ function FileButton({ onFile }: { readonly onFile: (file: File | undefined) => v
         hidden
         onChange={({ currentTarget }) => {
           onFile(currentTarget.files?.[0]);
-          // The same file may be chosen again.
+          // Reset the input so that the same file can be selected again.
           currentTarget.value = "";
         }}
       />

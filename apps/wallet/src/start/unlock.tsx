@@ -23,13 +23,13 @@ export function Unlock({ onUnlock, onForgotten }: UnlockProps) {
 }
 
 export interface AskPassphraseProps {
-  /** What the button does. */
+  /** The submit button's label. */
   readonly action: string;
-  /** Rejects with what is told below the field. */
+  /** Called with the password. If it rejects, the error appears below the field. */
   readonly onGiven: (passphrase: string) => Promise<unknown>;
 }
 
-/** Asks for the passphrase that there is. */
+/** Prompts for the existing password. */
 export function AskPassphrase({ action, onGiven }: AskPassphraseProps) {
   const [passphrase, setPassphrase] = useState("");
   const { isBusy, run, error } = useTask();

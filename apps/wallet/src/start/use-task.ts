@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { explainError } from "./explain-error.ts";
 
-/** Runs what a form is for, once at a time, and has the words for what went wrong. */
+/** Runs a form's action, one call at a time, and provides its busy state and error message. */
 export function useTask() {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>(undefined);

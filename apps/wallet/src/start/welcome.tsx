@@ -8,7 +8,7 @@ export interface WelcomeProps {
   readonly onRestore: () => void;
 }
 
-/** The first page that a new user sees, and the only one before there is an address. */
+/** Renders the first page that a new user sees, which is the only step before they have an address. */
 export function Welcome({ onCreate, onRestore }: WelcomeProps) {
   return (
     <StartPage title={words.welcome} hasMark foot={<OtherLanguage />}>
@@ -21,7 +21,7 @@ export function Welcome({ onCreate, onRestore }: WelcomeProps) {
   );
 }
 
-/** Until the wallet is open, there are no settings to choose it in. */
+/** Renders a language toggle, because settings are unavailable until the wallet is unlocked. */
 export function OtherLanguage() {
   const other = language.value === "en" ? "de" : "en";
   return (

@@ -1,37 +1,37 @@
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 
 export interface VaultErrorData {
-  /** The passphrase does not open the vault, or the backup that was given. */
+  /** The password does not decrypt the vault or the given backup. */
   readonly WrongPassphrase: ErrorData;
-  /** There is no vault yet: `create` or `restore` one. */
+  /** No vault exists yet. Call `create` or `restore`. */
   readonly NoVault: ErrorData;
-  /** There is a vault already: `unlock` it. */
+  /** A vault already exists. Call `unlock`. */
   readonly VaultExists: ErrorData;
-  /** The vault is locked, by another page of this browser perhaps: `unlock` it. */
+  /** The vault is locked, possibly by another tab. Call `unlock`. */
   readonly Locked: ErrorData;
-  /** The vault has this account already; `account` is its id. */
+  /** The vault already contains this account. `account` is its id. */
   readonly AccountExists: { readonly account: string };
-  /** No account has this id: another page has removed it perhaps. */
+  /** No account has this id. Another tab may have removed it. */
   readonly UnknownAccount: ErrorData;
-  /** What was given for a phrase is none; the message names the wrong word. */
+  /** The input is not a valid recovery phrase. The message identifies the invalid word. */
   readonly InvalidPhrase: ErrorData;
-  /** A file is no backup of a vault, or not as it was written. */
+  /** The file is not a vault backup, or has been modified. */
   readonly InvalidBackup: ErrorData;
-  /** The browser has lost or changed what was stored: `restore` a backup, or the phrases. `what` it is. */
+  /** The browser lost or corrupted stored data, identified by `what`. Restore from a backup or the recovery phrases. */
   readonly Damaged: { readonly what: string };
-  /** A later version of the wallet wrote this vault or backup. */
+  /** A newer version of the wallet wrote this vault or backup. */
   readonly TooNew: ErrorData;
-  /** There is no room left on the device, or for this site. */
+  /** The device is out of space, or this site has exceeded its quota. */
   readonly StorageFull: ErrorData;
-  /** The browser lets this page store nothing, as in some private windows. */
+  /** The browser does not allow this page to store data, as in some private windows. */
   readonly StorageUnavailable: ErrorData;
-  /** The vault's worker does not start, or has ended. */
+  /** The vault's worker failed to start or has exited. */
   readonly WorkerUnavailable: ErrorData;
 }
 
 export type VaultErrorCode = keyof VaultErrorData;
 
-/** Why the vault refuses something; its messages hold no secret. */
+/** An error from the vault. Its messages never contain secrets. */
 export class VaultError extends CodedError<VaultErrorCode, VaultErrorData> {
   constructor(code: VaultErrorCode, message: string, options?: CodedErrorOptions) {
     super("VaultError", code, message, options);

@@ -1,10 +1,10 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 
-/** How JSON holds what it has no form for: an object of one such field. */
+/** The keys of the single-field objects that represent values JSON does not support. */
 const BIGINT = "$bigint";
 const BYTES = "$bytes";
 
-/** JSON text that keeps `bigint` and `Uint8Array`; undefined for undefined. */
+/** Serializes a value as JSON, preserving `bigint` and `Uint8Array`. Returns undefined for undefined. */
 export function formatData(value: unknown): string | undefined {
   return JSON.stringify(value, (_, part: unknown) => {
     if (typeof part === "bigint") return { [BIGINT]: String(part) };

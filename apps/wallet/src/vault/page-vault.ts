@@ -15,7 +15,7 @@ import { removeWalletStores, walletStoreName } from "./wallet-store.ts";
 import type { VaultCalls } from "./worker/serve-vault.ts";
 import { VAULT_WANTED } from "./worker/vault-wanted.ts";
 
-/** The worker, or what stands for one in a test. */
+/** The worker, or a test double for it. */
 export interface VaultWorker extends Pick<Worker, "postMessage" | "terminate"> {
   addEventListener(type: "error", listener: (event: { readonly message: string }) => void): void;
 }
@@ -25,16 +25,16 @@ interface Running {
   readonly link: Link;
   readonly calls: FromWorker<VaultCalls>;
   readonly wallets: { readonly account: string; readonly wallet: PageWallet }[];
-  /** Rejects when the worker ends, which would leave questions unanswered. */
+  /** Rejects when the worker is terminated, so that pending requests do not hang. */
   readonly ended: PromiseWithResolvers<never>;
 }
 
 const CHANNEL = "mobilecoin-vault";
 
-/** Wallets store what they know when they close. What they have to keep was stored before. */
+/** How long wallets get to save their state when closing. Essential data has already been persisted. */
 const CLOSING_LIMIT_MS = 2_000;
 
-/** Errors of the store come as they are. */
+/** Maps store error codes, which arrive unchanged from the worker, to vault error codes. */
 const STORE_CODES: ReadonlyMap<string, VaultErrorCode> = new Map([
   ["StoreFull", "StorageFull"],
   ["StoreUnavailable", "StorageUnavailable"],
@@ -43,8 +43,8 @@ const STORE_CODES: ReadonlyMap<string, VaultErrorCode> = new Map([
 ]);
 
 /**
- * The page's side of the vault. When it is locked, the worker that had the keys ends, and another begins: no other way is sure to leave
- * nothing of them in memory.
+ * The page's side of the vault. Locking terminates the worker that held the keys and starts a new one, because that is
+ * the only reliable way to clear the keys from memory.
  */
 export class PageVault implements Vault {
   readonly #start: () => Promise<VaultWorker>;
@@ -64,7 +64,9 @@ export class PageVault implements Vault {
   }
 
   /**
-   * @param channel by which the pages of one browser tell each other what has changed
+   * Starts the worker and returns the locked vault.
+   *
+   * @param channel the name of the broadcast channel that tabs use to notify each other of changes
    * @throws VaultError `WorkerUnavailable`
    */
   static async open(start: () => Promise<VaultWorker>, channel = CHANNEL): Promise<PageVault> {
@@ -126,7 +128,7 @@ export class PageVault implements Vault {
   async removeAccount(id: string, passphrase: string): Promise<void> {
     await this.#changing({ type: "accounts" }, (calls) => calls.removeAccount(id, passphrase));
     const { wallets } = await this.#running;
-    // An open one would store anew what it knows.
+    // Close the wallets first, because an open wallet would write its state again.
     await closeAll(wallets.filter(({ account }) => account === id));
     await removeWalletStores(id);
   }
@@ -201,13 +203,13 @@ export class PageVault implements Vault {
     }
   }
 
-  /** For calls after which the vault is open. */
+  /** Runs a call that unlocks the vault. */
   async #opening(question: (calls: Running["calls"]) => Promise<void>): Promise<void> {
     const asked = this.#running;
     await this.#ask(question);
-    // Where it was locked meanwhile, another worker runs, which knows no keys.
+    // If the vault was locked in the meantime, a new worker without keys is running.
     if (asked === this.#running) this.#isOpen = true;
-    // Else browsers delete what sites store when they need room, Safari after seven days without a visit.
+    // Otherwise browsers evict site data when space is low, and Safari does so after seven days without a visit.
     void globalThis.navigator?.storage?.persist?.();
   }
 
@@ -231,7 +233,7 @@ export class PageVault implements Vault {
     this.#isOpen = false;
     const before = this.#running;
     this.#running = run(this.#start);
-    // Whoever asks next learns why it does not run.
+    // The next caller receives the startup error.
     this.#running.catch(() => {});
     this.#tellListeners({ type: "locked" });
     const { worker, link, wallets, ended } = await before;
@@ -243,7 +245,7 @@ export class PageVault implements Vault {
   }
 }
 
-/** Closes wallets, as far as they do it in time. */
+/** Closes the wallets, waiting at most `CLOSING_LIMIT_MS`. */
 async function closeAll(wallets: Running["wallets"]): Promise<void> {
   const closing = Promise.allSettled(wallets.map(({ wallet }) => wallet.close()));
   await Promise.race([closing, new Promise((resolve) => setTimeout(resolve, CLOSING_LIMIT_MS))]);
@@ -259,11 +261,11 @@ async function run(start: () => Promise<VaultWorker>): Promise<Running> {
   const { port1, port2 } = new MessageChannel();
   const link = new Link(port1);
   worker.addEventListener("error", ({ message }) =>
-    link.close(notStarted(message || "the browser does not let it")),
+    link.close(notStarted(message || "blocked by the browser")),
   );
   worker.postMessage(VAULT_WANTED, [port2]);
   const ended = Promise.withResolvers<never>();
-  // Nobody may be waiting.
+  // Avoid an unhandled rejection if no caller is waiting.
   ended.promise.catch(() => {});
   return { worker, link, calls: (await link.begin()) as Running["calls"], wallets: [], ended };
 }
@@ -271,7 +273,7 @@ async function run(start: () => Promise<VaultWorker>): Promise<Running> {
 function notStarted(reason: string): VaultError {
   return new VaultError(
     "WorkerUnavailable",
-    `the part of the wallet that keeps the keys does not start (${reason}): reload the page`,
+    `the wallet's key storage worker failed to start (${reason}): reload the page`,
   );
 }
 
@@ -279,7 +281,7 @@ function isOfVault(error: unknown): boolean {
   return error instanceof CodedError && error.name === "VaultError";
 }
 
-/** Errors lose their class on the way from the worker. */
+/** Converts an error back to a `VaultError`, since errors lose their class when sent from the worker. */
 function toldError(error: unknown): unknown {
   if (!(error instanceof CodedError) || error instanceof VaultError) return error;
   const { message, data, retryable, cause } = error;

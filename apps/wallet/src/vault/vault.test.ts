@@ -15,7 +15,7 @@ async function newVault(store = memoryStore()): Promise<Vault> {
 }
 
 describe("accounts", () => {
-  test("a new one has a phrase, which only the passphrase shows, and a proof of it is noted", async () => {
+  test("creates an account, reveals its phrase only with the password and records verification", async () => {
     const vault = await newVault();
     const { id, ...account } = await vault.addAccount({ name: "Alice" });
     expect(account).toEqual({ name: "Alice", wordCount: 24, createdAt: expect.any(Number) });
@@ -34,7 +34,7 @@ describe("accounts", () => {
     expect(await vault.accounts()).toEqual([{ id, ...account, provenAt: expect.any(Number) }]);
   });
 
-  test("one is restored from its phrase or root entropy, once, and can be renamed and removed", async () => {
+  test("restores an account once from its phrase or root entropy, then renames and removes it", async () => {
     const vault = await newVault();
     const numbered = WORDS.map((word, i) => `${i + 1}. ${word}`).join("\n");
     const { id, provenAt } = await vault.addAccount({ name: "Savings", words: numbered });
@@ -54,7 +54,7 @@ describe("accounts", () => {
     await expect(vault.renameAccount(old.id, "")).rejects.toMatchObject({ code: "UnknownAccount" });
   });
 
-  test("one is watched by its view keys, and has no phrase here", async () => {
+  test("adds a view-only account without a recovery phrase", async () => {
     const vault = await newVault();
     const { viewPrivateKey, spendPublicKey } = AccountKey.fromMnemonic(PHRASE).viewAccountKey();
     const keys = formatViewKeys({
@@ -72,7 +72,7 @@ describe("accounts", () => {
     });
   });
 
-  test("a wallet is opened by an account's id, and closed when the vault is locked", async () => {
+  test("opens a wallet by account id and closes it when the vault locks", async () => {
     const vault = await newVault();
     const { id } = await vault.addAccount({ name: "Alice", words: PHRASE });
     const wallet = await vault.openWallet(id, { network: mainnet });
@@ -82,7 +82,7 @@ describe("accounts", () => {
     await expect(vault.openWallet(id, { network: mainnet })).rejects.toMatchObject({ code: "Locked" });
   });
 
-  test("a wallet is closed when its account is removed: it would store anew what is deleted", async () => {
+  test("closes a removed account's wallet so that it cannot recreate deleted data", async () => {
     const vault = await newVault();
     const { id } = await vault.addAccount({ name: "Alice" });
     const other = await vault.addAccount({ name: "Bob" });
@@ -94,8 +94,8 @@ describe("accounts", () => {
   });
 });
 
-describe("the lock", () => {
-  test("ends the opening of a wallet, however long that would take", async () => {
+describe("locking", () => {
+  test("aborts a wallet that is still opening", async () => {
     const vault = await openTab(memoryStore(), { ...memoryStore(), get: () => new Promise(() => {}) });
     await vault.create(PASSPHRASE);
     const { id } = await vault.addAccount({ name: "Alice" });
@@ -103,7 +103,7 @@ describe("the lock", () => {
     await Promise.all([vault.lock(), expect(opening).rejects.toMatchObject({ code: "Locked" })]);
   });
 
-  test("opens by the passphrase of now alone, however its characters are composed", async () => {
+  test("unlocks only with the current password, in any Unicode normalization", async () => {
     const store = memoryStore();
     const vault = await openTab(store);
     expect(await vault.exists()).toBe(false);
@@ -126,8 +126,8 @@ describe("the lock", () => {
   });
 });
 
-describe("own data", () => {
-  test("is given back as it was, amounts and keys included", async () => {
+describe("user data", () => {
+  test("round-trips values, including amounts and keys", async () => {
     const vault = await newVault();
     const contacts = [{ name: "Bob", key: Uint8Array.of(1, 255), limit: 2n ** 64n - 1n, note: null }];
     await vault.write("contacts", contacts);
@@ -136,7 +136,7 @@ describe("own data", () => {
     expect(await vault.read("contacts")).toBeUndefined();
   });
 
-  test("of two tabs is seen in both, none of their changes is lost, and both are locked together", async () => {
+  test("is shared between two tabs without lost updates, and both tabs lock together", async () => {
     const store = memoryStore();
     const here = await newVault(store);
     const there = await openTab(store);
@@ -159,8 +159,8 @@ describe("own data", () => {
   });
 });
 
-describe("a backup", () => {
-  test("makes the vault anew elsewhere, also one of a locked vault", async () => {
+describe("backups", () => {
+  test("recreate the vault elsewhere, even if exported while locked", async () => {
     const vault = await newVault();
     const { id } = await vault.addAccount({ name: "Alice", words: PHRASE });
     await vault.write("contacts", ["Bob"]);
@@ -178,7 +178,7 @@ describe("a backup", () => {
     ]);
   });
 
-  test("adds to an open vault what it does not have", async () => {
+  test("merge missing data into an unlocked vault", async () => {
     const other = await newVault();
     await other.addAccount({ name: "Alice", words: PHRASE });
     await other.addAccount({ name: "Old" });
@@ -193,7 +193,7 @@ describe("a backup", () => {
     expect([await vault.read("contacts"), await vault.read("notes")]).toEqual([["Carol"], ["lunch"]]);
   });
 
-  test("is refused where it is none, damaged, cut off or of a later version", async () => {
+  test("are rejected if invalid, corrupt, truncated or from a newer version", async () => {
     const vault = await newVault();
     const file = await vault.backup();
     await vault.erase();
@@ -206,8 +206,8 @@ describe("a backup", () => {
   });
 });
 
-describe("a browser that fails", () => {
-  test("what it has changed is told and never taken for nothing, but own data can be written over", async () => {
+describe("browser storage failures", () => {
+  test("reports corrupt data instead of treating it as missing, but allows overwriting user data", async () => {
     const store = memoryStore();
     const vault = await newVault(store);
     await vault.addAccount({ name: "Alice" });
@@ -225,7 +225,7 @@ describe("a browser that fails", () => {
     await expect((await openTab(store)).unlock(PASSPHRASE)).rejects.toMatchObject({ code: "Damaged" });
   });
 
-  test("it says that there is no room, or no storage at all", async () => {
+  test("reports full or unavailable storage", async () => {
     const store = memoryStore();
     const vault = await newVault(store);
     store.update = () => Promise.reject(new SdkError("StoreFull", "no more room", { retryable: true }));
@@ -237,8 +237,8 @@ describe("a browser that fails", () => {
   });
 });
 
-describe("reading a phrase", () => {
-  test("takes it in any shape, and finds the slip where it is none", async () => {
+describe("phrase parsing", () => {
+  test("accepts any format and locates the mistake in an invalid phrase", async () => {
     const vault = await openTab(memoryStore());
     expect(await vault.wordList()).toHaveLength(2048);
     const read = (words: readonly string[]) => vault.readPhrase(words.join("\n"));

@@ -3,35 +3,38 @@ import type { PageWallet, PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
 export interface VaultAccount {
   readonly id: string;
   readonly name: string;
-  /** Unix ms */
+  /** The creation time, in Unix milliseconds. */
   readonly createdAt: number;
-  /** Unix ms when the user last proved to have the phrase. */
+  /** The time at which the user last verified the recovery phrase, in Unix milliseconds. */
   readonly provenAt?: number;
-  /** Its spend key is elsewhere: it is watched here, and a signer makes its payments by files. It has no phrase here. */
+  /**
+   * Whether the account is view-only. Its spend key and phrase stay with an offline signer, which signs payments via
+   * files.
+   */
   readonly isWatched?: boolean;
-  /** Words of the phrase; 16 groups of four digits where the account is of root entropy, the form before phrases. */
+  /** The number of words in the phrase. Legacy root entropy accounts have 16 groups of four digits instead. */
   readonly wordCount: number;
 }
 
 export interface NewAccount {
   readonly name: string;
   /**
-   * A phrase in any form in which people keep it, 64 hexadecimal digits of root entropy, or a file of view keys, for an account to watch; a
-   * new phrase unless given.
+   * A recovery phrase in any common format, 64 hex digits of root entropy, or a view key file for a view-only account.
+   * Defaults to a new phrase.
    */
   readonly words?: string;
 }
 
-/** What is wrong with a text that was meant for a phrase. Places count from 1 on. */
+/** The mistake in an invalid recovery phrase. Positions are 1-based. */
 export type PhraseSlip =
-  /** `near` are words of the list that may have been meant, the likeliest first. */
+  /** `near` lists the words that the user may have meant, most likely first. */
   | { readonly type: "unknownWord"; readonly place: number; readonly near: readonly string[] }
   /** Phrases have 12, 15, 18, 21 or 24 words. */
   | { readonly type: "length"; readonly count: number }
-  /** All words are of the list, and do not belong together. With any of these corrected they would. */
+  /** All words are valid, but the checksum does not match. Any one of these corrections would fix it. */
   | {
       readonly type: "checksum";
-      /** Places of words that may have changed places with the next. */
+      /** The positions of words that may have been swapped with the next word. */
       readonly swapped: readonly number[];
       readonly mistaken: readonly { readonly place: number; readonly near: string }[];
     };
@@ -40,84 +43,90 @@ export type PhraseReading =
   | { readonly isWhole: true; readonly words: readonly string[] }
   | { readonly isWhole: false; readonly words: readonly string[]; readonly slip: PhraseSlip };
 
-/** What other pages of this browser, or this one, have changed. */
+/** A change made by this tab or another tab in this browser. */
 export type VaultChange =
   | { readonly type: "accounts" }
-  /** Own data of a kind; of any, where none is named. */
+  /** User data of the given kind changed, or of any kind if `kind` is omitted. */
   | { readonly type: "data"; readonly kind?: string }
-  /** Locked in one page, it is locked in all. */
+  /** Locking the vault in one tab locks it in all tabs. */
   | { readonly type: "locked" };
 
-/** How a wallet is opened; the vault knows the account, and where its store is. */
+/** The options for opening a wallet. The vault supplies the account, store and worker. */
 export type VaultWalletOptions = Omit<PageWalletOptions, "account" | "store" | "worker">;
 
 /**
- * The accounts and the user's own data, encrypted under a passphrase in this browser. Keys stay in its worker. Errors are `VaultError`s.
- * What needs the keys fails with `Locked` until the vault is open.
+ * The accounts and user data in this browser, encrypted with a password. Keys never leave the vault's worker. Methods
+ * throw `VaultError`, and those that need keys throw `Locked` until the vault is unlocked.
  */
 export interface Vault {
-  /** Whether it is open in this page. */
+  /** Whether the vault is unlocked in this tab. */
   readonly isOpen: boolean;
   exists(): Promise<boolean>;
-  /** Makes the vault, open and without an account. `VaultExists`. */
+  /** Creates an unlocked vault with no accounts. Throws `VaultExists` if there already is one. */
   create(passphrase: string): Promise<void>;
-  /** `WrongPassphrase`, `NoVault`. */
+  /** Unlocks the vault. Throws `WrongPassphrase` or `NoVault`. */
   unlock(passphrase: string): Promise<void>;
-  /** Asks for the passphrase while the vault is open. `WrongPassphrase`. */
+  /** Verifies the password while the vault is unlocked. Throws `WrongPassphrase`. */
   confirm(passphrase: string): Promise<void>;
-  /** Forgets the keys and closes all wallets, in all pages of this browser. */
+  /** Clears the keys from memory and closes all wallets, in every tab of this browser. */
   lock(): Promise<void>;
   /**
-   * Removes accounts and own data, and needs no passphrase: for who has forgotten it, and has the phrases. What the wallets of the accounts
-   * have stored stays, and is there again when they are restored.
+   * Removes all accounts and user data. It needs no password, so users who forgot theirs can restore from their
+   * recovery phrases. The accounts' wallet stores remain and are reused after a restore.
    */
   erase(): Promise<void>;
 
-  /** All words that phrases are made of. */
+  /** Returns the mnemonic word list. */
   wordList(): Promise<readonly string[]>;
-  /** Reads a phrase in any form in which people keep it, or looks for the slip in it. */
+  /** Parses a recovery phrase in any common format, or locates the mistake in it. */
   readPhrase(text: string): Promise<PhraseReading>;
 
-  /** In the order in which they were added. */
+  /** Returns the accounts in the order they were added. */
   accounts(): Promise<readonly VaultAccount[]>;
-  /** `AccountExists`, `InvalidPhrase`. */
+  /** Adds an account. Throws `AccountExists` or `InvalidPhrase`. */
   addAccount(how: NewAccount): Promise<VaultAccount>;
   renameAccount(id: string, name: string): Promise<void>;
-  /** Removes its wallets' stores, too. `WrongPassphrase`. */
+  /** Removes an account and its wallet stores. Throws `WrongPassphrase`. */
   removeAccount(id: string, passphrase: string): Promise<void>;
-  /** The phrase, to be shown. `WrongPassphrase`. */
+  /** Returns the recovery phrase for display. Throws `WrongPassphrase`. */
   words(id: string, passphrase: string): Promise<string>;
   /**
-   * Whether the user has the phrase: notes the time where all are right.
+   * Returns whether the given words match the recovery phrase, and records the time if they do.
    *
-   * @param words by place, from 1 on
+   * @param words the words, keyed by 1-based position
    */
   checkWords(id: string, words: ReadonlyMap<number, string>): Promise<boolean>;
-  /** `WrongPassphrase` for the old one. */
+  /** Changes the password. Throws `WrongPassphrase` if `old` is incorrect. */
   changePassphrase(old: string, next: string): Promise<void>;
 
-  /** The user's own data, such as contacts: what JSON can hold, and `bigint`. Undefined where there is none. */
+  /** Reads user data such as contacts: JSON values, `bigint` and `Uint8Array`. Returns undefined if there is none. */
   read(kind: string): Promise<unknown>;
-  /** Puts `value` in the place of what is there; undefined removes it. Where that depends on what is there, `update`. */
+  /**
+   * Replaces the stored value, or removes it if `value` is undefined. Use `update` if the new value depends on the old
+   * one.
+   */
   write(kind: string, value: unknown): Promise<void>;
   /**
-   * One atomic step over all pages of this browser.
+   * Updates user data atomically across all tabs in this browser.
    *
-   * @param change gives what shall be there; it may run more than once
-   * @returns what is there afterwards
+   * @param change returns the new value. It may be called more than once.
+   * @returns the stored value after the update
    */
   update(kind: string, change: (current: unknown) => unknown): Promise<unknown>;
-  /** @returns a function that ends it */
+  /** Subscribes to changes. Returns an unsubscribe function. */
   watch(listener: (change: VaultChange) => void): () => void;
 
-  /** One file with all accounts and own data, encrypted as they are: the passphrase of now opens it. Works while the vault is locked. */
+  /**
+   * Exports all accounts and user data as one file, encrypted with the current password. Works while the vault is
+   * locked.
+   */
   backup(): Promise<Uint8Array>;
   /**
-   * Makes the vault from a backup, which its passphrase opens from then on. An open vault takes from the backup what it does not have.
-   * `WrongPassphrase`, `InvalidBackup`.
+   * Creates the vault from a backup, whose password becomes the vault's password. If the vault is already unlocked,
+   * merges in the missing data instead. Throws `WrongPassphrase` or `InvalidBackup`.
    */
   restore(file: Uint8Array, passphrase: string): Promise<void>;
 
-  /** Opens an account's wallet; `close` it as any other. */
+  /** Opens an account's wallet. Call `close` on it as with any other wallet. */
   openWallet(id: string, options: VaultWalletOptions): Promise<PageWallet>;
 }

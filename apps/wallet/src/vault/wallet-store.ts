@@ -2,15 +2,15 @@ import type { VaultWalletOptions } from "./vault.ts";
 
 const PREFIX = "mobilecoin-wallet";
 
-/** Name of the database of an account's wallet: each network has its own. */
+/** Returns the database name for an account's wallet. Each network has a separate database. */
 export function walletStoreName(account: string, network: VaultWalletOptions["network"]): string {
   const chain = typeof network === "string" ? network : network.chainId || network.name;
   return `${PREFIX} ${account} ${chain}`;
 }
 
 /**
- * Deletes what the wallets of an account have stored, or those of all accounts that there ever were. Where the browser does not tell of
- * databases it stays, encrypted.
+ * Deletes one account's wallet stores or, if `account` is omitted, those of all past and present accounts. If the
+ * browser cannot list databases, the encrypted data remains.
  */
 export async function removeWalletStores(account?: string): Promise<void> {
   const databases = (await globalThis.indexedDB?.databases?.()) ?? [];

@@ -48,7 +48,7 @@ export function EntryAbout({ entry }: { readonly entry: HistoryEntry }) {
   );
 }
 
-/** Who stands on the other side, and how sure that is. */
+/** Shows the counterparty and whether their identity is verified. */
 function Who({ entry }: { readonly entry: HistoryEntry }) {
   const { person, name, kind } = entry;
   const others = entry.kind === "sent" && entry.recipients > 1 ? words.more(entry.recipients - 1) : "";

@@ -10,11 +10,11 @@ import "./entry-details.css";
 
 export interface EntryDetailsProps {
   readonly id: string;
-  /** They stand beside the list, and take the focus when they open. */
+  /** Whether the details appear next to the list. If so, they take focus when opened. */
   readonly isBeside?: boolean;
 }
 
-/** All that is known of one payment. */
+/** Shows the full details of one payment. */
 export function EntryDetails({ id, isBeside = false }: EntryDetailsProps) {
   const view = useAccount().view.value;
   const entry = view.history.find((known) => known.id === id);

@@ -3,7 +3,7 @@ import { type HistoryEntry, tokenOf, useSession } from "../../session/index.ts";
 import { kindOfEntry, signedAmount } from "../entry-facts.ts";
 import { words as home } from "../words.ts";
 
-/** What came or left. Who opened the entry wants to see it, so it is never hidden. */
+/** Shows the amount received or sent. It is never masked, because the user opened the entry to see it. */
 export function EntryHead({ entry }: { readonly entry: HistoryEntry }) {
   const { network } = useSession();
   return (

@@ -9,11 +9,11 @@ import "./entry-list.css";
 export interface EntryListProps {
   readonly entries: readonly HistoryEntry[];
   readonly current: string | undefined;
-  /** How many pages of it are drawn: more as they are scrolled to. */
+  /** The number of rendered pages, which grows as the user scrolls. */
   readonly drawn: Signal<number>;
 }
 
-/** A list of any length, which costs what is seen of it. */
+/** Renders a list of any length lazily, so that the cost depends only on how much is viewed. */
 export function EntryList({ entries, current, drawn }: EntryListProps) {
   const pages = Math.ceil(entries.length / PAGE_LENGTH);
   const count = Math.min(drawn.value, pages);
@@ -36,7 +36,7 @@ interface ListPageProps {
 function ListPage({ all, page, current }: ListPageProps) {
   const days = useMemo(() => entryPage(all, page), [all, page]);
   const here = days.some(({ entries }) => entries.some(({ id }) => id === current)) ? current : undefined;
-  // What is the same node as before is not looked at again.
+  // Reusing the same virtual node lets Preact skip diffing it.
   const drawn = useMemo(() => <EntryDays days={days} current={here} />, [days, here]);
   return <div class="entry-list-page">{drawn}</div>;
 }
@@ -48,7 +48,7 @@ function MoreWhenSeen({ onSeen }: { readonly onSeen: () => void }) {
       (seen) => {
         if (seen.some(({ isIntersecting }) => isIntersecting)) onSeen();
       },
-      // A screen ahead, so that nobody waits.
+      // Load one screen ahead so that scrolling does not stall.
       { rootMargin: "0px 0px 800px" },
     );
     if (place.current !== null) observer.observe(place.current);

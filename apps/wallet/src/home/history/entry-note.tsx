@@ -4,7 +4,7 @@ import { type HistoryEntry, useSession } from "../../session/index.ts";
 import { words } from "./words.ts";
 import "./entry-note.css";
 
-/** The user's own words about a payment. */
+/** Renders the editor for the user's private note on a payment. */
 export function EntryNote({ entry: { id, note = "" } }: { readonly entry: HistoryEntry }) {
   const { notes } = useSession();
   const text = useSignal(note);

@@ -7,7 +7,7 @@ const minutes = (count: number, from = 0n) =>
     sampleEntry(n, { kind: "received", amount: 1n, time: 1_766_750_000n - from - BigInt(n) * 60n }),
   );
 
-test("a day stands under one heading, over pages too", () => {
+test("groups a day under one heading, even across pages", () => {
   const all = [...minutes(PAGE_LENGTH + 5), ...minutes(3, 86_400n)];
   const [first, second] = [entryPage(all, 0), entryPage(all, 1)];
   expect(first.map(({ isContinued, entries }) => [isContinued, entries.length])).toEqual([
@@ -20,7 +20,7 @@ test("a day stands under one heading, over pages too", () => {
   expect(entryPage(all, 2)).toEqual([]);
 });
 
-test("entries without a time stand together", () => {
+test("groups entries that have no timestamp", () => {
   const all = [sampleEntry(0, { kind: "received", amount: 1n }), ...minutes(2)].map((entry) => ({
     ...entry,
     time: undefined,

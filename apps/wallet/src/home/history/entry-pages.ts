@@ -1,19 +1,19 @@
 import type { HistoryEntry } from "../../session/session.ts";
 import { momentOf } from "../entry-facts.ts";
 
-/** Entries of one day. */
+/** The entries for one day. */
 export interface DayOfEntries {
-  /** Of its newest entry, Unix ms; undefined where the ledger tells no times. */
+  /** The time of the newest entry in Unix milliseconds, or undefined if the ledger has no timestamps. */
   readonly moment: number | undefined;
-  /** The page before ended with the same day. */
+  /** Whether the previous page ended with the same day. */
   readonly isContinued: boolean;
   readonly entries: readonly HistoryEntry[];
 }
 
-/** How many entries are drawn at once: few enough that nobody waits, also on a slow phone. */
+/** The number of entries rendered at a time, small enough to stay responsive on a slow phone. */
 export const PAGE_LENGTH = 20;
 
-/** One page of a long list, by day. What it costs does not depend on how long the list is. */
+/** Returns one page of a list, grouped by day. The cost is independent of the list's length. */
 export function entryPage(all: readonly HistoryEntry[], page: number): readonly DayOfEntries[] {
   const start = page * PAGE_LENGTH;
   const days: { moment: number | undefined; isContinued: boolean; entries: HistoryEntry[] }[] = [];
@@ -28,7 +28,7 @@ export function entryPage(all: readonly HistoryEntry[], page: number): readonly 
   return days;
 }
 
-/** Names the day where the user is. */
+/** Returns a key for the entry's day in the user's time zone. */
 function dayOf(entry: HistoryEntry | undefined): string {
   const moment = entry && momentOf(entry);
   return moment === undefined ? "unknown" : new Date(moment).toDateString();

@@ -26,13 +26,13 @@ const paid = sampleEntry(0, {
   note: "Rent",
 });
 
-test("a line has date and time, exact amounts and a sum that is the balance", () => {
+test("exports the date, time and exact amounts, which sum to the balance", () => {
   expect(linesOf([paid])).toEqual([
     "2026-12-20,15:03:00,paid,Alice Moreau,Rent,-1234567.123456789012,-0.0004,MOB,1234567.123456789012 MOB,1276883",
   ]);
 });
 
-test("regions with a decimal comma get semicolons", () => {
+test("uses semicolons for locales with a decimal comma", () => {
   expect(linesOf([paid], "comma")).toEqual([
     "2026-12-20;15:03:00;paid;Alice Moreau;Rent;-1234567,123456789012;-0,0004;MOB;1234567,123456789012 MOB;1276883",
   ]);
@@ -47,7 +47,7 @@ test.each([
   ["\t=1", "'=1"],
   [" =1", "'=1"],
   ["＝1+1", "'＝1+1"],
-  // Cut at the other separator, a cell would begin here.
+  // If the file were split on the other separator, a new cell would start here.
   ['a;=1+1 and "b', `"a;'=1+1 and ""b"`],
   ["3/4", "'3/4"],
   ["007", "'007"],
@@ -60,17 +60,17 @@ test.each([
   ["5 cakes in May", "5 cakes in May"],
   ["two\nlines", "two lines"],
   ["Müller & Söhne (7)", "Müller & Söhne (7)"],
-])("the note %j stays text", (note, cell) => {
+])("exports the note %j as text", (note, cell) => {
   const [line] = linesOf([{ ...paid, note }]);
   expect(line).toContain(`,Alice Moreau,${cell},-1234567.`);
 });
 
-test("a name that looks like a formula stays text, too", () => {
+test("exports a name that looks like a formula as text", () => {
   const name = "=cmd|' /C calc'!A0";
   expect(linesOf([{ ...paid, name }])[0]).toContain(",'=cmd|' /C calc'!A0,Rent,");
 });
 
-test("JSON tells amounts to the last digit", () => {
+test("exports JSON amounts at full precision", () => {
   expect(JSON.parse(entriesToJson([paid], tokenOf))).toEqual([
     {
       ...{ id: "sample.0", time: "2026-12-20T15:03:00.000Z", what: "paid", token: "MOB", tokenId: "0" },

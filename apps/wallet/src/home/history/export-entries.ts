@@ -2,11 +2,14 @@ import { exactDecimal, type Token } from "@mobilecoin-ts/ui/format";
 import type { HistoryEntry } from "../../session/session.ts";
 import { addressHashOf, type EntryKind, kindOfEntry, momentOf } from "../entry-facts.ts";
 
-/** How a spreadsheet writes numbers, by its region: `point` is 1234.5 and takes commas between cells, `comma` is 1234,5 and takes semicolons. */
+/**
+ * A spreadsheet's number format: `point` is 1234.5 with comma-separated cells, and `comma` is 1234,5 with
+ * semicolon-separated cells.
+ */
 export type NumberForm = "point" | "comma";
 
 interface CsvWords {
-  /** In the order of the columns: date, time, what, who, note, amount, fee, token, exact amount, block. */
+  /** The column headings, in order: date, time, type, counterparty, note, amount, fee, token, exact amount, block. */
   readonly columns: readonly string[];
   readonly kinds: Readonly<Record<EntryKind, string>>;
 }
@@ -17,12 +20,13 @@ export interface CsvOptions {
   readonly words: CsvWords;
 }
 
-/** Tells spreadsheets that the text is UTF-8. */
+/** The byte order mark, which tells spreadsheets that the file is UTF-8. */
 const MARK = "\uFEFF";
 
 /**
- * The history as a table that Excel, LibreOffice and Google Sheets read alike. Amounts and fees are numbers whose sum is the balance.
- * Spreadsheets round numbers to 15 digits, so the exact amount stands beside them as text.
+ * Formats the history as CSV that Excel, LibreOffice and Google Sheets all read the same way. Amounts and fees are
+ * numbers that sum to the balance. Spreadsheets round numbers to 15 digits, so the exact amount is also included as
+ * text.
  */
 export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptions): string {
   const { tokenOf, numbers, words } = options;
@@ -41,7 +45,7 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
       number(amount, token),
       number(fee, token),
       textCell(token.symbol),
-      // The unit keeps it from being read as a number, and rounded.
+      // The unit stops spreadsheets from parsing this as a number and rounding it.
       textCell(`${number(entry.amount, token)} ${token.symbol}`),
       String(entry.blockIndex),
     ];
@@ -50,7 +54,7 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
   return `${MARK}${[words.columns, ...rows].map(line).join("\r\n")}\r\n`;
 }
 
-/** The same for programs: amounts as exact decimals in texts. */
+/** Formats the history as JSON, with amounts as exact decimal strings. */
 export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bigint) => Token): string {
   const told = entries.map((entry) => {
     const token = tokenOf(entry.tokenId);
@@ -72,13 +76,16 @@ export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bi
   return `${JSON.stringify(told, undefined, 2)}\n`;
 }
 
-/** To the last digit that is not zero. */
+/** Formats an amount as a decimal without trailing zeros. */
 function shortDecimal(value: bigint, { decimals }: Token): string {
   const decimal = exactDecimal(value, decimals);
   return decimals === 0 ? decimal : decimal.replace(/\.?0+$/, "");
 }
 
-/** `2026-12-20` and `15:04:00` in UTC. All spreadsheets take the first for a date; LibreOffice takes both in one cell for a text. */
+/**
+ * Returns the UTC date and time, such as `2026-12-20` and `15:04:00`. All spreadsheets parse the first as a date, but
+ * LibreOffice treats a combined cell as text.
+ */
 function dateAndTime(entry: HistoryEntry): readonly [date: string, time: string] {
   const moment = momentOf(entry);
   if (moment === undefined) return ["", ""];
@@ -86,14 +93,17 @@ function dateAndTime(entry: HistoryEntry): readonly [date: string, time: string]
   return [text.slice(0, 10), text.slice(11, 19)];
 }
 
-/** Words that may stand beside digits in what a spreadsheet takes for a number, a time or a date; months as English and German begin them. */
+/**
+ * Matches words that can accompany digits in a spreadsheet number, time or date, including English and German month
+ * prefixes.
+ */
 const IN_VALUES =
   /^(?:e|t|t z|am?|pm?|(?:jan|feb|m[aä]r|apr|ma[iy]|jun|jul|aug|sep|o[ck]t|nov|de[cz])\p{L}*)?$/iu;
 const TRUTHS = /^(?:true|false|wahr|falsch)$/i;
 
 /**
- * Text that stays text: what a spreadsheet would take for a formula, a number, a date or a truth gets an apostrophe in front. A file that is
- * opened with the other separator is cut within texts, too, so what follows a separator is looked at alike.
+ * Escapes a text cell by adding an apostrophe before anything a spreadsheet would parse as a formula, number, date or
+ * boolean. A file opened with the other separator is split inside text cells, so text after a separator is checked too.
  */
 function textCell(text: string): string {
   const line = text.replace(/[\r\n\t]+/g, " ").trim();

@@ -12,7 +12,7 @@ export interface ExportSheetProps {
   readonly entries: readonly HistoryEntry[];
 }
 
-/** The history as a file, for spreadsheets or programs. */
+/** Renders the sheet that exports the history as CSV or JSON. */
 export function ExportSheet({ open, onClose, entries }: ExportSheetProps) {
   const { network } = useSession();
   const { name } = useAccount();

@@ -7,7 +7,7 @@ import type { HistoryState } from "./history-state.ts";
 import { words } from "./words.ts";
 import "./filters.css";
 
-/** Narrows the list down, and says what that comes to. */
+/** Renders the history filters, and the count and totals of the matching entries. */
 export function Filters({ state }: { readonly state: HistoryState }) {
   const { network } = useSession();
   const { filter, change, all, found } = state;

@@ -14,7 +14,7 @@ function found(filter: Partial<EntryFilter>, decimalPoint = "."): readonly strin
   return finder.find(entries, { ...EVERYTHING, ...filter }).map(({ id }) => id);
 }
 
-test("finds by name, note, amount, block and date, whatever the case and accents", () => {
+test("searches by name, note, amount, block and date, ignoring case and accents", () => {
   expect(found({ text: "" })).toHaveLength(3);
   expect(found({ text: "alice CAFE" })).toEqual(["sample.0"]);
   expect(found({ text: "0.000007" })).toEqual(["sample.30"]);
@@ -24,7 +24,7 @@ test("finds by name, note, amount, block and date, whatever the case and accents
   expect(found({ text: "december 2026 rent" })).toEqual(["sample.30"]);
 });
 
-test("reads an amount as the language writes it", () => {
+test("parses amounts in the selected language's format", () => {
   expect(found({ text: "1,234.5" })).toEqual(["sample.0"]);
   expect(found({ text: "+1.234,5" }, ",")).toEqual(["sample.0"]);
 });

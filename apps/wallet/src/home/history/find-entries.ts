@@ -3,11 +3,11 @@ import type { HistoryEntry } from "../../session/session.ts";
 import { momentOf } from "../entry-facts.ts";
 
 export interface EntryFilter {
-  /** Words that all have to be in an entry: of name, note, amount, block or date. */
+  /** The search terms. Each must match the entry's name, note, amount, block or date. */
   readonly text: string;
   readonly direction: "all" | "received" | "sent";
   readonly tokenId: bigint | undefined;
-  /** Id of a person. */
+  /** A contact id. */
   readonly person: string | undefined;
 }
 
@@ -20,11 +20,13 @@ export const EVERYTHING: EntryFilter = {
 
 export interface FindOptions {
   readonly decimalsOf: (tokenId: bigint) => number;
-  /** Of the chosen language: `,` or `.` */
+  /** The selected language's decimal separator: `,` or `.`. */
   readonly decimalPoint: string;
 }
 
-/** Finds entries as fast among ten thousand as among ten: what each one says is put together once. */
+/**
+ * Searches history entries. Each entry's searchable text is cached, so searching stays fast with ten thousand entries.
+ */
 export class EntryFinder {
   readonly #options: FindOptions;
   readonly #texts = new WeakMap<HistoryEntry, string>();
@@ -56,7 +58,7 @@ export class EntryFinder {
     return wanted.every((forms) => forms.some((form) => text.includes(form)));
   }
 
-  /** A number as people of the language write it, and as it stands in the texts. */
+  /** Returns the forms of a search term: as typed and, for a localized number, as it appears in the searchable text. */
   #formsOf(word: string): readonly string[] {
     if (!/^[+\-−]?[\d.,'’]*\d[\d.,'’]*$/.test(word)) return [word];
     const { decimalPoint } = this.#options;
@@ -70,7 +72,7 @@ export class EntryFinder {
     return folded([name, note, figure, blockIndex, this.#dayOf(entry)].join(" \n"));
   }
 
-  /** In all forms in which one looks for a date. */
+  /** Returns the entry's date in every format that a user might search for. */
   #dayOf(entry: HistoryEntry): string {
     const moment = momentOf(entry);
     if (moment === undefined) return "";
@@ -87,9 +89,9 @@ export class EntryFinder {
   }
 }
 
-/** Without case and accents: who looks for `cafe` means `Café`, too. */
+/** Removes case and accents, so that a search for `cafe` also matches `Café`. */
 function folded(text: string): string {
-  // Most texts have none, and there may be thousands.
+  // Fast path: most strings have no accents, and there may be thousands of them.
   if (/^[\n -~]*$/.test(text)) return text.toLowerCase();
   return text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 }

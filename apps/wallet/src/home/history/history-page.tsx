@@ -21,13 +21,13 @@ export function HistoryPage() {
 }
 
 export interface HistoryProps {
-  /** Of the entry whose details are open. */
+  /** The id of the entry whose details are open. */
   readonly id?: string | undefined;
-  /** Shows only what passed between the account and this person, at first. */
+  /** The id of a contact to filter by initially. */
   readonly person?: string | undefined;
 }
 
-/** All that ever came and went; on wide screens an entry's details stand beside it. */
+/** Shows the full history. On wide screens, an entry's details appear next to the list. */
 export function History({ id, person }: HistoryProps) {
   const state = useHistoryState(person);
   const view = useAccount().view.value;

@@ -4,17 +4,17 @@ import { useMemo } from "preact/hooks";
 import { type HistoryEntry, tokenOf, useSession } from "../../session/index.ts";
 import { type EntryFilter, EntryFinder, EVERYTHING } from "./find-entries.ts";
 
-/** What the user looks for, and finds. */
+/** The history filter and its results. */
 export interface HistoryState {
   readonly filter: ReadonlySignal<EntryFilter>;
   readonly change: (change: Partial<EntryFilter>) => void;
   readonly all: ReadonlySignal<readonly HistoryEntry[]>;
   readonly found: ReadonlySignal<readonly HistoryEntry[]>;
-  /** Pages of the list that are drawn. */
+  /** The number of rendered list pages. */
   readonly drawn: Signal<number>;
 }
 
-/** Lasts while the history is open, its entries' pages included: who comes back finds it as it was. */
+/** Returns state that persists across the history and its entry pages, so that going back restores the list. */
 export function useHistoryState(person: string | undefined): HistoryState {
   const session = useSession();
   return useMemo(() => {

@@ -4,7 +4,7 @@ import { type HistoryEntry, useAccount } from "../../session/index.ts";
 import { receiptToText } from "./receipt-text.ts";
 import { words } from "./words.ts";
 
-/** Receipts to hand to those who were paid. */
+/** Creates receipts that the user can give to a payment's recipients. */
 export function PaymentProof({ entry }: { readonly entry: HistoryEntry }) {
   const { wallet } = useAccount();
   const busy = useSignal(false);

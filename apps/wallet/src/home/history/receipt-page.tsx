@@ -7,7 +7,7 @@ import { words } from "./words.ts";
 
 type Outcome = ReceiptStatus | { readonly state: "failed" };
 
-/** What a receipt is worth that somebody says to have paid with. */
+/** Renders the page that verifies a receipt from someone who claims to have paid. */
 export function ReceiptPage({ first }: { readonly first?: Outcome }) {
   const { wallet } = useAccount();
   const text = useSignal("");

@@ -3,7 +3,7 @@ import { receiptFromFile, receiptFromText, receiptToText } from "./receipt-text.
 
 const receipt = Uint8Array.from({ length: 150 }, (_, n) => (n * 37 + 251) % 256);
 
-test("a receipt is read as it was handed over, whatever an e-mail did to it", () => {
+test("parses a receipt even if email has reformatted it", () => {
   const text = receiptToText(receipt);
   expect(receiptFromText(text)).toEqual(receipt);
   expect(receiptFromText(` ${text.slice(0, 70)}\r\n${text.slice(70)}\n`)).toEqual(receipt);
@@ -11,12 +11,12 @@ test("a receipt is read as it was handed over, whatever an e-mail did to it", ()
   expect(receiptFromText("0aFF")).toEqual(Uint8Array.of(10, 255));
 });
 
-test("files hold its bytes or its text", () => {
+test("reads binary and text receipt files", () => {
   expect(receiptFromFile(receipt)).toEqual(receipt);
   expect(receiptFromFile(new TextEncoder().encode(`${receiptToText(receipt)}\n`))).toEqual(receipt);
 });
 
-test("other text is no receipt", () => {
+test("rejects text that is not a receipt", () => {
   expect(receiptFromText("")).toBeUndefined();
   expect(receiptFromText("I paid you, honestly!")).toBeUndefined();
   expect(receiptFromText("A".repeat(5000))).toBeUndefined();

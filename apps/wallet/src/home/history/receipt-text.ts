@@ -1,14 +1,14 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 
-/** Receipts as people hand them over: base64. */
+/** Encodes a receipt as base64 for sharing. */
 export function receiptToText(bytes: Uint8Array): string {
   return btoa(String.fromCharCode(...bytes));
 }
 
-/** Longest receipt that is looked at, bytes; real ones have some 150. */
+/** The maximum receipt size in bytes. Real receipts are about 150 bytes. */
 const MOST_BYTES = 1024;
 
-/** Reads base64 of both alphabets, and hexadecimal, blanks and all; undefined for anything else. */
+/** Decodes base64, base64url or hex, ignoring whitespace. Returns undefined for anything else. */
 export function receiptFromText(text: string): Uint8Array | undefined {
   const letters = text.replace(/\s+/g, "");
   if (letters === "" || letters.length > 2 * MOST_BYTES) return undefined;
@@ -21,7 +21,7 @@ export function receiptFromText(text: string): Uint8Array | undefined {
   }
 }
 
-/** A receipt's file holds its bytes or its text. */
+/** Reads a receipt from a binary or text file. Returns undefined if the file is too large or its text is invalid. */
 export function receiptFromFile(bytes: Uint8Array): Uint8Array | undefined {
   if (bytes.length > 2 * MOST_BYTES) return undefined;
   const isText = bytes.every((byte) => byte < 0x80 && (byte >= 0x20 || byte === 0x0a || byte === 0x0d));

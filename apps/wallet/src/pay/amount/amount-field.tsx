@@ -10,26 +10,26 @@ export interface AmountFieldProps {
   readonly typed: string;
   readonly onInput: (typed: string) => void;
   readonly token: Token;
-  /** With more than one there is a choice. */
+  /** The available tokens. A selector appears if there is more than one. */
   readonly tokens: readonly Token[];
   readonly onToken: (id: bigint) => void;
   readonly label?: string | undefined;
-  /** What is wrong with an amount that can be read. */
+  /** A validation error for an amount that parsed successfully. */
   readonly error?: string | undefined;
   readonly hint?: ComponentChildren;
-  /** A quiet button at the end. */
+  /** A secondary button shown at the end of the field. */
   readonly action?: ComponentChildren;
-  /** The page is for this: it has the focus at first. */
+  /** Whether this is the page's main field, which receives the initial focus. */
   readonly isFirst?: boolean | undefined;
 }
 
-/** An amount in large figures, with its token. What cannot be read says so while it is typed. */
+/** Renders a large amount input with its token. Parse errors appear as the user types. */
 export function AmountField(props: AmountFieldProps) {
   const { typed, onInput, token, tokens, onToken, label = words.amount, hint, action, isFirst } = props;
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    // After the heading had it, which tells where one is.
+    // Take focus after the heading, so that screen readers announce the page first.
     if (isFirst) input.current?.focus();
   }, []);
   const read = readAmount(typed, token, language.value);
@@ -83,7 +83,7 @@ export function AmountField(props: AmountFieldProps) {
   );
 }
 
-/** Why a text is no amount; undefined also where there is none yet. */
+/** Returns the parse error message, or undefined if the amount is valid or empty. */
 function amountProblem(read: ReadAmount): string | undefined {
   if (!("problem" in read) || read.problem === "empty") return undefined;
   if (read.problem === "ambiguous") return words.ambiguous(list(read.readings, "or"));

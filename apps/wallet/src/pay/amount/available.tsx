@@ -2,7 +2,7 @@ import { amount as amountText } from "@mobilecoin-ts/ui";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { words } from "./words.ts";
 
-/** What there is of a token to pay with, unless balances are hidden. */
+/** Shows a token's spendable balance, unless balances are hidden. */
 export function Available({ tokenId }: { readonly tokenId: bigint }) {
   const { network, settings } = useSession();
   const balance = useAccount().view.value.balances.get(tokenId);

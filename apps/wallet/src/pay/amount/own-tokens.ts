@@ -1,7 +1,7 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { useAccount, useSession } from "../../session/index.ts";
 
-/** Tokens that the account has, MOB in any case, and one that was asked for. */
+/** Returns the tokens that the account holds, plus MOB and the requested token. */
 export function useOwnTokens(asked?: bigint): readonly Token[] {
   const { tokens } = useSession().network;
   const { balances } = useAccount().view.value;

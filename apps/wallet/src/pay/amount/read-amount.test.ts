@@ -19,7 +19,7 @@ test.each([
   ["1’250", "de", 1_250n * 10n ** 12n],
   ["0.000000000001", "en", 1n],
   ["18446744.073709551615", "en", (1n << 64n) - 1n],
-] as const)("%s in %s", (text, language, amount) => {
+] as const)("parses %s in %s", (text, language, amount) => {
   expect(readAmount(text, MOB, language)).toEqual({ amount });
 });
 
@@ -37,21 +37,21 @@ test.each([
   ["12 eUSD", "unit"],
   ["0.0000000000001", "places"],
   ["18446744.073709551616", "tooLarge"],
-] as const)("%j is refused: %s", (text, problem) => {
+] as const)("rejects %j: %s", (text, problem) => {
   expect(readAmount(text, MOB, "en")).toEqual({ problem });
 });
 
-test("what has two meanings is refused with both", () => {
+test("rejects an ambiguous amount and reports both interpretations", () => {
   expect(readAmount("1,500", MOB, "en")).toEqual({ problem: "ambiguous", readings: ["1500", "1.5"] });
   expect(readAmount("1.500", MOB, "de")).toEqual({ problem: "ambiguous", readings: ["1,5", "1500"] });
 });
 
-test("a token without decimals has none", () => {
+test("rejects decimals for a token that has none", () => {
   expect(readAmount("7 T2", T2, "en")).toEqual({ amount: 7n });
   expect(readAmount("7.5", T2, "en")).toEqual({ problem: "places" });
 });
 
-test("what a field is filled with is read back", () => {
+test("round-trips an amount formatted for an input field", () => {
   for (const amount of [1n, 123_567_000_000_000n, 1_234_567_000_000_000n, (1n << 64n) - 1n]) {
     for (const language of ["en", "de"] as const) {
       expect(readAmount(typedAmount(amount, MOB, language), MOB, language)).toEqual({ amount });

@@ -1,28 +1,28 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import type { Language } from "@mobilecoin-ts/ui";
 
-/** What somebody typed for an amount. */
+/** The result of parsing an amount that the user typed. */
 export type ReadAmount =
   | { readonly amount: bigint }
   | { readonly problem: "empty" | "nothing" | "form" | "unit" | "places" | "tooLarge" }
-  /** Of two meanings; both as they can be written without a doubt. */
+  /** The input has two interpretations. `readings` holds an unambiguous form of each. */
   | { readonly problem: "ambiguous"; readonly readings: readonly string[] };
 
 const U64_LIMIT = 1n << 64n;
 
-/** Which sign stands before the decimals, where the language writes numbers. */
+/** The decimal separator for each language. */
 const MARK: Readonly<Record<Language, "." | ",">> = { en: ".", de: "," };
 
 /**
- * Reads an amount as people write it and as this app shows it, into the token's smallest unit. As with `parseTokenAmount`, which
- * knows no languages, what could be meant in two ways is refused: in English `1,500`, in German `1.500`.
+ * Parses a typed or displayed amount into the token's smallest unit. Like the locale-independent `parseTokenAmount`, it
+ * rejects ambiguous input, such as `1,500` in English or `1.500` in German.
  */
 export function readAmount(
   text: string,
   { symbol, decimals }: Pick<Token, "symbol" | "decimals">,
   language: Language,
 ): ReadAmount {
-  // Spaces of any width become plain ones, and so do digits.
+  // Normalize Unicode spaces and digits to ASCII.
   const plain = text
     .normalize("NFKC")
     .replace(/\p{Cf}/gu, "")
@@ -31,7 +31,7 @@ export function readAmount(
   const [before = ""] = /^[^\p{L}]*/u.exec(plain) ?? [];
   const unit = plain.slice(before.length);
   if (unit !== "" && unit.toLowerCase() !== symbol.toLowerCase()) {
-    // Not 1e3 and 0x10.
+    // Report 1e3 and 0x10 as malformed numbers rather than wrong units.
     return { problem: /^\p{L}{2,}$/u.test(unit) ? "unit" : "form" };
   }
   const readings = readingsOf(before.trimEnd());
@@ -49,7 +49,7 @@ export function readAmount(
   return amount === 0n ? { problem: "nothing" } : { amount };
 }
 
-/** An amount as it can be typed, for a field: `readAmount` reads the same. */
+/** Formats an amount for an input field, so that `readAmount` parses it back to the same value. */
 export function typedAmount(
   amount: bigint,
   { decimals }: Pick<Token, "decimals">,
@@ -63,11 +63,11 @@ export function typedAmount(
 interface Reading {
   readonly whole: string;
   readonly fraction: string;
-  /** What stands before the decimals. */
+  /** The decimal separator. */
   readonly mark?: string | undefined;
 }
 
-/** All numbers that a text can stand for, where thousands may be parted by any sign that is not the one before the decimals. */
+/** Returns every number that a string could represent. Any separator other than the decimal one may group thousands. */
 function readingsOf(number: string): readonly Reading[] {
   const readings = [".", ","].flatMap((mark) => {
     const parts = number.split(mark);

@@ -3,7 +3,10 @@ import { amount as amountText } from "@mobilecoin-ts/ui";
 import { useAccount } from "../../session/index.ts";
 import { words } from "./words.ts";
 
-/** Why an amount is more than the account can give now; undefined where it is not, or nothing is known yet. */
+/**
+ * Returns an error message if the amount exceeds the spendable balance, or undefined if it does not or the balance is
+ * unknown.
+ */
 export function useTooMuch(amount: bigint | undefined, token: Token): string | undefined {
   const { balances, blockIndex } = useAccount().view.value;
   if (amount === undefined || blockIndex === undefined) return undefined;

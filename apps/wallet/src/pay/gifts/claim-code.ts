@@ -1,4 +1,7 @@
 import { signal } from "@preact/signals";
 
-/** A gift's code that was found elsewhere, as in the Pay box. Whoever has it has the money: it stands in no address. */
+/**
+ * A gift code passed from another screen, such as the Pay box. Anyone with the code can claim the funds, so it stays
+ * out of the URL.
+ */
 export const claimCode = signal<string>("");

@@ -10,10 +10,10 @@ import { words as payWords } from "../words.ts";
 import { claimCode } from "./claim-code.ts";
 import { words } from "./words.ts";
 
-/** What no second try changes. */
+/** The failures that a retry cannot fix. */
 const FINAL: ReadonlySet<FailureReason> = new Set(["giftClaimed", "giftCancelled", "giftInvalid"]);
 
-/** How far taking a gift is. */
+/** The progress of claiming a gift. */
 export type ClaimState =
   | { readonly is: "empty" }
   | { readonly is: "notGift" }
@@ -23,7 +23,7 @@ export type ClaimState =
   | { readonly is: "taken"; readonly value: bigint; readonly tokenId: bigint }
   | { readonly is: "failed"; readonly reason: FailureReason };
 
-/** Takes a gift that somebody else made. */
+/** Renders the page for claiming someone else's gift. */
 export function ClaimPage() {
   const { disclosures, network } = useSession();
   const { wallet, refresh } = useAccount();

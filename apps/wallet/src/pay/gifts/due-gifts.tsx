@@ -4,7 +4,7 @@ import { tokenOf, useSession } from "../../session/index.ts";
 import { useGiftShelf } from "./shelf-of.ts";
 import { words } from "./words.ts";
 
-/** Gifts that nobody has taken by the day on which the user wanted to hear of that. */
+/** Shows reminders for gifts that are still unclaimed on their reminder date. */
 export function DueGifts() {
   const { network } = useSession();
   const shelf = useGiftShelf();

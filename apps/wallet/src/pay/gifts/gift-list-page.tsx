@@ -19,13 +19,13 @@ import "./gifts.css";
 import "../actions.css";
 
 export interface GiftListPageProps {
-  /** Undefined until the network was asked. */
+  /** The gifts, or undefined until the network has been queried. */
   readonly gifts: readonly ShelfGift[] | undefined;
   readonly making: readonly KeptGift[];
   readonly failure: FailureReason | undefined;
 }
 
-/** All gifts that the account made, and what became of each. */
+/** Lists the account's gifts and their status. */
 export function GiftListPage({ gifts, making, failure }: GiftListPageProps) {
   const { network } = useSession();
   const money = ({ value, tokenId }: { readonly value: bigint; readonly tokenId: bigint }) =>

@@ -12,12 +12,12 @@ import "../actions.css";
 
 export interface GiftPageProps {
   readonly gift: ShelfGift;
-  /** Ends when the money is back. */
+  /** Cancels the gift. Resolves once the funds are back. */
   readonly onTakeBack: () => Promise<void>;
   readonly onForgetReminder: () => void;
 }
 
-/** A gift's code to give away, and what became of it. */
+/** Shows a gift's shareable code and its status. */
 export function GiftPage({ gift, onTakeBack, onForgetReminder }: GiftPageProps) {
   const { network } = useSession();
   const [state, setState] = useState<"ready" | "busy" | FailureReason>("ready");

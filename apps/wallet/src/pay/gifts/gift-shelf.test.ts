@@ -21,7 +21,7 @@ const shelfOf = async (parts: Partial<typeof wallet> = {}, now = new Date()) =>
 
 const wish = { value: MOB, tokenId: 0n, note: "For Ann", remindAt: undefined };
 
-test("a gift is made, listed, and taken back", async () => {
+test("creates, lists and cancels a gift", async () => {
   const shelf = await shelfOf();
   expect(shelf.gifts.value).toBeUndefined();
   const number = await shelf.make(wish);
@@ -32,7 +32,7 @@ test("a gift is made, listed, and taken back", async () => {
   expect(shelf.gifts.value?.[0]?.state).toBe("cancelled");
 });
 
-test("a reminder is due when its time has come and nobody has taken the gift", async () => {
+test("marks a reminder as due if the gift is unclaimed at the reminder time", async () => {
   const shelf = await shelfOf();
   await shelf.make({ ...wish, remindAt: new Date(Date.now() + DAY_MS) });
   expect(shelf.gifts.value?.[0]).toMatchObject({ isDue: false });
@@ -45,7 +45,7 @@ test("a reminder is due when its time has come and nobody has taken the gift", a
   expect(later.gifts.value?.[0]).toMatchObject({ isDue: false, remindAt: undefined });
 });
 
-test("a gift that was on its way when the page ended is made by the next one, once", async () => {
+test("resumes an interrupted gift after a reload and creates it only once", async () => {
   const before = await shelfOf();
   await before.refresh();
   const count = before.gifts.value!.length;
@@ -60,7 +60,7 @@ test("a gift that was on its way when the page ended is made by the next one, on
   expect(next.gifts.value).toHaveLength(count + 1);
 });
 
-test("a gift that cannot be paid is not on its way", async () => {
+test("does not list a gift as pending if it cannot be funded", async () => {
   const shelf = await shelfOf();
   await expect(shelf.make({ ...wish, value: 500n * MOB })).rejects.toMatchObject({
     code: "InsufficientFunds",

@@ -8,21 +8,21 @@ export type PageGift = FromWorker<Gift>;
 
 /** A gift on the list. */
 export interface ShelfGift extends Pick<PageGift, "value" | "tokenId" | "note" | "state"> {
-  /** Names it in this app's addresses, which hold no secret. */
+  /** The gift's identifier in this app's URLs, which must not contain secrets. */
   readonly number: number;
-  /** Whoever has it can take the gift. */
+  /** The secret code. Anyone who has it can claim the gift. */
   readonly code: string;
-  /** The user wanted to hear of it by now, and nobody has taken it. */
+  /** Whether the reminder time has passed and the gift is still unclaimed. */
   readonly isDue: boolean;
   readonly remindAt: Date | undefined;
 }
 
 export interface GiftWish extends Pick<KeptGift, "value" | "tokenId" | "note" | "remindAt"> {}
 
-/** A gift that was never paid is made after all so long after the user wanted it, milliseconds; later it is forgotten. */
+/** How long an unfunded gift is resumed after the user requested it, in milliseconds. Older ones are dropped. */
 const GOES_ON_FOR_MS = 10 * 60_000;
 
-/** The gifts of an account: those in the ledger, and those on their way there. */
+/** An account's gifts, both in the ledger and pending. */
 export class GiftShelf {
   readonly #wallet: Pick<PageWallet, "gifts" | "payment">;
   readonly #kept: KeptGifts;
@@ -40,7 +40,7 @@ export class GiftShelf {
     this.#now = now;
   }
 
-  /** Newest first; undefined until the network was asked. */
+  /** The gifts, newest first, or undefined until the network has been queried. */
   readonly gifts: ReadonlySignal<readonly ShelfGift[] | undefined> = computed(() => {
     const remindAt = new Map(this.#kept.value.value.map((gift) => [gift.code, gift.remindAt]));
     return this.#found.value
@@ -53,17 +53,17 @@ export class GiftShelf {
       .reverse();
   });
 
-  /** On their way to the ledger. */
+  /** The gifts that are not yet in the ledger. */
   readonly making: ReadonlySignal<readonly KeptGift[]> = computed(() =>
     this.#kept.value.value.filter(({ code }) => code === undefined),
   );
 
-  /** Why the list could not be brought up to date. */
+  /** The reason the last refresh failed. */
   get failure(): ReadonlySignal<FailureReason | undefined> {
     return this.#failure;
   }
 
-  /** Whether the time of any reminder has come; the network tells whether somebody has taken the gift. */
+  /** Whether any reminder time has passed. Only the network knows whether the gift has been claimed. */
   get mayBeDue(): boolean {
     return this.#kept.value.value.some(
       ({ code, remindAt }) => code !== undefined && remindAt !== undefined && remindAt <= this.#now(),
@@ -79,14 +79,17 @@ export class GiftShelf {
     }
   }
 
-  /** Makes a gift, and gives its number when the ledger has it. Where that fails, nothing left the account. Throws as `gifts.create`. */
+  /**
+   * Creates a gift and returns its number once it is in the ledger. Throws the same errors as `gifts.create`. A gift
+   * whose payment was already submitted stays pending.
+   */
   async make(wish: GiftWish): Promise<number> {
     const gift: KeptGift = { ...wish, id: crypto.randomUUID(), madeAt: this.#now(), code: undefined };
     await this.#kept.change((all) => [...all, gift]);
     return this.#create(gift);
   }
 
-  /** Goes on with gifts that were on their way when the page ended. */
+  /** Resumes gifts that were pending when the page closed. */
   async resume(): Promise<void> {
     for (const gift of this.making.value) {
       const payment = await this.#wallet.payment(gift.id);
@@ -104,7 +107,7 @@ export class GiftShelf {
     );
   }
 
-  /** Takes a gift back that nobody has taken. Throws as `gifts.cancel`. */
+  /** Cancels an unclaimed gift. Throws the same errors as `gifts.cancel`. */
   async takeBack(code: string): Promise<void> {
     const payment = await this.#wallet.gifts.cancel(code);
     await payment.confirmed();
@@ -122,7 +125,7 @@ export class GiftShelf {
       await this.refresh();
       return this.gifts.value?.find((gift) => gift.code === code)?.number ?? 0;
     } catch (error) {
-      // What may have left goes on, and is found in the ledger.
+      // A payment that may have been submitted stays pending and is later found in the ledger.
       const payment = await this.#wallet.payment(id).catch(() => undefined);
       if (payment?.status.state !== "underWay") await this.#forget(id);
       throw error;

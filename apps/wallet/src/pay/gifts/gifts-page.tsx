@@ -9,7 +9,7 @@ import { NewGiftPage } from "./new-gift-page.tsx";
 import { useGiftShelf } from "./shelf-of.ts";
 import { words } from "./words.ts";
 
-/** All pages below `#/gifts`. */
+/** Routes the pages under `#/gifts`. */
 export function GiftsPage() {
   const shelf = useGiftShelf();
   useReading(() => void shelf?.refresh(), shelf, shelf?.failure.value !== undefined);

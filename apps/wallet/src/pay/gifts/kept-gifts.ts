@@ -1,17 +1,17 @@
 import { list, optional, type Shape, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { moment, type VaultData, VaultRecord } from "../../session/vault-record.ts";
 
-/** What this device knows of a gift, and the ledger does not. */
+/** The details of a gift that are stored on this device rather than in the ledger. */
 export interface KeptGift {
-  /** Its idempotency key: whatever happens, it is made once. */
+  /** The idempotency key, which ensures that the gift is created only once. */
   readonly id: string;
   readonly value: bigint;
   readonly tokenId: bigint;
   readonly note: string;
-  /** When the user wants to hear of it if nobody has taken it. */
+  /** The time to remind the user if the gift is unclaimed. */
   readonly remindAt: Date | undefined;
   readonly madeAt: Date;
-  /** Undefined until the ledger has it. */
+  /** The gift code, or undefined until the gift is in the ledger. */
   readonly code: string | undefined;
 }
 
@@ -29,7 +29,7 @@ const keptShape: Shape<readonly KeptGift[]> = list(
 
 export type KeptGifts = VaultRecord<readonly KeptGift[]>;
 
-/** @param name of the account's wallet: account and network */
+/** Opens the stored gifts. `name` identifies the wallet by account and network. */
 export function openKeptGifts(vault: VaultData, name: string): Promise<KeptGifts> {
   return VaultRecord.open(vault, `gifts ${name}`, keptShape, []);
 }

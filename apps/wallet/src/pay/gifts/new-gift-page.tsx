@@ -15,11 +15,11 @@ import { words as payWords } from "../words.ts";
 import type { GiftWish } from "./gift-shelf.ts";
 import { words } from "./words.ts";
 
-/** Bytes that the ledger keeps of a note. */
+/** The maximum size of a gift note in the ledger, in bytes. */
 const MOST_BYTES = 53;
 
 export interface NewGiftPageProps {
-  /** Ends when the ledger has it. */
+  /** Creates the gift. Resolves once it is in the ledger. */
   readonly onMake: (wish: GiftWish) => Promise<void>;
 }
 
@@ -50,7 +50,7 @@ export function NewGiftPage({ onMake }: NewGiftPageProps) {
   };
   const look = () =>
     run(async () => {
-      // A gift costs what any payment does.
+      // A gift has the same fee as any other payment.
       const asked = await wallet.quote({ to: code, amount: value ?? 0n, tokenId });
       if (isUnusualFee(asked.fee, tokenId)) setFailure("feeTooHigh");
       else setQuote(asked);

@@ -1,14 +1,14 @@
-/** Why there is no picture from a camera. */
+/** The reason the camera is unavailable. */
 export type CameraProblem = "refused" | "none" | "busy" | "insecure";
 
-/** Opens the camera at the back, after the user has asked for it. */
+/** Opens the rear camera at the user's request. Returns the stream, or the reason it is unavailable. */
 export async function openCamera(): Promise<MediaStream | CameraProblem> {
-  // Browsers give cameras to secure pages alone.
+  // Browsers expose cameras only in secure contexts.
   if (navigator.mediaDevices === undefined) return "insecure";
   try {
     return await navigator.mediaDevices.getUserMedia({
       audio: false,
-      // Codes of addresses are dense.
+      // Address QR codes are dense, so request a high resolution.
       video: { facingMode: "environment", width: { ideal: 1920 }, height: { ideal: 1080 } },
     });
   } catch (error) {

@@ -15,7 +15,7 @@ const codes = {
   "the longest request": encodePrintable({ kind: "paymentRequest", request }),
 };
 
-/** What a camera sees of a code on a screen: turned, unsharp, with noise, in a room that is not white. */
+/** Simulates a camera's view of a code on a screen: rotated, blurred and noisy, on an off-white background. */
 function photo(
   text: string,
   { pixels, degrees, noise }: Record<"pixels" | "degrees" | "noise", number>,
@@ -37,7 +37,7 @@ function photo(
   let seed = 7;
   for (let y = 0; y < side; y++) {
     for (let x = 0; x < side; x++) {
-      // Half a pixel of blur, as lenses have.
+      // Add half a pixel of lens blur.
       const light =
         (lightAt(x, y) + lightAt(x + 0.6, y) + lightAt(x, y + 0.6) + lightAt(x + 0.6, y + 0.6)) / 4;
       seed = (seed * 48_271) % 2_147_483_647;
@@ -47,13 +47,13 @@ function photo(
   return { width: side, height: side, data };
 }
 
-test.each(Object.entries(codes))("%s is read as this app draws it, at arm's length", (_, code) => {
+test.each(Object.entries(codes))("decodes %s as this app renders it, at arm's length", (_, code) => {
   const text = `mob:///b58/${code}`;
   expect(findQrCode(photo(text, { pixels: 5, degrees: 0, noise: 0 }), "frame")).toBe(text);
   expect(findQrCode(photo(text, { pixels: 4, degrees: 7, noise: 25 }), "file")).toBe(text);
 });
 
-test("a picture without a code has none", () => {
+test("finds nothing in an image without a code", () => {
   const data = new Uint8ClampedArray(200 * 200 * 4).fill(200);
   expect(findQrCode({ width: 200, height: 200, data }, "file")).toBeUndefined();
 });

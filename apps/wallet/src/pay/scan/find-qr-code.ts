@@ -1,9 +1,9 @@
 import decodeQR from "qr/decode.js";
 
-/** Pixels as a canvas gives them. */
+/** Pixel data from a canvas. */
 export type Picture = Pick<ImageData, "width" | "height" | "data">;
 
-/** How much trouble to take: a camera has another picture soon, a file has not. */
+/** How hard to search. A camera soon provides another frame, but a file gets only one attempt. */
 export type Effort = "frame" | "file";
 
 const EFFORTS = {
@@ -11,7 +11,7 @@ const EFFORTS = {
   file: { effort: Number.POSITIVE_INFINITY, timeLimit: 5_000 },
 } as const;
 
-/** What the QR code in a picture says; undefined where none is found. */
+/** Decodes the QR code in an image. Returns undefined if none is found. */
 export function findQrCode({ width, height, data }: Picture, effort: Effort): string | undefined {
   try {
     return decodeQR({ width, height, data }, EFFORTS[effort]);

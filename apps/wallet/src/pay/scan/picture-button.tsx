@@ -7,7 +7,7 @@ export interface PictureButtonProps {
   readonly full?: boolean | undefined;
 }
 
-/** Lets the user choose a picture; on phones also take one. */
+/** Lets the user choose an image or, on a phone, take a photo. */
 export function PictureButton({ onFile, full }: PictureButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (

@@ -2,13 +2,16 @@ import type { Effort } from "./find-qr-code.ts";
 import { startWorker } from "./start-worker.ts";
 import type { Wanted } from "./worker.ts";
 
-/** The longest side of a picture that is looked at, in pixels: a code of some hundred modules needs no more. */
+/** The maximum side length of a scanned image, in pixels. This is enough for a code about a hundred modules wide. */
 const MOST_PIXELS = 1600;
 
-/** Part of a picture's side that is left white around it: readers need that, and pictures are often cut close. */
+/**
+ * The white margin added around an image, as a fraction of its side. Decoders need one, and images are often cropped
+ * tightly.
+ */
 const MARGIN = 0.04;
 
-/** As browsers have it that read codes themselves: https://wicg.github.io/shape-detection-api/. */
+/** The browser's native barcode detector: https://wicg.github.io/shape-detection-api/. */
 interface Detector {
   detect(source: CanvasImageSource): Promise<readonly { readonly rawValue: string }[]>;
 }
@@ -18,13 +21,16 @@ interface DetectorType {
   getSupportedFormats(): Promise<readonly string[]>;
 }
 
-/** Reads QR codes from what a camera shows and from pictures: by the browser where it can, else by a worker of its own. */
+/**
+ * Decodes QR codes from camera frames and images, using the browser's detector where possible and a dedicated worker
+ * otherwise.
+ */
 export class CodeReader implements Disposable {
   readonly #canvas = document.createElement("canvas");
   #detector: Promise<Detector | undefined> | undefined;
   #worker: Worker | undefined;
 
-  /** What the middle of a camera's picture holds now. */
+  /** Decodes the code at the center of the current camera frame, if there is one. */
   async readFrame(video: HTMLVideoElement): Promise<string | undefined> {
     this.#detector ??= ownDetector();
     const detector = await this.#detector;
@@ -38,7 +44,7 @@ export class CodeReader implements Disposable {
     );
   }
 
-  /** What a picture holds. @throws where the browser cannot read the file as a picture */
+  /** Decodes the code in an image file, if there is one. @throws if the browser cannot decode the file as an image */
   async readFile(file: Blob): Promise<string | undefined> {
     const image = new Image();
     image.src = URL.createObjectURL(file);
@@ -88,7 +94,7 @@ export class CodeReader implements Disposable {
     const worker = this.#worker;
     return new Promise((resolve, reject) => {
       worker.onmessage = ({ data }: MessageEvent<string | undefined>) => resolve(data);
-      worker.onerror = () => reject(new Error("the program that reads codes did not start"));
+      worker.onerror = () => reject(new Error("the QR code worker failed to start"));
       worker.postMessage(wanted, [wanted.picture.data.buffer]);
     });
   }

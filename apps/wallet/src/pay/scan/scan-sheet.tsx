@@ -6,7 +6,7 @@ import { CodeReader } from "./reader.ts";
 import { words } from "./words.ts";
 import "./scan-sheet.css";
 
-/** Between looks at the camera's picture, milliseconds. */
+/** The delay between camera frame scans, in milliseconds. */
 const PAUSE_MS = 80;
 
 export interface ScanSheetProps {
@@ -14,7 +14,7 @@ export interface ScanSheetProps {
   readonly onCode: (text: string) => void;
 }
 
-/** Reads a code with the camera, or from a picture. It is open for as long as it is drawn. */
+/** Scans a code with the camera or from an image. The sheet stays open while it is mounted. */
 export function ScanSheet({ onClose, onCode }: ScanSheetProps) {
   const video = useRef<HTMLVideoElement>(null);
   const [problem, setProblem] = useState<CameraProblem | undefined>();
@@ -55,7 +55,7 @@ export function ScanSheet({ onClose, onCode }: ScanSheetProps) {
 
 export interface ScanViewProps {
   readonly problem?: CameraProblem | undefined;
-  /** The picture that was chosen holds no code. */
+  /** Whether the selected image contains no code. */
   readonly isEmpty?: boolean;
   readonly video?: { current: HTMLVideoElement | null };
   readonly onClose: () => void;

@@ -1,4 +1,4 @@
-/** Looks for QR codes beside the page, which goes on meanwhile. */
+/** A request to this worker, which decodes QR codes without blocking the page. */
 import { type Effort, findQrCode, type Picture } from "./find-qr-code.ts";
 
 export interface Wanted {

@@ -23,11 +23,11 @@ import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { MergeFor } from "../merge-for.tsx";
 import { words } from "./words.ts";
 
-/** How long an offer stands, in blocks. */
+/** The available offer lifetimes, in blocks. */
 const STANDS = { minutes: 50n, hours: 1_000n, days: 10_000n } as const;
 type Stand = keyof typeof STANDS;
 
-/** Offers one token for another. */
+/** Renders the page for offering one token in exchange for another. */
 export function NewOfferPage() {
   const { network } = useSession();
   const { wallet } = useAccount();

@@ -21,7 +21,7 @@ import { offerText } from "./offer-text.ts";
 import { words } from "./words.ts";
 import "../actions.css";
 
-/** The account's offers that stand. */
+/** Lists the account's open offers. */
 export function OffersPage() {
   const { wallet } = useAccount();
   const [offers, setOffers] = useState<readonly SwapOffer[] | undefined>();
@@ -44,10 +44,10 @@ export function OffersPage() {
 }
 
 export interface OffersViewProps {
-  /** Undefined until the network was asked. */
+  /** The offers, or undefined until the network has been queried. */
   readonly offers: readonly SwapOffer[] | undefined;
   readonly failure: FailureReason | undefined;
-  /** Ends when nobody can take it any more. */
+  /** Cancels an offer. Resolves once it can no longer be accepted. */
   readonly onWithdraw: (offer: SwapOffer) => Promise<void>;
 }
 

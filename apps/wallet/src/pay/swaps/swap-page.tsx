@@ -3,7 +3,7 @@ import { NewOfferPage } from "./new-offer-page.tsx";
 import { OffersPage } from "./offers-page.tsx";
 import { TakeOfferPage } from "./take-offer-page.tsx";
 
-/** All pages below `#/pay/swap`. */
+/** Routes the pages under `#/pay/swap`. */
 export function SwapPage() {
   const [, , part] = route.value.parts;
   if (part === "new") return <NewOfferPage />;

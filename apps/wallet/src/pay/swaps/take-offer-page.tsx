@@ -29,7 +29,7 @@ interface FoundOffer {
   readonly status: SwapStatus;
 }
 
-/** Takes an offer that somebody else made. */
+/** Renders the page for accepting someone else's offer. */
 export function TakeOfferPage() {
   const { wallet } = useAccount();
   const [text, setText] = useState(offerToTake.value);
@@ -87,7 +87,7 @@ export function TakeOfferPage() {
   );
 }
 
-/** What an offer comes to, and what became of it. */
+/** Shows an offer's terms or, if it is no longer open, its status. */
 export function OfferView({ bytes, status }: FoundOffer) {
   if (status.state !== "open") {
     return (

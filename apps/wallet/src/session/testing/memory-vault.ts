@@ -1,6 +1,6 @@
 import type { Vault } from "../../vault/vault.ts";
 
-/** The user's own data in memory, as long as somebody holds it; for tests and scenes. */
+/** Creates an in-memory user data store for tests and stories. */
 export function memoryVault(): Pick<Vault, "read" | "write" | "update" | "watch"> {
   const data = new Map<string, unknown>();
   const write = async (kind: string, value: unknown) => {

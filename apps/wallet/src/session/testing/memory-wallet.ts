@@ -4,21 +4,21 @@ import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { mainnet, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 
-/** A wallet as a page has it, on a ledger in memory; for tests. */
+/** A page wallet backed by an in-memory ledger, for tests. */
 export class MemoryWallet implements AsyncDisposable {
   readonly ledger: MemoryLedger = new MemoryLedger();
   readonly #words = generateMnemonic();
   readonly #store = memoryStore();
   readonly #ends = new AsyncDisposableStack();
 
-  /** @param funds values of the outputs that the account has */
+  /** @param funds the values of the account's initial outputs */
   constructor(funds: readonly bigint[]) {
-    // Strangers' outputs, to hide among.
+    // Add other accounts' outputs to use as mixins.
     this.ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(60).fill(1n));
     this.ledger.fund(AccountKey.fromMnemonic(this.#words).defaultSubaddress, funds);
   }
 
-  /** The wallet as it was left, as after the page was closed. */
+  /** Opens the wallet from its stored state, as after a page reload. */
   async open(): Promise<PageWallet> {
     const { port1, port2 } = new MessageChannel();
     serveWallets({ network: this.ledger, store: this.#store }, port2);

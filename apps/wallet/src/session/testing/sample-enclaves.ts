@@ -1,6 +1,6 @@
 import { type EnclaveCheck, mainnet, type Network, type NetworkEnclave } from "@mobilecoin-ts/sdk";
 
-/** An enclave that has proved to be the one that the network names. */
+/** Returns a successful check of an enclave that matches the network's trusted identity. */
 export function provenCheck(
   enclave: NetworkEnclave,
   uri: string,
@@ -8,7 +8,8 @@ export function provenCheck(
 ): EnclaveCheck {
   const trusted = network.trust[enclave];
   const [identity] = trusted;
-  if (identity?.kind !== "mrEnclave") throw new Error("this network names no program for it");
+  if (identity?.kind !== "mrEnclave")
+    throw new Error("this network has no MRENCLAVE identity for the enclave");
   return {
     ...{ enclave, uri, time, trusted },
     root: network.developmentRoot === undefined ? "intel" : "development",
@@ -27,7 +28,7 @@ export function provenCheck(
   };
 }
 
-/** One that runs another program. */
+/** Returns a failed check of an enclave with an unexpected measurement. */
 export function refusedCheck(enclave: NetworkEnclave, uri: string, time: Date = new Date()): EnclaveCheck {
   const found = `MRENCLAVE ${"b7".repeat(32)}`;
   return {

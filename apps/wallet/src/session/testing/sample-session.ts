@@ -18,7 +18,7 @@ import type {
 const MOB = 10n ** 12n;
 const DAY_S = 24n * 60n * 60n;
 
-/** Pictures are the same on every day. */
+/** A fixed time that keeps screenshots reproducible. */
 export const SAMPLE_NOW: Date = new Date("2026-12-20T15:04:00Z");
 
 export const SAMPLE_CODE: string =
@@ -35,7 +35,7 @@ export const samplePeople: readonly Person[] = [
   },
 ].map((person) => ({ ...person, code: SAMPLE_CODE, note: "" }));
 
-/** One line; blocks count back from the newest. */
+/** Returns a sample history entry. Larger values of `n` are further back in the ledger. */
 export function sampleEntry(
   n: number,
   entry: Partial<HistoryEntry> & Pick<HistoryEntry, "kind" | "amount">,
@@ -70,7 +70,7 @@ export function sampleBalance(total: bigint, spendable = total): Balance {
   return { total, spendable, unverified: 0n };
 }
 
-/** A payment under way. */
+/** Returns a sample pending payment. */
 export function samplePayment(payment: Partial<PagePayment> = {}): PagePayment {
   return {
     id: "payment-1",
@@ -118,7 +118,7 @@ export const loadingView: AccountView = {
 
 export interface SampleSessionOptions {
   readonly view?: Partial<AccountView>;
-  /** What of the wallet the scene calls; anything else fails and says so. */
+  /** The wallet members that the story uses. Calling any other throws a descriptive error. */
   readonly wallet?: Partial<PageWallet>;
   readonly vault?: Partial<Vault>;
   readonly accounts?: readonly VaultAccount[];
@@ -130,7 +130,7 @@ export interface SampleSessionOptions {
   readonly network?: Network;
 }
 
-/** A session to look at screens with: it shows what it is given, and keeps changes until the page ends. */
+/** Creates a session for previewing screens. It shows the given data and holds changes in memory. */
 export function sampleSession(options: SampleSessionOptions = {}): Session {
   const createdAt = SAMPLE_NOW.getTime() - 90 * 24 * 60 * 60 * 1000;
   const accounts = signal(
@@ -209,13 +209,13 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
   };
 }
 
-/** What a scene does not say is asked of nobody. */
+/** Wraps a partial stub so that calling a missing method throws. */
 function only<T extends object>(what: string, parts: Partial<T>): T {
   return new Proxy(parts as T, {
     get: (target, name) => {
       if (name in target) return Reflect.get(target, name);
       return async () => {
-        throw new Error(`this scene's ${what} has no ${String(name)}`);
+        throw new Error(`this story's ${what} does not implement ${String(name)}`);
       };
     },
   });

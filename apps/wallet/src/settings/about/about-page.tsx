@@ -8,7 +8,7 @@ import { words } from "./words.ts";
 
 const VERSION = "0.1.0";
 
-/** From the name of the page's script, which is a hash of it. */
+/** The build id, taken from the content hash in the page script's file name. */
 const BUILD = /-(\w+)\.js$/.exec(document.querySelector("script[src]")?.getAttribute("src") ?? "")?.[1] ?? "";
 
 export function AboutPage() {

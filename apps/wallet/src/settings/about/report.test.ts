@@ -9,7 +9,7 @@ import {
 } from "../../session/testing/sample-session.ts";
 import { reportOf } from "./report.ts";
 
-test("a report tells codes and counts, and nothing of the user's", () => {
+test("includes codes and counts in a report, but no user data", () => {
   const secret = "legal winner thank year";
   const error = new SdkError("FogUnavailable", `lost on the way to ${SAMPLE_CODE}`, {
     cause: new TypeError(secret),

@@ -16,8 +16,8 @@ export interface ReportSources {
 }
 
 /**
- * How the wallet is doing, for who helps. Only what is named here goes in, and nothing of that is a key, an address, an amount or a
- * text of the user's: of errors their codes, as messages may quote.
+ * Returns a diagnostic report for support. It contains only the fields listed here, and no keys, addresses, amounts or
+ * user text. Errors are reduced to their codes, because messages may quote user data.
  */
 export function reportOf(sources: ReportSources): string {
   const { time, version, build, browser, language, network, enclaves, accountCount, view } = sources;
@@ -57,7 +57,7 @@ export function reportOf(sources: ReportSources): string {
   );
 }
 
-/** From the error itself to its first cause. */
+/** Returns the codes of an error and its chain of causes, outermost first. */
 function codesOf(error: unknown): readonly string[] {
   if (!(error instanceof Error)) return [];
   return [error instanceof CodedError ? error.code : error.name, ...codesOf(error.cause)];

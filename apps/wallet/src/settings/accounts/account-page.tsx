@@ -11,7 +11,7 @@ interface AccountProps {
   readonly account: VaultAccount;
 }
 
-/** One account: its name, its phrase, and how to be rid of it. */
+/** Renders an account's settings: its name, recovery phrase and removal. */
 export function AccountPage({ account }: AccountProps) {
   const session = useSession();
   const [name, setName] = useState(account.name);
@@ -70,7 +70,7 @@ export function AccountPage({ account }: AccountProps) {
   );
 }
 
-/** Who removes an account proves to have its phrase at that moment, whatever was proven before. */
+/** Removes an account. The user must verify the recovery phrase first, even if they have done so before. */
 function Remove({ account }: AccountProps) {
   const { vault, refreshAccounts } = useSession();
   const [step, setStep] = useState<"closed" | "prove" | "confirm">("closed");

@@ -10,7 +10,7 @@ import { ChangePassphrase } from "./passphrase-page.tsx";
 import { phraseState } from "./phrase-state.ts";
 import { words } from "./words.ts";
 
-/** `#/settings/accounts`, and what follows it: `add`, `erase`, `passphrase`, or an account's id. */
+/** Routes `#/settings/accounts` and its subpages: `add`, `erase`, `passphrase`, or an account id. */
 export function AccountsPage() {
   const { accounts } = useSession();
   const name = route.value.parts[2];

@@ -6,7 +6,7 @@ import { AskPassphrase } from "../../start/unlock.tsx";
 import { useTask } from "../../start/use-task.ts";
 import { words } from "./words.ts";
 
-/** Makes one more account, or takes one whose phrase the user has, and opens it. */
+/** Creates or restores an additional account, then selects it. */
 export function AddAccount() {
   const { vault, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
@@ -21,7 +21,7 @@ export function AddAccount() {
     });
     await refreshAccounts();
     await chooseAccount(added.id);
-    // A new phrase is worth nothing before it is written down.
+    // A new recovery phrase is useless until it is written down, so show it first.
     go(phrase === undefined ? `/settings/phrase/${encodeURIComponent(added.id)}` : "/", { replace: true });
   };
   const named = (next: () => void) => {

@@ -6,7 +6,7 @@ import { useTask } from "../../start/use-task.ts";
 import { removeWalletStores } from "../../vault/wallet-store.ts";
 import { words } from "./words.ts";
 
-/** Deletes all that the wallet has stored in this browser, once nothing can be lost by it that the user does not know of. */
+/** Deletes all wallet data from this browser, after the user acknowledges any funds that could be lost. */
 export function ErasePage() {
   const { vault, accounts } = useSession();
   const [isGivenUp, setGivenUp] = useState(false);

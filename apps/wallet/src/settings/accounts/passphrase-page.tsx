@@ -24,7 +24,7 @@ export function ChangePassphrase() {
             <AskPassphrase
               action={words.goOn}
               onGiven={async (passphrase) => {
-                // Told now rather than after a new one was thought of.
+                // Report a wrong password now, before the user chooses a new one.
                 await vault.confirm(passphrase);
                 setOld(passphrase);
               }}

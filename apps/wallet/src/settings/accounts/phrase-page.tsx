@@ -5,14 +5,14 @@ import { ShowPhrase } from "../../start/show-phrase.tsx";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { words } from "./words.ts";
 
-/** The account that the route names, or the one that is open. */
+/** Returns the account named in the route, or else the current account. */
 function useNamedAccount(): VaultAccount {
   const { accounts, account } = useSession();
   const id = route.value.parts[2];
   return accounts.value.find((known) => known.id === id) ?? account.value;
 }
 
-/** `#/settings/phrase`: shows the phrase, and then asks for a part of it. */
+/** Renders `#/settings/phrase`, which shows the recovery phrase and then asks for some of its words. */
 export function PhrasePage() {
   const { vault } = useSession();
   const { id, name, wordCount } = useNamedAccount();
@@ -29,7 +29,7 @@ export function PhrasePage() {
   );
 }
 
-/** `#/settings/drill`: whether the user still has the phrase. */
+/** Renders `#/settings/drill`, which checks that the user still has the recovery phrase. */
 export function DrillPage() {
   const { vault, refreshAccounts } = useSession();
   const account = useNamedAccount();

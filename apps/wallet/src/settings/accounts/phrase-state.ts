@@ -3,7 +3,7 @@ import { drillDueAt } from "../../start/drill-plan.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { words } from "./words.ts";
 
-/** Whether the user has an account's phrase, as far as the wallet knows. */
+/** Returns a description of whether the user has verified an account's recovery phrase. */
 export function phraseState(account: VaultAccount): string {
   const { provenAt, isWatched } = account;
   if (isWatched) return words.watched;

@@ -2,7 +2,7 @@ import { Button, day, LinkButton, List, Money, Notice, Page, Row, Section } from
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { words } from "./words.ts";
 
-/** What was seen of other devices with the same phrase. */
+/** Shows activity from other devices that use the same recovery phrase. */
 export function DevicesPage() {
   const { network } = useSession();
   const { view, acceptElsewhere } = useAccount();

@@ -17,7 +17,7 @@ import { daysOf, type Event, type Fact, knowledgeOf, type Role, roleOf } from ".
 import { words } from "./words.ts";
 import "./learned.css";
 
-/** The ledger of who learned what, by day. */
+/** Shows the disclosure log, grouped by day. */
 export function LearnedPage() {
   const { disclosures, network } = useSession();
   const [isAsking, setAsking] = useState(false);

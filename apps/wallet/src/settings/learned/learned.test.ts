@@ -16,7 +16,7 @@ const disclosure = (action: Disclosure["action"], who: string, hour = 12, day = 
   at: new Date(2026, 11, day, hour),
 });
 
-test("a day has its events, with all who noticed each", () => {
+test("groups a day's events, each with all of its observers", () => {
   const days = daysOf([
     disclosure("sync", "fog.example", 18),
     disclosure("pay", "node.example", 17),
@@ -39,7 +39,7 @@ test("a day has its events, with all who noticed each", () => {
   ]);
 });
 
-test("servers are known by the network's description", () => {
+test("identifies servers from the network description", () => {
   const roles = ["fog.example", "node.example", "gone.example", "recipient", "ledger"].map((who) =>
     roleOf(disclosure("pay", who), network),
   );
@@ -47,7 +47,7 @@ test("servers are known by the network's description", () => {
   expect(roleOf(disclosure("rates", "rates.example"), network)).toBe("rates");
 });
 
-test("nobody but the recipient learns an amount, as long as enclaves are sealed", () => {
+test("reveals amounts only to the recipient when enclaves are real", () => {
   for (const role of ["fog", "node", "reports", "ledger", "server"] as const) {
     const { learned, notLearned } = knowledgeOf("pay", role, sealed);
     expect(learned).not.toContain("amount");

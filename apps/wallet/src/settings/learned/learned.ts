@@ -2,22 +2,22 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { hostOf } from "../../session/enclave-log.ts";
 import type { Disclosure } from "../../session/session.ts";
 
-/** What somebody is to the wallet. */
+/** A party's role in relation to the wallet. */
 export type Role =
-  /** Fog, which finds what an account receives. */
+  /** Fog, which finds an account's incoming payments. */
   | "fog"
-  /** A consensus node, which takes payments. */
+  /** A consensus node, which accepts payments. */
   | "node"
-  /** The report server of whoever is paid. */
+  /** The recipient's Fog report server. */
   | "reports"
   | "recipient"
-  /** Everybody who reads the ledger. */
+  /** Anyone who reads the ledger. */
   | "ledger"
   | "rates"
-  /** A server of a network that was chosen before. */
+  /** A server from a previously selected network. */
   | "server";
 
-/** Something that can be known. What each says of a user stands in the words. */
+/** A piece of information that a party may learn. `words.ts` has the description of each. */
 export type Fact =
   | "internetAddress"
   | "lookTimes"
@@ -46,7 +46,7 @@ export interface Knowledge {
   readonly notLearned: readonly Fact[];
 }
 
-/** What each learns by an action, as docs/fog-privacy.md holds it. */
+/** The information that each party learns from an action, according to docs/fog-privacy.md. */
 const SYNC: Knowledge = {
   learned: ["internetAddress", "lookTimes", "paymentCount"],
   notLearned: ["ownPayments", "balance", "amounts"],
@@ -66,7 +66,11 @@ const REPORT: Knowledge = {
 const LEDGER: Knowledge = { learned: ["transaction"], notLearned: ["payer", "payee", "amounts"] };
 const LOOK: Knowledge = { learned: ["internetAddress", "lookTimes"], notLearned: ["balance", "ownPayments"] };
 
-/** @param isSimulated whether the network's enclaves are only simulated: their owners can read what they are asked */
+/**
+ * Returns what a party does and does not learn from an action.
+ *
+ * @param isSimulated whether the network's enclaves are simulated, which lets their operators read requests
+ */
 export function knowledgeOf(
   action: Disclosure["action"],
   role: Role,
@@ -103,20 +107,20 @@ export function roleOf({ who, action }: Disclosure, network: Network): Role {
 }
 
 export interface Day {
-  /** Of its latest event. */
+  /** The time of the day's latest event. */
   readonly at: Date;
   readonly events: readonly Event[];
 }
 
-/** Something that the user or the wallet did, and all who noticed. */
+/** An action by the user or the wallet, with all parties that observed it. */
 export interface Event extends Pick<Disclosure, "at" | "action" | "times"> {
   readonly noticed: readonly Disclosure[];
 }
 
-/** What one payment tells several is noted within this time. */
+/** The window within which disclosures count as part of the same payment, in milliseconds. */
 const TOGETHER_MS = 60_000;
 
-/** Newest first; what goes on all day, such as looks at the account, is one event. */
+/** Groups disclosures by day, newest first. A recurring action such as syncing is one event per day. */
 export function daysOf(disclosures: readonly Disclosure[]): readonly Day[] {
   const days = Map.groupBy(disclosures, ({ at }) => at.toDateString());
   return [...days.values()].map((ofDay) => ({ at: ofDay[0]!.at, events: eventsOf(ofDay) }));

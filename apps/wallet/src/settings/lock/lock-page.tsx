@@ -7,7 +7,7 @@ import { words } from "./words.ts";
 
 const MINUTES = [1, 5, 10, 30, 60, 0];
 
-/** What is suggested to who wants to be asked again, in whole MOB. */
+/** The suggested password threshold: 100 MOB, in smallest units. */
 const FIRST_LIMIT = 100n * 10n ** 12n;
 
 export function LockPage() {

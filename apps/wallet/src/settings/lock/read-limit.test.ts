@@ -11,6 +11,6 @@ test.each([
   ["", undefined],
   ["1,000", undefined],
   ["MOB", undefined],
-])("%j is the limit %s", (text, limit) => {
+])("parses %j as the limit %s", (text, limit) => {
   expect(readLimit(text, mob, "en")).toBe(limit);
 });

@@ -2,8 +2,8 @@ import type { Language, Token } from "@mobilecoin-ts/ui";
 import { readAmount } from "../../pay/amount/read-amount.ts";
 
 /**
- * The amount from which on payments need the passphrase, while somebody types it: `7.` may become `7.5`, and nothing stands for all
- * payments. Undefined for what is no amount, or one of two.
+ * Parses the password threshold as the user types. A trailing separator is allowed, since `7.` may become `7.5`, and
+ * zero means all payments. Returns undefined if the amount is invalid or ambiguous.
  */
 export function readLimit(text: string, token: Token, language: Language): bigint | undefined {
   const read = readAmount(text.trim().replace(/[.,]$/, ""), token, language);

@@ -5,11 +5,11 @@ import { words } from "./words.ts";
 
 export interface NetworkFactsProps {
   readonly network: Network;
-  /** In hex, where its file is signed. */
+  /** The signers' public keys in hex, if the network file is signed. */
   readonly signers?: readonly string[];
 }
 
-/** What a network's description says, as far as a user can judge it. */
+/** Shows the parts of a network description that a user can evaluate. */
 export function NetworkFacts({ network, signers = [] }: NetworkFactsProps) {
   const hosts = (uris: readonly string[]) =>
     [...new Set(uris.map(hostOf))].map((host) => <div key={host}>{host}</div>);

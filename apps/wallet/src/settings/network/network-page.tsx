@@ -18,7 +18,7 @@ export function NetworkPage() {
 }
 
 export interface NetworkViewProps {
-  /** The network whose own server this page came from. */
+  /** The network whose server hosts this page. */
   readonly served: Network | undefined;
   readonly choice: NetworkChoice;
 }
@@ -28,9 +28,9 @@ type Kind = "served" | "mainnet" | "testnet" | "own";
 export function NetworkView({ served, choice }: NetworkViewProps) {
   const { network } = useSession();
   const [chosen, setChosen] = useState<Kind>(typeof choice === "string" ? choice : "own");
-  /** What is so from the next start on, where that is another one. */
+  /** The name of the network to use after the next reload, if it differs from the current one. */
   const [next, setNext] = useState<string>();
-  // Without a network of its own, a page is for the main network.
+  // If the page's server has no network, the default is mainnet.
   const kind =
     chosen === "served" && served === undefined && network.name === mainnet.name ? "mainnet" : chosen;
 

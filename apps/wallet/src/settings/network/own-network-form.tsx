@@ -13,7 +13,7 @@ export interface OwnNetworkProps {
   readonly onChoose: (network: Network) => Promise<void>;
 }
 
-/** A network from a file, or the one in use by other servers. */
+/** Lets the user load a network file or override the current network's servers. */
 export function OwnNetwork({ onChoose }: OwnNetworkProps) {
   return (
     <div class="stack">

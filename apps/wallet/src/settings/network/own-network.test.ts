@@ -5,7 +5,7 @@ import { serverTextsOf } from "./server-texts.ts";
 
 const TODAY = "2026-12-23";
 
-test("a network file is taken as it is", () => {
+test("accepts an unsigned network file unchanged", () => {
   expect(readBroughtNetwork(formatNetwork(testnet), TODAY)).toEqual({ network: testnet, signers: [] });
   expect(() => readBroughtNetwork("{}", TODAY)).toThrow(expect.objectContaining({ code: "InvalidNetwork" }));
   expect(() => readBroughtNetwork("not JSON", TODAY)).toThrow(
@@ -13,7 +13,7 @@ test("a network file is taken as it is", () => {
   );
 });
 
-test("a signed one tells whose signatures hold, until its last day", () => {
+test("reports the valid signers of a signed file until it expires", () => {
   const file = signNetwork(testnet, { privateKeys: [new Uint8Array(32).fill(7)], expires: TODAY });
   const { network, signers } = readBroughtNetwork(file, TODAY);
   expect(network).toEqual(testnet);
@@ -25,7 +25,7 @@ test("a signed one tells whose signatures hold, until its last day", () => {
   expect(() => readBroughtNetwork(altered, TODAY)).toThrow(refused("signature"));
 });
 
-test("single servers are replaced, and checked to be of their service", () => {
+test("replaces individual servers and validates their URL schemes", () => {
   const texts = { ...serverTextsOf(testnet), fogView: "  fog-view://fog.example:443/ \n\n" };
   const network = withServers(testnet, texts, "Mine");
   expect(network).toEqual({ ...testnet, name: "Mine", fogView: ["fog-view://fog.example:443/"] });

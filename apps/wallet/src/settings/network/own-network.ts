@@ -2,24 +2,24 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { formatNetwork, type Network, parseNetwork, readSignedNetwork, SdkError } from "@mobilecoin-ts/sdk";
 import type { ServerTexts } from "./server-texts.ts";
 
-/** A network that the user brings. */
+/** A network supplied by the user. */
 export interface BroughtNetwork {
   readonly network: Network;
-  /** Ed25519 public keys in hex, where the file is a signed one. Whose they are is for the user to know. */
+  /** The signers' Ed25519 public keys in hex, if the file is signed. The user must decide whether to trust them. */
   readonly signers: readonly string[];
 }
 
 /**
- * Reads a network file, signed or not.
+ * Parses a signed or unsigned network file.
  *
- * @param today as `2026-12-01`
- * @throws SdkError `InvalidNetwork`; `NetworkNotTrusted` where no signature holds, or the last day has passed
+ * @param today the current date, such as `2026-12-01`
+ * @throws SdkError `InvalidNetwork`, or `NetworkNotTrusted` if no signature is valid or the file has expired
  */
 export function readBroughtNetwork(text: string, today: string): BroughtNetwork {
   if (!isSigned(text)) return { network: parseNetwork(text), signers: [] };
   const { network, signers, expires } = readSignedNetwork(text);
-  if (signers.length === 0) throw notTrusted("signature", "none of its signatures holds");
-  if (expires < today) throw notTrusted("expired", `${expires} was its last day`);
+  if (signers.length === 0) throw notTrusted("signature", "it has no valid signature");
+  if (expires < today) throw notTrusted("expired", `it expired after ${expires}`);
   return { network, signers: signers.map(bytesToHex) };
 }
 
@@ -28,19 +28,19 @@ function isSigned(text: string): boolean {
     const file: unknown = JSON.parse(text);
     return typeof file === "object" && file !== null && "signed" in file;
   } catch {
-    // Who reads it as a network says where it is wrong.
+    // `parseNetwork` reports the syntax error.
     return false;
   }
 }
 
 function notTrusted(reason: string, why: string): SdkError {
-  return new SdkError("NetworkNotTrusted", `the signed network is not taken: ${why}`, { data: { reason } });
+  return new SdkError("NetworkNotTrusted", `signed network file rejected: ${why}`, { data: { reason } });
 }
 
 /**
- * The same network by other servers: which programs they have to run stays.
+ * Returns a copy of the network with different servers. The trusted enclave identities are unchanged.
  *
- * @throws SdkError `InvalidNetwork` for an address that is none of its service
+ * @throws SdkError `InvalidNetwork` if a URL is not valid for its service
  */
 export function withServers(network: Network, texts: ServerTexts, name: string): Network {
   const linesOf = (text: string) => text.split(/\s+/).filter((line) => line !== "");

@@ -1,6 +1,6 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 
-/** Addresses of services, as a user writes them: one a line. */
+/** Service URLs as the user enters them, one per line. */
 export type ServerTexts = Readonly<Record<"consensus" | "fogView" | "fogLedger", string>>;
 
 export function serverTextsOf({ consensus, fogView, fogLedger }: Network): ServerTexts {

@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import { type Certificate, reasonOf } from "./certificates.ts";
 import { words } from "./words.ts";
 
-/** One program: what it does for the user, whether it proved itself, and below that how. */
+/** Shows one enclave's role and attestation status, with expandable details. */
 export function ProgramFold({ enclave, check, host }: Certificate) {
   const name = words.name[enclave];
   return (
@@ -109,7 +109,7 @@ interface PrintProps {
   readonly children?: ComponentChildren;
 }
 
-/** For who compares figures. */
+/** Shows a labeled technical value for manual comparison. */
 function Print({ title, codes = [], children }: PrintProps) {
   return (
     <div>

@@ -10,7 +10,7 @@ const network = {
   fogLedger: ["fog-ledger://fog.example:443/"],
 };
 
-test("every program has a certificate, whether it was needed or not", () => {
+test("lists a certificate for every enclave, even an unused one", () => {
   const certificates = certificatesOf(network, []);
   expect(certificates.map(({ enclave, host }) => [enclave, host])).toEqual([
     ["fogView", "fog.example"],
@@ -23,7 +23,7 @@ test("every program has a certificate, whether it was needed or not", () => {
   expect(certificatesOf(withoutFog, []).map(({ enclave }) => enclave)).toEqual(["consensus"]);
 });
 
-test("a refused server is shown first, and decides what all come to", () => {
+test("lists a rejected server first and lets it determine the verdict", () => {
   const proven = [
     provenCheck("fogView", "fog-view://a.example/"),
     provenCheck("consensus", "mc://a.example/"),
@@ -34,7 +34,7 @@ test("a refused server is shown first, and decides what all come to", () => {
   expect(verdictOf(network, certificates)).toBe("refused");
 });
 
-test("a development network proves nothing", () => {
+test("treats attestation on a development network as simulated", () => {
   const local = { ...network, developmentRoot: new Uint8Array(1) };
   const check = provenCheck("fogView", "fog-view://a.example/", { network: local });
   expect(verdictOf(local, certificatesOf(local, [check]))).toBe("simulated");
@@ -46,6 +46,6 @@ test.each([
   ["TcbInfoExpired", "time"],
   ["CertificateNotYetValid", "time"],
   ["SignatureVerification", "broken"],
-] as const)("%s is a matter of: %s", (code, reason) => {
+] as const)("classifies %s as %s", (code, reason) => {
   expect(reasonOf({ code, step: "" })).toBe(reason);
 });

@@ -1,19 +1,22 @@
 import type { EnclaveCheck, EnclaveRefusal, Network, NetworkEnclave } from "@mobilecoin-ts/sdk";
 import { hostOf } from "../../session/enclave-log.ts";
 
-/** What a wallet can say of a program at a server. */
+/** The attestation status of an enclave on a server. */
 export interface Certificate {
   readonly enclave: NetworkEnclave;
-  /** Undefined for a program that was not needed yet. */
+  /** The latest check, or undefined if the enclave has not been used yet. */
   readonly check: EnclaveCheck | undefined;
-  /** Undefined with several servers to choose from and none asked yet. */
+  /** The host, or undefined if there are several servers and none has been contacted yet. */
   readonly host: string | undefined;
 }
 
-/** In the order in which a user has to do with them. */
+/** The enclaves, in the order that a user encounters them. */
 const ENCLAVES: readonly NetworkEnclave[] = ["fogView", "fogLedger", "consensus", "fogIngest"];
 
-/** One for each program at each server that was asked, refused ones first, and one for each program that nobody needed yet. */
+/**
+ * Returns a certificate for each enclave on each contacted server, rejected servers first, and one for each unused
+ * enclave.
+ */
 export function certificatesOf(network: Network, checks: readonly EnclaveCheck[]): readonly Certificate[] {
   return ENCLAVES.filter((enclave) => serversOf(network, enclave).length > 0).flatMap(
     (enclave): Certificate[] => {
@@ -35,14 +38,14 @@ function serversOf({ fog, ...network }: Network, enclave: NetworkEnclave): reado
   return network[enclave];
 }
 
-/** What all certificates come to. */
+/** The overall result of all attestation checks. */
 export type Verdict =
-  /** A server was refused: nothing was sent to it. */
+  /** A server was rejected, and no data was sent to it. */
   | "refused"
-  /** Proofs hold, and rest on a key that the network's owner made. */
+  /** The evidence is valid, but relies on a key created by the network's operator. */
   | "simulated"
   | "proven"
-  /** Nobody was asked yet. */
+  /** No server has been contacted yet. */
   | "unasked";
 
 export function verdictOf(network: Network, certificates: readonly Certificate[]): Verdict {
@@ -52,7 +55,7 @@ export function verdictOf(network: Network, certificates: readonly Certificate[]
   return checks.length > 0 ? "proven" : "unasked";
 }
 
-/** Why a server was refused, as far as it helps somebody. */
+/** The reason a server was rejected, at a level of detail that is useful to the user. */
 export type RefusalReason = "program" | "machine" | "debug" | "time" | "copied" | "broken";
 
 const REASONS: Readonly<Partial<Record<EnclaveRefusal["code"], RefusalReason>>> = {

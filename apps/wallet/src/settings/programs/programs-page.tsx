@@ -13,7 +13,7 @@ const LOOKS: Readonly<Record<Verdict, { readonly icon: IconName; readonly tone: 
   unasked: { icon: "clock", tone: "quiet" },
 };
 
-/** Which programs the wallet talks to, and how it knows: one certificate for all of them. */
+/** Shows a combined attestation report for the enclaves that the wallet uses. */
 export function ProgramsPage() {
   const { network, enclaves } = useSession();
   const certificates = certificatesOf(network, enclaves.value);

@@ -13,7 +13,7 @@ export interface PriceChoiceProps {
 
 const keyOf = (path: readonly string[]): string => JSON.stringify(path);
 
-/** Which of the numbers in an answer is the price, and of what. */
+/** Lets the user select the price from the numbers in a response, and its currency. */
 export function PriceChoice({ source, answer }: PriceChoiceProps) {
   const { settings, network } = useSession();
   const found = numbersIn(answer);

@@ -8,18 +8,18 @@ import { StartAgain } from "../start-again.tsx";
 import { PriceChoice } from "./price-choice.tsx";
 import { words } from "./words.ts";
 
-/** An answer of the source, or why there is none. */
+/** The state of a request to the exchange rate source. */
 export type Asked =
   | { readonly state: "asking" }
-  /** The page was not told of this service when it began. */
+  /** The service was not on the allowlist when the page loaded. */
   | { readonly state: "nextStart" }
   | { readonly state: "answered"; readonly answer: unknown }
   | { readonly state: "failed"; readonly error: RateError };
 
 export interface RatesPageProps {
-  /** Asks a source now. */
+  /** Fetches a source immediately. */
   readonly ask?: (url: string) => Promise<unknown>;
-  /** Whether the page may connect there; from the next start on it may. */
+  /** Returns whether the page may connect to the services now. If not, it may after the next reload. */
   readonly allow?: (services: readonly string[]) => boolean;
 }
 

@@ -8,11 +8,11 @@ test.each([
   [100n * MOB, "€8.41"],
   [0n, "€0.00"],
   [123_456n * MOB, "€10,383"],
-])("%s units are worth %s", (value, worth) => {
+])("values %s units at %s", (value, worth) => {
   expect(worthOf(value, { value: 0.0841, currency: "EUR" })).toBe(worth);
 });
 
-test("finds the currency in the names that lead to a price", () => {
+test("detects the currency from the path to a price", () => {
   expect(currencyIn(["mobilecoin", "eur"])).toBe("EUR");
   expect(currencyIn(["MOB-USD", "last"])).toBe("USD");
   expect(currencyIn(["prices", "0"])).toBeUndefined();

@@ -1,16 +1,16 @@
 import { language } from "@mobilecoin-ts/ui/words";
 import type { Rate } from "../../session/exchange-rate.ts";
 
-/** Smallest units of one MOB. */
+/** The number of smallest units in one MOB. */
 const MOB = 10 ** 12;
 
-/** What an amount of MOB is worth in the rate's currency, as far as that can be said. */
+/** Formats the approximate value of a MOB amount in the rate's currency. */
 export function worthOf(value: bigint, { value: price, currency }: Pick<Rate, "value" | "currency">): string {
   const worth = (Number(value) / MOB) * price;
   const format = new Intl.NumberFormat(language.value, {
     style: "currency",
     currency,
-    // A price of 0.0841 is more than eight cents.
+    // Use significant digits for small values, so that 0.0841 is not rounded to eight cents.
     ...(Math.abs(worth) < 1 && worth !== 0
       ? { maximumSignificantDigits: 2 }
       : Math.abs(worth) >= 1000
@@ -20,12 +20,12 @@ export function worthOf(value: bigint, { value: price, currency }: Pick<Rate, "v
   return format.format(worth);
 }
 
-/** ISO 4217 codes that this browser can write. */
+/** Returns whether `code` is an ISO 4217 currency that this browser can format. */
 export function isCurrency(code: string): boolean {
   return /^[A-Z]{3}$/.test(code) && Intl.supportedValuesOf("currency").includes(code);
 }
 
-/** The currency that the names on the way to a price speak of. */
+/** Returns the currency named in the path to a price, if any. */
 export function currencyIn(path: readonly string[]): string | undefined {
   const codes = path.flatMap((name) => name.toUpperCase().match(/[A-Z]{3}/g) ?? []);
   return codes.findLast(isCurrency);

@@ -3,12 +3,12 @@ import { words } from "./words.ts";
 import { worthOf } from "./worth-text.ts";
 
 export interface WorthProps {
-  /** In the token's smallest unit. */
+  /** The amount in the token's smallest unit. */
   readonly value: bigint;
   readonly tokenId?: bigint;
 }
 
-/** What an amount is worth, beside it: nothing unless the user has set a source of exchange rates. */
+/** Shows an amount's approximate fiat value. Renders nothing unless the user has set an exchange rate source. */
 export function Worth({ value, tokenId = 0n }: WorthProps) {
   const rate = useSession().rate.value;
   if (rate === undefined || tokenId !== 0n) return null;

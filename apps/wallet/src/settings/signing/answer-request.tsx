@@ -8,7 +8,7 @@ import { useTask } from "../../start/use-task.ts";
 import { FileField } from "../file-field.tsx";
 import { words } from "./words.ts";
 
-/** Shows what a watching wallet's file asks for, and answers it. */
+/** Shows a request file from a view-only wallet and creates the response. */
 export function AnswerRequest() {
   const { wallet } = useAccount();
   const { network } = useSession();
@@ -89,7 +89,7 @@ export function AnswerRequest() {
 
 type PaymentReport = Extract<SignerRequest, { readonly kind: "payment" }>["report"];
 
-/** Who gets what, by what the payment itself bears out. */
+/** Shows the recipients and amounts, as verified from the transaction itself. */
 function Report({ balances, fee, tombstoneBlock }: PaymentReport) {
   const { network, people } = useSession();
   const money = (value: bigint, tokenId: bigint) => <Money value={value} token={tokenOf(network, tokenId)} />;
@@ -121,7 +121,7 @@ function Report({ balances, fee, tombstoneBlock }: PaymentReport) {
               { name: words.amount, value: <strong>{money(value, tokenId)}</strong> },
             ];
           }),
-          // Who pays to an own address pays nobody.
+          // A payment to the account's own address has no other recipient.
           balances.some(({ entity }) => entity.kind !== "ourself")
             ? undefined
             : { name: words.to, value: words.yourself },

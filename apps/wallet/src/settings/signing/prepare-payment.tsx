@@ -6,7 +6,7 @@ import { words } from "./words.ts";
 
 type Fault = "payToWrong" | "payAmountWrong" | keyof typeof words.errors;
 
-/** A payment that is built here, and signed elsewhere. */
+/** Renders the form that builds a payment for signing on another device. */
 export function PreparePayment() {
   const { network } = useSession();
   const { wallet, refresh } = useAccount();
@@ -23,7 +23,7 @@ export function PreparePayment() {
     await wallet.prepareUnsigned({ to: to.address, amount: read.amount });
     setCode("");
     setText("");
-    // Shows it among those that wait.
+    // Refresh so that the payment appears in the waiting list.
     await refresh();
   };
   const submit = async () => {

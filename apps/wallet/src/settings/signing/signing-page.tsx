@@ -7,7 +7,7 @@ import { WatchHere } from "./watch-here.tsx";
 import { WatchedAccount } from "./watched-account.tsx";
 import { words } from "./words.ts";
 
-/** Accounts whose keys stay without a network: this wallet as the one that signs, or as the one that watches. */
+/** Renders the offline signing page, where this wallet acts as either the signer or the view-only wallet. */
 export function SigningPage() {
   const { isWatched, id } = useAccount();
   return (

@@ -4,10 +4,10 @@ import { type PagePayment, tokenOf, useAccount, useSession } from "../../session
 import { saveFile } from "../../start/save-file.ts";
 import { words } from "./words.ts";
 
-/** Payments whose signature is on its way, and those that came back signed. */
+/** Lists payments that are awaiting a signature, or are signed and ready to submit. */
 export function WaitingPayments() {
   const { wallet, view } = useAccount();
-  // Redraws with the view; those that nobody has submitted are not among its payments under way.
+  // Subscribe to the view in order to re-render. Its pending list does not cover all unsubmitted payments.
   void view.value;
   const [isPaid, setPaid] = useState<boolean>();
   const waiting = wallet.openPayments.filter(

@@ -5,7 +5,7 @@ import { VaultError } from "../../vault/error.ts";
 import { FileField } from "../file-field.tsx";
 import { words } from "./words.ts";
 
-/** Adds an account whose keys are elsewhere, and opens it. */
+/** Adds a view-only account and selects it. */
 export function WatchHere() {
   const { vault, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
@@ -14,7 +14,7 @@ export function WatchHere() {
   const [isBusy, setBusy] = useState(false);
   const add = async () => {
     if (name.trim() === "") return setFault("nameMissing");
-    // Phrases are taken where accounts are added.
+    // Recovery phrases belong on the Add account page.
     if (!file.includes("view_private")) return setFault("notKeys");
     setBusy(true);
     try {

@@ -8,7 +8,10 @@ import { PreparePayment } from "./prepare-payment.tsx";
 import { WaitingPayments } from "./waiting-payments.tsx";
 import { words } from "./words.ts";
 
-/** What an account needs whose keys are on another device: to ask it, to take its answers, and to pay by both. */
+/**
+ * Renders the tools for a view-only account: exporting requests to the signer, importing responses and preparing
+ * payments.
+ */
 export function WatchedAccount() {
   return (
     <>

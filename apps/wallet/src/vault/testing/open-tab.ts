@@ -9,10 +9,12 @@ const emptyLedger: LedgerAccess = {
   propose: async () => ({ accepted: false, result: "NoInputs", message: "nothing to spend" }),
 };
 
-/** Browsers by what they store, each with a channel of its own. */
+/** The broadcast channel of each simulated browser, keyed by its store. */
 const channels = new WeakMap<Store, string>();
 
-/** A tab of a browser, in this thread: a page with a worker over what the browser stores. Guesses of the passphrase cost little. */
+/**
+ * Simulates a browser tab in this thread: a page and a worker on top of `store`. Password hashing uses a minimal cost.
+ */
 export function openTab(store: Store, walletStore: Store = memoryStore()): Promise<PageVault> {
   const channel = channels.get(store) ?? crypto.randomUUID();
   channels.set(store, channel);

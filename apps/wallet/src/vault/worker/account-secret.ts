@@ -10,13 +10,13 @@ import { bytesToHex, concat, hkdfSha512, u32le } from "@mobilecoin-ts/crypto";
 import { formatViewKeys, parseViewKeys, type WalletAccount } from "@mobilecoin-ts/sdk";
 import { VaultError } from "../error.ts";
 
-/** View keys of an account whose spend key is elsewhere, as the file that they came in. */
+/** The view key file of an account whose spend key is on another device. */
 interface WatchedAccount {
   readonly kind: "viewKeys";
   readonly file: string;
 }
 
-/** What an account's keys come from. */
+/** The secret from which an account's keys are derived. */
 export type AccountSecret = MnemonicKeyFile | RootEntropyKeyFile | WatchedAccount;
 
 export function newSecret(): AccountSecret {
@@ -24,7 +24,8 @@ export function newSecret(): AccountSecret {
 }
 
 /**
- * Reads a phrase as people keep it, 64 digits of root entropy, or a key file as other wallets export it.
+ * Parses a recovery phrase in any common format, 64 hex digits of root entropy, or a key file exported by another
+ * wallet.
  *
  * @throws VaultError `InvalidPhrase`
  */
@@ -39,17 +40,20 @@ export function readSecret(text: string): AccountSecret {
     if (!(error instanceof AccountError)) throw error;
     throw new VaultError("InvalidPhrase", error.message);
   }
-  throw new VaultError("InvalidPhrase", "the file tells keys alone: take the account's phrase");
+  throw new VaultError(
+    "InvalidPhrase",
+    "the file contains only private keys: use the account's recovery phrase instead",
+  );
 }
 
-/** What people write down, in the parts in which they do: words, or groups of four digits. */
+/** Returns the secret in the units that users write down: words, or groups of four digits. */
 export function wordsOf(secret: AccountSecret): readonly string[] {
   if (secret.kind === "viewKeys") return [];
   if (secret.kind === "mnemonic") return secret.mnemonic.split(" ");
   return bytesToHex(secret.rootEntropy).match(/.{4}/g) ?? [];
 }
 
-/** The same wherever the account is restored, and nothing tells it who does not have the secret. 16 hexadecimal digits. */
+/** Derives an account id of 16 hex digits. It is the same on every device and cannot be computed without the secret. */
 export function accountIdOf(secret: AccountSecret): string {
   const id = { salt: "mobilecoin wallet account", info: secret.kind, key: keyOf(secret), length: 8 };
   return bytesToHex(hkdfSha512(id));

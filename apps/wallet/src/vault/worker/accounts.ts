@@ -16,13 +16,13 @@ import type { VaultLock } from "./vault-lock.ts";
 interface AccountRecord {
   readonly id: string;
   readonly name: string;
-  /** Unix ms, as `provenAt`. */
+  /** The creation time in Unix milliseconds, like `provenAt`. */
   readonly createdAt: bigint;
   readonly provenAt: bigint | undefined;
   readonly mnemonic: string | undefined;
   readonly accountIndex: number;
   readonly rootEntropy: Uint8Array | undefined;
-  /** Of an account that is watched. */
+  /** The view key file of a view-only account. */
   readonly viewKeys: string | undefined;
 }
 
@@ -51,7 +51,7 @@ const accountsCodec: Codec<AccountsRecord> = message("Accounts", {
   ),
 });
 
-/** The accounts of a vault with their secrets, in one record, so that a change is whole or was not made. */
+/** A vault's accounts and their secrets. They are stored in one record so that every change is atomic. */
 export class Accounts {
   readonly #lock: VaultLock;
 
@@ -70,7 +70,7 @@ export class Accounts {
       id: accountIdOf(secret),
       name,
       createdAt: now,
-      // Who typed the phrase has it.
+      // Entering the phrase proves that the user has it.
       provenAt: words === undefined ? undefined : now,
       mnemonic: secret.kind === "mnemonic" ? secret.mnemonic : undefined,
       accountIndex: secret.kind === "mnemonic" ? secret.accountIndex : 0,
@@ -80,7 +80,7 @@ export class Accounts {
     await this.#change((accounts) => {
       const known = accounts.find(({ id }) => id === added.id);
       if (known === undefined) return [...accounts, added];
-      throw new VaultError("AccountExists", `this account is here already, as "${known.name}"`, {
+      throw new VaultError("AccountExists", `this account already exists as "${known.name}"`, {
         data: { account: known.id },
       });
     });
@@ -95,7 +95,7 @@ export class Accounts {
     await this.#changeOne(id, () => undefined);
   }
 
-  /** Takes those of another vault that are not here. */
+  /** Imports the accounts from another vault that are missing from this one. */
   async addFrom(other: Accounts): Promise<void> {
     const records = await other.#read();
     await this.#change((accounts) => {
@@ -117,7 +117,7 @@ export class Accounts {
     return isProven;
   }
 
-  /** For the wallets that are opened in this worker; no page gets it. */
+  /** Returns the account's secret for wallets opened in this worker. It is never sent to a page. */
   async walletAccount(id: string): Promise<WalletAccount> {
     return walletAccountOf(secretOf(await this.#find(id)));
   }
@@ -153,7 +153,10 @@ function decode(bytes: Uint8Array | undefined): readonly AccountRecord[] {
   return accounts;
 }
 
-/** Four letters tell every word from the others, and plates of steel have no room for more. */
+/**
+ * Returns whether `typed` is the word or its first four letters. Four letters identify a word, and steel backups hold
+ * no more.
+ */
 function isWord(typed: string, word = ""): boolean {
   return typed === word || (typed.length === 4 && word.startsWith(typed));
 }
@@ -174,5 +177,5 @@ function toldAccount(account: AccountRecord): VaultAccount {
 }
 
 function unknownAccount(): VaultError {
-  return new VaultError("UnknownAccount", "this account is no longer here");
+  return new VaultError("UnknownAccount", "this account no longer exists");
 }

@@ -4,11 +4,14 @@ import { tooNew } from "./keyring.ts";
 
 const VERSION = 1;
 const TITLE = "mobilecoin wallet backup ";
-/** A backup: this line, each record as lengths (u32, little-endian), name and bytes, two lengths of zero, and SHA-256 of all that. */
+/**
+ * The backup's header line. Each record follows as two lengths (u32, little-endian), a name and bytes. The file ends
+ * with two zero lengths and a SHA-256 hash of everything before the hash.
+ */
 const HEAD = utf8(`${TITLE}${VERSION}\n`);
 const DIGEST_LENGTH = 32;
 
-/** The records of a vault's store in one file. */
+/** Serializes a vault's records into one backup file. */
 export async function writeBackup(records: ReadonlyMap<string, Uint8Array>): Promise<Uint8Array> {
   const parts = [...records].flatMap(([name, bytes]) => [
     ...[u32le(name.length), u32le(bytes.length)],
@@ -18,11 +21,11 @@ export async function writeBackup(records: ReadonlyMap<string, Uint8Array>): Pro
   return concat(content, await sha256(content));
 }
 
-/** @throws VaultError `InvalidBackup`, `TooNew` */
+/** Parses a backup file into records. @throws VaultError `InvalidBackup`, `TooNew` */
 export async function readBackup(file: Uint8Array): Promise<ReadonlyMap<string, Uint8Array>> {
   const line = new TextDecoder().decode(file.subarray(0, TITLE.length + 8));
   if (!line.startsWith(TITLE)) {
-    throw new VaultError("InvalidBackup", "this file is no backup of a wallet: choose another");
+    throw new VaultError("InvalidBackup", "this file is not a wallet backup: choose a different file");
   }
   const version = Number.parseInt(line.slice(TITLE.length), 10);
   if (version > VERSION) throw tooNew("backup", version, VERSION);
@@ -49,6 +52,6 @@ async function sha256(bytes: Uint8Array): Promise<Uint8Array> {
 function damaged(): VaultError {
   return new VaultError(
     "InvalidBackup",
-    "this backup is not as it was written, or a part of it is missing: take another copy of the file",
+    "this backup is corrupt or incomplete: use another copy of the file",
   );
 }

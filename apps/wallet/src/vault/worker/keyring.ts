@@ -4,17 +4,17 @@ import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { argon2id } from "hash-wasm";
 import { VaultError } from "../error.ts";
 
-/** What a guess of the passphrase costs, by Argon2id with one lane. */
+/** The Argon2id parameters (with one lane) that determine the cost of a password guess. */
 export interface GuessCost {
   readonly memoryKib: number;
   readonly passes: number;
 }
 
-/** The vault's key, encrypted under one that follows from the passphrase. */
+/** The vault's key, encrypted with a key derived from the password. */
 interface Keyring extends GuessCost {
   readonly version: number;
   readonly salt: Uint8Array;
-  /** Nonce, ciphertext and tag of AES-256-GCM. */
+  /** The AES-256-GCM nonce, ciphertext and tag. */
   readonly sealedKey: Uint8Array;
 }
 
@@ -31,13 +31,13 @@ const KEY_LENGTH = 32;
 const SALT_LENGTH = 16;
 const NONCE_LENGTH = 12;
 
-/** What OWASP asks for: a third of a second of a slow phone. */
+/** OWASP's recommended cost, which takes a third of a second on a slow phone. */
 export const GUESS_COST: GuessCost = { memoryKib: 19 * 1024, passes: 2 };
 
-/** More is not what this program wrote, and may be more than a phone has. */
+/** The maximum accepted cost. This app never writes higher values, and they could exceed a phone's resources. */
 const MOST: GuessCost = { memoryKib: 256 * 1024, passes: 16 };
 
-/** @param key 32 bytes */
+/** Encrypts the 32-byte vault key with a password and returns the encoded keyring. */
 export async function sealKey(key: Uint8Array, passphrase: string, cost: GuessCost): Promise<Uint8Array> {
   const salt = systemRandom(SALT_LENGTH);
   const nonce = systemRandom(NONCE_LENGTH);
@@ -45,14 +45,14 @@ export async function sealKey(key: Uint8Array, passphrase: string, cost: GuessCo
   return keyringCodec.encode({ version: VERSION, ...cost, salt, sealedKey: concat(nonce, sealed) });
 }
 
-/** @throws VaultError `WrongPassphrase`, `Damaged`, `TooNew` */
+/** Decrypts the vault key from a keyring. @throws VaultError `WrongPassphrase`, `Damaged`, `TooNew` */
 export async function openKey(bytes: Uint8Array, passphrase: string): Promise<Uint8Array> {
   const { salt, sealedKey, ...cost } = readKeyring(bytes);
   const key = await passphraseKey(passphrase, salt, cost);
   try {
     return aesGcm.decrypt(key, sealedKey.subarray(0, NONCE_LENGTH), salt, sealedKey.subarray(NONCE_LENGTH));
   } catch {
-    throw new VaultError("WrongPassphrase", "this is not the passphrase; nothing was changed");
+    throw new VaultError("WrongPassphrase", "incorrect password; nothing was changed");
   }
 }
 
@@ -80,21 +80,21 @@ function readKeyring(bytes: Uint8Array): Keyring {
 function damaged(): VaultError {
   return new VaultError(
     "Damaged",
-    "the record that holds the vault's key is damaged: restore a backup, or the recovery phrase",
+    "the vault's key record is damaged: restore from a backup or the recovery phrase",
     { data: { what: "keyring" } },
   );
 }
 
-/** A later version of the wallet wrote `what`. */
+/** Returns the error for a vault or backup written by a newer version of the wallet. */
 export function tooNew(what: string, version: number, known: number): VaultError {
   return new VaultError(
     "TooNew",
-    `a later version of the wallet wrote this ${what} (format ${version}, this one knows ${known}): reload the page to get that; nothing was changed`,
+    `this ${what} was written by a newer version of the wallet (format ${version}, supported up to ${known}): reload the page to update; nothing was changed`,
     { data: { version, known } },
   );
 }
 
-/** The same characters count, however they are composed. */
+/** Derives a key from the password, normalized so that equivalent Unicode sequences match. */
 function passphraseKey(
   passphrase: string,
   salt: Uint8Array,

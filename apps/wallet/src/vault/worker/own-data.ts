@@ -17,7 +17,7 @@ const ownDataCodec: Codec<OwnDataRecord> = message("OwnData", {
   json: f.string(3),
 });
 
-/** The user's own data by kind, as the JSON text that the page makes of it. */
+/** The user's data by kind, stored as the JSON strings that the page provides. */
 export class OwnData {
   readonly #lock: VaultLock;
 
@@ -29,12 +29,12 @@ export class OwnData {
     return decode(await this.#lock.records.strict.get(KIND, kind))?.json;
   }
 
-  /** Whatever is there, damaged or not. */
+  /** Overwrites the record, even if it is damaged. */
   async write(kind: string, json: string | undefined): Promise<void> {
     await this.#lock.records.lenient.update(KIND, kind, () => encode(kind, json));
   }
 
-  /** @returns false, with nothing changed, where `seen` is no longer what is there */
+  /** Replaces the record if it still equals `seen`. Otherwise, changes nothing and returns false. */
   async replace(kind: string, seen: string | undefined, json: string | undefined): Promise<boolean> {
     let isSeen = false;
     await this.#lock.records.strict.update(KIND, kind, (current) => {
@@ -44,7 +44,7 @@ export class OwnData {
     return isSeen;
   }
 
-  /** Takes the kinds of another vault that are not here. */
+  /** Imports the kinds of data from another vault that are missing from this one. */
   async addFrom(other: OwnData): Promise<void> {
     for (const bytes of await other.#lock.records.strict.all(KIND)) {
       const record = decode(bytes);

@@ -4,11 +4,11 @@ import { VaultError } from "../error.ts";
 import type { PhraseReading, PhraseSlip } from "../vault.ts";
 import { readSecret, wordsOf } from "./account-secret.ts";
 
-/** What is tried for each word when the checksum does not match. */
+/** The number of similar words tried for each word when the checksum does not match. */
 const NEAR_WORDS = 8;
 const MAX_TOLD = 3;
 
-/** Reads what somebody typed or pasted as a phrase, and looks for the slips where it is none. */
+/** Parses a typed or pasted recovery phrase, and looks for likely mistakes if it is invalid. */
 export function readPhrase(text: string): PhraseReading {
   try {
     return { words: wordsOf(readSecret(text)), isWhole: true };
@@ -40,7 +40,7 @@ function slipIn(words: readonly string[]): PhraseSlip {
   return { type: "checksum", ...likelySlips(words) };
 }
 
-/** Neighbours that have changed places, or words that are mistaken for others, with which the checksum would match. */
+/** Finds adjacent swaps and single-word substitutions that would make the checksum match. */
 function likelySlips(words: readonly string[]): Omit<Extract<PhraseSlip, { type: "checksum" }>, "type"> {
   const swapped = words.flatMap((word, i) => {
     const next = words[i + 1];
@@ -56,7 +56,7 @@ function likelySlips(words: readonly string[]): Omit<Extract<PhraseSlip, { type:
   return { swapped: swapped.slice(0, MAX_TOLD), mistaken: mistaken.slice(0, MAX_TOLD) };
 }
 
-/** Whether the checksum matches: a phrase is what its own entropy makes. */
+/** Returns whether the checksum matches, by regenerating the phrase from its entropy. */
 function isPhrase(words: readonly string[]): boolean {
   const list = mnemonicWords();
   const bits = words.map((word) => list.indexOf(word).toString(2).padStart(11, "0")).join("");

@@ -14,16 +14,16 @@ import { VAULT_WANTED } from "./vault-wanted.ts";
 export interface ServeVaultOptions {
   readonly store: Store;
   readonly cost?: GuessCost;
-  /** What holds for all wallets, as for `serveWallets`. */
+  /** The options shared by all wallets. See `serveWallets`. */
   readonly wallets?: Partial<OpenWalletOptions>;
-  /** Where the page's messages arrive. */
+  /** The target that receives the page's messages. */
   readonly scope?: MessageTarget;
 }
 
-/** All that a page may call. Keys are behind `accounts`, and are not among it. */
+/** The calls available to a page. They do not expose the keys, which stay inside `Accounts`. */
 export type VaultCalls = ReturnType<typeof vaultCalls>;
 
-/** Keeps the vault in this worker, and opens wallets of its accounts. */
+/** Hosts the vault in this worker and opens wallets for its accounts. */
 export function serveVault({ store, cost, wallets, scope = globalThis }: ServeVaultOptions): void {
   const lock = new VaultLock(store, cost);
   const accounts = new Accounts(lock);
@@ -71,7 +71,7 @@ function vaultCalls(lock: VaultLock, accounts: Accounts) {
       const copy = new VaultLock(memoryStore());
       await copy.paste(records, passphrase);
       const copiedAccounts = new Accounts(copy);
-      // Fails where they are damaged, before anything is written.
+      // Fail before writing anything if the backup's accounts are damaged.
       await copiedAccounts.list();
       if (!lock.isOpen) return lock.paste(records, passphrase);
       await accounts.addFrom(copiedAccounts);

@@ -3,21 +3,24 @@ import { SealedStore, type Store } from "@mobilecoin-ts/sdk";
 import { VaultError } from "../error.ts";
 import { GUESS_COST, type GuessCost, openKey, sealKey } from "./keyring.ts";
 
-/** The one record that is not sealed itself; there is a vault where it is. */
+/** The name of the only record that is not itself sealed. A vault exists if this record does. */
 const KEYRING = "keyring";
 
-/** What `SealedStore` begins the names with under which it puts damaged records aside. */
+/** The name prefix under which `SealedStore` quarantines damaged records. */
 const PUT_ASIDE = "damaged-";
 
-/** The sealed records of an open vault. */
+/** The sealed records of an unlocked vault. */
 export interface VaultRecords {
-  /** Nobody can make accounts anew, so what is damaged stays where it is, and every call that needs it fails with `Damaged`. */
+  /**
+   * A store that leaves damaged records in place and throws `Damaged` when they are needed, because accounts cannot be
+   * recreated.
+   */
   readonly strict: SealedStore;
-  /** Writes over what is damaged. */
+  /** A store that overwrites damaged records. */
   readonly lenient: SealedStore;
 }
 
-/** A vault's store and its lock. Errors are `VaultError`s, and `SdkError`s of the store. */
+/** A vault's store and its lock. Methods throw `VaultError`, or `SdkError` from the store. */
 export class VaultLock {
   readonly #store: Store;
   readonly #cost: GuessCost;
@@ -32,7 +35,7 @@ export class VaultLock {
     return (await this.#store.get(KEYRING)) !== undefined;
   }
 
-  /** `VaultExists` */
+  /** Creates and unlocks the vault. Throws `VaultExists`. */
   async create(passphrase: string): Promise<void> {
     await this.#requireNone();
     await this.#clear();
@@ -41,25 +44,25 @@ export class VaultLock {
     this.#records = recordsIn(this.#store, key);
   }
 
-  /** `NoVault`, `WrongPassphrase` */
+  /** Unlocks the vault. Throws `NoVault` or `WrongPassphrase`. */
   async unlock(passphrase: string): Promise<void> {
     const key = await openKey(await this.#keyring(), passphrase);
     this.#records ??= recordsIn(this.#store, key);
   }
 
-  /** `WrongPassphrase` */
+  /** Verifies the password. Throws `WrongPassphrase`. */
   async confirm(passphrase: string): Promise<void> {
     await openKey(await this.#keyring(), passphrase);
   }
 
-  /** Has another passphrase open the vault; nothing else is written anew. `WrongPassphrase` for the current one. */
+  /** Changes the password, rewriting only the keyring. Throws `WrongPassphrase` if `current` is incorrect. */
   async changePassphrase(current: string, next: string): Promise<void> {
     const seen = await this.#keyring();
     const keyring = await sealKey(await openKey(seen, current), next, this.#cost);
     await this.#store.update(KEYRING, () => keyring);
   }
 
-  /** `Locked` */
+  /** The vault's records. Throws `Locked` if the vault is locked. */
   get records(): VaultRecords {
     if (this.#records === undefined) throw new VaultError("Locked", "the wallet is locked");
     return this.#records;
@@ -69,7 +72,7 @@ export class VaultLock {
     return this.#records !== undefined;
   }
 
-  /** All that is stored, encrypted as it is. */
+  /** Returns all stored records, still encrypted. */
   async copy(): Promise<ReadonlyMap<string, Uint8Array>> {
     await this.#keyring();
     for (;;) {
@@ -79,12 +82,12 @@ export class VaultLock {
         const bytes = name.startsWith(PUT_ASIDE) ? undefined : await this.#store.get(name);
         if (bytes !== undefined) copied.set(name, bytes);
       }
-      // A long record has parts, which get other names when another page changes it.
+      // Large records are split into parts that are renamed on each write, so retry if another tab changed one.
       if (String(await this.#store.names("")) === String(names)) return copied;
     }
   }
 
-  /** Makes the vault, open, from what `copy` gave. `VaultExists`, `WrongPassphrase` */
+  /** Creates and unlocks the vault from the result of `copy`. Throws `VaultExists` or `WrongPassphrase`. */
   async paste(copied: ReadonlyMap<string, Uint8Array>, passphrase: string): Promise<void> {
     await this.#requireNone();
     const keyring = copied.get(KEYRING) ?? new Uint8Array(0);
@@ -93,12 +96,12 @@ export class VaultLock {
     for (const [name, bytes] of copied) {
       if (name !== KEYRING) await this.#store.update(name, () => bytes);
     }
-    // Last: what was interrupted is no vault.
+    // Write the keyring last, so that an interrupted restore does not leave a partial vault.
     await this.#place(keyring);
     this.#records = recordsIn(this.#store, key);
   }
 
-  /** Removes all that is stored, and needs no passphrase for it. */
+  /** Removes all stored data. No password is required. */
   async erase(): Promise<void> {
     this.#records = undefined;
     await this.#store.update(KEYRING, () => undefined);
@@ -111,19 +114,19 @@ export class VaultLock {
 
   async #keyring(): Promise<Uint8Array> {
     const keyring = await this.#store.get(KEYRING);
-    if (keyring === undefined) throw new VaultError("NoVault", "there is no wallet in this browser yet");
+    if (keyring === undefined) throw new VaultError("NoVault", "no wallet exists in this browser yet");
     return keyring;
   }
 
   async #place(keyring: Uint8Array): Promise<void> {
     await this.#store.update(KEYRING, (current) => {
-      // Another page was quicker.
+      // Another tab created a vault first.
       if (current !== undefined) throw vaultExists();
       return keyring;
     });
   }
 
-  /** What an interrupted `erase` or `paste` has left. */
+  /** Removes all records except the keyring, including leftovers from an interrupted `erase` or `paste`. */
   async #clear(): Promise<void> {
     for (const name of await this.#store.names("")) {
       if (name !== KEYRING) await this.#store.update(name, () => undefined);
@@ -136,7 +139,7 @@ function recordsIn(store: Store, secret: Uint8Array): VaultRecords {
     if (name.startsWith(PUT_ASIDE)) {
       throw new VaultError(
         "Damaged",
-        "the browser has lost a part of what the wallet stored: restore a backup, or the recovery phrase",
+        "the browser lost part of the wallet's data: restore from a backup or the recovery phrase",
       );
     }
     return store.update(name, change);
@@ -151,5 +154,5 @@ function recordsIn(store: Store, secret: Uint8Array): VaultRecords {
 }
 
 function vaultExists(): VaultError {
-  return new VaultError("VaultExists", "there is a wallet in this browser already: unlock it");
+  return new VaultError("VaultExists", "a wallet already exists in this browser: unlock it");
 }

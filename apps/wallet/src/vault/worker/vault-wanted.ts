@@ -1,2 +1,2 @@
-/** What a page says to the worker, with a port, when it wants the vault. */
+/** The message that a page sends to the worker, along with a port, to connect to the vault. */
 export const VAULT_WANTED = "mobilecoin-vault";
